@@ -9,15 +9,13 @@ from typing import Generic, TypeVar
 import aiohttp
 import msgspec
 
-from cloudflare_controller.budget import RequestBudget
+from cloudflare_controller.budget import TokenBudget
 from cloudflare_controller.metrics import CloudflareMetrics
 from cloudflare_controller.refusals import ApiProblem, call_error
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.runtime.clock import Clock
 
-SUCCESS = "Success"
 ResultT = TypeVar("ResultT")
 ErrorReader = Callable[[int, tuple[ApiProblem, ...]], ServiceError]
 
@@ -52,15 +50,17 @@ class _Refused(msgspec.Struct, frozen=True):
 
 @dataclass(frozen=True, slots=True)
 class ApiRequest:
-    """One request. `action` names it in metrics, `in_zone` says that it is about one zone."""
+    """One request. `action` names it in metrics, `zone` is the id of the zone that it is about."""
 
     action: str
     method: str
     path: str
     query: Mapping[str, str] = field(default_factory=dict)
     body: JsonObject | None = None
-    in_zone: bool = False
+    zone: str = ""
     priority: Priority = Priority.USER
+    reserved: bool = False
+    """True if it was already taken from the budget."""
 
     @property
     def writes(self) -> bool:
@@ -77,9 +77,8 @@ class Api:
     session: aiohttp.ClientSession = field(repr=False)
     url: str
     token: str = field(repr=False)
-    budget: RequestBudget
+    budget: TokenBudget
     metrics: CloudflareMetrics
-    clock: Clock
     permit: Callable[[], None]
     """Raises where another process leads; asked right before each request."""
 
@@ -87,17 +86,11 @@ class Api:
         self, request: ApiRequest, kind: type[ResultT], read_error: ErrorReader | None = None
     ) -> ApiAnswer[ResultT]:
         """Make a call within the budget; raises ServiceError and nothing else."""
-        await self.budget.acquire(request.priority)
+        await (self.budget.await_stop() if request.reserved else self.budget.acquire(request.priority, request.zone))
         self.permit()
-        started, outcome = self.clock.monotonic(), SUCCESS
-        try:
+        with self.metrics.calls.counted(request.action, self.identity):
             status, content = await self._send(request)
             return _read(status, content, request, kind, read_error)
-        except ServiceError as error:
-            outcome = error.failure.value
-            raise
-        finally:
-            self.metrics.called(request.action, self.identity, outcome, self.clock.monotonic() - started)
 
     async def _send(self, request: ApiRequest) -> tuple[int, bytes]:
         """Return status and body of the answer; what is not known to have failed before it was sent is in doubt."""
@@ -137,7 +130,7 @@ def _read(
         raise _lost(request)
     if read_error is not None:
         raise read_error(status, problems)
-    raise call_error(status, problems, in_zone=request.in_zone)
+    raise call_error(status, problems, in_zone=bool(request.zone))
 
 
 def _problems(content: bytes) -> tuple[ApiProblem, ...]:

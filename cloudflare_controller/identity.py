@@ -9,7 +9,7 @@ import aiohttp
 import msgspec
 
 from cloudflare_controller.api import Api, ApiRequest
-from cloudflare_controller.budget import RequestBudget
+from cloudflare_controller.budget import TokenBudget
 from cloudflare_controller.discovery import discover
 from cloudflare_controller.listing import KnownZone
 from cloudflare_controller.metrics import CloudflareMetrics
@@ -69,7 +69,7 @@ class CloudflareIdentities:
         self._context = context
         self._metrics = CloudflareMetrics(context.registry)
         self._session: aiohttp.ClientSession | None = None
-        self._budgets: dict[str, RequestBudget] = {}
+        self._budgets: dict[str, TokenBudget] = {}
         self._zones: defaultdict[str, KnownZone] = defaultdict(KnownZone)
 
     def refusal(self, identity: CloudflareIdentity) -> Verdict | None:
@@ -134,17 +134,17 @@ class CloudflareIdentities:
             self._session,
             self._settings.api_url,
             token,
-            self._budget(token),
+            self._budget(token, identity.key),
             self._metrics,
-            self._context.clock,
             self._context.permit,
         )
 
-    def _budget(self, token: str) -> RequestBudget:
+    def _budget(self, token: str, identity: ObjectKey) -> TokenBudget:
         """Return the budget that all identities with this token share."""
         name = sha256(token.encode()).hexdigest()
         if name not in self._budgets:
-            self._budgets[name] = RequestBudget(self._settings.pace, self._context.clock)
+            gauges = self._metrics.budgets.of(str(identity))
+            self._budgets[name] = TokenBudget(self._settings.pace, self._context.clock, gauges)
         return self._budgets[name]
 
     def _note_end(self, identity: ObjectKey, moment: datetime | None) -> None:

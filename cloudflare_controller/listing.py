@@ -57,7 +57,8 @@ class Listing:
             wanted = {**query, "page": str(page), "per_page": str(PER_PAGE), "order": "name"}
             path = f"/zones/{self.zone_id}/dns_records"
             answer = await self.api.call(
-                ApiRequest("ListRecords", "GET", path, wanted, in_zone=True, priority=priority), tuple[ApiRecord, ...]
+                ApiRequest("ListRecords", "GET", path, wanted, zone=self.zone_id, priority=priority),
+                tuple[ApiRecord, ...],
             )
             records += answer.result
             if answer.result_info is None:

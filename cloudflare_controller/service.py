@@ -27,8 +27,6 @@ from libdnsapi.engine.errors import Failure, ServiceError
 
 SMALL_BATCH = 200
 """Records in one call on the free plan."""
-REQUESTS_OF_A_BATCH = 2
-"""One reads the names right before, one changes them."""
 
 
 @dataclass(slots=True)
@@ -46,7 +44,7 @@ class CloudflareService(Service):
 
     async def zone(self, zone_id: str, *, priority: Priority = Priority.USER) -> ProviderZone:
         """Return a zone with its name servers; raises NO_SUCH_ZONE."""
-        request = ApiRequest("GetZone", "GET", f"/zones/{zone_id}", in_zone=True, priority=priority)
+        request = ApiRequest("GetZone", "GET", f"/zones/{zone_id}", zone=zone_id, priority=priority)
         zone = (await self.api.call(request, ApiZone)).result
         if not self._has(zone):
             raise ServiceError(Failure.NO_SUCH_ZONE, "the zone does not exist in this account")
@@ -82,7 +80,6 @@ class CloudflareService(Service):
         Where the plan allows fewer records in a call than the batch has, it goes in several; if a later one fails, the
         outcome is unknown.
         """
-        self.give_back(zone_id)
         known = self.known[zone_id]
         try:
             await self._change(zone_id, batch, SMALL_BATCH if known.takes_little else LARGEST_BATCH)
@@ -107,7 +104,10 @@ class CloudflareService(Service):
 
     async def _send(self, zone_id: str, operations: Operations) -> None:
         path = f"/zones/{zone_id}/dns_records/batch"
-        request = ApiRequest("ChangeRecords", "POST", path, body=operations.body(), in_zone=True)
+        request = ApiRequest(
+            "ChangeRecords", "POST", path, body=operations.body(), zone=zone_id, reserved=zone_id in self.reserved
+        )
+        self.reserved.discard(zone_id)
         try:
             await self.api.call(
                 request,
@@ -134,21 +134,20 @@ class CloudflareService(Service):
         """Delete a zone that has no records any more; raises ZONE_NOT_EMPTY, for Cloudflare would delete them too."""
         if await self._listing(zone_id).all(Priority.USER):
             raise ServiceError(Failure.ZONE_NOT_EMPTY, "the zone still holds records that are not managed here")
-        request = ApiRequest("DeleteZone", "DELETE", f"/zones/{zone_id}", in_zone=True)
+        request = ApiRequest("DeleteZone", "DELETE", f"/zones/{zone_id}", zone=zone_id)
         await self.api.call(request, msgspec.Raw)
         return ""
 
     def allowance(self, zone_id: str, waiting: int) -> Allowance:
         """Return that all may go, or when to ask again; takes nothing."""
-        del zone_id
-        wait = self.api.budget.due(REQUESTS_OF_A_BATCH)
+        wait = self.api.budget.due(zone_id)
         return Allowance(0, timedelta(seconds=wait)) if wait > 0 else Allowance(max(waiting, 1))
 
     def reserve(self, zone_id: str, changes: int) -> bool:
-        """Take the requests of the next `submit` here; False: later."""
+        """Take the request of the next `submit` here; False: later."""
         del changes
         if zone_id not in self.reserved:
-            if not self.api.budget.take(REQUESTS_OF_A_BATCH):
+            if not self.api.budget.take(zone_id):
                 return False
             self.reserved.add(zone_id)
         return True
@@ -157,10 +156,11 @@ class CloudflareService(Service):
         """Return a reservation that was not used; without one nothing happens."""
         if zone_id in self.reserved:
             self.reserved.remove(zone_id)
-            self.api.budget.give_back(REQUESTS_OF_A_BATCH)
+            self.api.budget.give_back()
 
     def hurry(self, zone_id: str) -> None:
-        """Do nothing: users' changes go first in any case."""
+        """Give the waiting calls of this zone the same priority as changes by users."""
+        self.api.budget.hurry(zone_id)
 
 
 class _PerhapsTooLargeError(ServiceError):

@@ -7,8 +7,8 @@ from urllib.parse import urlsplit
 from pydantic import AfterValidator, Field
 from pydantic_settings import SettingsConfigDict
 
-from cloudflare_controller.budget import RequestPace
 from libdnsapi.api.names import CLOUDFLARE_CONTROLLER, CLOUDFLARE_PROVIDER
+from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.settings import ControllerName, EngineSettings, ProviderName
 from libdnsapi.runtime.settings import Duration
 
@@ -42,6 +42,6 @@ class CloudflareSettings(EngineSettings):
     """Where Cloudflare's API is; another address is for tests."""
 
     @property
-    def pace(self) -> RequestPace:
+    def pace(self) -> Limits:
         """The budget of one token."""
-        return RequestPace(self.requests_per_second, self.request_burst)
+        return Limits(self.requests_per_second, self.request_burst)

@@ -10,10 +10,10 @@ from functools import partial
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.route53.identity import Route53Identity
+from libdnsapi.engine.budget.account import AccountLimits, Budgets
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.identity.adapter import CheckedCredentials
 from libdnsapi.runtime.backoff import Random
-from route53_controller.aws.budgets import AccountLimits, Budgets
 from route53_controller.aws.client import AccountAccess, AwsClient
 from route53_controller.aws.connection import Connections
 from route53_controller.aws.credentials import CredentialSource, StaticKeys, credential_source
@@ -98,5 +98,5 @@ class AwsAccounts:
 
     def _shared_budgets(self, account_id: str, alias: str) -> Budgets:
         if account_id not in self._budgets:
-            self._budgets[account_id] = Budgets(self._limits, self._context.clock, self._metrics, alias)
+            self._budgets[account_id] = Budgets(self._limits, self._context.clock, self._metrics.budgets, alias)
         return self._budgets[account_id]

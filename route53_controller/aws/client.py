@@ -11,6 +11,7 @@ from itertools import zip_longest
 from typing import TYPE_CHECKING, TypeVar
 
 from libdnsapi.engine.adapter import Allowance, Priority, RecordKey
+from libdnsapi.engine.budget.account import Budgets
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.runtime.backoff import Random
 from libdnsapi.runtime.clock import Clock
@@ -23,9 +24,8 @@ from route53_controller.aws.api import (
     RecordPage,
     RecordSetChange,
 )
-from route53_controller.aws.budgets import Budgets
 from route53_controller.aws.connection import WHO_AM_I, AwsConnection
-from route53_controller.aws.metrics import SUCCESS, Meter
+from route53_controller.aws.metrics import Meter
 from route53_controller.aws.retries import RetryPolicy
 
 if TYPE_CHECKING:
@@ -93,15 +93,8 @@ class AwsClient:
 
     async def caller_account(self) -> str:
         """Ask STS which account the credentials belong to now."""
-        started = self.clock.monotonic()
-        outcome = SUCCESS
-        try:
+        with self.account.meter.counted(WHO_AM_I):
             return await self.connection.account(fresh=True)
-        except ServiceError as error:
-            outcome = error.failure.value
-            raise
-        finally:
-            self.account.meter.called(WHO_AM_I, outcome, self.clock.monotonic() - started)
 
     async def get_hosted_zone(self, zone_id: str, *, priority: Priority = Priority.USER) -> HostedZone:
         """Return one hosted zone with its name servers."""
@@ -287,17 +280,12 @@ class AwsClient:
 
     async def _attempt(self, call: AwsCall, send: "Callable[[SdkClient], Awaitable[R]]") -> R:
         """Make a call once, count it, and adjust the budgets after the answer."""
-        started = self.clock.monotonic()
-        outcome = SUCCESS
         try:
-            async with self.connection.use(f"route53:{call.action}", call.names) as clients:
-                return await send(clients.route53)
-        except ServiceError as error:
-            outcome = error.failure.value
-            raise
+            with self.account.meter.counted(call.action) as counted:
+                async with self.connection.use(f"route53:{call.action}", call.names) as clients:
+                    return await send(clients.route53)
         finally:
-            self.account.budgets.answered(call.changes, outcome)
-            self.account.meter.called(call.action, outcome, self.clock.monotonic() - started)
+            self.account.budgets.answered(call.changes, counted.outcome)
 
     async def _confirm_account(self, *, surely: bool) -> None:
         """Refuse the call if the credentials belong to another account.

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 import aiohttp
 
 from cloudflare_controller.api import Api
-from cloudflare_controller.budget import RequestBudget, RequestPace
+from cloudflare_controller.budget import TokenBudget
 from cloudflare_controller.dialect import CloudflareDialect
 from cloudflare_controller.metrics import CloudflareMetrics
 from cloudflare_controller.service import CloudflareService
@@ -16,6 +16,7 @@ from e2e.cloudflare.records import Record
 from e2e.cloudflare.world import PLANS, World, Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.engine.adapter import NameChange, RecordSet
+from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.testing.clock import FakeClock
 
 ACCOUNT = "a" * 32
@@ -37,6 +38,10 @@ def a(*addresses: str, name: str = "www", ttl: int | None = 300, **options: obje
 
 def change(before: tuple[RecordSet, ...], after: tuple[RecordSet, ...]) -> NameChange:
     return NameChange((*before, *after)[0].key.name, before, after)
+
+
+def token_budget(clock: FakeClock, rate: float = 3, burst: float = 10) -> TokenBudget:
+    return TokenBudget(Limits(rate, burst), clock, CloudflareMetrics().budgets.of("platform/main"))
 
 
 @dataclass
@@ -61,7 +66,7 @@ class Cloudflare:
 
 
 @asynccontextmanager
-async def cloudflare(plan: str = "pro", pace: RequestPace | None = None) -> AsyncIterator[Cloudflare]:
+async def cloudflare(plan: str = "pro") -> AsyncIterator[Cloudflare]:
     """Serve an emulator whose time is the returned clock's."""
     clock = FakeClock()
     world = World(monotonic=clock.monotonic)
@@ -69,6 +74,6 @@ async def cloudflare(plan: str = "pro", pace: RequestPace | None = None) -> Asyn
     world.plan = PLANS[plan]
     zone = world.add_zone(DOMAIN, ACCOUNT)
     async with serving(world) as url, aiohttp.ClientSession() as session:
-        budget = RequestBudget(pace or RequestPace(1000, 1000), clock)
-        api = Api("platform/main", session, url, TOKEN, budget, CloudflareMetrics(), clock, lambda: None)
+        budget = token_budget(clock, 1000, 1000)
+        api = Api("platform/main", session, url, TOKEN, budget, CloudflareMetrics(), lambda: None)
         yield Cloudflare(world, zone, CloudflareService(api, ACCOUNT), clock, url)

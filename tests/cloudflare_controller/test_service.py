@@ -7,12 +7,21 @@ from datetime import timedelta
 import aiohttp
 import pytest
 
-from cloudflare_controller.budget import RequestBudget, RequestPace
 from cloudflare_controller.zones import CloudflareZone
 from e2e.cloudflare.errors import CloudflareError
 from libdnsapi.engine.adapter import Allowance, Priority
 from libdnsapi.engine.errors import Cause, Failure, ServiceError
-from tests.cloudflare_controller.builders import ACCOUNT, DIALECT, DOMAIN, TOKEN, a, change, cloudflare, item
+from tests.cloudflare_controller.builders import (
+    ACCOUNT,
+    DIALECT,
+    DOMAIN,
+    TOKEN,
+    a,
+    change,
+    cloudflare,
+    item,
+    token_budget,
+)
 
 WWW = ("www.example.com", "A")
 
@@ -148,13 +157,11 @@ async def test_a_list_over_several_pages_is_whole_or_refused() -> None:
         cf.world.per_page = 3
         read = await cf.read()
         assert {len(record_set.values) for record_set in read.values()} == {2}
-        listed = cf.service.api.metrics.called
 
-        def stranger_after_each(action: str, identity: str, outcome: str, seconds: float) -> None:
-            listed(action, identity, outcome, seconds)
+        def stranger_before_each() -> None:
             cf.stranger("192.0.2.1", name=f"x{len(cf.zone.records)}")
 
-        cf.service.api.metrics.called = stranger_after_each  # type: ignore[method-assign]
+        cf.service.api = replace(cf.service.api, permit=stranger_before_each)
         with pytest.raises(ServiceError, match="changed while it was read"):
             await cf.read()
 
@@ -214,14 +221,13 @@ async def test_the_first_429_is_the_last_call_until_the_time_that_it_names() -> 
 
 async def test_a_reservation_pays_for_the_next_submit() -> None:
     async with cloudflare() as cf:
-        cf.service = replace(
-            cf.service, api=replace(cf.service.api, budget=RequestBudget(RequestPace(0.01, 2), cf.clock))
-        )
+        cf.service = replace(cf.service, api=replace(cf.service.api, budget=token_budget(cf.clock, 0.01, 1)))
         assert cf.service.allowance(cf.zone.id, 7) == Allowance(7)
         assert cf.service.reserve(cf.zone.id, 7)
-        assert cf.service.allowance(cf.zone.id, 7).changes == 0
+        assert cf.service.api.budget.tokens() == 0
         await cf.create(a("192.0.2.1"))
         assert cf.clock.slept == []
+        assert cf.service.allowance(cf.zone.id, 7).changes == 0
 
 
 async def test_a_lost_answer_to_a_change_leaves_its_outcome_unknown() -> None:

@@ -11,10 +11,10 @@ from libdnsapi.runtime.informer import Informer
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from route53_controller.accounts import AwsAccounts
-from route53_controller.aws.budgets import AccountLimits
 from route53_controller.aws.credentials import StaticKeys
 from route53_controller.aws.session import Timeouts
 from route53_controller.identity.acceptance import IdentityPolicy
+from route53_controller.settings import Route53Settings
 from tests.route53_controller.identity.builders import ROLE, identity
 
 SECRET = {"credentials": {"secretRef": {"name": "aws"}}}
@@ -31,7 +31,7 @@ class World:
         self.doubted: list[ObjectKey] = []
         secrets = IdentitySecrets({"platform": self.secrets}, "Route 53")
         context = AdapterContext(secrets, self.clock, CollectorRegistry(), lambda: None, self.doubted.append)
-        self.accounts = AwsAccounts(context, Timeouts(), AccountLimits(), IdentityPolicy())
+        self.accounts = AwsAccounts(context, Timeouts(), Route53Settings().account_limits, IdentityPolicy())
 
     def put(self, values: dict[str, str], *, encoded: bool = False) -> None:
         data = {name: value if encoded else base64.b64encode(value.encode()).decode() for name, value in values.items()}

@@ -3,7 +3,8 @@ from datetime import timedelta
 import pytest
 from pydantic import ValidationError
 
-from route53_controller.aws.budgets import AccountLimits
+from libdnsapi.engine.budget.account import AccountLimits
+from libdnsapi.engine.budget.bucket import Limits
 from route53_controller.settings import Route53Settings
 
 
@@ -16,7 +17,7 @@ def test_the_defaults_are_the_documented_ones() -> None:
     found = settings()
     assert found.controller_name == "route53.dns.appthrust.io/controller"
     assert (found.provider_name, found.provider_version) == ("route53.dns.appthrust.io", "v1alpha1")
-    assert found.account_limits == AccountLimits()
+    assert found.account_limits == AccountLimits(Limits(5, 10), Limits(90, 1350))
     assert found.drift_interval == timedelta(minutes=10)
     assert (found.max_delete_count, found.max_delete_percent) == (100, 50)
     assert (found.check_intervals.recheck, found.check_intervals.retry) == (

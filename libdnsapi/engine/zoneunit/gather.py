@@ -21,7 +21,7 @@ from libdnsapi.engine.zoneunit.plan.acceptance import account_digest, adopted_zo
 from libdnsapi.engine.zoneunit.snapshot import Item, LedgerObject, Mark, ZoneSnapshot, ZoneUnitSettings
 from libdnsapi.engine.zoneunit.state import UnitState
 from libdnsapi.engine.zoneunit.stores import BY_DOMAIN, BY_PROVIDER_ZONE, BY_UNIT, Stores
-from libdnsapi.runtime.ledgers import require_whole_ledger
+from libdnsapi.ledger.ledgers import require_whole_ledger
 from libdnsapi.runtime.store import Store
 
 L = TypeVar("L", ZoneUnit, ZoneUnitSlice)

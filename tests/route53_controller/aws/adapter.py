@@ -9,16 +9,16 @@ import pytest
 from e2e.route53.remote import Remote
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.budget.account import AccountLimits, Budgets
+from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.runtime.clock import SystemClock
 from route53_controller.aws.api import ChangeAction, RecordSetChange
-from route53_controller.aws.budgets import AccountLimits, Budgets
 from route53_controller.aws.client import AccountAccess, AwsClient, Permit, always
 from route53_controller.aws.connection import Connections
 from route53_controller.aws.credentials import CredentialSource, RoleStep, StaticKeys
 from route53_controller.aws.metrics import AwsMetrics, Meter
 from route53_controller.aws.session import Sdk, Timeouts
-from route53_controller.aws.throttle import Limits
 
 ACCOUNT = "123456789012"
 USER = ObjectKey("platform", "main")
@@ -51,7 +51,7 @@ class Adapter:
         self.clock = HastyClock()
         self.sdk = Sdk(self.timeouts, self.clock)
         self.connections = Connections(self.sdk, self.metrics)
-        self.budgets = Budgets(self.limits, self.clock, self.metrics, str(USER))
+        self.budgets = Budgets(self.limits, self.clock, self.metrics.budgets, str(USER))
 
     def client(
         self,

@@ -126,7 +126,7 @@ async def test_calls_are_counted_by_action_identity_and_outcome(adapter: Adapter
     client = adapter.client()
     await failure(client.get_hosted_zone("Z0000000000NONE"))
     await client.list_hosted_zones(limit=5)
-    calls = adapter.metrics.calls
+    calls = adapter.metrics.calls.total
     assert calls.labels("GetHostedZone", "platform/main", "NoSuchHostedZone")._value.get() == 1
     assert calls.labels("ListHostedZones", "platform/main", "Success")._value.get() == 1
 

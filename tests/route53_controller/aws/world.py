@@ -9,13 +9,14 @@ from datetime import timedelta
 from typing import Any
 
 from libdnsapi.engine.adapter import Priority, RecordKey, RecordSet
+from libdnsapi.engine.budget.account import Budgets
+from libdnsapi.engine.budget.bucket import Bucket, Limits
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.testing.clock import FakeClock
 from route53_controller.aws.api import ChangeAction, RecordSetChange
-from route53_controller.aws.budgets import AccountLimits, Budgets
 from route53_controller.aws.client import AccountAccess, AwsClient
 from route53_controller.aws.metrics import AwsMetrics, Meter
-from route53_controller.aws.throttle import Bucket, Limits
+from route53_controller.settings import Route53Settings
 
 LATENCY = timedelta(milliseconds=60)
 STORING = timedelta(milliseconds=100)
@@ -76,7 +77,7 @@ class World:
         self.clock = FakeClock()
         self.amazon = Amazon(self.clock)
         metrics = AwsMetrics()
-        self.budgets = Budgets(AccountLimits(), self.clock, metrics, "platform/main")
+        self.budgets = Budgets(Route53Settings().account_limits, self.clock, metrics.budgets, "platform/main")
         account = AccountAccess("1", self.budgets, Meter(metrics, "platform/main"))
         self.client = AwsClient(self.amazon, account, self.clock, lambda: 0.5)  # type: ignore[arg-type]
         self.batches: defaultdict[str, list[int]] = defaultdict(list)

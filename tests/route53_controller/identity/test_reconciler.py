@@ -23,9 +23,9 @@ from libdnsapi.runtime.reconciler import Result
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from route53_controller.accounts import AwsAccounts
-from route53_controller.aws.budgets import AccountLimits
 from route53_controller.aws.session import Timeouts
 from route53_controller.identity.acceptance import IdentityPolicy
+from route53_controller.settings import Route53Settings
 from tests.fakes.route53 import FakeRoute53
 from tests.route53_controller.identity.builders import identity
 
@@ -44,7 +44,7 @@ class FakeAwsAccounts(AwsAccounts):
     """Accounts whose every client is the Route 53 in memory."""
 
     def __init__(self, context: AdapterContext, route53: FakeRoute53) -> None:
-        super().__init__(context, Timeouts(), AccountLimits(), IdentityPolicy())
+        super().__init__(context, Timeouts(), Route53Settings().account_limits, IdentityPolicy())
         self._route53 = route53
 
     def route53(self, identity: Route53Identity, *, cleanup: bool = False) -> Any:  # noqa: ANN401 — no AwsClient

@@ -12,6 +12,7 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ROUTE53_CONTROLLER, ROUTE53_PROVIDER
 from libdnsapi.engine.adapter import ZonePolicy
+from libdnsapi.engine.budget.account import Budgets
 from libdnsapi.engine.zoneunit.observe import pause_after
 from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan.actions import Plan, StatusPlan, SubmitChanges, Waiting, ZoneOutcome
@@ -22,9 +23,9 @@ from libdnsapi.engine.zoneunit.plan.work import ZoneWork
 from libdnsapi.engine.zoneunit.snapshot import Fact, Item, ItemFacts, Observation, ZoneSnapshot, ZoneUnitSettings
 from libdnsapi.engine.zoneunit.state import Stage, UnitState
 from libdnsapi.testing.clock import FakeClock
-from route53_controller.aws.budgets import AccountLimits, Budgets
 from route53_controller.aws.metrics import AwsMetrics
 from route53_controller.dialect import ROUTE53
+from route53_controller.settings import Route53Settings
 from tests.route53_controller.zoneunit.plan.builders import NOW, ZONE_ID, group, item, record_set
 from tests.route53_controller.zoneunit.world import unit_document
 
@@ -73,7 +74,7 @@ class Rush:
     def __post_init__(self) -> None:
         """Start with nothing to do and full budgets."""
         self._clock = FakeClock(NOW)
-        self._budgets = Budgets(AccountLimits(), self._clock, AwsMetrics(), "account")
+        self._budgets = Budgets(Route53Settings().account_limits, self._clock, AwsMetrics().budgets, "account")
         self._items: dict[ObjectKey, Item] = {}
         self._waiting: dict[ObjectKey, ChangeGroup] = {}
         self._state = UnitState(zone_id=ZONE_ID)

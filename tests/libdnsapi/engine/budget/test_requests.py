@@ -2,11 +2,13 @@ import asyncio
 from datetime import timedelta
 
 import pytest
+from prometheus_client import CollectorRegistry
 
 from libdnsapi.engine.adapter import Priority
+from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.metrics import BudgetMetrics
+from libdnsapi.engine.budget.requests import RequestBudget
 from libdnsapi.testing.clock import FakeClock, settle
-from route53_controller.aws.metrics import AwsMetrics, BudgetGauges
-from route53_controller.aws.throttle import Limits, SharedBudget
 
 
 class Clients:
@@ -14,8 +16,8 @@ class Clients:
 
     def __init__(self, rate: float = 5, burst: float = 10) -> None:
         self.clock = FakeClock()
-        self.metrics = AwsMetrics()
-        self.budget = SharedBudget(Limits(rate, burst), self.clock, BudgetGauges(self.metrics, "platform/main"))
+        self.metrics = BudgetMetrics(CollectorRegistry(), "test")
+        self.budget = RequestBudget(Limits(rate, burst), self.clock, self.metrics.of("platform/main"))
         self.served: list[str] = []
         self.tasks: list[asyncio.Task[None]] = []
 
@@ -158,8 +160,8 @@ async def test_tokens_share_and_waits_are_visible() -> None:
     clients = Clients(rate=1, burst=1)
     await clients.ask("a", 2)
     await clients.after(1)
-    assert clients.metrics.budget_share.labels("platform/main")._value.get() == 1.0
-    waits = clients.metrics.budget_wait_seconds.labels("platform/main", "user")
+    assert clients.metrics.share.labels("platform/main")._value.get() == 1.0
+    waits = clients.metrics.wait_seconds.labels("platform/main", "user")
     assert waits._sum.get() == pytest.approx(1.0)
 
 

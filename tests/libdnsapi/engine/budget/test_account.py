@@ -6,15 +6,17 @@ import pytest
 from prometheus_client import CollectorRegistry
 
 from libdnsapi.engine.adapter import Priority
+from libdnsapi.engine.budget.account import AccountLimits, Budgets
+from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.metrics import AccountMetrics
 from libdnsapi.engine.errors import Failure
 from libdnsapi.testing.clock import FakeClock
-from route53_controller.aws.budgets import AccountLimits, Budgets
-from route53_controller.aws.metrics import AwsMetrics
-from route53_controller.aws.throttle import Limits
+
+LIMITS = AccountLimits(Limits(5, 10), Limits(90, 1350))
 
 
 def budgets(clock: FakeClock) -> Budgets:
-    return Budgets(AccountLimits(), clock, AwsMetrics(), "platform/main")
+    return Budgets(LIMITS, clock, AccountMetrics(CollectorRegistry(), "test"), "platform/main")
 
 
 async def test_looking_takes_nothing_and_a_reservation_is_given_back() -> None:
@@ -69,7 +71,12 @@ async def test_a_large_batch_that_is_refused_after_a_read_was_one_request_too_ma
 
 
 async def test_a_batch_larger_than_the_budget_goes_once_it_is_full() -> None:
-    found = Budgets(AccountLimits(changes=Limits(1, 100)), FakeClock(), AwsMetrics(), "platform/main")
+    found = Budgets(
+        AccountLimits(LIMITS.requests, Limits(1, 100)),
+        FakeClock(),
+        AccountMetrics(CollectorRegistry(), "test"),
+        "platform/main",
+    )
     await found.acquire(Priority.USER, "Z1", 1000)
     assert found.changes.tokens() == -900
 
@@ -84,7 +91,7 @@ async def test_no_reservation_lasts_for_ever() -> None:
 
 async def test_the_budget_of_changes_is_visible() -> None:
     registry = CollectorRegistry()
-    found = Budgets(AccountLimits(), FakeClock(), AwsMetrics(registry), "platform/main")
+    found = Budgets(LIMITS, FakeClock(), AccountMetrics(registry, "route53"), "platform/main")
     assert found.reserve("Z1", 350)
     found.answered(350, Failure.THROTTLED)
     labels = {"budget": "platform/main"}

@@ -1,6 +1,6 @@
-"""The two budgets of an AWS account, for requests and for changes. All identities of the account share them.
+"""The two budgets of an account, for requests and for changes. All identities of the account share them.
 
-Route 53 reports `Throttling` for both limits, so the kind of call decides which budget becomes slower:
+A throttled call does not say which limit it met, so the kind of call decides which budget becomes slower:
 
 - A refused read: requests.
 - A refused batch with many changes: changes, unless a read was refused in the last seconds.
@@ -13,16 +13,18 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from libdnsapi.engine.adapter import Allowance, Priority
+from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.changes import FEW, ChangeBudget
+from libdnsapi.engine.budget.metrics import AccountMetrics
+from libdnsapi.engine.budget.requests import RequestBudget
+from libdnsapi.engine.calls import SUCCESS
 from libdnsapi.engine.errors import Failure
 from libdnsapi.runtime.clock import Clock
-from route53_controller.aws.change_budget import CHANGES, FEW, ChangeBudget
-from route53_controller.aws.metrics import SUCCESS, AwsMetrics, BudgetGauges, ChangeGauges
-from route53_controller.aws.throttle import REQUESTS, Limits, SharedBudget
 
 MANY = 10
 """With more changes than this, a batch uses more of the change limit than of the request limit.
 
-Route 53 allows about 100 changes and ten requests a second.
+Route 53, for example, allows about 100 changes and ten requests a second.
 """
 MEMORY = 5.0
 """For this many seconds, a refusal decides what the next one means."""
@@ -34,8 +36,8 @@ UNUSED = 60.0
 class AccountLimits:
     """The limits of one account."""
 
-    requests: Limits = REQUESTS
-    changes: Limits = CHANGES
+    requests: Limits
+    changes: Limits
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,17 +49,17 @@ class _Reservation:
 class Budgets:
     """The budgets of one account. Use them from one event loop."""
 
-    def __init__(self, limits: AccountLimits, clock: Clock, metrics: AwsMetrics, name: str) -> None:
+    def __init__(self, limits: AccountLimits, clock: Clock, metrics: AccountMetrics, name: str) -> None:
         """Start with full budgets. `name` is their name in the metrics."""
-        self.requests = SharedBudget(limits.requests, clock, BudgetGauges(metrics, name))
-        self.changes = ChangeBudget(limits.changes, clock, ChangeGauges(metrics, name))
+        self.requests = RequestBudget(limits.requests, clock, metrics.requests.of(name))
+        self.changes = ChangeBudget(limits.changes, clock, metrics.changes.of(name))
         self._clock = clock
         self._reserved: dict[str, _Reservation] = {}
         self._requests_short = float("-inf")
         self._changes_short = float("-inf")
 
     def allowance(self, zone: str, waiting: int) -> Allowance:
-        """Return how many of the waiting changes a hosted zone may send now. This uses no budget."""
+        """Return how many of the waiting changes a zone may send now. This uses no budget."""
         allowed = self.changes.allowance(zone, waiting)
         if allowed.changes == 0:
             return allowed
@@ -65,7 +67,7 @@ class Budgets:
         return allowed if wait == 0 else replace(allowed, changes=0, wait=timedelta(seconds=wait))
 
     def reserve(self, zone: str, changes: int) -> bool:
-        """Reserve one request and this number of changes for the next batch of a hosted zone.
+        """Reserve one request and this number of changes for the next batch of a zone.
 
         Return False if not possible.
         """
@@ -91,7 +93,7 @@ class Budgets:
         return reservation is not None
 
     async def acquire(self, priority: Priority, zone: str, changes: int = 0) -> None:
-        """Wait until a request with this number of changes may be sent for a hosted zone."""
+        """Wait until a request with this number of changes may be sent for a zone."""
         if changes:
             await self.changes.acquire(zone, changes)
         try:
@@ -101,7 +103,7 @@ class Budgets:
             raise
 
     def hurry(self, zone: str) -> None:
-        """Give the waiting requests of a hosted zone the same priority as changes by users."""
+        """Give the waiting requests of a zone the same priority as changes by users."""
         self.requests.hurry(zone, self._line_of(zone))
 
     def answered(self, changes: int, outcome: str) -> None:
@@ -126,7 +128,7 @@ class Budgets:
         return found if found is not None and found.until >= self._clock.monotonic() else None
 
     def _line_of(self, zone: str) -> Priority:
-        """Return a lower priority for hosted zones with many waiting changes, so that small changes go first."""
+        """Return a lower priority for zones with many waiting changes, so that small changes go first."""
         return Priority.VERIFY if self.changes.has_many(zone) else Priority.USER
 
 

@@ -1,14 +1,14 @@
-"""The change budget of one AWS account. It decides which hosted zone may send how many changes, and when.
+"""The change budget of one account. It decides which zone may send how many changes, and when.
 
-Route 53 limits requests and also the elements of all batches of an account. Many changes are therefore sent in few
+It is for providers that limit requests and also the elements of all batches. Many changes are therefore sent in few
 large batches. Guarantees:
 
 - At most `burst` changes at once, and `rate` per second on average.
-- Hosted zones with many waiting changes take turns. A turn begins when the budget has enough for a large batch. If
-  there is more, the hosted zones share it.
+- Zones with many waiting changes take turns. A turn begins when the budget has enough for a large batch. If
+  there is more, the zones share it.
 - A tenth of the burst is reserved for small changes. They take no turns and do not wait for large ones, not even in the
-  same hosted zone.
-- A promised amount is reserved until shortly after the hosted zone should have asked for it. A deleted hosted zone
+  same zone.
+- A promised amount is reserved until shortly after the zone should have asked for it. A deleted zone
   therefore blocks nothing.
 """
 
@@ -17,23 +17,22 @@ from datetime import timedelta
 from itertools import takewhile
 
 from libdnsapi.engine.adapter import Allowance
+from libdnsapi.engine.budget.bucket import Bucket, Limits
+from libdnsapi.engine.budget.metrics import BudgetGauges
 from libdnsapi.runtime.clock import Clock
-from route53_controller.aws.metrics import ChangeGauges
-from route53_controller.aws.throttle import Bucket, Limits
 
-CHANGES = Limits(90.0, 1350.0)
 FEW = 50
 """Up to this number, waiting changes count as small."""
 BATCH = 250
-"""The size of a batch that justifies a request while other hosted zones wait.
+"""The size of a batch that justifies a request while other zones wait.
 
 A remainder of up to half this size is added to the last batch.
 """
 RESERVE = 0.1
 GRACE = 15.0
-"""A hosted zone may ask this many seconds later than it was told."""
+"""A zone may ask this many seconds later than it was told."""
 LONGEST_WAIT = 5.0
-"""The longest wait in seconds before asking again. Hosted zones with an earlier turn may need less by then."""
+"""The longest wait in seconds before asking again. Zones with an earlier turn may need less by then."""
 SLOWEST = 1 / 4
 SPEED_UP = 1.5
 _SHORTEST_WAIT = 0.01
@@ -42,7 +41,7 @@ _ROUNDING = 1e-6
 
 @dataclass(slots=True)
 class _Want:
-    """The waiting changes of one hosted zone.
+    """The waiting changes of one zone.
 
     `least` justifies a request, and `told` is the number that it may send now.
     """
@@ -58,7 +57,7 @@ class _Want:
 class ChangeBudget:
     """The budget of changes for one account. Use it from one event loop."""
 
-    def __init__(self, limits: Limits, clock: Clock, gauges: ChangeGauges) -> None:
+    def __init__(self, limits: Limits, clock: Clock, gauges: BudgetGauges) -> None:
         """Start with a full budget at the full rate."""
         self._clock = clock
         self._gauges = gauges
@@ -66,7 +65,7 @@ class ChangeBudget:
         self._burst = limits.burst
         self._few: dict[str, _Want] = {}
         self._many: dict[str, _Want] = {}
-        """By hosted zone, in the order of their turns."""
+        """By zone, in the order of their turns."""
         gauges.watch(self.tokens)
 
     @property
@@ -80,14 +79,14 @@ class ChangeBudget:
         return self._bucket.tokens
 
     def has_many(self, zone: str) -> bool:
-        """Return True if this hosted zone has more than a small number of waiting changes."""
+        """Return True if this zone has more than a small number of waiting changes."""
         self._forget()
         return zone in self._many
 
     def allowance(self, zone: str, waiting: int) -> Allowance:
-        """Return how many of the waiting changes a hosted zone may send now.
+        """Return how many of the waiting changes a zone may send now.
 
-        With 0 waiting, the hosted zone is forgotten.
+        With 0 waiting, the zone is forgotten.
         """
         if waiting <= 0:
             self._few.pop(zone, None)
@@ -97,11 +96,11 @@ class ChangeBudget:
         return Allowance(want.told, timedelta(seconds=want.wait))
 
     def take(self, zone: str, changes: int) -> bool:
-        """Take changes for one batch of a hosted zone. Return False if the budget is not sufficient."""
+        """Take changes for one batch of a zone. Return False if the budget is not sufficient."""
         return self._take(zone, changes) == 0
 
     async def acquire(self, zone: str, changes: int) -> None:
-        """Wait until a hosted zone may send this number of changes in one batch, and take them."""
+        """Wait until a zone may send this number of changes in one batch, and take them."""
         while wait := self._take(zone, changes):
             await self._clock.sleep(timedelta(seconds=wait))
 
@@ -138,7 +137,7 @@ class ChangeBudget:
         return 0.0
 
     def _look(self, zone: str, waiting: int, least: int) -> _Want:
-        """Store how much a hosted zone needs. Calculate what it may send, or when to ask again."""
+        """Store how much a zone needs. Calculate what it may send, or when to ask again."""
         self._forget()
         now = self._clock.monotonic()
         wants = self._wants(waiting)
@@ -173,7 +172,7 @@ class ChangeBudget:
         return self.tokens() - self._kept(wants)
 
     def _ahead(self, zone: str, wants: dict[str, _Want]) -> int:
-        """Return how much the hosted zones with an earlier turn may take.
+        """Return how much the zones with an earlier turn may take.
 
         Small changes take no turns, so it is 0 for them.
         """
@@ -183,15 +182,15 @@ class ChangeBudget:
         return sum(max(wants[other].told, wants[other].least) for other in before)
 
     def _served(self, zone: str, wants: dict[str, _Want], changes: int) -> None:
-        """End this hosted zone's turn, so that the next one can begin."""
+        """End this zone's turn, so that the next one can begin."""
         want = wants.pop(zone)
         now = self._clock.monotonic()
-        self._gauges.waited(now - want.since, few=wants is self._few)
+        self._gauges.waited("few" if wants is self._few else "many", now - want.since)
         if want.waiting > changes:
             wants[zone] = _Want(now, want.waiting - changes, until=now + GRACE)
 
     def _forget(self) -> None:
-        """Forget hosted zones that did not ask again in time."""
+        """Forget zones that did not ask again in time."""
         now = self._clock.monotonic()
         for wants in (self._few, self._many):
             for zone in [zone for zone, want in wants.items() if want.until < now]:
