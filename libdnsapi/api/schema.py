@@ -8,6 +8,7 @@ from collections.abc import Callable
 from pydantic.config import JsonDict
 
 CLAIM_RULES = "x-claim-validations"
+_IMMUTABLE = "is immutable: create another object and delete this one"
 OPEN_OBJECT: JsonDict = {"x-kubernetes-preserve-unknown-fields": True}
 
 
@@ -42,14 +43,15 @@ def rule(expression: str, message: str, field: str = "", *, words: str = "") -> 
 
 def immutable(*fields: str) -> list[JsonDict]:
     """Return rules that forbid changes of these required JSON fields."""
-    return [
-        rule(
-            f"self.{field} == oldSelf.{field}",
-            f"{field} is immutable: create another object and delete this one",
-            field,
-        )
-        for field in fields
-    ]
+    return [rule(f"self.{field} == oldSelf.{field}", f"{field} {_IMMUTABLE}", field) for field in fields]
+
+
+def immutable_field(name: str) -> JsonDict:
+    """Return the additions for a required field that cannot change.
+
+    Use it in objects that are written often: for each `self.field`, the API server copies the schemas of all fields.
+    """
+    return validations(rule("self == oldSelf", f"{name} {_IMMUTABLE}"))
 
 
 def validations(*rules: JsonDict) -> JsonDict:

@@ -222,6 +222,9 @@ spec:
                 required:
                 - name
                 type: object
+                x-kubernetes-validations:
+                - message: 'zoneRef is immutable: create another object and delete this one'
+                  rule: self == oldSelf
               provider:
                 description: The Provider and version that options and adoption are written for. Immutable.
                 properties:
@@ -239,6 +242,9 @@ spec:
                 - name
                 - version
                 type: object
+                x-kubernetes-validations:
+                - message: 'provider is immutable: create another object and delete this one'
+                  rule: self == oldSelf
               type:
                 description: The record type. Immutable.
                 enum:
@@ -250,12 +256,18 @@ spec:
                 - CAA
                 - NS
                 type: string
+                x-kubernetes-validations:
+                - message: 'type is immutable: create another object and delete this one'
+                  rule: self == oldSelf
               name:
                 description: 'The owner name relative to the zone: "@" for the apex, "*" or "*.name" for wildcards.
                   Immutable.'
                 maxLength: 253
                 minLength: 1
                 type: string
+                x-kubernetes-validations:
+                - message: 'name is immutable: create another object and delete this one'
+                  rule: self == oldSelf
             required:
             - zoneRef
             - provider
@@ -263,18 +275,6 @@ spec:
             - name
             type: object
             x-kubernetes-validations:
-            - fieldPath: .zoneRef
-              message: 'zoneRef is immutable: create another object and delete this one'
-              rule: self.zoneRef == oldSelf.zoneRef
-            - fieldPath: .provider
-              message: 'provider is immutable: create another object and delete this one'
-              rule: self.provider == oldSelf.provider
-            - fieldPath: .type
-              message: 'type is immutable: create another object and delete this one'
-              rule: self.type == oldSelf.type
-            - fieldPath: .name
-              message: 'name is immutable: create another object and delete this one'
-              rule: self.name == oldSelf.name
             - fieldPath: .a
               message: a may be set only when type is A
               rule: '!has(self.a) || self.type == ''A'''

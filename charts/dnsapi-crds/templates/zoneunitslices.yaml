@@ -228,6 +228,9 @@ spec:
                       maxLength: 253
                       minLength: 1
                       type: string
+                      x-kubernetes-validations:
+                      - message: 'name is immutable: create another object and delete this one'
+                        rule: self == oldSelf
                     type:
                       description: The record type.
                       enum:
@@ -239,6 +242,9 @@ spec:
                       - CAA
                       - NS
                       type: string
+                      x-kubernetes-validations:
+                      - message: 'type is immutable: create another object and delete this one'
+                        rule: self == oldSelf
                     allowed:
                       type: boolean
                       description: 'False: kept as an ownership and cleanup entry only; omitted means true.'
@@ -251,13 +257,6 @@ spec:
                   - name
                   - type
                   type: object
-                  x-kubernetes-validations:
-                  - fieldPath: .name
-                    message: 'name is immutable: create another object and delete this one'
-                    rule: self.name == oldSelf.name
-                  - fieldPath: .type
-                    message: 'type is immutable: create another object and delete this one'
-                    rule: self.type == oldSelf.type
                 maxItems: 5000
                 type: array
                 x-kubernetes-list-map-keys:

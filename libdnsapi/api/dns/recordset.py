@@ -8,7 +8,7 @@ from libdnsapi.api.dns.notices import MAX_WARNINGS, Delegation, StatusWarning
 from libdnsapi.api.dns.references import FullRef, LocalRef, ProviderPublic, ProviderRef
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
-from libdnsapi.api.schema import CONDITIONS_LIST, immutable, rule, validations
+from libdnsapi.api.schema import CONDITIONS_LIST, immutable_field, rule, validations
 
 RECORD_SETS = ResourceType(GROUP, VERSION, "RecordSet", "recordsets")
 
@@ -36,19 +36,15 @@ _DELEGATION = [
 class RecordSetSpec(RecordContent):
     """Which record set, in which zone, with what content."""
 
-    model_config = ConfigDict(
-        json_schema_extra=validations(
-            *immutable("zoneRef", "provider", "type", "name"), *_ONLY_OWN_BODY, *_BODY_REQUIRED, *_DELEGATION
-        )
-    )
+    model_config = ConfigDict(json_schema_extra=validations(*_ONLY_OWN_BODY, *_BODY_REQUIRED, *_DELEGATION))
 
-    zone_ref: LocalRef
+    zone_ref: LocalRef = Field(json_schema_extra=immutable_field("zoneRef"))
     """The Zone; its namespace defaults to the RecordSet's. Immutable."""
-    provider: ProviderRef
+    provider: ProviderRef = Field(json_schema_extra=immutable_field("provider"))
     """The Provider and version that options and adoption are written for. Immutable."""
-    type: RecordType
+    type: RecordType = Field(json_schema_extra=immutable_field("type"))
     """The record type. Immutable."""
-    name: str = Field(min_length=1, max_length=253)
+    name: str = Field(min_length=1, max_length=253, json_schema_extra=immutable_field("name"))
     """The owner name relative to the zone: "@" for the apex, "*" or "*.name" for wildcards. Immutable."""
 
 

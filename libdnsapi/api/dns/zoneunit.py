@@ -10,7 +10,7 @@ from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH, HeldDeletions
 from libdnsapi.api.dns.references import FullRef, ProviderOutput, ProviderRef, ZoneDomain
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
-from libdnsapi.api.schema import CONDITIONS_LIST, OPEN_OBJECT, immutable, list_map, rule, validations
+from libdnsapi.api.schema import CONDITIONS_LIST, OPEN_OBJECT, immutable, immutable_field, list_map, rule, validations
 
 ZONE_UNITS = ResourceType(GROUP, VERSION, "ZoneUnit", "zoneunits")
 ITEMS_LIST = list_map("recordSetNamespace", "recordSetName")
@@ -35,17 +35,15 @@ class ZoneTarget(WireModel):
 class RecordSetItem(RecordContent):
     """The accepted desired state of one record set; also its ownership and cleanup entry."""
 
-    model_config = ConfigDict(json_schema_extra=validations(*immutable("name", "type")))
-
     record_set_namespace: str = Field(min_length=1, max_length=63)
     """The owner claim's namespace; part of the key."""
     record_set_name: str = Field(min_length=1, max_length=253)
     """The owner claim's name; part of the key."""
     observed_generation: int | None = Field(default=None, ge=0)
     """The claim's generation that this was built from."""
-    name: str = Field(min_length=1, max_length=253)
+    name: str = Field(min_length=1, max_length=253, json_schema_extra=immutable_field("name"))
     """The owner name relative to the zone."""
-    type: RecordType
+    type: RecordType = Field(json_schema_extra=immutable_field("type"))
     """The record type."""
     allowed: bool | None = None
     """False: kept as an ownership and cleanup entry only; omitted means true."""
