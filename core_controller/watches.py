@@ -108,11 +108,11 @@ class Mappers:
 
     def slice(self, change: Change[ZoneUnitSlice]) -> None:
         """Mark the names whose item or result changed; all names of a slice that has another owner now."""
-        old, new = change.old, change.new
-        known = new or old
+        old, new = change.old_partial, change.new
+        known = new or change.old
         if known is None:
             return
-        moved = old is not None and new is not None and old.owner_uid != new.owner_uid
+        moved = old is not None and new is not None and old.metadata.owner_references != new.metadata.owner_references
         self._ledger(known.unit_key, LedgerState(None if moved else change.before), LedgerState(change.after))
 
     def zone_class(self, change: Change[ZoneClass]) -> None:

@@ -79,16 +79,18 @@ class UnitMappers:
 
     def on_unit(self, change: Change[ZoneUnit]) -> None:
         """Enqueue the unit. If it is gone, enqueue the other units of its domain, which may wait for its zone."""
-        if is_news(change.old, change.new):
+        if is_news(change.old_partial, change.new):
             self._add(change.key)
         if change.new is None and change.old is not None:
             add_all(self._caches.units.store.by_index(BY_DOMAIN, change.old.spec.zone.domain_name), self._add)
 
     def on_slice(self, change: Change[ZoneUnitSlice]) -> None:
         """Enqueue the unit that owns the slice."""
-        adopted = (change.old and change.old.owner_uid) != (change.new and change.new.owner_uid)
-        if adopted or is_news(change.old, change.new):
-            add_all({each.unit_key for each in (change.old, change.new) if each is not None}, self._add)
+        old, new = change.old_partial, change.new
+        if old is None or new is None or old.metadata.uid != new.metadata.uid:
+            add_all({each.unit_key for each in (change.old, new) if each is not None}, self._add)
+        elif is_news(old, new) or old.metadata.owner_references != new.metadata.owner_references:
+            self._add(new.unit_key)
 
     def on_class(self, change: Change[ZoneClass]) -> None:
         """Enqueue the units of the class."""

@@ -31,11 +31,9 @@ class UseMappers:
 
         That is so when it has nothing at the provider any more, or when our finalizer was removed from it.
         """
-        if (
-            change.old is None
-            or not has_external(change.old)
-            or (has_external(change.new) and not self._let_go(change))
-        ):
+        if has_external(change.new) and not self._let_go(change):
+            return
+        if change.old is None or not has_external(change.old):
             return
         key = change.old.spec.zone.zone_class_ref.key
         self._add(UseKey(Used.ZONE_CLASS, key))
@@ -59,7 +57,7 @@ class UseMappers:
 
     def _let_go(self, change: Change[ZoneUnit]) -> bool:
         """Return True if our finalizer was removed from a unit."""
-        return self._is_held(change.old) and not self._is_held(change.new)
+        return not self._is_held(change.new) and self._is_held(change.old)
 
     def _is_held(self, unit: ZoneUnit | None) -> bool:
         return unit is not None and self._finalizer in unit.metadata.finalizers

@@ -8,12 +8,13 @@ import contextlib
 from collections import OrderedDict
 from collections.abc import Callable
 from functools import cached_property
-from typing import Generic, Protocol, TypeVar
+from typing import Generic, Protocol, TypedDict, TypeVar
 
+import msgspec
 from prometheus_client import Counter
 from pydantic import ValidationError
 
-from libdnsapi.api.meta import KubernetesObject, ObjectKey
+from libdnsapi.api.meta import KubernetesObject, ObjectKey, PartialObject
 from libdnsapi.runtime.errors import UndecodableError
 from libdnsapi.runtime.shelf import Entry, Indexers, Shelf, Trim
 
@@ -53,6 +54,12 @@ class RawEntry(Entry):
         self.raw = raw
 
 
+class _Head(TypedDict, total=False):
+    apiVersion: str
+    kind: str
+    metadata: object
+
+
 class Change(Generic[T]):
     """A change of one object. `old` is None for a new object, `new` for a removed one.
 
@@ -74,6 +81,13 @@ class Change(Generic[T]):
     def old(self) -> T | None:
         """The object before the change. None if its bytes did not fit the model; `before` is None then, too."""
         return self._old()
+
+    @cached_property
+    def old_partial(self) -> PartialObject | None:
+        """Only the metadata of `old`. For a large object, this is much faster."""
+        if self.before is None:
+            return None
+        return PartialObject.model_validate(msgspec.json.decode(self.before, type=_Head))
 
 
 Listener = Callable[[Change[T]], None]
