@@ -53,9 +53,16 @@ class Arrivals:
                     self._at.setdefault((record.name.rstrip("."), record.ttl), batch.time)
 
 
-def await_programmed(kube: Kube, kind: str) -> None:
-    """Wait until all claims of a kind are Programmed. It polls only the newest open one: lists slow the server down."""
-    while waiting := [one["metadata"] for one in kube.list(DNS, kind, NAMESPACE) if not is_true(one, "Programmed")]:
+def await_programmed(kube: Kube, kind: str) -> float:
+    """Wait until all claims of a kind are Programmed; return the time of day at which the list began that shows it.
+
+    It polls only the newest open claim, because lists slow the server down.
+    """
+    while True:
+        listed_at = time.time()
+        waiting = [one["metadata"] for one in kube.list(DNS, kind, NAMESPACE) if not is_true(one, "Programmed")]
+        if not waiting:
+            return listed_at
         name = max(waiting, key=lambda metadata: metadata["creationTimestamp"])["name"]
         read = partial(kube.get, DNS, kind, NAMESPACE, name)
         eventually(read, lambda one: is_true(one, "Programmed"), within=LIMIT, what=f"{kind} {name} Programmed")

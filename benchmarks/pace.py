@@ -67,8 +67,7 @@ class Bench:
         seconds = round(last - started, 1)
         goal = IN_ROUTE53.get(self.records)
         self.row(f"{count} objects created until all are in Route 53", goal, seconds=seconds)
-        await_programmed(self.kube, "RecordSet")
-        later = round(time.time() - last, 1)
+        later = round(await_programmed(self.kube, "RecordSet") - last, 1)
         self.row("the same, until all say Programmed", PROGRAMMED_AFTER, seconds_later=later)
         calls = self.found.emulator.calls()
         figures: dict[str, JsonValue] = {"calls": sum(calls.values()), "route53_calls": dict(calls)}
