@@ -197,6 +197,6 @@ def _facts(
         return None
     facts = read_object(model, domain, reader, memory.records or NOTHING_SEEN, memory.uid)
     if known is None or (known[1].generation, known[1].foreign) != (facts.generation, facts.foreign):
-        memory.arrived_at = now
+        memory.arrived_at, memory.unplanned = now, True
     memory.ledger[key] = (version, facts)
     return facts

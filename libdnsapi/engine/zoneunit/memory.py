@@ -4,7 +4,7 @@ Safety does not depend on it. After a restart, everything is read again.
 """
 
 from dataclasses import dataclass, field
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
@@ -109,6 +109,8 @@ class ZoneMemory:
     """Changes that are complete at the provider, with the names that must be read again."""
     ask_at: datetime | None = None
     """When to ask about the oldest pending change. None: now, if there is one."""
+    took: timedelta | None = None
+    """The shortest time after which a change was found complete, since the zone last had no pending change."""
     decided_at: dict[str, datetime] = field(default_factory=dict)
     """For changes without an answer: when the provider has certainly applied or dropped them."""
 
@@ -142,6 +144,8 @@ class ZoneMemory:
     """Ledger objects that this process has already compared with the live ledger."""
     arrived_at: datetime | None = None
     """When the ledger's spec last changed."""
+    unplanned: bool = False
+    """True from a change of the ledger's spec until the next plan."""
     circumstances: tuple[object, ...] = ()
     """The inputs of failed calls. When they change, these calls are tried again at once."""
     sent_at: datetime | None = None

@@ -117,7 +117,7 @@ def _state(snapshot: ZoneSnapshot, plan: Plan, key: ObjectKey) -> str:
         return "withheld"
     fact = said.programmed if said is not None and said.programmed is not None else item.facts.programmed
     if fact is None or fact.status == ConditionStatus.UNKNOWN:
-        return "unknown"
+        return "pending" if key in plan.status.in_bulk else "unknown"
     if fact.status == ConditionStatus.TRUE:
         return "programmed"
     return _WAITING.get(fact.reason, "failed")

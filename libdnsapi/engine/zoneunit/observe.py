@@ -61,7 +61,9 @@ class Observer:
         memory.within = isinstance(step, Managed) and bool(snapshot.state.zone_id)
         if not memory.within:
             return
-        look = Look(lambda: self._is_outdated(snapshot, memory))
+        # An edit that came before this look may need the doubtful names, but not a question for each pending change.
+        edit_waits = memory.unplanned and not memory.doubtful and len(snapshot.state.pending_record_set_changes) > 1
+        look = Look(lambda: edit_waits or self._is_outdated(snapshot, memory))
         await _see_changes(snapshot, memory, service, look)
         if _is_due(snapshot, memory):
             await self._refresh(snapshot, memory, service, look)
@@ -193,8 +195,10 @@ async def _see_changes(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Serv
     _count_lost_answers(snapshot, memory)
     if memory.ask_at is not None and snapshot.now < memory.ask_at:
         return
-    memory.ask_at, took = None, None
+    memory.ask_at = None
     pending = [(ref, change) for ref, change in _in_flight(snapshot.state) if ref not in memory.settled]
+    if not pending:
+        memory.took = None
     for ref, change in pending:
         if change.id not in WITHOUT_ID and not look.goes_on():
             memory.ask_at = snapshot.now
@@ -202,10 +206,10 @@ async def _see_changes(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Serv
         age = snapshot.now - change.submitted_at
         if await _is_over(change.id, memory, service, _priority(snapshot)):
             memory.settle(ref, _names(change, snapshot))
-            took = age
+            memory.took = min(age, memory.took or age)
             continue
         newest = snapshot.now - pending[-1][1].submitted_at
-        memory.ask_at = earliest(memory.ask_at, snapshot.now + pause_after(age, newest, took, snapshot.settings))
+        memory.ask_at = earliest(memory.ask_at, snapshot.now + pause_after(age, newest, memory.took, snapshot.settings))
         if age < snapshot.settings.propagation:
             return
 
@@ -219,10 +223,11 @@ def _priority(snapshot: ZoneSnapshot) -> Priority:
 def pause_after(oldest: timedelta, newest: timedelta, took: timedelta | None, settings: ZoneUnitSettings) -> timedelta:
     """Return how long to wait before asking again about pending changes.
 
-    `took` is how long the last completed change needed; the newest one probably needs as long. Without `took`, the wait
-    grows each time.
+    `took` is how long other changes needed; the newest one probably needs as long. Without `took`, or if the oldest one
+    needs longer, the wait grows each time.
     """
-    wait = 2 * oldest if took is None else took - newest
+    overdue = oldest - (took or timedelta())
+    wait = took - newest if took is not None and oldest < took else 2 * overdue
     return min(max(wait, settings.change_poll_first), settings.change_poll_limit)
 
 

@@ -120,6 +120,7 @@ class ZoneUnitReconciler:
         observation = await self._observe(snapshot, memory, service)
         snapshot = await self._newest(snapshot, memory)
         plan = make_plan(snapshot, observation)
+        memory.unplanned = False
         memory.attention.note_decided(snapshot.objects, plan.open_names)
         if plan.waiting is not None and service is not None:
             plan = submit(plan, plan.waiting, allowance(service.allowance, plan.waiting), snapshot.now)

@@ -30,10 +30,16 @@ class LedgerWriter:
     async def write_slices(self, snapshot: ZoneSnapshot, plan: StatusPlan) -> bool:
         """Write the changed statuses of slices, a few at a time. After all tries, raise the first error.
 
-        A slice with only minor changes is not written yet. A slice that is written gets all its changes.
+        A slice with only minor changes is not written yet, and neither is a new slice of a bulk. A slice that is
+        written gets all its changes.
         """
         touched = {place for key, said in plan.items.items() if not said.minor for place in snapshot.items[key].places}
         waits = {place for key, said in plan.items.items() if said.minor for place in snapshot.items[key].places}
+        waits.update(
+            held.key
+            for held in snapshot.objects.values()
+            if not held.observed_generation and not plan.in_bulk.isdisjoint(held.by_key)
+        )
         slots = asyncio.Semaphore(CONCURRENT_WRITES)
 
         async def write(held: LedgerObject) -> bool:

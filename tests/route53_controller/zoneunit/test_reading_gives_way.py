@@ -200,3 +200,20 @@ def test_a_change_is_over_when_its_own_names_were_read() -> None:
     memory.doubtful = {"b.example.com"}
     world = World()
     assert memory.observation(world.clock.now()).settled == {"C1"}
+
+
+async def test_a_change_that_came_before_the_first_question_waits_for_that_one_only() -> None:
+    world = World()
+    await world.run()
+    world.route53.auto_insync = False
+    for count in range(1, 6):
+        await world.set_items(*many()[:count])
+        world.clock.jump(timedelta(seconds=1))
+        await world.step()
+    world.clock.jump(timedelta(seconds=15))
+    world.route53.auto_insync = True
+    await world.set_items(*many()[:6])
+    journal = Journal(world, "", world.set_items)
+    await world.run()
+    assert journal.calls[:2] == ["state", "change"]
+    assert set(world.all_programmed().values()) == {"True Programmed"}

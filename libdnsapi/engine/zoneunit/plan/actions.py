@@ -113,6 +113,8 @@ class StatusPlan:
     """Deletions that wait for a confirmation, if this plan checked them."""
     request: str | None = None
     """The reconcile request that was answered. None: not known yet."""
+    in_bulk: frozenset[ObjectKey] = frozenset()
+    """Pending items that get no status yet (see `bulks`)."""
 
 
 @dataclass(frozen=True, slots=True)

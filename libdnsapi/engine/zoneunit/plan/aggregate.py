@@ -3,19 +3,20 @@
 It is True if the zone and all records are programmed; False wins over Unknown.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import ZONE_UNIT_REASONS, Reason, is_known
 from libdnsapi.engine.zoneunit.plan.actions import ZoneOutcome
-from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome
+from libdnsapi.engine.zoneunit.plan.outcomes import PENDING_MESSAGE, RecordOutcome
 from libdnsapi.engine.zoneunit.snapshot import Fact, Item
 
 _TRUE = ConditionStatus.TRUE.value
 _ZONE = ObjectKey("", "")
 """The key for the zone itself. It sorts before all record sets."""
 _OPEN = Fact(ConditionStatus.UNKNOWN, Reason.RECONCILING, "not known yet.", 0)
+_PENDING = Fact(ConditionStatus.FALSE, Reason.PROVIDER_CHANGE_PENDING, PENDING_MESSAGE, 0)
 ALL_MESSAGE = "The zone and all its record sets are live as desired."
 
 
@@ -25,13 +26,15 @@ def aggregate(
     items: Mapping[ObjectKey, Item],
     outcomes: Mapping[ObjectKey, RecordOutcome],
     generation: int,
+    in_bulk: Iterable[ObjectKey] = (),
 ) -> Fact:
     """Return the unit's Programmed condition.
 
     `zone_programmed` and `outcomes` are the new conditions of the zone and of changed items. `items` needs to contain
-    only items that may not be programmed.
+    only items that may not be programmed. `in_bulk` are pending items without a status.
     """
     targets = [(_ZONE, _zone_fact(zone, zone_programmed)), *_record_targets(items, outcomes)]
+    targets += [(key, _PENDING) for key in in_bulk if key not in outcomes]
     for wanted in (ConditionStatus.FALSE.value, ConditionStatus.UNKNOWN.value):
         failing = {key: fact for key, fact in targets if fact.status == wanted}
         if failing:

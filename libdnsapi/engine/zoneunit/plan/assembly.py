@@ -54,9 +54,9 @@ def assemble(
         if key in snapshot.items and not outcomes.says_nothing_new(snapshot.items[key], said)
     }
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
-    total = aggregate(zone, programmed, snapshot.unsteady(news), news, snapshot.unit.metadata.generation)
+    total = aggregate(zone, programmed, snapshot.unsteady(news), news, snapshot.unit.metadata.generation, work.in_bulk)
     return Plan(
-        status=StatusPlan(work.state, zone, news, total, work.held, observation.request),
+        status=StatusPlan(work.state, zone, news, total, work.held, observation.request, work.in_bulk),
         actions=tuple(work.actions),
         notices=tuple(work.notices),
         wake_at=earliest(work.wake_at, _parameters_at(snapshot), *_holds(observation), observation.next_read),

@@ -86,6 +86,8 @@ class NameContext:
     """The error if the credentials do not allow reading the state of pending changes."""
     quiet: timedelta = timedelta()
     """A change is reported in the status only if it has been pending for this long."""
+    in_bulk: frozenset[ObjectKey] = frozenset()
+    """Pending items that get no status yet (see `bulks`)."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -336,6 +338,8 @@ def _say_in_flight(item: Item, change: PendingChange, digest: str, draft: NameDr
         draft.say(item, outcomes.unconfirmed(item), item.facts.mark)
     elif not item.leaving and digest != item.digest:
         draft.say(item, _overtaken(item), item.facts.mark)
+    elif item.key in context.in_bulk:
+        return
     elif timedelta() <= context.now - change.submitted_at < context.quiet:
         draft.outcomes[item.key] = outcomes.under_way(item)
         draft.retry_at = earliest(change.submitted_at + context.quiet, draft.retry_at)

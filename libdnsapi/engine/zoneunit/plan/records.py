@@ -76,8 +76,8 @@ def _waits_for_its_change(items: Sequence[Item], draft: NameDraft, context: Name
     """Return True if nothing is left to do at a name until its pending changes are complete."""
     if draft.retry_at is not None or context.denied is not None or draft.name in context.doubtful:
         return False
-    return all(
-        item.key in context.in_flight and outcomes.says_nothing_new(item, draft.outcomes[item.key]) for item in items
+    return all(item.key in context.in_flight for item in items) and all(
+        outcomes.says_nothing_new(item, draft.outcomes[item.key]) for item in items if item.key in draft.outcomes
     )
 
 

@@ -33,6 +33,8 @@ class ZoneWork:
     """Deletions that wait until the Zone's owner confirms them."""
     open_removals: bool = False
     """True if a record set that must be deleted still exists, or its deletion is pending."""
+    in_bulk: frozenset[ObjectKey] = frozenset()
+    """Pending items that get no status yet (see `bulks`)."""
 
 
 def paused(snapshot: ZoneSnapshot) -> bool:

@@ -10,6 +10,7 @@ from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit.attention import at_names
 from libdnsapi.engine.zoneunit.plan.actions import Notice
+from libdnsapi.engine.zoneunit.plan.bulks import unreported
 from libdnsapi.engine.zoneunit.plan.names import NameContext, own_mark, owns, simple
 from libdnsapi.engine.zoneunit.plan.outcomes import outcome, short_hash
 from libdnsapi.engine.zoneunit.plan.records import RecordPlan, decide_records
@@ -37,9 +38,10 @@ def work_on_records(
         return
     drop_settled(snapshot, observation, work)
     work.state = _with_restore(snapshot, work)
-    found = at_names(_open_names(snapshot, observation, leaving), snapshot.objects, snapshot.items)
+    work.in_bulk, due = unreported(snapshot, observation)
+    found = at_names(_open_names(snapshot, observation, leaving, due), snapshot.objects, snapshot.items)
     items = [item for at_name in found.values() for item in at_name]
-    context = name_context(snapshot, observation, work.state, items, serving=serving, leaving=leaving)
+    context = name_context(snapshot, observation, work, items, serving=serving, leaving=leaving)
     plan = decide_records(found, context)
     work.open_names = frozenset(plan.open_names)
     work.items.update(plan.outcomes)
@@ -53,12 +55,12 @@ def work_on_records(
 
 
 def _open_names(
-    snapshot: ZoneSnapshot, observation: Observation, leaving: frozenset[ObjectKey]
+    snapshot: ZoneSnapshot, observation: Observation, leaving: frozenset[ObjectKey], due: frozenset[str]
 ) -> frozenset[str] | None:
     """Return the names that may need a decision. None: all."""
     if snapshot.open_names is None or observation.fresh is None or leaving or _denied(observation.reading):
         return None
-    names = snapshot.open_names | observation.fresh | observation.doubtful
+    names = snapshot.open_names | observation.fresh | observation.doubtful | due
     if len(snapshot.items) == sum(len(held.items) for held in snapshot.objects.values()):
         return names
     return names.union(item.name for item in snapshot.restless.values() if len(item.places) > 1)
@@ -87,7 +89,7 @@ def _keep_ownership(snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork
 def name_context(
     snapshot: ZoneSnapshot,
     observation: Observation,
-    state: UnitState,
+    work: ZoneWork,
     items: Collection[Item],
     *,
     serving: bool,
@@ -106,12 +108,13 @@ def name_context(
         left=changes.left,
         rejections=observation.rejections or {},
         repeats=observation.repeats or {},
-        covered=_covered(snapshot, state),
+        covered=_covered(snapshot, work.state),
         leaving=leaving,
         serving=serving,
         partial=bool(snapshot.foreign),
         denied=_denied(observation.reading),
         quiet=snapshot.settings.pending_quiet,
+        in_bulk=work.in_bulk,
     )
 
 

@@ -79,6 +79,7 @@ class Rush:
         self._waiting: dict[ObjectKey, ChangeGroup] = {}
         self._state = UnitState(zone_id=ZONE_ID)
         self._ask_at: float | None = None
+        self._took: timedelta | None = None
         self._arrived_at: datetime | None = None
 
     def run(self, arrivals: Iterable[Arrival]) -> float:
@@ -155,17 +156,17 @@ class Rush:
         """Ask about the oldest change and, while one is over, about the next; those that are over leave the state."""
         if self._ask_at is None or self._ask_at > self._seconds:
             return
-        self._ask_at, took = None, None
+        self._ask_at = None
         left = list(self._state.pending_record_set_changes)
         while left:
             self.asked += 1
             age = self._clock.now() - left[0].submitted_at
             if age.total_seconds() < self.insync:
                 newest = self._clock.now() - left[-1].submitted_at
-                self._ask_at = self._seconds + pause_after(age, newest, took, SETTINGS).total_seconds()
+                self._ask_at = self._seconds + pause_after(age, newest, self._took, SETTINGS).total_seconds()
                 break
-            took = age
             del left[0]
+            self._took = min(age, self._took or age) if left else None
         self._state = self._state.with_changes(tuple(left))
 
 
