@@ -31,9 +31,10 @@ from libdnsapi.runtime.errors import ConflictError, DnsapiError, InvalidError, N
 from libdnsapi.runtime.events import EventRecorder
 from libdnsapi.runtime.kubernetes import Kubernetes
 
-CONCURRENT_WRITES = 16
+CONCURRENT_WRITES = 8
+"""With more, a busy API server takes longer for the ledger writes that edits wait for."""
 FEW_WRITES = 4
-"""Stages of up to this size have slots of their own, so that a small change never waits behind a bulk."""
+"""Stages with this few requests have slots of their own, so that a small change never waits behind a bulk."""
 LEDGER_STAGES: tuple[type, ...] = (CreateUnit, EditLedger, DeleteLedger)
 STATUSES = (WriteZoneStatus, WriteRecordSetStatus)
 
@@ -114,7 +115,8 @@ class CoreApplier:
 
     async def _stage(self, unit: ObjectKey, actions: Sequence[Action]) -> list[Failure]:
         """Carry out actions at the same time; return those that failed."""
-        slots = self._few if len(actions) <= FEW_WRITES else self._many
+        requests = sum(not isinstance(action, WriteRecordSetStatus) for action in actions)
+        slots = self._few if requests <= FEW_WRITES else self._many
         writes = (self._guarded(unit, action, slots) for action in actions)
         results = await asyncio.gather(*writes, return_exceptions=True)
         for result in results:

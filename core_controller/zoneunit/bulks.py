@@ -4,7 +4,7 @@ The API server needs as long for a status as for the claim itself, and the ledge
 bulk
 
 - no status says that a record set is being published: its result says both, or some minutes pass;
-- results wait until the bulk grows no more, for a minute at most;
+- results wait until the bulk grows no more, nor that of their namespace in another Zone, for a minute at most;
 - Events on the Zone tell the progress, not Events on each claim.
 
 A bulk begins when more than twenty record sets of a Zone change at once; every two seconds one more may change without
@@ -47,6 +47,8 @@ class Bulks:
     def __init__(self) -> None:
         """Start with none."""
         self._zones: dict[ObjectKey, _Bulk] = {}
+        self._joined_at: dict[str, float] = {}
+        """By namespace: when one of its claims last joined a bulk."""
 
     def joined(self, zone: ObjectKey, claim: ObjectKey, now: float) -> bool:
         """Note that a claim's record set is being published; return whether it is in a bulk."""
@@ -58,7 +60,7 @@ class Bulks:
                 bulk.size, bulk.told_at = 0, now
             bulk.open.add(claim)
             bulk.size += 1
-            bulk.joined_at = now
+            bulk.joined_at = self._joined_at[claim.namespace] = now
         return True
 
     def left(self, zone: ObjectKey, claim: ObjectKey) -> bool:
@@ -80,7 +82,7 @@ class Bulks:
     def hold(self, zone: ObjectKey, claim: ObjectKey, now: float) -> timedelta:
         """Return how long the result of a claim waits; no time if its bulk grows no more."""
         bulk = self._zones[zone]
-        if not _grows(bulk, now):
+        if not self._grows(bulk, claim, now):
             return timedelta()
         bulk.held.setdefault(claim, now)
         return LULL if next(iter(bulk.held)) == claim else LONGEST
@@ -91,7 +93,7 @@ class Bulks:
         if bulk is None or claim not in bulk.held:
             return ()
         is_first = next(iter(bulk.held)) == claim
-        if is_first and _grows(bulk, now) and now - bulk.held[claim] < LONGEST.total_seconds():
+        if is_first and self._grows(bulk, claim, now) and now - bulk.held[claim] < LONGEST.total_seconds():
             return None
         del bulk.held[claim]
         others = tuple(bulk.held) if is_first else ()
@@ -99,6 +101,5 @@ class Bulks:
             bulk.held.clear()
         return others
 
-
-def _grows(bulk: _Bulk, now: float) -> bool:
-    return now - bulk.joined_at < LULL.total_seconds()
+    def _grows(self, bulk: _Bulk, claim: ObjectKey, now: float) -> bool:
+        return now - max(bulk.joined_at, self._joined_at[claim.namespace]) < LULL.total_seconds()

@@ -146,6 +146,8 @@ class ZoneMemory:
     """When the ledger's spec last changed."""
     unplanned: bool = False
     """True from a change of the ledger's spec until the next plan."""
+    sends_next: bool = False
+    """True while a small change waits a moment for the budget."""
     circumstances: tuple[object, ...] = ()
     """The inputs of failed calls. When they change, these calls are tried again at once."""
     sent_at: datetime | None = None

@@ -7,8 +7,7 @@ Reading a zone's content takes at least one call. If the ledger changes meanwhil
 A user's change therefore waits for one call at most.
 """
 
-from collections.abc import Callable, Iterator
-from datetime import timedelta
+from collections.abc import Callable
 
 from libdnsapi.engine.adapter import Priority, Service
 from libdnsapi.engine.errors import Failure, ServiceError
@@ -17,19 +16,16 @@ from libdnsapi.engine.zoneunit.ledger import share
 from libdnsapi.engine.zoneunit.listing import RecordListing
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.plan.provider_zone import GetZone, ListZones, Managed, Refused, Step, zone_step
-from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot, ZoneUnitSettings, earliest
-from libdnsapi.engine.zoneunit.state import WITHOUT_ID, ZONE_CHANGE, PendingChange, PendingZoneChange, UnitState
+from libdnsapi.engine.zoneunit.polling import see_changes, verifying
+from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot
 from libdnsapi.runtime.backoff import Random, doubled
-
-NEWS = timedelta(seconds=1)
-"""How long an edit counts as new."""
 
 
 class Observer:
     """Updates the memory of a zone with as few calls as possible."""
 
     def __init__(self, random: Random, is_outdated: Callable[[ZoneSnapshot, ZoneMemory], bool]) -> None:
-        """Store the parts. `random` spreads the drift checks over time.
+        """Store the parts. `random` spreads drift checks and questions over time.
 
         `is_outdated` returns True if the ledger has changed since a snapshot.
         """
@@ -61,10 +57,10 @@ class Observer:
         memory.within = isinstance(step, Managed) and bool(snapshot.state.zone_id)
         if not memory.within:
             return
-        # An edit that came before this look may need the doubtful names, but not a question for each pending change.
-        edit_waits = memory.unplanned and not memory.doubtful and len(snapshot.state.pending_record_set_changes) > 1
-        look = Look(lambda: edit_waits or self._is_outdated(snapshot, memory))
-        await _see_changes(snapshot, memory, service, look)
+        look = Look(lambda: self._is_outdated(snapshot, memory))
+        needs_reading = bool(memory.doubtful) or memory.records is None
+        if not await see_changes(snapshot, memory, service, look.goes_on, self._random) and not needs_reading:
+            return
         if _is_due(snapshot, memory):
             await self._refresh(snapshot, memory, service, look)
         elif memory.doubtful and memory.records is not None:
@@ -190,89 +186,9 @@ async def _check_account(snapshot: ZoneSnapshot, service: Service) -> None:
         raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, message)
 
 
-async def _see_changes(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look) -> None:
-    """Ask about the pending changes, the oldest first, until one is not complete. They end roughly in this order."""
-    _count_lost_answers(snapshot, memory)
-    if memory.ask_at is not None and snapshot.now < memory.ask_at:
-        return
-    memory.ask_at = None
-    pending = [(ref, change) for ref, change in _in_flight(snapshot.state) if ref not in memory.settled]
-    if not pending:
-        memory.took = None
-    for ref, change in pending:
-        if change.id not in WITHOUT_ID and not look.goes_on():
-            memory.ask_at = snapshot.now
-            return
-        age = snapshot.now - change.submitted_at
-        if await _is_over(change.id, memory, service, _priority(snapshot)):
-            memory.settle(ref, _names(change, snapshot))
-            memory.took = min(age, memory.took or age)
-            continue
-        newest = snapshot.now - pending[-1][1].submitted_at
-        memory.ask_at = earliest(memory.ask_at, snapshot.now + pause_after(age, newest, memory.took, snapshot.settings))
-        if age < snapshot.settings.propagation:
-            return
-
-
-def _priority(snapshot: ZoneSnapshot) -> Priority:
-    """Return the priority of verifying calls. After a new edit it is high, because the edit waits for them."""
-    has_news = snapshot.arrived_at is not None and snapshot.now - snapshot.arrived_at < NEWS
-    return Priority.USER if has_news else Priority.VERIFY
-
-
-def pause_after(oldest: timedelta, newest: timedelta, took: timedelta | None, settings: ZoneUnitSettings) -> timedelta:
-    """Return how long to wait before asking again about pending changes.
-
-    `took` is how long other changes needed; the newest one probably needs as long. Without `took`, or if the oldest one
-    needs longer, the wait grows each time.
-    """
-    overdue = oldest - (took or timedelta())
-    wait = took - newest if took is not None and oldest < took else 2 * overdue
-    return min(max(wait, settings.change_poll_first), settings.change_poll_limit)
-
-
-def _in_flight(state: UnitState) -> Iterator[tuple[str, PendingChange | PendingZoneChange]]:
-    """Yield the pending changes that have an answer, the oldest first."""
-    if state.pending_zone_change is not None and state.pending_zone_change.id:
-        yield ZONE_CHANGE, state.pending_zone_change
-    yield from ((change.ref, change) for change in state.pending_record_set_changes if change.id)
-
-
-def _count_lost_answers(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
-    """Mark changes without an answer as decided when their calls can no longer take effect."""
-    for change in snapshot.state.pending_record_set_changes:
-        if change.id or change.ref in memory.settled:
-            memory.decided_at.pop(change.ref, None)
-            continue
-        # Another process with another clock may have sent it.
-        over_at = min(change.submitted_at, snapshot.now) + snapshot.settings.unconfirmed_wait
-        if snapshot.now >= memory.decided_at.setdefault(change.ref, over_at):
-            memory.settle(change.ref, _names(change, snapshot), confirmed=False)
-
-
-async def _is_over(change_id: str, memory: ZoneMemory, service: Service, priority: Priority) -> bool:
-    """Return True if the provider has propagated a change, or no longer knows it."""
-    if change_id in WITHOUT_ID:
-        return True
-    try:
-        return await service.is_over(memory.zone_id, change_id, priority=priority)
-    except ServiceError as error:
-        if error.failure is not Failure.NO_SUCH_CHANGE:
-            raise
-        return True
-
-
-def _names(change: PendingChange | PendingZoneChange, snapshot: ZoneSnapshot) -> frozenset[str]:
-    """Return the names that a change affects."""
-    if isinstance(change, PendingZoneChange):
-        return frozenset()
-    contents = change.contents
-    return frozenset(item.name for item in snapshot.items.values() if item.hash in contents)
-
-
 async def _see_doubtful(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look) -> None:
     records = memory.records if memory.records is not None else {}
-    priority = _priority(snapshot)
+    priority = verifying(snapshot)
     found = dict(await service.look_up(memory.zone_id, memory.doubtful, len(records), look.goes_on, priority))
     there = at_names(found, snapshot.objects, snapshot.items)
     share((item for items in there.values() for item in items), found)

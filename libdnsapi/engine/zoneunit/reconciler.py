@@ -27,7 +27,7 @@ from libdnsapi.engine.zoneunit.plan.acceptance import Extent, accept, in_scope
 from libdnsapi.engine.zoneunit.plan.actions import Plan
 from libdnsapi.engine.zoneunit.plan.cleanup import needs_provider
 from libdnsapi.engine.zoneunit.plan.program import make_plan
-from libdnsapi.engine.zoneunit.plan.sending import allowance, submit
+from libdnsapi.engine.zoneunit.plan.sending import allowance, is_imminent, submit
 from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot, ZoneUnitSettings
 from libdnsapi.engine.zoneunit.stores import BY_UNIT, Stores
 from libdnsapi.engine.zoneunit.writes import LedgerWriter
@@ -120,10 +120,14 @@ class ZoneUnitReconciler:
         observation = await self._observe(snapshot, memory, service)
         snapshot = await self._newest(snapshot, memory)
         plan = make_plan(snapshot, observation)
-        memory.unplanned = False
+        memory.unplanned = memory.sends_next = False
         memory.attention.note_decided(snapshot.objects, plan.open_names)
         if plan.waiting is not None and service is not None:
-            plan = submit(plan, plan.waiting, allowance(service.allowance, plan.waiting), snapshot.now)
+            allowed = allowance(service.allowance, plan.waiting)
+            if is_imminent(plan, allowed):
+                memory.sends_next = True
+                return replace(plan, wake_at=snapshot.now + allowed.wait), False
+            plan = submit(plan, plan.waiting, allowed, snapshot.now)
         self._metrics.note(snapshot, observation, plan)
         return plan, await self._applier.apply(snapshot, plan, memory, service)
 

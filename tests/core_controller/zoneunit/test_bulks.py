@@ -105,14 +105,15 @@ async def test_changes_that_come_now_and_then_are_all_told_at_once(office: Offic
     assert office.writes == 2 * MANY
 
 
-async def test_results_wait_until_no_more_of_the_bulk_comes(office: Office) -> None:
+@pytest.mark.parametrize("growing", [BULK, OTHER], ids=["in the same Zone", "in another Zone"])
+async def test_results_wait_until_no_more_of_the_bulk_comes(office: Office, growing: ObjectReference) -> None:
     for number in range(MANY):
         office.say(f"r{number}", UNDER_WAY)
     early = [f"r{number}" for number in range(100, MANY)]
     for name in early:
         office.say(name, DONE)
     for number in range(200):
-        office.say(f"more-{number}", UNDER_WAY)
+        office.say(f"more-{number}", UNDER_WAY, growing)
         await office.clock.advance(timedelta(seconds=0.1))
     assert office.written(DONE) == 0
     await office.clock.advance(timedelta(seconds=6))

@@ -81,12 +81,18 @@ async def test_every_name_is_handed_on_in_time_and_then_nothing_runs(arrivals: A
     assert arrivals.queue.view(0).delayed == 0
 
 
-async def test_an_edit_does_not_wait_for_the_finalizers_of_another_zone(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("edits", [1, 10])
+async def test_an_edit_does_not_wait_for_the_finalizers_of_another_zone(
+    monkeypatch: pytest.MonkeyPatch, edits: int
+) -> None:
     world, other = World(), ObjectKey(ZONE.namespace, "other")
-    world.put(*platform(), zone(), zone(other, domainName="example.org"), record_set("www"))
+    world.put(
+        *platform(), zone(), zone(other, domainName="example.org"), *(record_set(f"www{n}") for n in range(edits))
+    )
     await world.settle()
     world.put(*(record_set(f"bulk-{number}", zoneRef={"name": other.name}) for number in range(50)))
-    await world.edit(RECORD_SETS, ObjectKey(ZONE.namespace, "www"), {"spec": {"ttl": 61}})
+    for n in range(edits):
+        await world.edit(RECORD_SETS, ObjectKey(ZONE.namespace, f"www{n}"), {"spec": {"ttl": 61}})
     await world.sync()
     began = asyncio.Event()
 
@@ -100,4 +106,4 @@ async def test_an_edit_does_not_wait_for_the_finalizers_of_another_zone(monkeypa
         await began.wait()
         await world.reconciler.reconcile(ZONE)
         bulk.cancel()
-    assert [item.ttl for item in world.unit(ZONE).spec.record_sets] == [61]
+    assert [item.ttl for item in world.unit(ZONE).spec.record_sets] == [61] * edits

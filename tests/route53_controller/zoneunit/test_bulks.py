@@ -6,8 +6,8 @@ import pytest
 
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine.zoneunit.observe import pause_after
 from libdnsapi.engine.zoneunit.plan.bulks import BULK, OVERDUE
+from libdnsapi.engine.zoneunit.polling import pause_after
 from tests.route53_controller.zoneunit.test_sending import SLICE, with_slice
 from tests.route53_controller.zoneunit.world import SETTINGS, World, a, leaving
 

@@ -217,3 +217,22 @@ async def test_a_change_that_came_before_the_first_question_waits_for_that_one_o
     await world.run()
     assert journal.calls[:2] == ["state", "change"]
     assert set(world.all_programmed().values()) == {"True Programmed"}
+
+
+async def test_nothing_is_written_or_asked_while_an_edit_waits_a_moment_for_the_budget() -> None:
+    world = World()
+    await world.run()
+    await world.set_items(a("old"))
+    await world.step()
+    world.clock.jump(world.settings.change_poll_first - timedelta(seconds=0.1))
+    world.route53.budget, world.route53.budget_wait = 0, timedelta(seconds=0.2)
+    await world.set_items(a("old"), a("new"))
+    world.quiet()
+    journal = Journal(world, "", world.set_items)
+    assert await world.step() == world.route53.budget_wait
+    assert not world.kubernetes.writes()
+    world.clock.jump(world.route53.budget_wait)
+    world.route53.budget = 10
+    await world.run()
+    assert journal.calls[:2] == ["change", "state"]
+    assert world.all_programmed() == {"old": "True Programmed", "new": "True Programmed"}

@@ -26,6 +26,7 @@ SMALL = 20
 """Up to this number, the waiting record sets of a namespace count as a small change."""
 A_CHANGE = timedelta(seconds=0.1)
 LULL = timedelta(seconds=1)
+IMMINENT = timedelta(seconds=0.5)
 COLLECTING = timedelta(seconds=5)
 
 
@@ -99,6 +100,12 @@ def allowance(ask: Callable[[str, int], Allowance], waiting: Waiting) -> Allowan
     """Return how many of the waiting changes may be sent now. If none may, ask again for the small ones only."""
     allowed = ask(waiting.zone_id, waiting.changes)
     return allowed if allowed.changes or not waiting.few else ask(waiting.zone_id, waiting.few)
+
+
+def is_imminent(plan: Plan, allowed: Allowance) -> bool:
+    """Return True if a small change may be sent in a moment. A status write or a question now would only delay it."""
+    is_small = plan.waiting is not None and plan.waiting.few > 0
+    return is_small and not plan.actions and not allowed.changes and allowed.wait < IMMINENT
 
 
 def submit(plan: Plan, waiting: Waiting, allowance: Allowance, now: datetime) -> Plan:

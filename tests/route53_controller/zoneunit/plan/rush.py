@@ -13,13 +13,13 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ROUTE53_CONTROLLER, ROUTE53_PROVIDER
 from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.budget.account import Budgets
-from libdnsapi.engine.zoneunit.observe import pause_after
 from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan.actions import Plan, StatusPlan, SubmitChanges, Waiting, ZoneOutcome
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
 from libdnsapi.engine.zoneunit.plan.records import RecordPlan
 from libdnsapi.engine.zoneunit.plan.sending import allowance, send, submit
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork
+from libdnsapi.engine.zoneunit.polling import pause_after
 from libdnsapi.engine.zoneunit.snapshot import Fact, Item, ItemFacts, Observation, ZoneSnapshot, ZoneUnitSettings
 from libdnsapi.engine.zoneunit.state import Stage, UnitState
 from libdnsapi.testing.clock import FakeClock

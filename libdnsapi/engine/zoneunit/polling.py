@@ -1,0 +1,105 @@
+"""Asks the provider whether pending changes are complete, with few calls and without holding up new edits."""
+
+from collections.abc import Callable, Iterator
+from datetime import timedelta
+
+from libdnsapi.engine.adapter import Priority, Service
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.zoneunit.memory import ZoneMemory
+from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot, ZoneUnitSettings, earliest
+from libdnsapi.engine.zoneunit.state import WITHOUT_ID, ZONE_CHANGE, PendingChange, PendingZoneChange, UnitState
+from libdnsapi.runtime.backoff import Random
+
+NEWS = timedelta(seconds=1)
+"""How long an edit counts as new."""
+JITTER = 1 / 3
+"""The longest pause is shorter by up to this part, so that zones which began together do not ask together."""
+
+
+async def see_changes(
+    snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, goes_on: Callable[[], bool], random: Random
+) -> bool:
+    """Ask about the pending changes, the oldest first, until one is not complete. They end roughly in this order.
+
+    Return False if questions are left because an edit waits. It waits for one question at most.
+    """
+    _count_lost_answers(snapshot, memory)
+    if memory.ask_at is not None and snapshot.now < memory.ask_at:
+        return True
+    memory.ask_at, settings = None, snapshot.settings
+    pending = [(ref, change) for ref, change in _in_flight(snapshot.state) if ref not in memory.settled]
+    if not pending:
+        memory.took = None
+    for asked, (ref, change) in enumerate(pending):
+        edit_waits = memory.sends_next or (memory.unplanned and asked > 0)
+        if change.id not in WITHOUT_ID and (edit_waits or not goes_on()):
+            memory.ask_at = snapshot.now
+            return False
+        age = snapshot.now - change.submitted_at
+        if await _is_over(change.id, memory, service, verifying(snapshot)):
+            memory.settle(ref, _names(change, snapshot))
+            memory.took = min(age, memory.took or age)
+            continue
+        pause = pause_after(age, snapshot.now - pending[-1][1].submitted_at, memory.took, settings)
+        if pause == settings.change_poll_limit:
+            pause *= 1 - JITTER * random()
+        memory.ask_at = earliest(memory.ask_at, snapshot.now + pause)
+        if age < settings.propagation:
+            break
+    return True
+
+
+def verifying(snapshot: ZoneSnapshot) -> Priority:
+    """Return the priority of verifying calls. After a new edit it is high, because the edit waits for them."""
+    has_news = snapshot.arrived_at is not None and snapshot.now - snapshot.arrived_at < NEWS
+    return Priority.USER if has_news else Priority.VERIFY
+
+
+def pause_after(oldest: timedelta, newest: timedelta, took: timedelta | None, settings: ZoneUnitSettings) -> timedelta:
+    """Return how long to wait before asking again about pending changes.
+
+    `took` is how long other changes needed; the newest one probably needs as long. Without `took`, or if the oldest one
+    needs longer, the wait grows each time.
+    """
+    overdue = oldest - (took or timedelta())
+    wait = took - newest if took is not None and oldest < took else 2 * overdue
+    return min(max(wait, settings.change_poll_first), settings.change_poll_limit)
+
+
+def _in_flight(state: UnitState) -> Iterator[tuple[str, PendingChange | PendingZoneChange]]:
+    """Yield the pending changes that have an answer, the oldest first."""
+    if state.pending_zone_change is not None and state.pending_zone_change.id:
+        yield ZONE_CHANGE, state.pending_zone_change
+    yield from ((change.ref, change) for change in state.pending_record_set_changes if change.id)
+
+
+def _count_lost_answers(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
+    """Mark changes without an answer as decided when their calls can no longer take effect."""
+    for change in snapshot.state.pending_record_set_changes:
+        if change.id or change.ref in memory.settled:
+            memory.decided_at.pop(change.ref, None)
+            continue
+        # Another process with another clock may have sent it.
+        over_at = min(change.submitted_at, snapshot.now) + snapshot.settings.unconfirmed_wait
+        if snapshot.now >= memory.decided_at.setdefault(change.ref, over_at):
+            memory.settle(change.ref, _names(change, snapshot), confirmed=False)
+
+
+async def _is_over(change_id: str, memory: ZoneMemory, service: Service, priority: Priority) -> bool:
+    """Return True if the provider has propagated a change, or no longer knows it."""
+    if change_id in WITHOUT_ID:
+        return True
+    try:
+        return await service.is_over(memory.zone_id, change_id, priority=priority)
+    except ServiceError as error:
+        if error.failure is not Failure.NO_SUCH_CHANGE:
+            raise
+        return True
+
+
+def _names(change: PendingChange | PendingZoneChange, snapshot: ZoneSnapshot) -> frozenset[str]:
+    """Return the names that a change affects."""
+    if isinstance(change, PendingZoneChange):
+        return frozenset()
+    contents = change.contents
+    return frozenset(item.name for item in snapshot.items.values() if item.hash in contents)
