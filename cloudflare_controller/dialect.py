@@ -20,6 +20,7 @@ from libdnsapi.api.cloudflare.payloads import (
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject, WireModel, unfit_fields
+from libdnsapi.dns.exclusions import cloudflare_excludes
 from libdnsapi.dns.names import fqdn
 from libdnsapi.engine.adapter import (
     Adoption,
@@ -42,7 +43,6 @@ LONGEST_CONTENT = 8192
 """Characters of all records of one name and type."""
 SHORTEST_TTL, LONGEST_TTL = 60, 86400
 PROXIED_TYPES = frozenset({RecordType.A, RecordType.AAAA, RecordType.CNAME})
-_ADDRESSES = frozenset({"A", "AAAA"})
 ModelT = TypeVar("ModelT", bound=WireModel)
 
 
@@ -95,8 +95,7 @@ class CloudflareDialect(Dialect):
 
     def excludes(self, one: str, other: str) -> bool:
         """Whether record sets of two different types cannot stand at one name."""
-        types = {one, other}
-        return "NS" in types or ("CNAME" in types and not types.isdisjoint(_ADDRESSES))
+        return cloudflare_excludes(one, other)
 
     def targets(self, record_set: RecordSet) -> Collection[str]:
         """Return names that must stand in the zone before it: none."""

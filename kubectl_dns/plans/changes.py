@@ -7,6 +7,8 @@ from enum import StrEnum
 from kubectl_dns import claims
 from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
 from kubectl_dns.plans.manifests import Key
+from libdnsapi.api.names import CLOUDFLARE_PROVIDER
+from libdnsapi.dns.exclusions import cloudflare_excludes, dns_excludes
 
 DELETIONS_AT_ONCE = 100
 """From here on the provider controller may hold deletions of one Zone, with its default settings."""
@@ -83,11 +85,13 @@ def together(changes: Sequence[PlannedChange]) -> list[PlannedChange]:
 
 
 def _excludes(one: PlannedChange, other: PlannedChange) -> bool:
-    """Whether two record sets of one name cannot both be: the same type, or a CNAME beside anything."""
+    """Whether two record sets of one name cannot both be: the same type, or a pair that the provider refuses."""
     assert one.place is not None  # noqa: S101 — only RecordSets come here
     assert other.place is not None  # noqa: S101
-    types = {one.place[2], other.place[2]}
-    return len(types) == 1 or "CNAME" in types
+    provider = (other.after or {}).get("provider")
+    at_cloudflare = isinstance(provider, Mapping) and provider.get("name") == CLOUDFLARE_PROVIDER
+    excludes = cloudflare_excludes if at_cloudflare else dns_excludes
+    return one.place[2] == other.place[2] or excludes(one.place[2], other.place[2])
 
 
 def _moved(change: PlannedChange, before: PlannedChange) -> PlannedChange:

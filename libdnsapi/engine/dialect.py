@@ -6,6 +6,7 @@ from hashlib import sha256
 
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.presentation import meaning, write
 from libdnsapi.engine.adapter import (
@@ -52,8 +53,8 @@ class ZoneFileDialect(Dialect):
         return sha256(json.dumps(content(record_set)).encode()).hexdigest()[:DIGEST_LENGTH]
 
     def excludes(self, one: str, other: str) -> bool:
-        """Return True if one of the two types is CNAME. A CNAME must be alone at its name (RFC 1034, section 3.6.2)."""
-        return CNAME in {one, other}
+        """Return True if one of the two types is CNAME."""
+        return dns_excludes(one, other)
 
     def targets(self, record_set: RecordSet) -> Collection[str]:
         """Return nothing: record sets can be created in any order."""

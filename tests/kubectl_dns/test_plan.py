@@ -73,6 +73,26 @@ def test_two_manifests_that_want_one_name_are_found(second: PlannedChange, verdi
     assert (first.verdict, judged.verdict) == (PlanVerdict.ACCEPTED, verdict)
 
 
+@pytest.mark.parametrize(
+    ("provider", "types", "verdict"),
+    [
+        ("cloudflare", ("CNAME", "TXT"), PlanVerdict.ACCEPTED),
+        ("cloudflare", ("MX", "CNAME"), PlanVerdict.ACCEPTED),
+        ("cloudflare", ("CNAME", "AAAA"), PlanVerdict.REFUSED),
+        ("cloudflare", ("NS", "TXT"), PlanVerdict.REFUSED),
+        ("route53", ("CNAME", "TXT"), PlanVerdict.REFUSED),
+        ("rfc2136", ("CNAME", "TXT"), PlanVerdict.REFUSED),
+    ],
+)
+def test_the_provider_decides_which_types_share_a_name(
+    provider: str, types: tuple[str, str], verdict: PlanVerdict
+) -> None:
+    ref = {"name": f"{provider}.dns.appthrust.io", "version": "v1alpha1"}
+    pair = [change(PlannedAction.CREATE, type_.lower(), type=type_, provider=ref) for type_ in types]
+
+    assert changes.together(pair)[1].verdict is verdict
+
+
 def test_a_name_that_moves_to_another_namespace_is_not_refused_but_has_a_gap() -> None:
     taken = change(PlannedAction.CREATE, "mine", "team-b").refused("it belongs to RecordSet team-a/www")
     _, judged = changes.together([change(PlannedAction.DELETE), taken])

@@ -1,0 +1,12 @@
+"""Which two different record types cannot exist at one name, for code that has no Provider object to ask."""
+
+
+def dns_excludes(one: str, other: str) -> bool:
+    """Return True if one of the types is CNAME, which must be alone at its name (RFC 1034, section 3.6.2)."""
+    return "CNAME" in {one, other}
+
+
+def cloudflare_excludes(one: str, other: str) -> bool:
+    """Return True if Cloudflare refuses the pair: NS with anything, or CNAME with addresses."""
+    types = {one, other}
+    return "NS" in types or ("CNAME" in types and not types.isdisjoint({"A", "AAAA"}))
