@@ -1,14 +1,15 @@
-"""Rules for identities. Their schema covers everything except the name of their Secret.
+"""Rules for identities. Their schema covers everything except the name of their Secret and the domains to discover.
 
 The controller checks whether the credentials work.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from libdnsapi.api.dns.identity import IdentityKind
+from libdnsapi.api.dns.identity import IdentityKind, ZoneDiscovery
 from libdnsapi.api.reasons import IDENTITY_REASONS
+from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.problems import Problem
 from webhook.answer import AdmissionAnswer
 from webhook.review import Review
@@ -35,7 +36,8 @@ class IdentityRules:
         if isinstance(identity, tuple):
             return AdmissionAnswer(tuple(map(self._in_plain_words, identity)))
         wrong = name_problem(identity.secret_name) if identity.secret_name else None
-        return AdmissionAnswer((Problem(f"{self.secret}.name", wrong),) if wrong else ())
+        secret = (Problem(f"{self.secret}.name", wrong),) if wrong else ()
+        return AdmissionAnswer((*secret, *discovery_problems(getattr(identity.spec, "zone_discovery", None))))
 
     def validate_status(self, review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         """Check an identity's status."""
@@ -53,3 +55,13 @@ class IdentityRules:
     def _in_plain_words(self, problem: Problem) -> Problem:
         words = self.words.get(problem.path)
         return Problem(problem.path, words) if words and problem.message.startswith("must match") else problem
+
+
+def discovery_problems(discovery: ZoneDiscovery | None) -> Iterator[Problem]:
+    """Yield the problems of the domains whose zones are listed."""
+    seen: set[str] = set()
+    for position, domain in enumerate((discovery.domains if discovery else None) or ()):
+        wrong = domain_name_problem(domain) or ("is listed twice" if domain in seen else None)
+        seen.add(domain)
+        if wrong:
+            yield Problem(f"spec.zoneDiscovery.domains[{position}]", wrong)

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api.dns.identity import ZoneDiscovery
 from libdnsapi.api.reasons import ROUTE53_IDENTITY_REASONS
 from libdnsapi.api.route53.identity import (
     ACCOUNT_ID_WORDS,
@@ -12,11 +11,11 @@ from libdnsapi.api.route53.identity import (
     Credentials,
     Route53Identity,
 )
-from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.problems import Problem
 from webhook.answer import AdmissionAnswer
 from webhook.review import Review
 from webhook.validators import shape, statuses
+from webhook.validators.identity import discovery_problems
 from webhook.validators.references import reference_problems
 from webhook.validators.snapshot import Snapshot
 
@@ -36,7 +35,7 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         return AdmissionAnswer(tuple(_in_plain_words(problem) for problem in identity))
     problems = (
         *_credentials_problems(identity.spec.credentials),
-        *_discovery_problems(identity.spec.zone_discovery),
+        *discovery_problems(identity.spec.zone_discovery),
     )
     return AdmissionAnswer(problems)
 
@@ -62,15 +61,6 @@ def _credentials_problems(credentials: Credentials) -> Iterator[Problem]:
         yield Problem(path, "must have exactly one of runtime and secretRef")
     if credentials.secret_ref is not None:
         yield from reference_problems(f"{path}.secretRef", credentials.secret_ref)
-
-
-def _discovery_problems(discovery: ZoneDiscovery | None) -> Iterator[Problem]:
-    seen: set[str] = set()
-    for position, domain in enumerate((discovery.domains if discovery else None) or ()):
-        wrong = domain_name_problem(domain) or ("is listed twice" if domain in seen else None)
-        seen.add(domain)
-        if wrong:
-            yield Problem(f"spec.zoneDiscovery.domains[{position}]", wrong)
 
 
 def _in_plain_words(problem: Problem) -> Problem:

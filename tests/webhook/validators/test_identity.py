@@ -23,6 +23,8 @@ IDENTITY: JsonObject = {
     ("changes", "expected"),
     [
         ({}, ""),
+        ({"spec__zoneDiscovery": {"enabled": True, "domains": ["example.com"]}}, ""),
+        ({"spec__zoneDiscovery": {"enabled": True, "domains": ["*.example.com"]}}, "spec.zoneDiscovery.domains[0]"),
         ({"spec__accountID": "0a" * 16}, ""),
         ({"spec__accountID": "main"}, "spec.accountID: must be a Cloudflare account id: 32 digits"),
         ({"spec__accessToken": None}, "spec.accessToken: is required"),
