@@ -257,6 +257,6 @@ sections:
   source: Route 53 provider specification, events; metrics
   rows:
     R53-EV-001: Route53HostedZoneChangeSubmitted and InSync on the Zone, without related
-    R53-EV-002: Route53RecordSetChangeSubmitted and InSync on each affected RecordSet, with the Zone as related
+    R53-EV-002: Route53RecordSetChangeSubmitted and InSync on each RecordSet outside a bulk, with the Zone as related
     R53-EV-003: Metrics of calls, budgets, batches, pending age, drift, isolated records and record sets by state
     R53-EV-004: Every metric is documented
