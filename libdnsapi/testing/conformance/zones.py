@@ -25,6 +25,22 @@ class TestZones:
         told = [event.regarding.name for event in world.events if event.reason == "ExternalResourceDrifted"]
         assert sorted(told) == sorted(str(item["recordSetName"]) for item in items[:2])
 
+    async def test_drift_in_a_paused_zone_is_told_once(self, provider: ProviderSetup) -> None:
+        """The Event comes when the drift is found, and the record when the pause ends."""
+        world = await TestedZone.open(provider)
+        item = a("www")
+        world.claim(str(item["recordSetName"]))
+        await world.set_items(item)
+        await world.run()
+        await world.annotate(paused="true")
+        await world.stranger_removes(item)
+        await world.pass_time(timedelta(minutes=15))
+        assert "ExternalResourceDrifted" in world.reasons()
+        await world.annotate(paused=None)
+        await world.run()
+        await world.check(item)
+        assert world.reasons().count("ExternalResourceDrifted") == 1
+
     async def test_a_paused_zone_is_not_written(self, provider: ProviderSetup) -> None:
         """It says what waits, and goes on when the pause ends."""
         world = await TestedZone.open(provider)

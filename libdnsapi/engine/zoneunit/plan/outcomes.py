@@ -20,8 +20,8 @@ UNCONFIRMED_MESSAGE = (
 )
 UNSEEN_PREFIX = "Whether the change has reached all name servers cannot be seen"
 DRIFT_MESSAGE = (
-    "The provider no longer has this record set as declared: somebody changed it there, or the provider lost it. It is "
-    "being restored."
+    "The provider no longer has this record set as declared. Most likely somebody changed it there, or the provider "
+    "lost it. It is restored with the next change that can be sent."
 )
 LEAVING_MESSAGE = "The record set is being deleted at the provider."
 DEFERRED_MESSAGE = "Queued: this zone already has the maximum number of pending changes."

@@ -32,6 +32,11 @@ COLLECTING = timedelta(seconds=5)
 
 def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, work: ZoneWork, *, exempt: bool) -> None:
     """Set the status of waiting changes, and choose the next batch."""
+    drifted = _drifted(plan.groups, snapshot)
+    work.notices.extend(
+        Notice("RecordSet", item.key, "ExternalResourceDrifted", outcomes.DRIFT_MESSAGE, "Restore", "Warning")
+        for item in drifted
+    )
     if paused(snapshot):
         _rest(plan.groups, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.PAUSED_MESSAGE)
         return
@@ -42,7 +47,13 @@ def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, wor
         return
     for item in _items(groups, snapshot):
         work.items[item.key] = outcomes.under_way(item)
-    _tell_of_drift(groups, snapshot, work)
+    for item in drifted:
+        said = unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, outcomes.DRIFT_MESSAGE)
+        work.items[item.key] = outcome(item, said, mark=item.facts.mark)
+    _choose_batch(groups, snapshot, observation, work)
+
+
+def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> None:
     queue = in_order(groups, snapshot.dialect)
     batch = pack(queue, _room(snapshot, work), snapshot.dialect)
     if queue and not batch:
@@ -54,15 +65,10 @@ def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, wor
         work.waiting = Waiting(work.state.zone_id, batch, _changes(queue), _few(queue), managed_count(snapshot))
 
 
-def _tell_of_drift(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: ZoneWork) -> None:
-    """Say why record sets are written again although they were programmed and nobody edited their RecordSets."""
+def _drifted(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> list[Item]:
+    """Return the items that are written again although they were programmed and nobody edited their RecordSets."""
     written = (snapshot.items[each.key] for group in groups for each in group.affected if each.digest)
-    for item in filter(outcomes.claims_programmed, written):
-        said = unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, outcomes.DRIFT_MESSAGE)
-        work.items[item.key] = outcome(item, said, mark=item.facts.mark)
-        work.notices.append(
-            Notice("RecordSet", item.key, "ExternalResourceDrifted", said.message, "Restore", "Warning")
-        )
+    return list(filter(outcomes.claims_programmed, written))
 
 
 def _room(snapshot: ZoneSnapshot, work: ZoneWork) -> int:
