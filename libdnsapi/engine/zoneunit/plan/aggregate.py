@@ -3,7 +3,7 @@
 It is True if the zone and all records are programmed; False wins over Unknown.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.meta import ObjectKey
@@ -26,19 +26,20 @@ def aggregate(
     items: Mapping[ObjectKey, Item],
     outcomes: Mapping[ObjectKey, RecordOutcome],
     generation: int,
-    in_bulk: Iterable[ObjectKey] = (),
+    in_bulk: frozenset[ObjectKey] = frozenset(),
 ) -> Fact:
     """Return the unit's Programmed condition.
 
     `zone_programmed` and `outcomes` are the new conditions of the zone and of changed items. `items` needs to contain
     only items that may not be programmed. `in_bulk` are pending items without a status.
     """
-    targets = [(_ZONE, _zone_fact(zone, zone_programmed)), *_record_targets(items, outcomes)]
-    targets += [(key, _PENDING) for key in in_bulk if key not in outcomes]
+    targets = dict.fromkeys(in_bulk.difference(outcomes), _PENDING)
+    targets[_ZONE] = _zone_fact(zone, zone_programmed)
+    targets.update(_record_targets({key: items[key] for key in set(items).difference(targets)}, outcomes))
     for wanted in (ConditionStatus.FALSE.value, ConditionStatus.UNKNOWN.value):
-        failing = {key: fact for key, fact in targets if fact.status == wanted}
-        if failing:
-            return _summary(failing, generation)
+        if failing := [key for key, fact in targets.items() if fact.status == wanted]:
+            key = min(failing)
+            return _summary(key, targets[key], len(failing) - 1, generation)
     return Fact(ConditionStatus.TRUE, Reason.PROGRAMMED, ALL_MESSAGE, generation)
 
 
@@ -66,10 +67,9 @@ def _record_targets(
         yield key, fact or _OPEN
 
 
-def _summary(failing: Mapping[ObjectKey, Fact], generation: int) -> Fact:
-    key = min(failing)
-    name, fact = "the zone" if key == _ZONE else f"RecordSet {key}", failing[key]
+def _summary(key: ObjectKey, fact: Fact, others: int, generation: int) -> Fact:
+    name = "the zone" if key == _ZONE else f"RecordSet {key}"
     known = is_known(ZONE_UNIT_REASONS, ConditionType.PROGRAMMED, fact.status, fact.reason)
     reason = fact.reason if known else Reason.PROVIDER_INVALID_REQUEST
-    more = f" ({len(failing) - 1} more are not programmed.)" if len(failing) > 1 else ""
+    more = f" ({others} more are not programmed.)" if others else ""
     return Fact(fact.status, reason, f"{name}: {fact.message}{more}", generation)

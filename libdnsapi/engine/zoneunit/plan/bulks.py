@@ -35,8 +35,11 @@ def unreported(snapshot: ZoneSnapshot, observation: Observation) -> Unreported:
     for change in snapshot.state.pending_record_set_changes:
         if change.id and change.ref not in observation.settled and abs(snapshot.now - change.submitted_at) < OVERDUE:
             pending.update(change.contents)
-    sizes = Counter(key.namespace for key, item in snapshot.restless.items() if item.hash in pending)
-    in_bulk = frozenset(
-        item.key for item in new if item.hash in pending and not item.leaving and sizes[item.key.namespace] > BULK
-    )
-    return Unreported(in_bulk, frozenset(item.name for item in new if item.key not in in_bulk))
+    sizes = Counter([key.namespace for key, item in snapshot.restless.items() if item.hash in pending])
+    in_bulk, due = [], []
+    for item in new:
+        if item.hash in pending and not item.leaving and sizes[item.key.namespace] > BULK:
+            in_bulk.append(item.key)
+        else:
+            due.append(item.name)
+    return Unreported(frozenset(in_bulk), frozenset(due))
