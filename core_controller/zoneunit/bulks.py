@@ -13,6 +13,7 @@ being in it.
 
 from dataclasses import dataclass, field
 from datetime import timedelta
+from itertools import islice
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.backoff import TokenBucket
@@ -88,17 +89,20 @@ class Bulks:
         return LULL if next(iter(bulk.held)) == claim else LONGEST
 
     def look(self, zone: ObjectKey, claim: ObjectKey, now: float) -> tuple[ObjectKey, ...] | None:
-        """Return None if the result of a claim still waits, else the other claims whose results can be written now."""
+        """Return None if the result of a claim still waits, else the other claims that are due for a look."""
         bulk = self._zones.get(zone)
         if bulk is None or claim not in bulk.held:
             return ()
-        is_first = next(iter(bulk.held)) == claim
-        if is_first and self._grows(bulk, claim, now) and now - bulk.held[claim] < LONGEST.total_seconds():
+        is_first, grows = next(iter(bulk.held)) == claim, self._grows(bulk, claim, now)
+        if is_first and grows and now - bulk.held[claim] < LONGEST.total_seconds():
             return None
         del bulk.held[claim]
-        others = tuple(bulk.held) if is_first else ()
-        if is_first:
-            bulk.held.clear()
+        if not is_first:
+            return ()
+        if grows:  # Thousands of statuses at once would slow down edits, so each waits for its own time.
+            return tuple(islice(bulk.held, 1))
+        others = tuple(bulk.held)
+        bulk.held.clear()
         return others
 
     def _grows(self, bulk: _Bulk, claim: ObjectKey, now: float) -> bool:

@@ -132,6 +132,19 @@ async def test_results_wait_no_longer_than_a_minute_for_a_bulk_without_end(offic
     assert office.written(DONE) == 100
 
 
+async def test_later_results_go_on_waiting_when_the_first_have_waited_a_minute(office: Office) -> None:
+    for number in range(MANY):
+        office.say(f"r{number}", UNDER_WAY)
+    for second in range(64):
+        for number in {0: range(100, 150), 30: range(150, MANY)}.get(second, ()):
+            office.say(f"r{number}", DONE)
+        office.say(f"more-{second}", UNDER_WAY)
+        await office.clock.advance(timedelta(seconds=1))
+    assert office.written(DONE) == 50
+    await office.clock.advance(timedelta(seconds=6))
+    assert office.written(DONE) == 100
+
+
 async def test_a_claim_of_another_zone_is_told_at_once_and_all(office: Office) -> None:
     for number in range(MANY):
         office.say(f"r{number}", UNDER_WAY)
