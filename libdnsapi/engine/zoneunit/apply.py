@@ -23,6 +23,7 @@ from libdnsapi.engine.zoneunit.plan.actions import (
     StatusPlan,
     SubmitChanges,
 )
+from libdnsapi.engine.zoneunit.plan.sending import answer_can_wait
 from libdnsapi.engine.zoneunit.plan.work import zone_condition, zone_notice
 from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot
 from libdnsapi.engine.zoneunit.state import ANSWERED, ZONE_CHANGE, PendingChange, PendingZoneChange, UnitState, named
@@ -142,7 +143,10 @@ class Applier:
         if isinstance(written, BaseException):
             await self._writer.write_unit(snapshot, _beside(plan.status, state, over))
             raise written
-        await self._writer.write_unit(snapshot, replace(plan.status, state=state))
+        if memory.unplanned and answer_can_wait(held.state, state):
+            memory.unsaved = held.state, state
+        else:
+            await self._writer.write_unit(snapshot, replace(plan.status, state=state))
 
     def _post(self, snapshot: ZoneSnapshot, notices: Iterable[Notice]) -> None:
         for notice in outside_bulks(notices):

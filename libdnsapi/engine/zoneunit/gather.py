@@ -53,7 +53,7 @@ class Gatherer:
         items, restless = merge(objects.values())
         if memory.state is None or memory.state[0] != unit.metadata.resource_version:
             memory.state = unit.metadata.resource_version, unit_state(unit)
-        state = memory.state[1]
+        state = memory.with_answer(memory.state[1])
         zone_class = self._stores.classes.get(unit.spec.zone.zone_class_ref.key)
         parameters = await self._read_parameters(zone_class)
         zone = self._stores.zones.digest(unit.spec.zone.ref.key)

@@ -140,6 +140,8 @@ class ZoneMemory:
     """Ledger objects in short form, each with its resource version."""
     state: tuple[str, UnitState] | None = None
     """The stored state of the unit, with its resource version. It is parsed once per version."""
+    unsaved: tuple[UnitState, UnitState] | None = None
+    """The stored state with an intent, and the same with the provider's answer, which the next write stores."""
     checked: set[ObjectKey] = field(default_factory=set)
     """Ledger objects that this process has already compared with the live ledger."""
     arrived_at: datetime | None = None
@@ -152,6 +154,13 @@ class ZoneMemory:
     """The inputs of failed calls. When they change, these calls are tried again at once."""
     sent_at: datetime | None = None
     """When the last batch was sent."""
+
+    def with_answer(self, stored: UnitState) -> UnitState:
+        """Return the stored state with the answer that is not stored yet. Any other stored state ends that."""
+        if self.unsaved is not None and self.unsaved[0].to_state() == stored.to_state():
+            return self.unsaved[1]
+        self.unsaved = None
+        return stored
 
     def drop_old_list(self, now: datetime, settings: ZoneUnitSettings) -> None:
         """Forget an old list of the zones of this domain, because a zone may have appeared since.

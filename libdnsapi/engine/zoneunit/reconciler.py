@@ -101,7 +101,9 @@ class ZoneUnitReconciler:
         return Result(requeue_after=SOON)
 
     def hurry(self, key: ObjectKey) -> None:
-        """Give this unit's current reads the priority of user changes, because a new change waits for them."""
+        """Note that a new change of this unit waits, and give its current reads the priority of user changes."""
+        if key in self._memories:
+            self._memories[key].unplanned = True
         if key in self._asking:
             service, zone_id = self._asking[key]
             service.hurry(zone_id)

@@ -20,7 +20,7 @@ from libdnsapi.engine.zoneunit.plan.outcomes import outcome, short_hash, unprogr
 from libdnsapi.engine.zoneunit.plan.records import RecordPlan
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork, managed_count, paused
 from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot, earliest
-from libdnsapi.engine.zoneunit.state import STORED_ITEM, DeletionGuard, PendingChange, Stage
+from libdnsapi.engine.zoneunit.state import STORED_ITEM, WITHOUT_ID, DeletionGuard, PendingChange, Stage, UnitState
 
 SMALL = 20
 """Up to this number, the waiting record sets of a namespace count as a small change."""
@@ -133,6 +133,21 @@ def intent(groups: Sequence[ChangeGroup], now: datetime) -> PendingChange:
         submitted_at=now,
         items=PendingChange.pack(affected.stored for group in groups for affected in group.affected),
     )
+
+
+def answer_can_wait(stored: UnitState, after: UnitState) -> bool:
+    """Return True if the only news is the id of a small batch that the provider accepted whole.
+
+    If the next edit already waits, one write stores this id and the next intent. A crash before that is the same as
+    one during the call.
+    """
+    if not after.pending_record_set_changes:
+        return False
+    *others, last = after.pending_record_set_changes
+    if not last.id or last.id in WITHOUT_ID or len(last.contents) > SMALL:
+        return False
+    unanswered = last.model_copy(update={"id": "", "status": Stage.SUBMITTING})
+    return after.with_changes((*others, unanswered)).to_state() == stored.to_state()
 
 
 def _wake(at: datetime, work: ZoneWork) -> None:
