@@ -6,7 +6,7 @@ from enum import StrEnum
 from typing import Any
 
 from kubectl_dns.claims import ClaimedRecord, Document
-from libdnsapi.api.advice import ACTORS, ADVICE, NOBODY
+from libdnsapi.api.advice import ACTORS, ADVICE
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import CONDITIONS, State, state_of_condition, summarise
@@ -138,8 +138,3 @@ def _condition(name: str, type_: ConditionType, condition: Mapping[str, Any] | N
     return Step(
         name, ExplanationResult.WAIT if waits else ExplanationResult.FAIL, condition["message"], condition["reason"]
     )
-
-
-def waits_for_nobody(actions: Sequence[Action]) -> bool:
-    """Return whether no action is needed."""
-    return all(action.who == NOBODY for action in actions)

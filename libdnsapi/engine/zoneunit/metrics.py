@@ -9,6 +9,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import Dialect, RecordSet
 from libdnsapi.engine.zoneunit.plan.actions import Plan, SubmitChanges
+from libdnsapi.engine.zoneunit.plan.outcomes import claims_programmed
 from libdnsapi.engine.zoneunit.plan.work import paused
 from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot
 
@@ -90,7 +91,7 @@ class ZoneMetrics:
     def _note_batch(self, zone: str, snapshot: ZoneSnapshot, action: SubmitChanges) -> None:
         self.batch_elements.observe(sum(_elements(snapshot.dialect, group.record_sets) for group in action.batch))
         affected = (each.key for group in action.batch for each in group.affected if each.digest)
-        self.drift.labels(zone).inc(sum(_drifted(snapshot, key) for key in affected))
+        self.drift.labels(zone).inc(sum(claims_programmed(snapshot.items[key]) for key in affected))
 
     def forget(self, key: ObjectKey) -> None:
         """Remove the series of a deleted zone."""
@@ -129,12 +130,6 @@ def _elements(dialect: Dialect, record_sets: tuple[RecordSet, ...]) -> int:
     Without limits, return their number.
     """
     return next(iter(dialect.load(record_sets)), len(record_sets))
-
-
-def _drifted(snapshot: ZoneSnapshot, key: ObjectKey) -> bool:
-    item = snapshot.items[key]
-    said = item.facts.programmed
-    return said is not None and said.status == ConditionStatus.TRUE and said.generation == item.generation
 
 
 def _remove(metric: Gauge | Counter, *labels: str) -> None:
