@@ -6,6 +6,7 @@ import pytest
 
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine.errors import Failure
 from libdnsapi.engine.zoneunit.plan.bulks import BULK, OVERDUE
 from libdnsapi.engine.zoneunit.polling import pause_after
 from tests.route53_controller.zoneunit.test_sending import SLICE, with_slice
@@ -72,3 +73,17 @@ def test_the_next_question_comes_when_the_newest_change_should_be_complete(
 ) -> None:
     second = timedelta(seconds=1)
     assert pause_after(oldest * second, newest * second, took and took * second, SETTINGS) == wait * second
+
+
+async def test_a_deletion_without_a_status_is_not_complete_while_the_provider_cannot_be_read() -> None:
+    world = await pending(*ITEMS)
+    await world.set_items(leaving(ITEMS[0]), *ITEMS[1:], resource=ZONE_UNIT_SLICES, key=SLICE)
+    world.route53.fail("", Failure.UNAVAILABLE, times=1000)
+    world.start()
+    await world.step()
+    assert not any(status.deletion_completed for status in world.item_statuses())
+    world.route53.faults.clear()
+    world.route53.auto_insync = True
+    await world.run()
+    assert len(world.route53.records(world.zone_id)) == BULK
+    assert world.item_status("n0").deletion_completed
