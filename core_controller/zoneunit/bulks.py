@@ -4,7 +4,7 @@ The API server needs as long for a status as for the claim itself, and the ledge
 bulk
 
 - no status says that a record set is being published: its result says both, or some minutes pass;
-- results wait until the bulk grows no more, nor that of their namespace in another Zone, for a minute at most;
+- results wait up to a minute while the bulk grows, or while their namespace adds to a bulk in another Zone;
 - Events on the Zone tell the progress, not Events on each claim.
 
 A bulk begins when more than twenty record sets of a Zone change at once; every two seconds one more may change without
@@ -89,7 +89,7 @@ class Bulks:
         return LULL if next(iter(bulk.held)) == claim else LONGEST
 
     def look(self, zone: ObjectKey, claim: ObjectKey, now: float) -> tuple[ObjectKey, ...] | None:
-        """Return None if the result of a claim still waits, else the other claims that are due for a look."""
+        """Return None if the result of a claim still waits, else the other claims to queue now."""
         bulk = self._zones.get(zone)
         if bulk is None or claim not in bulk.held:
             return ()

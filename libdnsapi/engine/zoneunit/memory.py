@@ -147,7 +147,7 @@ class ZoneMemory:
     arrived_at: datetime | None = None
     """When the ledger's spec last changed."""
     unplanned: bool = False
-    """True from a change of the ledger's spec until the next plan."""
+    """True from a change of the ledger's spec, or any other event that queues the unit, until the next plan."""
     sends_next: bool = False
     """True while a small change waits a moment for the budget."""
     circumstances: tuple[object, ...] = ()
@@ -156,7 +156,7 @@ class ZoneMemory:
     """When the last batch was sent."""
 
     def with_answer(self, stored: UnitState) -> UnitState:
-        """Return the stored state with the answer that is not stored yet. Any other stored state ends that."""
+        """Return the stored state plus the unsaved change id. If the stored state has changed, forget that id."""
         if self.unsaved is not None and self.unsaved[0].to_state() == stored.to_state():
             return self.unsaved[1]
         self.unsaved = None

@@ -27,6 +27,7 @@ SMALL = 20
 A_CHANGE = timedelta(seconds=0.1)
 LULL = timedelta(seconds=1)
 IMMINENT = timedelta(seconds=0.5)
+"""If a small change waits less than this for the budget, nothing else is done before it."""
 COLLECTING = timedelta(seconds=5)
 
 
