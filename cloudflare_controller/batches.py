@@ -1,105 +1,49 @@
-"""From changes of names to the operations of a batch. Pure.
+"""Sends batches. Cloudflare runs deletions, then patches, then creations, all or none."""
 
-Cloudflare runs deletions, then patches, then creations, all or none. A record that stays is not touched, and one that
-changes is patched in place: so no name is without an answer meanwhile, and settings of the dashboard stay.
-"""
+from collections.abc import Sequence
+from functools import partial
 
-import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+import msgspec
 
+from cloudflare_controller.api import call
+from cloudflare_controller.dialect import DIALECT
 from cloudflare_controller.records import bodies
-from cloudflare_controller.values import meaning
+from cloudflare_controller.refusals import OF_RECORDS, batch_error
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
+from libdnsapi.engine.adapter import NameChange
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.records import RecordChange, RecordOperation, in_calls, send_in_order
+from libdnsapi.engine.rest.client import ApiRequest, RestClient
 
-_POINTER = re.compile(r"/?(deletes|patches|posts)/([0-9]+)(?:/|$)")
-
-
-@dataclass(slots=True)
-class Operations:
-    """The operations of one call, each with the record set that it is for."""
-
-    deletes: list[tuple[RecordKey, JsonObject]] = field(default_factory=list)
-    patches: list[tuple[RecordKey, JsonObject]] = field(default_factory=list)
-    posts: list[tuple[RecordKey, JsonObject]] = field(default_factory=list)
-
-    def __len__(self) -> int:
-        """Return how many there are, as Cloudflare counts them."""
-        return len(self.deletes) + len(self.patches) + len(self.posts)
-
-    def add(self, other: "Operations") -> None:
-        """Take those of another one too."""
-        self.deletes += other.deletes
-        self.patches += other.patches
-        self.posts += other.posts
-
-    def body(self) -> JsonObject:
-        """Return the request."""
-        parts = {"deletes": self.deletes, "patches": self.patches, "posts": self.posts}
-        return {name: [operation for _, operation in part] for name, part in parts.items() if part}
-
-    def find(self, pointer: str) -> RecordKey | None:
-        """Return the record set of the operation that a JSON pointer into the request leads to."""
-        found = _POINTER.match(pointer)
-        if found is None:
-            return None
-        part = {"deletes": self.deletes, "patches": self.patches, "posts": self.posts}[found[1]]
-        return part[int(found[2])][0] if int(found[2]) < len(part) else None
-
-    @property
-    def only(self) -> RecordKey | None:
-        """The one record set that changes, None where there are several."""
-        keys = {key for part in (self.deletes, self.patches, self.posts) for key, _ in part}
-        return next(iter(keys)) if len(keys) == 1 else None
+SMALL_BATCH = 200
+"""Records in one call on the free plan."""
+_LISTS = {"deletes": RecordOperation.DELETE, "patches": RecordOperation.UPDATE, "posts": RecordOperation.CREATE}
 
 
-def operations(change: NameChange) -> Operations:
-    """Return what brings one name from `before` to `after`; records whose ids stand on both sides are not touched."""
-    staying = {handle for record_set in change.after for handle in record_set.handles}
-    before = {record_set.key: record_set for record_set in change.before}
-    after = {record_set.key: record_set for record_set in change.after if not record_set.handles}
-    result = Operations()
-    for key in {**before, **after}:
-        result.add(_operations(key, before.get(key), after.get(key), staying))
-    return result
+class PerhapsTooLargeError(ServiceError):
+    """A large batch was refused with a code that no record is known to cause."""
 
 
-def _operations(
-    key: RecordKey, before: RecordSet | None, after: RecordSet | None, staying: Collection[str]
-) -> Operations:
-    records = zip(before.handles, before.values, strict=True) if before else ()
-    old = {handle: value for handle, value in records if handle not in staying}
-    new = list(bodies(after)) if after else []
-    patches: list[tuple[RecordKey, JsonObject]] = []
-    if before is not None and after is not None:
-        same = (before.ttl, before.extra) == (after.ttl, after.extra)
-        for body, value in zip(tuple(new), after.values, strict=True):
-            handle = _holder(key.type, value, old)
-            if handle:
-                del old[handle]
-                new.remove(body)
-                patches += [] if same else [(key, {"id": handle, **body})]
-    for handle, body in zip(tuple(old), tuple(new), strict=False):
-        del old[handle]
-        new.remove(body)
-        patches.append((key, {"id": handle, **body}))
-    return Operations([(key, {"id": handle}) for handle in old], patches, [(key, body) for body in new])
+async def send(api: RestClient, zone_id: str, batch: Sequence[NameChange], limit: int) -> None:
+    """Send a batch in calls of at most so many records."""
+    await send_in_order(in_calls(batch, DIALECT, limit), partial(_send, api, zone_id))
 
 
-def _holder(type_: str, value: str, records: Mapping[str, str]) -> str:
-    """Return the id of the record that means the same as a value, "" where there is none."""
-    means = meaning(type_, (value,))
-    return next((handle for handle, text in records.items() if meaning(type_, (text,)) == means), "")
+async def _send(api: RestClient, zone_id: str, changes: Sequence[RecordChange]) -> None:
+    lists = {name: [each for each in changes if each.operation is operation] for name, operation in _LISTS.items()}
+    body: JsonObject = {name: [_body(each) for each in part] for name, part in lists.items() if part}
+    keys = {f"/{name}/{index}": each.record.key for name, part in lists.items() for index, each in enumerate(part)}
+    only = changes[0].record.key if len(set(keys.values())) == 1 else None
+    request = ApiRequest("ChangeRecords", "POST", f"/zones/{zone_id}/dns_records/batch", body=body, zone=zone_id)
+    try:
+        await call(api, request, dict[str, msgspec.Raw], partial(batch_error, find=keys.get, only=only))
+    except ServiceError as error:
+        explained = error.code in OF_RECORDS or any(refusal.name for refusal in error.refusals)
+        if len(changes) > SMALL_BATCH and error.failure is Failure.BATCH_REFUSED and not explained:
+            raise PerhapsTooLargeError(error.failure, error.message, error.code) from None
+        raise
 
 
-def parts(changes: Sequence[NameChange], limit: int) -> Iterable[Operations]:
-    """Yield the operations in as few calls as the limit allows, those of a name in one."""
-    current = Operations()
-    for change in changes:
-        wanted = operations(change)
-        if len(current) and len(current) + len(wanted) > limit:
-            yield current
-            current = Operations()
-        current.add(wanted)
-    yield current
+def _body(change: RecordChange) -> JsonObject:
+    content = {} if change.operation is RecordOperation.DELETE else bodies(change.record)[0]
+    return {"id": change.handle, **content} if change.handle else content

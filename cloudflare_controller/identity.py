@@ -1,21 +1,16 @@
 """The identities of the Cloudflare provider: their tokens, the check of these, and services that act with them."""
 
 from collections import defaultdict
-from dataclasses import dataclass, replace
+from collections.abc import Awaitable
 from datetime import datetime
-from hashlib import sha256
 
-import aiohttp
 import msgspec
 
-from cloudflare_controller.api import Api, ApiRequest
-from cloudflare_controller.budget import TokenBudget
+from cloudflare_controller.api import ResultT, call
 from cloudflare_controller.discovery import discover
-from cloudflare_controller.listing import KnownZone
-from cloudflare_controller.metrics import CloudflareMetrics
-from cloudflare_controller.service import CloudflareService
+from cloudflare_controller.service import CloudflareService, KnownZone
 from cloudflare_controller.settings import CloudflareSettings
-from cloudflare_controller.zones import ApiZone
+from cloudflare_controller.zones import Account, ApiZone
 from libdnsapi.api.cloudflare.identity import (
     AccessTokenStatus,
     CloudflareAccount,
@@ -23,25 +18,16 @@ from libdnsapi.api.cloudflare.identity import (
     CloudflareIdentityStatus,
 )
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import ready, unready
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.identity.adapter import CheckedCredentials
+from libdnsapi.engine.rest.client import ApiRequest, RestClient
+from libdnsapi.engine.rest.identities import RestIdentities
 
 ACTIVE = "active"
-_PAGE = {"per_page": "50"}
-_REFUSED = frozenset({Failure.ACCESS_DENIED, Failure.INVALID_REQUEST})
-
-
-class Account(msgspec.Struct, frozen=True):
-    """An account as it is listed; of a zone's account only id and name are known."""
-
-    id: str = ""
-    name: str | None = None
-    type: str | None = None
 
 
 class Token(msgspec.Struct, frozen=True):
@@ -53,33 +39,19 @@ class Token(msgspec.Struct, frozen=True):
     not_before: datetime | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class _Found:
-    accounts: tuple[Account, ...]
-    whole: bool
-    """Whether the list names all accounts of the token, also those without a zone."""
+class CloudflareIdentities(RestIdentities[CloudflareIdentity]):
+    """The engine's `IdentityAdapter`."""
 
-
-class CloudflareIdentities:
-    """The engine's `IdentityAdapter`: one for the process, with one budget for each token."""
+    metrics_prefix = "cloudflare"
 
     def __init__(self, settings: CloudflareSettings, context: AdapterContext) -> None:
         """Call nobody yet."""
-        self._settings = settings
-        self._context = context
-        self._metrics = CloudflareMetrics(context.registry)
-        self._session: aiohttp.ClientSession | None = None
-        self._budgets: dict[str, TokenBudget] = {}
+        super().__init__(settings, context)
         self._zones: defaultdict[str, KnownZone] = defaultdict(KnownZone)
-
-    def refusal(self, identity: CloudflareIdentity) -> Verdict | None:
-        """Return None: the schema says all that is wrong with a spec alone."""
-        del identity
-        return None
 
     def service(self, identity: CloudflareIdentity, *, cleanup: bool = False) -> CloudflareService:
         """Return Cloudflare as this identity sees it; raises ServiceError where token or account are not known."""
-        api = self._api(identity, cleanup=cleanup)
+        api = self.client(identity, identity.spec.access_token.secret_ref.key, cleanup=cleanup)
         if not identity.account:
             message = "the account is not known yet: see the status of the CloudflareIdentity"
             raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, message)
@@ -87,15 +59,14 @@ class CloudflareIdentities:
 
     async def check(self, identity: CloudflareIdentity) -> CheckedCredentials:
         """Ask Cloudflare about the token and its accounts."""
-        api = self._api(identity, cleanup=False)
-        found = await _accounts(api)
-        account = _chosen(identity.spec.account_id, found)
+        api = self.client(identity, identity.spec.access_token.secret_ref.key)
+        account = await _account(api, identity.spec.account_id)
         if isinstance(account, Verdict):
             return CheckedCredentials(account, CloudflareIdentityStatus())
         token = await _verified(api, account.id)
-        self._note_end(identity.key, token.expires_on)
+        self.show_expiry(identity.key, token.expires_on)
         status = CloudflareIdentityStatus(
-            account=CloudflareAccount(id=account.id, name=account.name, type=account.type),
+            account=CloudflareAccount(id=account.id, name=account.name or None, type=account.type),
             access_token=AccessTokenStatus(
                 id=token.id, status=token.status, expires_on=token.expires_on, not_before=token.not_before
             ),
@@ -114,75 +85,32 @@ class CloudflareIdentities:
             status = status.model_copy(update={"zones": zones, "zones_truncated": more or None})
         return CheckedCredentials(ready(message), status, token.expires_on)
 
-    def release(self, identity: ObjectKey) -> None:
-        """Forget an identity that is gone."""
-        self._note_end(identity, None)
 
-    async def aclose(self) -> None:
-        """Close the connections."""
-        if self._session is not None:
-            await self._session.close()
-
-    def _api(self, identity: CloudflareIdentity, *, cleanup: bool) -> Api:
-        key = identity.spec.access_token.secret_ref.key
-        token = self._context.secrets.read(identity, (key,), cleanup=cleanup)[key]
-        if self._session is None:
-            timeout = aiohttp.ClientTimeout(total=self._settings.api_timeout.total_seconds(), connect=5)
-            self._session = aiohttp.ClientSession(timeout=timeout, trust_env=True)
-        return Api(
-            str(identity.key),
-            self._session,
-            self._settings.api_url,
-            token,
-            self._budget(token, identity.key),
-            self._metrics,
-            self._context.permit,
-        )
-
-    def _budget(self, token: str, identity: ObjectKey) -> TokenBudget:
-        """Return the budget that all identities with this token share."""
-        name = sha256(token.encode()).hexdigest()
-        if name not in self._budgets:
-            gauges = self._metrics.budgets.of(str(identity))
-            self._budgets[name] = TokenBudget(self._settings.pace, self._context.clock, gauges)
-        return self._budgets[name]
-
-    def _note_end(self, identity: ObjectKey, moment: datetime | None) -> None:
-        if moment is not None:
-            self._metrics.token_ends.labels(str(identity)).set(moment.timestamp())
-        else:
-            self._metrics.token_ends.remove_by_labels({"identity": str(identity)})
+async def _get(api: RestClient, action: str, path: str, kind: type[ResultT], **query: str) -> ResultT:
+    return (await call(api, ApiRequest(action, "GET", path, query, priority=Priority.VERIFY), kind)).result
 
 
-async def _accounts(api: Api) -> _Found:
-    """Return the accounts of a token: as they are listed, else those of the zones that it sees.
-
-    A token that belongs to an account and not to a user may not list accounts.
-    """
+async def _as_user(answer: Awaitable[ResultT]) -> ResultT | None:
+    """Return None for a refusal: a token that belongs to an account and not to a user may not make this call."""
     try:
-        request = ApiRequest("ListAccounts", "GET", "/accounts", _PAGE, priority=Priority.VERIFY)
-        listed = (await api.call(request, tuple[Account, ...])).result
-        if listed:
-            return _Found(listed, whole=True)
+        return await answer
     except ServiceError as error:
-        if error.failure not in _REFUSED:
+        if error.failure not in {Failure.ACCESS_DENIED, Failure.INVALID_REQUEST}:
             raise
-    zones = (
-        await api.call(ApiRequest("ListZones", "GET", "/zones", _PAGE, priority=Priority.VERIFY), tuple[ApiZone, ...])
-    ).result
-    accounts = {zone.account.id: Account(zone.account.id, zone.account.name or None) for zone in zones}
-    return _Found(tuple(accounts.values()), whole=False)
+        return None
 
 
-def _chosen(wanted: str | None, found: _Found) -> Account | Verdict:
-    """Return the account to act in, or why there is none."""
-    by_id = {account.id: account for account in found.accounts}
+async def _account(api: RestClient, wanted: str | None) -> Account | Verdict:
+    """Return the account to act in, or why there is none. Without a list of accounts, the zones show some of them."""
+    listed = await _as_user(_get(api, "ListAccounts", "/accounts", tuple[Account, ...], per_page="50"))
+    zones = () if listed else await _get(api, "ListZones", "/zones", tuple[ApiZone, ...], per_page="50")
+    by_id = {account.id: account for account in listed or (zone.account for zone in zones)}
     if wanted is not None:
-        if wanted in by_id or not found.whole:
+        if wanted in by_id or not listed:
             return by_id.get(wanted, Account(wanted))
         return unready(Reason.ACCOUNT_MISMATCH, "The API token does not act in the account of spec.accountID")
     if len(by_id) == 1:
-        return found.accounts[0]
+        return next(iter(by_id.values()))
     if by_id:
         text = f"The API token acts in {len(by_id)} accounts: say in spec.accountID which one to use"
         return unready(Reason.ACCOUNT_MISMATCH, text)
@@ -190,12 +118,8 @@ def _chosen(wanted: str | None, found: _Found) -> Account | Verdict:
     return unready(Reason.PROVIDER_ACCESS_DENIED, text)
 
 
-async def _verified(api: Api, account_id: str) -> Token:
+async def _verified(api: RestClient, account_id: str) -> Token:
     """Return what Cloudflare says of a token, whether it belongs to a user or to an account."""
-    request = ApiRequest("VerifyToken", "GET", "/user/tokens/verify", priority=Priority.VERIFY)
-    try:
-        return (await api.call(request, Token)).result
-    except ServiceError as error:
-        if error.failure not in _REFUSED:
-            raise
-    return (await api.call(replace(request, path=f"/accounts/{account_id}/tokens/verify"), Token)).result
+    if token := await _as_user(_get(api, "VerifyToken", "/user/tokens/verify", Token)):
+        return token
+    return await _get(api, "VerifyToken", f"/accounts/{account_id}/tokens/verify", Token)

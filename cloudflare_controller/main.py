@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from functools import partial
 
-from cloudflare_controller.dialect import CloudflareDialect
+from cloudflare_controller.dialect import DIALECT
 from cloudflare_controller.identity import CloudflareIdentities
 from cloudflare_controller.settings import CloudflareSettings
 from libdnsapi.api.cloudflare.identity import CLOUDFLARE_IDENTITY_KIND
@@ -16,7 +16,7 @@ from libdnsapi.runtime.options import run_with
 CONTROLLER = ProviderController(
     ControllerNames("dnsapi-cloudflare", CLOUDFLARE_GROUP, "cloudflare"),
     CLOUDFLARE_IDENTITY_KIND,
-    CloudflareDialect(),
+    DIALECT,
     CloudflareIdentities,
 )
 

@@ -8,12 +8,13 @@ import sys
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 import msgspec
 
-from cloudflare_controller.values import caa_fields, caa_text
+from libdnsapi.api.cloudflare.payloads import CloudflareRecordSetOptions
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.dns.presentation import caa_parts, caa_text
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 
 AUTOMATIC = 1
@@ -43,9 +44,8 @@ class ApiRecord(msgspec.Struct, frozen=True):
     meta: Meta | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Attributes:
-    """What a record has beside content and TTL, as `RecordSet.extra`."""
+class Attributes(NamedTuple):
+    """What a record has beside content and TTL, as `RecordSet.extra`. Stored digests contain it in this order."""
 
     proxied: bool = False
     comment: str = ""
@@ -72,7 +72,7 @@ def record_sets(records: Iterable[ApiRecord]) -> tuple[RecordSet, ...]:
 
 def _record_set(key: RecordKey, members: list[ApiRecord]) -> RecordSet:
     members.sort(key=lambda record: record.id)
-    parts = tuple((record.ttl, _attributes(record)) for record in members)
+    parts = tuple((record.ttl, attributes(record)) for record in members)
     uniform = len(set(parts)) == 1
     return RecordSet(
         key,
@@ -85,19 +85,25 @@ def _record_set(key: RecordKey, members: list[ApiRecord]) -> RecordSet:
 
 
 def _value(record: ApiRecord) -> str:
-    match record.type:
-        case "MX":
+    match record.type, record.data:
+        case "MX", _:
             return f"{record.priority or 0} {record.content}"
-        case "CAA" if record.data:
-            return caa_text(record.data) or record.content
+        case "CAA", {"flags": int() | float() as flags, "tag": str() as tag, "value": str() as value}:
+            return caa_text(int(flags), tag, value)
         case _:
             return record.content
 
 
-def _attributes(record: ApiRecord) -> Attributes:
-    if not (record.proxied or record.comment or record.tags):
+def attributes(source: ApiRecord | CloudflareRecordSetOptions) -> Attributes:
+    """Return the attributes of a record or of options. Most have none and share one object."""
+    if not (source.proxied or source.comment or source.tags):
         return PLAIN
-    return Attributes(bool(record.proxied), record.comment or "", tuple(sorted(record.tags or ())))
+    return Attributes(bool(source.proxied), source.comment or "", tuple(sorted(source.tags or ())))
+
+
+def attributes_of(record_set: RecordSet) -> Attributes:
+    """Return the attributes of a record set, or none if its records differ."""
+    return record_set.extra if isinstance(record_set.extra, Attributes) else PLAIN
 
 
 def _foreign(record: ApiRecord) -> str:
@@ -108,16 +114,9 @@ def _foreign(record: ApiRecord) -> str:
 
 def bodies(record_set: RecordSet) -> tuple[JsonObject, ...]:
     """Return the records of a record set of ours as the API takes them, in the order of its values."""
-    extra = record_set.extra
-    attributes = extra if isinstance(extra, Attributes) else PLAIN
-    common: JsonObject = {
-        "name": record_set.key.name,
-        "type": record_set.key.type,
-        "ttl": record_set.ttl or AUTOMATIC,
-        "proxied": attributes.proxied,
-        "comment": attributes.comment,
-        "tags": list(attributes.tags),
-    }
+    proxied, comment, tags = attributes_of(record_set)
+    common: JsonObject = {"name": record_set.key.name, "type": record_set.key.type, "ttl": record_set.ttl or AUTOMATIC}
+    common |= {"proxied": proxied, "comment": comment, "tags": list(tags)}
     return tuple(common | _content(record_set.key.type, value) for value in record_set.values)
 
 
@@ -127,6 +126,7 @@ def _content(type_: str, value: str) -> JsonObject:
             priority, _, exchange = value.partition(" ")
             return {"priority": int(priority), "content": exchange}
         case "CAA":
-            return {"data": caa_fields(value)}
+            flags, tag, text = caa_parts(value)
+            return {"data": {"flags": flags, "tag": tag, "value": text.decode("latin-1")}}
         case _:
             return {"content": value}

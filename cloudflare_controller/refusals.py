@@ -16,7 +16,6 @@ from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 
 MESSAGE_LIMIT = 200
 QUOTA = 81045
-EXISTS = 1061
 _ZONE_UNKNOWN = frozenset({1001, 7000, 7003})
 _BAD_TOKEN = frozenset({1000, 6003, 6111, 9103, 9106})
 _DENIED = frozenset({9109, 10000, 10001})
@@ -40,6 +39,11 @@ class ErrorSource(msgspec.Struct, frozen=True):
     """Where in the request a problem is, as a JSON pointer."""
 
     pointer: str = ""
+
+    @property
+    def operation(self) -> str:
+        """The part that names an operation of a batch, such as /posts/3."""
+        return "/" + "/".join(self.pointer.removeprefix("/").split("/")[:2])
 
 
 class ApiProblem(msgspec.Struct, frozen=True):
@@ -96,7 +100,7 @@ def batch_error(
     if error.failure is not Failure.INVALID_REQUEST:
         return error
     refusals = tuple(
-        _refusal(problem, (find(problem.source.pointer) if problem.source else None) or only) for problem in problems
+        _refusal(problem, (find(problem.source.operation) if problem.source else None) or only) for problem in problems
     )
     message = refusals[0].message if refusals else error.message
     failure = Failure.LIMIT_EXCEEDED if error.code == str(QUOTA) else Failure.BATCH_REFUSED

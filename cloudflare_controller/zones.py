@@ -8,11 +8,12 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import ProviderZone
 
 
-class ZoneOwner(msgspec.Struct, frozen=True):
-    """The account that a zone belongs to."""
+class Account(msgspec.Struct, frozen=True):
+    """An account as it is listed. A zone shows only its id and name."""
 
     id: str = ""
-    name: str = ""
+    name: str | None = None
+    type: str | None = None
 
 
 class ApiZone(msgspec.Struct, frozen=True):
@@ -23,7 +24,7 @@ class ApiZone(msgspec.Struct, frozen=True):
     status: str = ""
     type: str = "full"
     name_servers: tuple[str, ...] | None = None
-    account: ZoneOwner = ZoneOwner()
+    account: Account = Account()
 
 
 @dataclass(frozen=True, slots=True)

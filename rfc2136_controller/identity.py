@@ -18,7 +18,7 @@ from libdnsapi.api.rfc2136.identity import Rfc2136Identity, address
 from libdnsapi.api.verdicts import ready
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.identity.adapter import CheckedCredentials
+from libdnsapi.engine.identity.adapter import CheckedCredentials, IdentityAdapter
 from rfc2136_controller.exchange import KeyRefusedError, RefusedError, Server, ask
 from rfc2136_controller.metrics import Rfc2136Metrics
 from rfc2136_controller.service import Rfc2136Service, Watch
@@ -37,7 +37,7 @@ class _Account:
     copies: dict[str, ZoneCopy] = field(default_factory=dict, repr=False)
 
 
-class Accounts:
+class Accounts(IdentityAdapter[Rfc2136Identity]):
     """The services of all identities."""
 
     def __init__(self, settings: Rfc2136Settings, context: AdapterContext) -> None:
@@ -46,9 +46,6 @@ class Accounts:
         self._context = context
         self._metrics = Rfc2136Metrics(context.registry)
         self._accounts: dict[ObjectKey, _Account] = {}
-
-    def refusal(self, identity: Rfc2136Identity) -> None:
-        """Refuse nothing: what the schema admits may work."""
 
     async def check(self, identity: Rfc2136Identity) -> CheckedCredentials:
         """Ask the server something, signed with the key."""
@@ -98,9 +95,6 @@ class Accounts:
     def release(self, identity: ObjectKey) -> None:
         """Forget an identity that is gone."""
         self._accounts.pop(identity, None)
-
-    async def aclose(self) -> None:
-        """Do nothing: a connection is closed when its call is done."""
 
 
 ACCEPTED = "The DNS server accepts the TSIG key"

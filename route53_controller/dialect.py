@@ -5,11 +5,10 @@ from collections.abc import Collection, Iterable
 from pydantic import ValidationError
 
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.meta import JsonObject, unfit_fields
+from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.route53.payloads import RecordSetAdoption, ZoneAdoption, ZoneClassParameters
 from libdnsapi.engine.adapter import (
     Adoption,
-    Dialect,
     Guard,
     InvalidPayloadError,
     ProviderZone,
@@ -18,13 +17,12 @@ from libdnsapi.engine.adapter import (
     Words,
     ZonePolicy,
 )
+from libdnsapi.engine.dialect import ZoneFileDialect, parsed
 from route53_controller.aws import wire
 from route53_controller.aws.api import alias_of
 
-CNAME = "CNAME"
 
-
-class Route53Dialect(Dialect):
+class Route53Dialect(ZoneFileDialect):
     """Route 53's way to write DNS."""
 
     words = Words(provider="Route 53", zone="hosted zone", event="Route53", change="ChangeResourceRecordSets")
@@ -49,10 +47,6 @@ class Route53Dialect(Dialect):
         """Return a digest of the meaning."""
         return wire.digest(record_set)
 
-    def excludes(self, one: str, other: str) -> bool:
-        """Whether one of both is a CNAME: it stands alone."""
-        return CNAME in (one, other)
-
     def targets(self, record_set: RecordSet) -> Collection[str]:
         """Return the name that an alias points at: it must be there first."""
         alias = alias_of(record_set)
@@ -73,10 +67,7 @@ class Route53Dialect(Dialect):
 
     def policy(self, parameters: JsonObject) -> ZonePolicy:
         """Read the parameters of a ZoneClass."""
-        try:
-            read = ZoneClassParameters.model_validate(parameters)
-        except ValidationError as error:
-            raise InvalidPayloadError(", ".join(unfit_fields(error))) from None
+        read = parsed(ZoneClassParameters, parameters)
         return ZonePolicy(
             creates=read.zone_creation_policy == "Create",
             deletes=read.zone_deletion_policy == "Delete",
@@ -93,19 +84,12 @@ class Route53Dialect(Dialect):
 
     def adoption(self, payload: JsonObject) -> Adoption:
         """Read what a RecordSet says of a record set that exists already."""
-        try:
-            read = RecordSetAdoption.model_validate(payload)
-        except ValidationError as error:
-            raise InvalidPayloadError(", ".join(unfit_fields(error))) from None
+        read = parsed(RecordSetAdoption, payload)
         return Adoption(read.enabled, creates_missing=read.when_missing == "Create")
 
     def zone_data(self, zone: ProviderZone) -> JsonObject:
         """Return the hosted zone's id."""
         return {"hostedZoneID": zone.id}
-
-    def record_set_data(self, record_set: RecordSet) -> None:
-        """Show nothing: a record set has no id of its own."""
-        del record_set
 
 
 ROUTE53 = Route53Dialect()

@@ -12,7 +12,7 @@ from functools import partial
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 from prometheus_client.metrics import MetricWrapperBase
 
-from cloudflare_controller.metrics import CloudflareMetrics
+from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.engine.zoneunit.metrics import ZoneMetrics
 from libdnsapi.runtime.metrics import Metrics
 from rfc2136_controller.metrics import Rfc2136Metrics
@@ -28,7 +28,7 @@ SECTIONS: dict[str, Callable[[CollectorRegistry], object]] = {
     "Every process": Metrics,
     "The Route 53 controller: calls": AwsMetrics,
     "The Route 53 controller: zones": partial(ZoneMetrics, prefix="route53"),
-    "The Cloudflare controller: calls": CloudflareMetrics,
+    "The Cloudflare controller: calls": partial(RestMetrics, prefix="cloudflare", provider="Cloudflare"),
     "The Cloudflare controller: zones": partial(ZoneMetrics, prefix="cloudflare"),
     "The controller for DNS servers: requests": Rfc2136Metrics,
     "The controller for DNS servers: zones": partial(ZoneMetrics, prefix="rfc2136"),

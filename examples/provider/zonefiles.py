@@ -5,7 +5,7 @@ An identity names a folder. `docs/providers/write-one.md` explains the parts.
 
 import os
 import sys
-from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
+from collections.abc import Hashable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -16,9 +16,8 @@ import dns.zone
 from pydantic import Field
 from pydantic_settings import SettingsConfigDict
 
-from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.identity import Identity, IdentityKind, IdentityStatus
-from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType, WireModel
+from libdnsapi.api.meta import JsonObject, ResourceType, WireModel
 from libdnsapi.api.verdicts import ready
 from libdnsapi.engine.adapter import (
     CreatedZone,
@@ -39,7 +38,7 @@ from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.dialect import ZoneFileDialect
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
-from libdnsapi.engine.identity.adapter import CheckedCredentials
+from libdnsapi.engine.identity.adapter import CheckedCredentials, IdentityAdapter
 from libdnsapi.engine.names import ControllerNames
 from libdnsapi.engine.settings import ControllerName, EngineSettings, ProviderName
 from libdnsapi.runtime.options import run_with
@@ -117,16 +116,6 @@ class ZoneFiles(Service):
         """Return all record sets."""
         del start, priority
         return Page(tuple(self._record_sets(zone_id).values()))
-
-    async def look_up(
-        self, zone_id: str, names: Collection[str], known: int, goes_on: Callable[[], bool], priority: Priority
-    ) -> Mapping[str, tuple[RecordSet, ...]]:
-        """Return the record sets of these names."""
-        del known, priority
-        if not goes_on():
-            return {}
-        found = self._record_sets(zone_id).values()
-        return {name: tuple(each for each in found if each.key.name == name) for name in names}
 
     async def version(self, zone_id: str, *, priority: Priority = Priority.DRIFT) -> str:
         """Return when the file was changed last."""
@@ -228,18 +217,13 @@ class ZoneFilesSettings(EngineSettings):
     """The name server that new zones name."""
 
 
-class ZoneFolders:
-    """Knows the folder of each identity: the engine's IdentityAdapter."""
+class ZoneFolders(IdentityAdapter[ZoneFolder]):
+    """Knows the folder of each identity."""
 
     def __init__(self, settings: ZoneFilesSettings, context: AdapterContext) -> None:
         """Open nothing yet."""
         del context
         self._settings = settings
-
-    def refusal(self, identity: ZoneFolder) -> Verdict | None:
-        """Object to nothing: the schema checks the name."""
-        del identity
-        return None
 
     async def check(self, identity: ZoneFolder) -> CheckedCredentials:
         """Check that the folder can be written; make it if there is none."""
@@ -253,12 +237,6 @@ class ZoneFolders:
         """Return the provider as an identity sees it."""
         del cleanup
         return ZoneFiles(self._settings.root / identity.spec.folder, self._settings.name_server)
-
-    def release(self, identity: ObjectKey) -> None:
-        """Forget nothing."""
-
-    async def aclose(self) -> None:
-        """Close nothing."""
 
 
 CONTROLLER = ProviderController(

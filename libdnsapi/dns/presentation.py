@@ -16,28 +16,23 @@ if TYPE_CHECKING:
     from dns.rdtypes.ANY.CAA import CAA
     from dns.rdtypes.ANY.TXT import TXT
 
+Spelling = Callable[[str], str]
 STRING_OCTETS = 255
-_SPECIAL = frozenset('"\\')
+_ESCAPES = {octet: f"\\{octet:03}" for octet in (*range(0x20), *range(0x7F, 0x100))} | {0x22: '\\"', 0x5C: "\\\\"}
 
 
 def write(type_: RecordType, content: RecordContent) -> tuple[str, ...]:
-    """Return the values of a record set's body in order. Names end with a dot. Empty without a body."""
-    return tuple(sorted(_WRITERS[type_](content)))
+    """Return the values of a record set's body, sorted. Names end with a dot. Empty without a body."""
+    return tuple(sorted(spell(type_, content, "{}.".format)))
 
 
-def _absolute(name: str) -> str:
-    return "." if name == "." else f"{name}."
+def spell(type_: RecordType, content: RecordContent, name: Spelling) -> tuple[str, ...]:
+    """Return the values of a record set's body in its own order. `name` writes the names in them, except the root."""
+    return tuple(_WRITERS[type_](content, lambda text: text if text == "." else name(text)))
 
 
 def _quoted(octets: bytes) -> str:
-    return f'"{"".join(map(_escaped, octets))}"'
-
-
-def _escaped(octet: int) -> str:
-    char = chr(octet)
-    if char in _SPECIAL:
-        return f"\\{char}"
-    return char if " " <= char <= "~" else f"\\{octet:03}"
+    return f'"{octets.decode("latin-1").translate(_ESCAPES)}"'
 
 
 def _txt(value: str) -> str:
@@ -47,34 +42,39 @@ def _txt(value: str) -> str:
     return " ".join(map(_quoted, strings))
 
 
-def _caa(content: RecordContent) -> Iterable[str]:
-    records = content.caa.records if content.caa else ()
-    return (f"{caa.flags} {caa.tag} {_quoted(caa.value.encode())}" for caa in records)
+def caa_text(flags: int, tag: str, value: str) -> str:
+    """Return a CAA value."""
+    return f"{flags} {tag} {_quoted(value.encode())}"
 
 
-def _mx(content: RecordContent) -> Iterable[str]:
-    return (f"{mx.preference} {_absolute(mx.exchange)}" for mx in (content.mx.records if content.mx else ()))
+def _caa(content: RecordContent, _: Spelling) -> Iterable[str]:
+    return (caa_text(caa.flags, caa.tag, caa.value) for caa in (content.caa.records if content.caa else ()))
 
 
-_WRITERS: Mapping[RecordType, Callable[[RecordContent], Iterable[str]]] = MappingProxyType(
+def _mx(content: RecordContent, name: Spelling) -> Iterable[str]:
+    return (f"{mx.preference} {name(mx.exchange)}" for mx in (content.mx.records if content.mx else ()))
+
+
+_WRITERS: Mapping[RecordType, Callable[[RecordContent, Spelling], Iterable[str]]] = MappingProxyType(
     {
-        RecordType.A: lambda content: content.a.addresses if content.a else (),
-        RecordType.AAAA: lambda content: content.aaaa.addresses if content.aaaa else (),
-        RecordType.TXT: lambda content: map(_txt, content.txt.values) if content.txt else (),
-        RecordType.CNAME: lambda content: (_absolute(content.cname.target),) if content.cname else (),
+        RecordType.A: lambda content, _: content.a.addresses if content.a else (),
+        RecordType.AAAA: lambda content, _: content.aaaa.addresses if content.aaaa else (),
+        RecordType.TXT: lambda content, _: map(_txt, content.txt.values) if content.txt else (),
+        RecordType.CNAME: lambda content, name: (name(content.cname.target),) if content.cname else (),
         RecordType.MX: _mx,
         RecordType.CAA: _caa,
-        RecordType.NS: lambda content: map(_absolute, content.ns.name_servers) if content.ns else (),
+        RecordType.NS: lambda content, name: map(name, content.ns.name_servers) if content.ns else (),
     }
 )
 
 
-def meaning(type_: str, values: Iterable[str]) -> frozenset[str] | None:
+def meaning(type_: str, values: Iterable[str], own: Mapping[str, Spelling] | None = None) -> frozenset[str] | None:
     """Return the meaning of values, so that equal meanings compare equal. None if a value cannot be read.
 
-    Stored digests contain these texts, so equal content must always give the same text.
+    `own` has a provider's readers for the types that it spells differently. Stored digests contain the results, so
+    equal content must always give the same text.
     """
-    read = _READERS.get(type_)
+    read = (own or {}).get(type_) or _READERS.get(type_)
     if read is None:
         return None
     try:
@@ -83,9 +83,9 @@ def meaning(type_: str, values: Iterable[str]) -> frozenset[str] | None:
         return None
 
 
-def _read_txt(text: str) -> str:
+def txt_octets(text: str) -> bytes:
     """Return the octets of all strings joined. How a value is split into strings has no meaning."""
-    return b"".join(cast("TXT", dns.rdata.from_text(IN, RdataType.TXT, text)).strings).hex()
+    return b"".join(cast("TXT", dns.rdata.from_text(IN, RdataType.TXT, text)).strings)
 
 
 def _read_mx(text: str) -> str:
@@ -93,16 +93,22 @@ def _read_mx(text: str) -> str:
     return f"{int(preference)} {exchange.lower()}"
 
 
-def _read_caa(text: str) -> str:
+def caa_parts(text: str) -> tuple[int, str, bytes]:
+    """Return flags, tag in lower case, and value."""
     rdata = cast("CAA", dns.rdata.from_text(IN, RdataType.CAA, text))
-    return f"{rdata.flags} {rdata.tag.decode('ascii').lower()} {rdata.value.hex()}"
+    return rdata.flags, rdata.tag.decode("ascii").lower(), rdata.value
+
+
+def _read_caa(text: str) -> str:
+    flags, tag, value = caa_parts(text)
+    return f"{flags} {tag} {value.hex()}"
 
 
 _READERS: Mapping[str, Callable[[str], str]] = MappingProxyType(
     {
-        "A": lambda text: ipaddress.IPv4Address(text).packed.hex(),
-        "AAAA": lambda text: ipaddress.IPv6Address(text).packed.hex(),
-        "TXT": _read_txt,
+        "A": lambda text: ipaddress.IPv4Address(text.strip()).packed.hex(),
+        "AAAA": lambda text: ipaddress.IPv6Address(text.strip()).packed.hex(),
+        "TXT": lambda text: txt_octets(text).hex(),
         "CNAME": str.lower,
         "MX": _read_mx,
         "CAA": _read_caa,

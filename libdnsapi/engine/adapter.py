@@ -318,8 +318,19 @@ class Service(Protocol):
 
         `known` is the approximate number of names in the zone. The service asks `goes_on` before each call. If the
         answer is False, it returns what it has read so far.
+
+        The default reads the whole zone, and asks only once: a part of a list proves nothing about a name.
         """
-        ...
+        del known
+        if not goes_on():
+            return {}
+        pages = [await self.page(zone_id, priority=priority)]
+        while pages[-1].next is not None:
+            pages.append(await self.page(zone_id, pages[-1].next, priority=priority))
+        found: dict[str, tuple[RecordSet, ...]] = dict.fromkeys(names, ())
+        for record_set in (each for page in pages for each in page.record_sets):
+            found[record_set.key.name] = (*found.get(record_set.key.name, ()), record_set)
+        return found
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
         """Apply a batch with the strongest guard that the provider has. Return the id of the change.

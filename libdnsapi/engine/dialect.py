@@ -1,11 +1,15 @@
 """A base class for dialects: values as in zone files, and defaults that fit most providers. Pure."""
 
 import json
-from collections.abc import Collection, Iterable
+import sys
+from collections.abc import Collection, Iterable, Sequence
 from hashlib import sha256
+from typing import TypeVar
+
+from pydantic import ValidationError
 
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.meta import JsonObject, WireModel, unfit_fields
 from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.presentation import meaning, write
@@ -21,6 +25,7 @@ from libdnsapi.engine.adapter import (
 )
 
 CNAME = "CNAME"
+ModelT = TypeVar("ModelT", bound=WireModel)
 DIGEST_LENGTH = 16
 
 
@@ -36,7 +41,7 @@ class ZoneFileDialect(Dialect):
         values = write(item.type, item)
         if item.ttl is None or not values:
             raise UnwritableError("a record set needs a TTL and at least one value")
-        return RecordSet(RecordKey(fqdn(item.name, domain), item.type.value), item.ttl, values)
+        return RecordSet(RecordKey(sys.intern(fqdn(item.name, domain)), item.type.value), item.ttl, values)
 
     def matches(self, desired: RecordSet, observed: RecordSet) -> bool:
         """Return True if both record sets mean the same, however they are spelled. Always False for a foreign one."""
@@ -46,11 +51,17 @@ class ZoneFileDialect(Dialect):
             observed.extra,
         ):
             return False
-        return desired.values == observed.values or content(desired) == content(observed)
+        return desired.values == observed.values or self.content(desired) == self.content(observed)
+
+    def content(self, record_set: RecordSet) -> list[object]:
+        """Return what a record set means, as JSON data. `extra` comes last."""
+        means = meaning(record_set.key.type, record_set.values)
+        values = sorted(record_set.values if means is None else means)
+        return [record_set.key.name, record_set.key.type, record_set.ttl, means is not None, values, record_set.extra]
 
     def digest(self, record_set: RecordSet) -> str:
         """Return a digest of the meaning. `extra` must be JSON data."""
-        return sha256(json.dumps(content(record_set)).encode()).hexdigest()[:DIGEST_LENGTH]
+        return sha256(json.dumps(self.content(record_set)).encode()).hexdigest()[:DIGEST_LENGTH]
 
     def excludes(self, one: str, other: str) -> bool:
         """Return True if one of the two types is CNAME."""
@@ -94,8 +105,14 @@ class ZoneFileDialect(Dialect):
         return None
 
 
-def content(record_set: RecordSet) -> list[object]:
-    """Return what a record set means, as JSON data. `extra` comes last."""
-    means = meaning(record_set.key.type, record_set.values)
-    values = sorted(record_set.values if means is None else means)
-    return [record_set.key.name, record_set.key.type, record_set.ttl, means is not None, values, record_set.extra]
+def compact_digest(content: Sequence[object]) -> str:
+    """Return a digest of JSON data that is written without spaces."""
+    return sha256(json.dumps(content, separators=(",", ":")).encode()).hexdigest()[:DIGEST_LENGTH]
+
+
+def parsed(model: type[ModelT], payload: JsonObject) -> ModelT:
+    """Read a payload. Raises InvalidPayloadError with the fields that do not fit."""
+    try:
+        return model.model_validate(payload)
+    except ValidationError as error:
+        raise InvalidPayloadError(", ".join(unfit_fields(error))) from None

@@ -5,11 +5,9 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass
 
 import aiohttp
+from prometheus_client import CollectorRegistry
 
-from cloudflare_controller.api import Api
-from cloudflare_controller.budget import TokenBudget
 from cloudflare_controller.dialect import CloudflareDialect
-from cloudflare_controller.metrics import CloudflareMetrics
 from cloudflare_controller.service import CloudflareService
 from e2e.cloudflare.app import serving
 from e2e.cloudflare.records import Record
@@ -17,6 +15,9 @@ from e2e.cloudflare.world import PLANS, World, Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.engine.adapter import NameChange, RecordSet
 from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.rest.budget import TokenBudget
+from libdnsapi.engine.rest.client import RestClient
+from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.testing.clock import FakeClock
 
 ACCOUNT = "a" * 32
@@ -40,8 +41,12 @@ def change(before: tuple[RecordSet, ...], after: tuple[RecordSet, ...]) -> NameC
     return NameChange((*before, *after)[0].key.name, before, after)
 
 
+def metrics() -> RestMetrics:
+    return RestMetrics(CollectorRegistry(), "cloudflare", "Cloudflare")
+
+
 def token_budget(clock: FakeClock, rate: float = 3, burst: float = 10) -> TokenBudget:
-    return TokenBudget(Limits(rate, burst), clock, CloudflareMetrics().budgets.of("platform/main"))
+    return TokenBudget("Cloudflare", Limits(rate, burst), clock, metrics().budgets.of("platform/main"))
 
 
 @dataclass
@@ -75,5 +80,5 @@ async def cloudflare(plan: str = "pro") -> AsyncIterator[Cloudflare]:
     zone = world.add_zone(DOMAIN, ACCOUNT)
     async with serving(world) as url, aiohttp.ClientSession() as session:
         budget = token_budget(clock, 1000, 1000)
-        api = Api("platform/main", session, url, TOKEN, budget, CloudflareMetrics(), lambda: None)
+        api = RestClient("Cloudflare", "platform/main", session, url, TOKEN, budget, metrics().calls, lambda: None)
         yield Cloudflare(world, zone, CloudflareService(api, ACCOUNT), clock, url)

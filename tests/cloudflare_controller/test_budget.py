@@ -5,9 +5,9 @@ from datetime import timedelta
 
 import pytest
 
-from cloudflare_controller.budget import TokenBudget
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.rest.budget import TokenBudget
 from libdnsapi.testing.clock import FakeClock, settle
 from tests.cloudflare_controller.builders import token_budget
 

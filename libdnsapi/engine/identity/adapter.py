@@ -29,14 +29,18 @@ class CheckedCredentials:
 
 
 class IdentityAdapter(ServiceSource[IdentityT_contra], Protocol[IdentityT_contra]):
-    """The identities of one provider. The process has one such object and uses it from one event loop."""
+    """The identities of one provider. The process has one such object and uses it from one event loop.
+
+    Inherit from this class. Only `check` and `service` have no default.
+    """
 
     def refusal(self, identity: IdentityT_contra) -> Verdict | None:
         """Return why this spec can never work (`api.verdicts.refused`), or None. Pure: it makes no call.
 
         The engine itself checks whether the Secrets of this namespace may be read.
         """
-        ...
+        del identity
+        return None
 
     async def check(self, identity: IdentityT_contra) -> CheckedCredentials:
         """Test the credentials at the provider. The engine calls this only if `refusal` returned None.
@@ -47,8 +51,8 @@ class IdentityAdapter(ServiceSource[IdentityT_contra], Protocol[IdentityT_contra
 
     def release(self, identity: ObjectKey) -> None:
         """Forget a deleted identity. Close the connections that only it used."""
-        ...
+        del identity
 
     async def aclose(self) -> None:
         """Close all connections. Each one first completes its last call."""
-        ...
+        return

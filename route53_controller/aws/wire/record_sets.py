@@ -13,7 +13,7 @@ from libdnsapi.engine.adapter import RecordKey, RecordSet, UnwritableError
 from route53_controller.aws.api import AliasRecord, alias_of
 from route53_controller.aws.wire.names import id_from_wire, name_from_wire
 from route53_controller.aws.wire.sizes import size_problem
-from route53_controller.aws.wire.values import KINDS, read_values, text_problem
+from route53_controller.aws.wire.values import read_values, text_problem, write_values
 
 DIGEST_LENGTH = 16
 
@@ -30,7 +30,7 @@ def desired_record_set(item: RecordSetItem, domain: str) -> RecordSet:
     problem = text_problem(item)
     if problem:
         raise UnwritableError(problem)
-    values = tuple(KINDS[item.type.value].write(item))
+    values = write_values(item.type, item)
     if item.ttl is None or not values:
         raise UnwritableError("a record set that is no alias needs a TTL and at least one value")
     record_set = RecordSet(key, ttl=item.ttl, values=values)

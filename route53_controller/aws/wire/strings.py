@@ -6,22 +6,8 @@ each. Source: developer guide, "TXT record type", "CAA record type".
 
 import re
 
-CHUNK_OCTETS = 255
 _TOKEN = re.compile(r'\s*(?:"((?:[^"\\]|\\[0-3][0-7]{2}|\\[^0-9])*)"|([^\s"\\]+))')
 _ESCAPE = re.compile(r"\\(?:([0-3][0-7]{2})|(.))", re.DOTALL)
-_QUOTED = re.compile(r'[\\"]')
-
-
-def quoted(text: str) -> str:
-    """Return one quoted string. The text must be printable ASCII."""
-    escaped = _QUOTED.sub(lambda match: f"\\{match[0]}", text)
-    return f'"{escaped}"'
-
-
-def quoted_chunks(text: str) -> str:
-    """Return the text as quoted strings with at most 255 octets each, separated by spaces."""
-    chunks = (text[start : start + CHUNK_OCTETS] for start in range(0, len(text), CHUNK_OCTETS))
-    return " ".join(quoted(chunk) for chunk in chunks)
 
 
 def read_strings(value: str) -> tuple[str, ...] | None:

@@ -1,14 +1,11 @@
-"""Writes the values of each record type for Route 53, and reads them for comparisons.
-
-To add a record type, add a `ValueKind` to the table below.
-"""
+"""Writes the values of each record type for Route 53, and reads them for comparisons."""
 
 import ipaddress
-from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Hashable, Mapping, Sequence
 from types import MappingProxyType
 
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
+from libdnsapi.dns.presentation import spell
 from route53_controller.aws.wire import strings
 from route53_controller.aws.wire.names import name_from_wire, name_to_wire
 
@@ -18,46 +15,9 @@ _UINT8_MAX = 255
 _PRINTABLE = frozenset(map(chr, range(0x20, 0x7F)))
 
 
-@dataclass(frozen=True, slots=True)
-class ValueKind:
-    """How to write and read one record type.
-
-    `write` returns the values of an item's body, none without a body. `read` returns the meaning of a value. It raises
-    ValueError if there is none.
-    """
-
-    write: Callable[[RecordContent], Iterable[str]]
-    read: Callable[[str], Hashable]
-
-
-def _write_a(content: RecordContent) -> Iterable[str]:
-    return content.a.addresses if content.a else ()
-
-
-def _write_aaaa(content: RecordContent) -> Iterable[str]:
-    return content.aaaa.addresses if content.aaaa else ()
-
-
-def _write_txt(content: RecordContent) -> Iterable[str]:
-    return map(strings.quoted_chunks, content.txt.values) if content.txt else ()
-
-
-def _write_cname(content: RecordContent) -> Iterable[str]:
-    return (name_to_wire(content.cname.target),) if content.cname else ()
-
-
-def _write_mx(content: RecordContent) -> Iterable[str]:
-    records = content.mx.records if content.mx else ()
-    return (f"{mx.preference} {'.' if mx.exchange == '.' else name_to_wire(mx.exchange)}" for mx in records)
-
-
-def _write_caa(content: RecordContent) -> Iterable[str]:
-    records = content.caa.records if content.caa else ()
-    return (f"{caa.flags} {caa.tag} {strings.quoted(caa.value)}" for caa in records)
-
-
-def _write_ns(content: RecordContent) -> Iterable[str]:
-    return map(name_to_wire, content.ns.name_servers) if content.ns else ()
+def write_values(type_: RecordType, content: RecordContent) -> tuple[str, ...]:
+    """Return the values of an item's body. Check `text_problem` first: Route 53's escapes are not a zone file's."""
+    return spell(type_, content, name_to_wire)
 
 
 def _read_txt(value: str) -> Hashable:
@@ -93,15 +53,15 @@ def _number(text: str, limit: int) -> int:
     return int(text)
 
 
-KINDS: Mapping[str, ValueKind] = MappingProxyType(
+_READERS: Mapping[str, Callable[[str], Hashable]] = MappingProxyType(
     {
-        RecordType.A.value: ValueKind(_write_a, ipaddress.IPv4Address),
-        RecordType.AAAA.value: ValueKind(_write_aaaa, ipaddress.IPv6Address),
-        RecordType.TXT.value: ValueKind(_write_txt, _read_txt),
-        RecordType.CNAME.value: ValueKind(_write_cname, _read_name),
-        RecordType.MX.value: ValueKind(_write_mx, _read_mx),
-        RecordType.CAA.value: ValueKind(_write_caa, _read_caa),
-        RecordType.NS.value: ValueKind(_write_ns, _read_name),
+        "A": ipaddress.IPv4Address,
+        "AAAA": ipaddress.IPv6Address,
+        "TXT": _read_txt,
+        "CNAME": _read_name,
+        "MX": _read_mx,
+        "CAA": _read_caa,
+        "NS": _read_name,
     }
 )
 
@@ -111,11 +71,11 @@ def read_values(type_: str, values: Sequence[str]) -> frozenset[Hashable] | None
 
     A CNAME with a repeated value counts as unreadable, because it must have exactly one.
     """
-    kind = KINDS.get(type_)
-    if kind is None or (type_ == RecordType.CNAME and len(values) != 1):
+    read = _READERS.get(type_)
+    if read is None or (type_ == RecordType.CNAME and len(values) != 1):
         return None
     try:
-        return frozenset(map(kind.read, values))
+        return frozenset(map(read, values))
     except ValueError:
         return None
 
@@ -131,7 +91,7 @@ def text_problem(content: RecordContent) -> str | None:
     ]
     if any(not _PRINTABLE.issuperset(text) for text in texts):
         return "only printable ASCII characters can be written to Route 53"
-    longest = max((len(value) for value in _write_txt(content)), default=0)
+    longest = max(map(len, write_values(RecordType.TXT, content)), default=0)
     if longest > TXT_VALUE_LIMIT:
         return f"a TXT value takes {longest} characters with its quotes; Route 53 allows {TXT_VALUE_LIMIT}"
     return None

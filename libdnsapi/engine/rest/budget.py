@@ -1,7 +1,6 @@
-"""The request budget of one API token: a steady pace, what Cloudflare says is left, and full stops.
+"""The request budget of one API token. It follows the headers `RateLimit` and `Retry-After`.
 
-Cloudflare counts 1,200 requests in five minutes for a user, dashboard included, and refuses all of them for a while
-once there were more. In addition to the guarantees of every request budget:
+In addition to the guarantees of every request budget:
 
 - At most four fifths of what the last answer says is left are used before the window ends.
 - After a 429 nothing is sent until the time that the answer names.
@@ -12,13 +11,16 @@ from collections.abc import Mapping
 from datetime import timedelta
 
 from libdnsapi.engine.adapter import Priority
+from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.metrics import BudgetGauges
 from libdnsapi.engine.budget.requests import RequestBudget
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.runtime.clock import Clock
 
 SHARE = 0.8
-"""Of what is left in Cloudflare's window; the rest is for the user's dashboard."""
+"""Of what is left in the provider's window. The rest is for the user's dashboard and other tools."""
 WINDOW = 300.0
-"""Seconds for which Cloudflare refuses all calls, where its answer does not say."""
+"""Seconds of a stop if the answer names none."""
 PATIENCE = 10.0
 """Seconds that a call waits for a stop to end; behind a longer one it fails at once."""
 _ITEM = re.compile(r"[;,]\s*([rt])=([0-9]+)")
@@ -27,8 +29,12 @@ _ITEM = re.compile(r"[;,]\s*([rt])=([0-9]+)")
 class TokenBudget(RequestBudget):
     """The budget of one token; used from one event loop."""
 
-    _stopped_until = float("-inf")
-    _refusal = ""
+    def __init__(self, provider: str, limits: Limits, clock: Clock, gauges: BudgetGauges) -> None:
+        """Start with a full budget. `provider` is the name in messages."""
+        super().__init__(limits, clock, gauges)
+        self._provider = provider
+        self._stopped_until = float("-inf")
+        self._refusal = ""
 
     @property
     def stop(self) -> float:
@@ -67,5 +73,7 @@ class TokenBudget(RequestBudget):
             return
         self._stopped_until = self._clock.monotonic() + seconds
         until = self._clock.now() + timedelta(seconds=seconds)
-        self._refusal = f"Cloudflare refuses all requests of this user until {until:%H:%M} UTC: there were too many"
+        self._refusal = (
+            f"{self._provider} refuses all requests of this user until {until:%H:%M} UTC: there were too many"
+        )
         self.set_quota(1, 0)  # Ends the last quota, so that waiting calls learn of the stop.

@@ -1,0 +1,92 @@
+"""Turns changes of names into changes of single records, for providers where each record has an id.
+
+A record that stays is not touched, and one that changes is updated in place. So a name always has an answer, and
+settings that dnsapi does not know stay with the record.
+"""
+
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
+from enum import IntEnum
+from typing import TypeVar
+
+from libdnsapi.engine.adapter import Dialect, NameChange, RecordSet
+from libdnsapi.engine.errors import Failure, ServiceError
+
+PartT = TypeVar("PartT")
+
+
+class RecordOperation(IntEnum):
+    """What happens to a record. In this order, an old type never blocks a new one."""
+
+    DELETE = 0
+    UPDATE = 1
+    CREATE = 2
+
+
+@dataclass(frozen=True, slots=True)
+class RecordChange:
+    """A change of one record. `record` has one value: the new one, or the deleted one. A new record has no `handle`."""
+
+    operation: RecordOperation
+    record: RecordSet
+    handle: str = ""
+
+
+def record_changes(change: NameChange, dialect: Dialect) -> list[RecordChange]:
+    """Return the fewest changes that bring a name from `before` to `after`, in the order in which to send them."""
+    staying = {handle for record_set in change.after for handle in record_set.handles}
+    wanted = {record_set.key: record_set for record_set in change.after if not record_set.handles}
+    changes: list[RecordChange] = []
+    for before in change.before:
+        records = zip(before.handles, _records(before), strict=True)
+        old = {handle: record for handle, record in records if handle not in staying}
+        changes += _replace(old, wanted.pop(before.key, None), dialect)
+    changes += (RecordChange(RecordOperation.CREATE, record) for after in wanted.values() for record in _records(after))
+    return sorted(changes, key=lambda each: each.operation)
+
+
+def _replace(old: Mapping[str, RecordSet], after: RecordSet | None, dialect: Dialect) -> Iterator[RecordChange]:
+    """Give each new value the record that already has it, else a spare one."""
+    spare = dict(old)
+    others = []
+    if after is not None:
+        holders = {dialect.digest(replace(after, values=record.values)): handle for handle, record in old.items()}
+        for record in _records(after):
+            if (handle := holders.pop(dialect.digest(record), None)) is None:
+                others.append(record)
+            elif not dialect.matches(record, spare.pop(handle)):
+                yield RecordChange(RecordOperation.UPDATE, record, handle)
+    handles = iter(spare)
+    for record in others:
+        handle = next(handles, "")
+        yield RecordChange(RecordOperation.UPDATE if handle else RecordOperation.CREATE, record, handle)
+    yield from (RecordChange(RecordOperation.DELETE, spare[handle], handle) for handle in handles)
+
+
+def _records(record_set: RecordSet) -> Iterator[RecordSet]:
+    return (RecordSet(record_set.key, record_set.ttl, (value,), record_set.extra) for value in record_set.values)
+
+
+def in_calls(batch: Iterable[NameChange], dialect: Dialect, limit: int) -> Iterator[list[RecordChange]]:
+    """Yield the changes for calls of at most `limit` records. Those of one name stay together, even above the limit."""
+    call: list[RecordChange] = []
+    for name in batch:
+        changes = record_changes(name, dialect)
+        if call and len(call) + len(changes) > limit:
+            yield call
+            call = []
+        call += changes
+    if call:
+        yield call
+
+
+async def send_in_order(parts: Iterable[PartT], send: Callable[[PartT], Awaitable[object]]) -> None:
+    """Send the parts of a batch. A failure after the first is UNKNOWN_OUTCOME, so the engine reads the names again."""
+    for index, part in enumerate(parts):
+        try:
+            await send(part)
+        except ServiceError as error:
+            if index == 0:
+                raise
+            message = f"a part of the changes was made, then one failed: {error}"
+            raise ServiceError(Failure.UNKNOWN_OUTCOME, message, error.code) from None

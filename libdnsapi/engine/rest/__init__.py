@@ -1,0 +1,1 @@
+"""Parts for providers with a JSON API over HTTP and bearer tokens."""
