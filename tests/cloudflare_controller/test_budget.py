@@ -107,3 +107,31 @@ async def test_a_zone_with_one_call_does_not_wait_behind_one_with_many() -> None
     await clock.advance(timedelta(seconds=1.01))
     assert [call.done() for call in calls] == [True, False, False, False, False, True]
     await clock.advance(timedelta(seconds=5))
+
+
+async def test_calls_that_waited_through_a_stop_keep_to_the_burst() -> None:
+    clock = FakeClock()
+    budget = token_budget(clock, 3, 2)
+    calls = [asyncio.create_task(budget.acquire(Priority.USER, "Z1")) for _ in range(20)]
+    await settle()
+    budget.heed({"Retry-After": "9"}, refused=True)
+    await clock.advance(timedelta(seconds=9.01))
+    assert sum(call.done() for call in calls[2:]) <= 2
+    await clock.advance(timedelta(seconds=30))
+    assert [call.result() for call in calls] == [None] * 20
+
+
+async def test_a_429_halves_the_rate_and_other_answers_restore_it() -> None:
+    budget = token_budget(FakeClock())
+    budget.heed({"Retry-After": "1"}, refused=True)
+    assert budget.share == 0.5
+    for _ in range(5):
+        budget.heed({}, refused=False)
+    assert budget.share == 1
+
+
+async def test_of_several_limits_the_one_with_the_least_left_counts() -> None:
+    clock = FakeClock()
+    budget = token_budget(clock)
+    budget.heed({"Ratelimit": '"default";r=0;t=100, "burst";r=50;t=1'}, refused=False)
+    assert await sent_after(budget, clock, 90, 5) == 0

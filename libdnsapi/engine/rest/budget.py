@@ -23,7 +23,7 @@ WINDOW = 300.0
 """Seconds of a stop if the answer names none."""
 PATIENCE = 10.0
 """Seconds that a call waits for a stop to end; behind a longer one it fails at once."""
-_ITEM = re.compile(r"[;,]\s*([rt])=([0-9]+)")
+_ITEM = re.compile(r";\s*([rt])=([0-9]+)")
 
 
 class TokenBudget(RequestBudget):
@@ -47,9 +47,11 @@ class TokenBudget(RequestBudget):
 
     async def acquire(self, priority: Priority, zone: str, *, line: Priority | None = None) -> None:
         """Wait until a request may be sent; raises ServiceError THROTTLED behind a long stop."""
-        await self.await_stop()
-        await super().acquire(priority, zone, line=line)
-        await self.await_stop()
+        while True:
+            await self.await_stop()
+            await super().acquire(priority, zone, line=line)
+            if not self.stop:  # Turns during a stop do not count, or all those calls would go together at its end.
+                return
 
     async def await_stop(self) -> None:
         """Wait for the end of a short stop; raises ServiceError THROTTLED for a long one."""
@@ -60,12 +62,15 @@ class TokenBudget(RequestBudget):
 
     def heed(self, headers: Mapping[str, str], *, refused: bool) -> None:
         """Learn from the headers of an answer; `refused`: it was a 429."""
-        said = {name: float(number) for name, number in _ITEM.findall(headers.get("Ratelimit", ""))}
+        said = _nearest_limit(headers.get("Ratelimit", ""))
         if refused:
             text = headers.get("Retry-After", "").strip()
             pause = float(text) if text.isascii() and text.isdigit() else said.get("t", WINDOW)
             self._stop_for(max(1.0, pause))
-        elif "r" in said and "t" in said:
+            self.slow_down()
+            return
+        self.speed_up()
+        if "r" in said and "t" in said:
             self.set_quota(SHARE * said["r"], said["t"])
 
     def _stop_for(self, seconds: float) -> None:
@@ -77,3 +82,9 @@ class TokenBudget(RequestBudget):
             f"{self._provider} refuses all requests of this user until {until:%H:%M} UTC: there were too many"
         )
         self.set_quota(1, 0)  # Ends the last quota, so that waiting calls learn of the stop.
+
+
+def _nearest_limit(header: str) -> dict[str, float]:
+    """Return the limit with the fewest requests left: `r` is that number, and `t` the seconds until its window ends."""
+    limits = ({name: float(number) for name, number in _ITEM.findall(item)} for item in header.split(","))
+    return min(limits, key=lambda limit: limit.get("r", float("inf")))
