@@ -32,7 +32,6 @@ from libdnsapi.runtime.conversion import HttpConversionClient
 from libdnsapi.runtime.launch import launch
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.options import run_with
-from sources_controller.assembly import add_sources
 
 NAME = "dnsapi-core"
 SOURCES_NAME = "dnsapi-sources"
@@ -62,6 +61,8 @@ def assemble(settings: CoreSettings, manager: Manager) -> None:
     if "zoneunit" in settings.enabled:
         add_zoneunit(settings, manager)
     if "sources" in settings.enabled:
+        from sources_controller.assembly import add_sources  # noqa: PLC0415 — core alone starts faster without them
+
         add_sources(manager, settings)
 
 
