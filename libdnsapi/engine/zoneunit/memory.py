@@ -148,8 +148,8 @@ class ZoneMemory:
     """When the ledger's spec last changed."""
     unplanned: bool = False
     """True from a change of the ledger's spec, or any other event that queues the unit, until the next plan."""
-    sends_next: bool = False
-    """True while a small change waits a moment for the budget."""
+    imminent_since: datetime | None = None
+    """Since when statuses and polling wait for a small change that the budget is about to allow."""
     circumstances: tuple[object, ...] = ()
     """The inputs of failed calls. When they change, these calls are tried again at once."""
     sent_at: datetime | None = None

@@ -31,7 +31,7 @@ async def see_changes(
     if not pending:
         memory.took = None
     for asked, (ref, change) in enumerate(pending):
-        edit_waits = memory.sends_next or (memory.unplanned and asked > 0)
+        edit_waits = memory.imminent_since is not None or (memory.unplanned and asked > 0)
         if change.id not in WITHOUT_ID and (edit_waits or not goes_on()):
             memory.ask_at = snapshot.now
             return False
@@ -61,8 +61,12 @@ def pause_after(oldest: timedelta, newest: timedelta, took: timedelta | None, se
     `took` is how long other changes needed; the newest one probably needs as long. Without `took`, or if the oldest one
     needs longer, the wait grows each time.
     """
-    overdue = oldest - (took or timedelta())
-    wait = took - newest if took is not None and oldest < took else 2 * overdue
+    if took is None:
+        wait = 3 * oldest
+    elif oldest < took:
+        wait = took - newest
+    else:
+        wait = 2 * (oldest - took)
     return min(max(wait, settings.change_poll_first), settings.change_poll_limit)
 
 

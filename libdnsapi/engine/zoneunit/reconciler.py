@@ -122,12 +122,13 @@ class ZoneUnitReconciler:
         observation = await self._observe(snapshot, memory, service)
         snapshot = await self._newest(snapshot, memory)
         plan = make_plan(snapshot, observation)
-        memory.unplanned = memory.sends_next = False
+        since = memory.imminent_since or snapshot.now
+        memory.unplanned, memory.imminent_since = False, None
         memory.attention.note_decided(snapshot.objects, plan.open_names)
         if plan.waiting is not None and service is not None:
             allowed = allowance(service.allowance, plan.waiting)
-            if is_imminent(plan, allowed):
-                memory.sends_next = True
+            if is_imminent(plan, allowed, snapshot.now - since):
+                memory.imminent_since = since
                 return replace(plan, wake_at=snapshot.now + allowed.wait), False
             plan = submit(plan, plan.waiting, allowed, snapshot.now)
         self._metrics.note(snapshot, observation, plan)

@@ -66,7 +66,7 @@ async def test_a_record_set_that_is_deleted_before_its_first_status_leaves_the_p
 
 @pytest.mark.parametrize(
     ("oldest", "newest", "took", "wait"),
-    [(3, 0, None, 6), (40, 40, None, 15), (44, 40, 47, 7), (44, 5, 47, 15), (48, 48, 47, 2), (30, 0, 2, 15)],
+    [(3, 0, None, 9), (40, 40, None, 15), (44, 40, 47, 7), (44, 5, 47, 15), (48, 48, 47, 2), (30, 0, 2, 15)],
 )
 def test_the_next_question_comes_when_the_newest_change_should_be_complete(
     oldest: int, newest: int, took: int | None, wait: int

@@ -1,6 +1,7 @@
 """In a stream of edits, one write stores the id of a change and the intent of the next."""
 
 from datetime import timedelta
+from random import Random
 
 import pytest
 
@@ -72,3 +73,41 @@ async def test_the_intent_of_a_refused_batch_leaves_at_once() -> None:
     world.route53.fail("ChangeResourceRecordSets", Failure.THROTTLED)
     await world.step()
     assert answered(world) == []
+
+
+async def test_an_edit_that_always_just_misses_the_budget_does_not_hold_up_statuses() -> None:
+    world = await with_slice(a("sent"))
+    await world.step()
+    world.route53.budget, world.route53.budget_wait = 0, timedelta(seconds=0.25)
+    await world.set_items(a("sent"), a("waits"), resource=ZONE_UNIT_SLICES, key=SLICE)
+    for _ in range(24):
+        world.clock.jump(world.route53.budget_wait)
+        await world.step()
+    assert world.all_programmed() == {"sent": "True Programmed", "waits": "False ProviderChangePending"}
+
+
+@pytest.mark.parametrize("seed", range(25))
+async def test_a_stream_with_restarts_and_failures_ends_with_the_last_values(seed: int) -> None:
+    random, wanted = Random(seed), {"n0": "192.0.2.1"}  # noqa: S311 — seeded
+    world = await with_slice(a("n0"))
+
+    async def edit() -> None:
+        wanted[f"n{random.randrange(12)}"] = f"192.0.2.{random.randint(1, 4)}"
+        await world.set_items(*(a(*each) for each in wanted.items()), resource=ZONE_UNIT_SLICES, key=SLICE)
+        world.reconciler.hurry(UNIT)
+
+    for _ in range(20):
+        await edit()
+        Journal(world, "change", edit)
+        world.route53.auto_insync = random.random() < 0.7
+        if random.random() < 0.1:
+            world.route53.fail("ChangeResourceRecordSets", random.choice([Failure.THROTTLED, Failure.UNKNOWN_OUTCOME]))
+        await world.step()
+        assert "False ProviderConflict" not in world.all_programmed().values()
+        if random.random() < 0.3:
+            world.start()
+        world.clock.jump(timedelta(seconds=random.choice([0.1, 1, 10])))
+    world.route53.auto_insync = True
+    await world.run(rounds=60)
+    assert world.all_programmed() == dict.fromkeys(wanted, "True Programmed")
+    assert [world.values(f"{name}.example.com") for name in wanted] == [(value,) for value in wanted.values()]

@@ -28,6 +28,8 @@ A_CHANGE = timedelta(seconds=0.1)
 LULL = timedelta(seconds=1)
 IMMINENT = timedelta(seconds=0.5)
 """If a small change waits less than this for the budget, nothing else is done before it."""
+LONGEST_HOLD = timedelta(seconds=2)
+"""Other zones may take the budget again and again. After this time, statuses and polling get a turn."""
 COLLECTING = timedelta(seconds=5)
 
 
@@ -109,10 +111,10 @@ def allowance(ask: Callable[[str, int], Allowance], waiting: Waiting) -> Allowan
     return allowed if allowed.changes or not waiting.few else ask(waiting.zone_id, waiting.few)
 
 
-def is_imminent(plan: Plan, allowed: Allowance) -> bool:
+def is_imminent(plan: Plan, allowed: Allowance, waited: timedelta) -> bool:
     """Return True if a small change may be sent in a moment. A status write or a question now would only delay it."""
     is_small = plan.waiting is not None and plan.waiting.few > 0
-    return is_small and not plan.actions and not allowed.changes and allowed.wait < IMMINENT
+    return is_small and not plan.actions and not allowed.changes and allowed.wait < IMMINENT and waited < LONGEST_HOLD
 
 
 def submit(plan: Plan, waiting: Waiting, allowance: Allowance, now: datetime) -> Plan:
