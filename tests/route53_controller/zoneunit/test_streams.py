@@ -111,3 +111,17 @@ async def test_a_stream_with_restarts_and_failures_ends_with_the_last_values(see
     await world.run(rounds=60)
     assert world.all_programmed() == dict.fromkeys(wanted, "True Programmed")
     assert [world.values(f"{name}.example.com") for name in wanted] == [(value,) for value in wanted.values()]
+
+
+@pytest.mark.parametrize(("first", "batches"), [(a("old"), 0), (leaving(a("old")), 0), (a("old", "192.0.2.9"), 1)])
+async def test_a_growing_bulk_goes_sooner_if_it_has_an_edit(first: JsonObject, batches: int) -> None:
+    world = await with_slice(a("old"))
+    await world.run()
+    await world.set_items(a("old"), a("n0"), resource=ZONE_UNIT_SLICES, key=SLICE)
+    await world.step()
+    world.quiet()
+    for size in (60, 70, 80):
+        world.clock.jump(timedelta(seconds=0.5))
+        await world.set_items(first, *(a(f"n{n}") for n in range(size)), resource=ZONE_UNIT_SLICES, key=SLICE)
+        await world.step()
+    assert world.route53.calls["ChangeResourceRecordSets"] == batches

@@ -31,6 +31,8 @@ IMMINENT = timedelta(seconds=0.5)
 LONGEST_HOLD = timedelta(seconds=2)
 """Other zones may take the budget again and again. After this time, statuses and polling get a turn."""
 COLLECTING = timedelta(seconds=5)
+COLLECTING_EDITS = timedelta(seconds=1.5)
+"""Shorter, because DNS gives an outdated answer while an edit waits."""
 
 
 def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, work: ZoneWork, *, exempt: bool) -> None:
@@ -86,12 +88,14 @@ def collected_until(
     """Return until when the waiting changes are collected. None: send them now.
 
     If more than ten changes arrive per second, they are collected until no new one has come for a second, and for at
-    most five seconds. The namespace with the fewest changes decides, so a small change does not wait for a large one.
+    most five seconds (1.5 if one is an edit). The namespace with the fewest changes decides, so a small change does not
+    wait for a large one.
     """
     if sent_at is None or not groups:
         return None
     waiting = Counter(affected.namespace for group in groups for affected in group.affected)
-    until = sent_at + min(min(waiting.values()) * A_CHANGE, COLLECTING)
+    longest = COLLECTING_EDITS if any(group.before and not group.removal for group in groups) else COLLECTING
+    until = sent_at + min(min(waiting.values()) * A_CHANGE, longest)
     return until if arrived_at is None else min(until, arrived_at + LULL)
 
 
