@@ -17,6 +17,7 @@ from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.words import Words as Words  # noqa: PLC0414 — adapters import the whole interface from here
 
 IdentityT_contra = TypeVar("IdentityT_contra", bound=Identity, contravariant=True)
 
@@ -178,33 +179,6 @@ class UnwritableError(Exception):
 
 class InvalidPayloadError(Exception):
     """The payload does not fit the Provider's schema. The text names the wrong fields."""
-
-
-@dataclass(frozen=True, slots=True)
-class Words:
-    """The provider's terms in messages and Events."""
-
-    provider: str
-    """The provider's name within a sentence, such as Route 53."""
-    zone: str
-    """The provider's word for a zone, in lower case, such as hosted zone."""
-    event: str
-    """The prefix for the reasons of its Events, such as Route53."""
-    change: str = "ChangeRecordSets"
-    """The action in Events about changed record sets."""
-
-    @property
-    def subject(self) -> str:
-        """The provider's name at the beginning of a sentence."""
-        return self.provider[:1].upper() + self.provider[1:]
-
-    def zone_event(self, what: str) -> str:
-        """Return the reason for an Event about a zone, such as Route53HostedZoneChangeInSync."""
-        return self.event + self.zone_action("") + what
-
-    def zone_action(self, verb: str) -> str:
-        """Return the action for an Event about a zone, such as DeleteHostedZone."""
-        return verb + self.zone.title().replace(" ", "")
 
 
 class Dialect(Protocol):

@@ -1,20 +1,17 @@
 """A small world for one zone: an API server in memory, caches, a clock, and core's part by hand."""
 
-from collections.abc import Iterable
 from datetime import timedelta
 from typing import Any, Protocol
 
 import orjson
 from pydantic import Field
 
-from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns.identity import Identity, IdentityKind, IdentityStatus
-from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
-from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItemStatus, ZoneUnit
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.meta import (
     NAMESPACES,
@@ -39,6 +36,7 @@ from libdnsapi.runtime.store import Store
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.items import CLASS, DOMAIN, UNIT, unit_document
 from libdnsapi.testing.kubernetes import FakeKubernetes
+from libdnsapi.testing.results import ZoneResults
 
 IDENTITY = ObjectKey("platform", "account")
 NAMES = ControllerNames("dnsapi-testing", "testing.example", "testing")
@@ -98,7 +96,7 @@ class PlainParameters:
         return self._dialect.policy(zone_class.spec.parameters)
 
 
-class ZoneWorld:
+class ZoneWorld(ZoneResults):
     """One ZoneUnit with its surroundings, and the controller of its provider."""
 
     identity_key = IDENTITY
@@ -273,7 +271,7 @@ class ZoneWorld:
             metadata |= {"deletionTimestamp": "2026-01-01T00:00:00Z", "finalizers": ["x/y"]}
         self.put(RECORD_SETS, {"metadata": metadata, "spec": {}})
 
-    # Running and looking.
+    # Running.
 
     async def step(self) -> timedelta | None:
         """Reconcile once; return when the controller wants to look again."""
@@ -295,88 +293,6 @@ class ZoneWorld:
         self.clock.jump(duration)
         await self.run()
 
-    @property
-    def is_released(self) -> bool:
-        """Whether the provider's controller has let go of the ledger, or there is none any more."""
-        found = self.kubernetes.read(ZONE_UNITS, UNIT)
-        return found is None or self.names.unit_finalizer not in ZoneUnit.model_validate(found).metadata.finalizers
-
-    @property
-    def unit(self) -> ZoneUnit:
-        """The ZoneUnit as the API server has it."""
-        return ZoneUnit.model_validate(self.kubernetes.read(ZONE_UNITS, UNIT))
-
-    def slice(self, name: str) -> ZoneUnitSlice:
-        """Return a slice as the API server has it."""
-        return ZoneUnitSlice.model_validate(self.kubernetes.read(ZONE_UNIT_SLICES, ObjectKey(UNIT.namespace, name)))
-
-    @property
-    def zone_id(self) -> str:
-        """The provider's zone that the unit's status names."""
-        return str(self.state().get("hostedZoneID") or "")
-
-    def item_statuses(self) -> list[RecordSetItemStatus]:
-        """Return the statuses of all items, wherever they stand."""
-        statuses = list(self.unit.status.record_sets)
-        for key in self.kubernetes.keys(ZONE_UNIT_SLICES):
-            statuses.extend(self.slice(key.name).status.record_sets)
-        return statuses
-
-    def item_status(self, name: str, namespace: str = "app") -> RecordSetItemStatus | None:
-        """Return the status of an item, wherever it stands."""
-        return next((status for status in self.item_statuses() if status.key == ObjectKey(namespace, name)), None)
-
-    def programmed(self, name: str, namespace: str = "app") -> str:
-        """Return an item's Programmed as `Status Reason`, "" without one."""
-        status = self.item_status(name, namespace)
-        return _shown(status.conditions, "Programmed") if status else ""
-
-    def all_programmed(self) -> dict[str, str]:
-        """Return the Programmed of all items by claim name, as `Status Reason`."""
-        return {status.key.name: _shown(status.conditions, "Programmed") for status in self.item_statuses()}
-
-    def accepted(self, name: str, namespace: str = "app") -> str:
-        """Return an item's Accepted as `Status Reason`, "" without one."""
-        status = self.item_status(name, namespace)
-        return _shown(status.conditions, "Accepted") if status else ""
-
-    def message(self, name: str, namespace: str = "app") -> str:
-        """Return an item's Programmed message."""
-        status = self.item_status(name, namespace)
-        return _message(status.conditions, "Programmed") if status else ""
-
-    def zone_condition(self, type_: str = "Programmed") -> str:
-        """Return the zone's condition as `Status Reason`."""
-        zone = self.unit.status.zone
-        return _shown(zone.conditions, type_) if zone else ""
-
-    def zone_message(self, type_: str = "Programmed") -> str:
-        """Return the message of a zone's condition."""
-        zone = self.unit.status.zone
-        return _message(zone.conditions, type_) if zone else ""
-
-    def held_deletions(self) -> HeldDeletions | None:
-        """Return what the zone's status says of deletions that wait for a confirmation."""
-        zone = self.unit.status.zone
-        return zone.held_deletions if zone else None
-
-    def handled_request(self) -> str | None:
-        """Return what the zone's status says of the reconcile request that was answered last."""
-        zone = self.unit.status.zone
-        return zone.handled_reconcile_request if zone else None
-
-    def aggregate(self) -> str:
-        """Return the unit's Programmed as `Status Reason`."""
-        return _shown(self.unit.status.conditions, "Programmed")
-
-    def state(self) -> JsonObject:
-        """Return the unit's provider state."""
-        return (self.unit.status.provider.state if self.unit.status.provider else None) or {}
-
-    def reasons(self) -> list[str]:
-        """Return the reasons of all Events so far."""
-        return [event.reason for event in self.events]
-
 
 def new_stores(identities: IdentityKind[Any]) -> Stores:
     """Return empty caches."""
@@ -390,17 +306,3 @@ def new_stores(identities: IdentityKind[Any]) -> Stores:
         zones=Roster(PartialObject, claim_of),
         record_sets=Roster(PartialObject, claim_of),
     )
-
-
-def _found(conditions: Iterable[Condition], type_: str) -> Condition | None:
-    return next((condition for condition in conditions if condition.type == type_), None)
-
-
-def _shown(conditions: Iterable[Condition], type_: str) -> str:
-    found = _found(conditions, type_)
-    return f"{found.status} {found.reason}" if found else ""
-
-
-def _message(conditions: Iterable[Condition], type_: str) -> str:
-    found = _found(conditions, type_)
-    return found.message if found else ""

@@ -1,0 +1,30 @@
+"""How messages and Events name a provider and its zones."""
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class Words:
+    """The provider's terms in messages and Events."""
+
+    provider: str
+    """The provider's name within a sentence, such as Route 53."""
+    zone: str
+    """The provider's word for a zone, in lower case, such as hosted zone."""
+    event: str
+    """The prefix for the reasons of its Events, such as Route53."""
+    change: str = "ChangeRecordSets"
+    """The action in Events about changed record sets."""
+
+    @property
+    def subject(self) -> str:
+        """The provider's name at the beginning of a sentence."""
+        return self.provider[:1].upper() + self.provider[1:]
+
+    def zone_event(self, what: str) -> str:
+        """Return the reason for an Event about a zone, such as Route53HostedZoneChangeInSync."""
+        return self.event + self.zone_action("") + what
+
+    def zone_action(self, verb: str) -> str:
+        """Return the action for an Event about a zone, such as DeleteHostedZone."""
+        return verb + self.zone.title().replace(" ", "")
