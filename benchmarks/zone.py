@@ -48,6 +48,8 @@ LIMIT = 1800.0
 MINUTES = 30.0
 PAUSE_SECONDS = 1.5
 """Between two changes on an idle zone: one is verified in the meantime."""
+CALM_SHARE, CALM_SECONDS = 0.01, 5
+"""The controllers are calm when they use less than this share of one core for so long."""
 CHANGES = 36
 PROBES = 24
 ROUNDS = 3
@@ -233,7 +235,8 @@ class Bench:
             self.found.runner.start(service)
             await asyncio.to_thread(await_service, self.found.runner, service)
         synced = time.monotonic() - started
-        await asyncio.sleep(20)
+        await until(lambda: bool(self.found.emulator.calls()), 300)  # The killed leader's lease must expire first.
+        await self._until_calm()
         after = usages(self.found)
         self.row(
             "restart",
@@ -243,6 +246,14 @@ class Bench:
             **{f"{name}_cpu_seconds": round(after[name].cpu_seconds, 1) for name in ("core", "route53")},
             **{f"{name}_rss_mib": round(after[name].rss_mib) for name in ("core", "route53")},
         )
+
+    async def _until_calm(self) -> None:
+        """Wait until both controllers have finished their first pass, so that it does not count as rest."""
+        before, spent = float("-inf"), 0.0
+        while spent - before > CALM_SHARE * CALM_SECONDS:
+            await asyncio.sleep(CALM_SECONDS)
+            now = usages(self.found)
+            before, spent = spent, now["core"].cpu_seconds + now["route53"].cpu_seconds
 
     async def rest(self, seconds: float = 30) -> None:
         """Measure a settled stack."""
