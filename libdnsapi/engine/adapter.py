@@ -293,7 +293,7 @@ class Service(Protocol):
         `known` is the approximate number of names in the zone. The service asks `goes_on` before each call. If the
         answer is False, it returns what it has read so far.
 
-        The default reads the whole zone, and asks only once: a part of a list proves nothing about a name.
+        The default reads the whole zone, and asks `goes_on` only once: a part of a list proves nothing about a name.
         """
         del known
         if not goes_on():

@@ -1,7 +1,7 @@
 """Turns changes of names into changes of single records, for providers where each record has an id.
 
-A record that stays is not touched, and one that changes is updated in place. So a name always has an answer, and
-settings that dnsapi does not know stay with the record.
+A record that stays is not touched, and one that changes is updated in place. So settings that dnsapi does not
+know stay with the record. If the type changes in separate calls, the name has no answer between them.
 """
 
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping

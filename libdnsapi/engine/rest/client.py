@@ -71,7 +71,7 @@ class RestClient:
                 raise self._lost(request) from None
 
     async def _send(self, request: ApiRequest) -> tuple[int, bytes]:
-        """Return status and body of the answer; what is not known to have failed before it was sent is in doubt."""
+        """Return status and body of the answer. If a write fails after connecting, its outcome is unknown."""
         try:
             async with self.session.request(
                 request.method,

@@ -19,12 +19,12 @@ class RestService(Service):
         return self.account_id
 
     def allowance(self, zone_id: str, waiting: int) -> Allowance:
-        """Return that all may go, or when to ask again; takes nothing."""
+        """Allow all waiting changes, or say when to ask again. This uses no budget."""
         wait = self.api.budget.due(zone_id)
         return Allowance(0, timedelta(seconds=wait)) if wait > 0 else Allowance(max(waiting, 1))
 
     def reserve(self, zone_id: str, changes: int) -> bool:
-        """Take the request of the next `submit` here; False: later."""
+        """Reserve one request for the next `submit`. Return False if the budget is used up."""
         del changes
         if zone_id not in self.api.reserved:
             if not self.api.budget.take(zone_id):

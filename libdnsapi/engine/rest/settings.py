@@ -13,7 +13,7 @@ _LOOPBACK = frozenset({"127.0.0.1", "::1", "localhost"})
 
 
 def _safe(url: str) -> str:
-    """Refuse to send tokens in the clear, but for a server on the same machine."""
+    """Require HTTPS for tokens, unless the server is on the same machine."""
     parts = urlsplit(url)
     if parts.hostname and (parts.scheme == "https" or (parts.scheme == "http" and parts.hostname in _LOOPBACK)):
         return url.rstrip("/")
