@@ -1,7 +1,7 @@
 """What `libdnsapi` offered at a commit: modules, public names, and the arguments that they take.
 
-`python -m tools.library_names 65311bd` writes tests/libdnsapi/names.json anew. What that commit offered was promised,
-so that the file changes only when another commit is to be kept to.
+`python -m tools.library_names COMMIT` writes the file of a release in `FILES`. What a release offered was promised, so
+its file never changes. A new release gets a new file.
 """
 
 import ast
@@ -22,7 +22,9 @@ from types import FunctionType, ModuleType
 from typing import TypeVar
 
 ROOT = Path(__file__).parent.parent
-FILE = ROOT / "tests" / "libdnsapi" / "names.json"
+FOLDER = ROOT / "tests" / "libdnsapi"
+FILES = {"65311bd": FOLDER / "names.json", "5a42bef": FOLDER / "names-5a42bef.json"}
+"""The names of each release, by its commit."""
 LIBRARY = "libdnsapi"
 LOGGER = "log"
 """A name that modules have for themselves, as their type variables are."""
@@ -107,6 +109,6 @@ def offered_at(commit: str) -> str:
 
 if __name__ == "__main__":
     if sys.argv[1:]:
-        FILE.write_text(offered_at(sys.argv[1]))
+        FILES[sys.argv[1]].write_text(offered_at(sys.argv[1]))
     else:
         sys.stdout.write(json.dumps(offered(), indent=1) + "\n")

@@ -1,4 +1,4 @@
-"""What the library offered at 65311bd can still be imported from where it was, and takes the same arguments."""
+"""What the library offered in each release can still be imported from where it was, and takes the same arguments."""
 
 import inspect
 import json
@@ -8,9 +8,9 @@ from operator import attrgetter
 
 import pytest
 
-from tools.library_names import FILE, arguments
+from tools.library_names import FILES, arguments
 
-NAMES: dict[str, dict[str, str]] = json.loads(FILE.read_text())
+NAMES: dict[str, dict[str, dict[str, str]]] = {release: json.loads(file.read_text()) for release, file in FILES.items()}
 Kind = inspect.Parameter
 
 
@@ -23,10 +23,11 @@ def takes(now: str, then: str) -> bool:
     """Whether each call that was right is still right, with every argument arriving under its name."""
     new, old = signature(now), signature(then).parameters.values()
     named = [each for each in old if each.kind in (Kind.POSITIONAL_OR_KEYWORD, Kind.KEYWORD_ONLY)]
-    in_order = [each.name for each in old if each.kind is not Kind.KEYWORD_ONLY]
+    in_order = [each.name for each in old if each.kind not in (Kind.KEYWORD_ONLY, Kind.VAR_KEYWORD)]
     unnamed = [each.name for each in old if each.kind is Kind.POSITIONAL_ONLY]
+    others = ["any_other_keyword" for each in old if each.kind is Kind.VAR_KEYWORD]
     return (
-        _arrive(new, in_order, [each.name for each in named if each.kind is Kind.KEYWORD_ONLY])
+        _arrive(new, in_order, [*others, *(each.name for each in named if each.kind is Kind.KEYWORD_ONLY)])
         and _arrive(new, unnamed, [each.name for each in named])
         and _arrive(new, unnamed, [each.name for each in named if each.default is Kind.empty])
     )
@@ -40,11 +41,11 @@ def _arrive(new: inspect.Signature, in_order: Sequence[str], by_name: Sequence[s
     return all(bound.arguments.get(name) in (None, name, (name,)) for name in (*in_order, *by_name))
 
 
-@pytest.mark.parametrize("module", NAMES)
-def test_names_and_arguments_stay(module: str) -> None:
+@pytest.mark.parametrize(("release", "module"), [(release, module) for release in NAMES for module in NAMES[release]])
+def test_names_and_arguments_stay(release: str, module: str) -> None:
     found = import_module(module)
 
-    for name, then in NAMES[module].items():
+    for name, then in NAMES[release][module].items():
         value = attrgetter(name)(found)
         assert not then or takes(arguments(value), then), f"{module}.{name}{arguments(value)} took {then}"
 
@@ -63,6 +64,8 @@ def test_names_and_arguments_stay(module: str) -> None:
         ("(a, /)", "(b)", True),
         ("(*a)", "(*a, b=...)", True),
         ("(*a)", "(a)", False),
+        ("(a, **b)", "(a, *, c=..., **d)", True),
+        ("(a, **b)", "(a, b=...)", False),
     ],
 )
 def test_a_call_that_was_right_is_recognised(then: str, now: str, same: bool) -> None:
