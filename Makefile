@@ -154,7 +154,7 @@ faults: $(VENV) ## services, API server, etcd and AWS misbehave for a minute; th
 	$(call say,a short bad day)
 	@$(BIN)/pytest -q tests/faults
 
-upgrade: $(VENV) ## an earlier version settles zones, today's services take over; needs the history of the checkout
+upgrade: $(VENV) ## each release settles zones, today's services take over; needs the history of the checkout
 	$(call say,an upgrade)
 	@$(BIN)/pytest -q tests/upgrade
 

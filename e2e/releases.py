@@ -7,22 +7,28 @@ import json
 import os
 import subprocess
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Iterable, Iterator
+from contextlib import closing, contextmanager
 from dataclasses import replace
 from pathlib import Path
 
 from e2e.controlplane import find_binaries
 from e2e.helm import find_helm
+from e2e.kube import Document
 from e2e.stack import charts, installation
-from e2e.stack.bringup import start_all
-from e2e.stack.layout import ROOT
-from e2e.stack.services import SERVICES
+from e2e.stack.bringup import await_service
+from e2e.stack.layout import ROOT, SYSTEM_NAMESPACE
+from e2e.stack.services import SERVICES, Service
 from e2e.stack.stack import Stack, StackError
 from e2e.toolchain import daemons
+from e2e.toolchain.ports import free_ports
 
 FIRST = "65311bd1cc4a0df499a124597df850675374bcce"
-"""The earliest version whose clusters every later one takes over."""
+"""0.1.0, the earliest version whose clusters every later one takes over."""
+SECOND = "5a42bef409f9adb91bbe87be016ca023c0151c95"
+"""0.2.0, the first version with Cloudflare and DNS servers."""
+CLOUDFLARE = Service("cloudflare", "cloudflare_controller")
+RFC2136 = Service("rfc2136", "rfc2136_controller")
 
 
 class HistoryMissingError(RuntimeError):
@@ -57,31 +63,68 @@ def stack_of(version: str, directory: Path) -> Iterator[Stack]:
         Stack.down(running)
 
 
+def with_providers(stack: Stack, controllers: Iterable[Service], secret_namespace: str) -> Stack:
+    """Install more provider controllers from the chart of the stack's version, and return the stack with them.
+
+    They are not started. They may read the Secrets of `secret_namespace`, which must exist.
+    """
+    added = [one for one in controllers if one not in services_of(stack)]
+    enabled: Document = {"enabled": True, "settings": {"secretNamespaces": [secret_namespace]}}
+    rendered = _install(stack, {one.component: enabled for one in added})
+    for one in added:
+        account = rendered.account(one.component)
+        stack.control_plane.kubeconfig_for(SYSTEM_NAMESPACE, account, stack.layout.kubeconfig(one.name))
+    runner = stack.runner
+    health = {**runner.ports.health, **dict(zip((one.name for one in added), free_ports(len(added)), strict=True))}
+    arguments = {**runner.chart_arguments, **{one.name: rendered.arguments(one.component) for one in added}}
+    return replace(stack, runner=replace(runner, ports=replace(runner.ports, health=health), chart_arguments=arguments))
+
+
 def hand_over(stack: Stack) -> Stack:
     """Have today's services go on with a stack, by its own values and command lines, and return it.
 
-    In the order of an upgrade: definitions, rights and the Provider, then the services.
+    In the order of an upgrade: definitions, rights and the Providers, then the services.
     """
     stop_services(stack)
-    values = stack.layout.directory / "values.json"
-    rendered = charts.render(json.loads(values.read_text()), values)
-    kube = stack.kube()
-    try:
+    today = replace(stack, runner=replace(stack.runner, source=ROOT))
+    with closing(stack.kube()) as kube:
         installation.definitions(kube, charts.custom_resource_definitions())
-        installation.rights(kube, rendered.rights())
-        kube.apply_all(rendered.providers())
-        today = replace(stack, runner=replace(stack.runner, source=ROOT))
-        start_all(today.runner)
+        rendered = _install(today, {})
+        start_services(today)
         installation.admission(kube, rendered.webhooks(f"127.0.0.1:{stack.runner.ports.webhook}"))
-    finally:
-        kube.close()
     return today
+
+
+def services_of(stack: Stack) -> list[Service]:
+    """Return the services that are installed in a stack."""
+    return [one for one in (*SERVICES, CLOUDFLARE, RFC2136) if one.name in stack.runner.chart_arguments]
+
+
+def start_services(stack: Stack) -> None:
+    """Start the services that do not run, and wait until all are ready. Raises StackError."""
+    for service in services_of(stack):
+        stack.runner.start(service)
+    for service in services_of(stack):
+        await_service(stack.runner, service)
 
 
 def stop_services(stack: Stack) -> None:
     """End the services of a stack, as an update of their Deployments does."""
-    for service in SERVICES:
+    for service in services_of(stack):
+        if running := daemons.running(service.name, stack.layout.pids):
+            daemons.ask(running)
+    for service in services_of(stack):
         daemons.stop_recorded(service.name, stack.layout.pids)
+
+
+def _install(stack: Stack, more_values: Document) -> charts.Rendered:
+    """Apply the rights and Providers of the chart of the stack's version. The stack keeps the additional values."""
+    values = stack.layout.directory / "values.json"
+    rendered = charts.render(json.loads(values.read_text()) | more_values, values, stack.runner.source)
+    with closing(stack.kube()) as kube:
+        installation.rights(kube, rendered.rights())
+        kube.apply_all(rendered.providers())
+    return rendered
 
 
 def _bring_up(source: Path, running: Path, programs: Path) -> None:

@@ -64,14 +64,14 @@ def custom_resource_definitions() -> list[Document]:
     return [one for file in sorted(_CRDS.glob("*.yaml")) for one in load_documents(file.read_text())]
 
 
-def render(values: Document, values_file: Path) -> Rendered:
-    """Render the umbrella chart with `values`, which are kept in `values_file`.
+def render(values: Document, values_file: Path, source: Path = ROOT) -> Rendered:
+    """Render the umbrella chart of the checkout `source` with `values`, which are kept in `values_file`.
 
     Raises ChartError, HelmMissingError.
     """
     values_file.parent.mkdir(parents=True, exist_ok=True)
     values_file.write_text(json.dumps(values))
-    chart = ROOT / "charts" / "dnsapi"
+    chart = source / "charts" / "dnsapi"
     command = [str(find_helm()), "template", RELEASE, str(chart), "--namespace", SYSTEM_NAMESPACE]
     answer = subprocess.run(  # noqa: S603 — a composed command, no shell
         [*command, "--values", str(values_file)], capture_output=True, text=True, check=False

@@ -1,4 +1,4 @@
-"""Writes what an earlier version stores, as JSON: `python -m tests.golden.record` runs that version and asks it.
+"""Writes what 0.1.0 stores, as JSON: `python -m tests.golden.record` runs that version and asks it.
 
 Three moments of one cluster: all is settled; changes are in flight, one of them while its call is under way; and so
 many are that others are put off. The objects have the names that `tests/route53_controller/zoneunit/world.py` uses, so
@@ -22,54 +22,16 @@ from e2e.stack import services
 from e2e.stack.layout import ACCOUNT_ID
 from e2e.stack.stack import Stack
 from e2e.toolchain import daemons
+from tests.golden.cluster import NAMESPACES, PROVIDER, SMALL, at_rest, await_word, claim, made, zone
 from tests.golden.scenes import FOLDER
 
-SMALL = ("--inline-record-sets=5", "--record-sets-per-slice=5")
-KINDS = (
-    ("v1", "Namespace"),
-    (DNS, "Provider"),
-    (ROUTE53, "Route53Identity"),
-    *((DNS, kind) for kind in ("ZoneClass", "Zone", "RecordSet", "ZoneUnit", "ZoneUnitSlice")),
-)
-OURS = ("dns", "platform", "app", "other", "")
-PROVIDER = {"name": "route53.dns.appthrust.io", "version": "v1alpha1"}
-ALL_TYPES = ["A", "AAAA", "TXT", "CNAME", "MX", "CAA", "NS"]
 UNIT = ("dns", "example-com")
 HELD_SECONDS = 25
 """How long the call takes that is under way when the second moment is recorded."""
 
 
-def made(api_version: str, kind: str, namespace: str, name: str, spec: Document) -> Document:
-    return {
-        "apiVersion": api_version,
-        "kind": kind,
-        "metadata": {"namespace": namespace, "name": name},
-        "spec": spec,
-    }
-
-
-def zone(name: str, domain: str) -> Document:
-    rule = {
-        "namespaces": {"selector": {"matchLabels": {"publishes": "yes"}}},
-        "records": [{"name": {"pattern": ".*"}, "types": ALL_TYPES}],
-    }
-    reference = {"namespace": "platform", "name": "public"}
-    spec = {"domainName": domain, "zoneClassRef": reference, "provider": PROVIDER, "allowedRecordSets": [rule]}
-    return made(DNS, "Zone", "dns", name, spec)
-
-
-def claim(name: str, type_: str = "A", *, namespace: str = "app", ttl: int = 300, **more: object) -> Document:
-    """Return a RecordSet; `more` holds its body, and `at` its owner name where that is another one."""
-    at = more.pop("at", name)
-    body = more or {"a": {"addresses": ["192.0.2.1"]}}
-    reference = {"namespace": "dns", "name": "example-com"}
-    shared = {"zoneRef": reference, "provider": PROVIDER, "type": type_, "name": at}
-    return made(DNS, "RecordSet", namespace, name, {**shared, **({"ttl": ttl} if ttl else {}), **body})
-
-
 SURROUNDINGS = (
-    *({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}} for name in ("dns", "platform", "other")),
-    {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "app", "labels": {"publishes": "yes"}}},
+    *NAMESPACES,
     made(
         ROUTE53,
         "Route53Identity",
@@ -188,17 +150,6 @@ def reason_of(kube: Kube, claim_: Document) -> str:
     return word if word.startswith("ProviderChange") else ""
 
 
-def await_word(kube: Kube, claim_: Document, expected: str) -> None:
-    """Wait until one of a claim's conditions says something."""
-    key = (claim_["metadata"]["namespace"], claim_["metadata"]["name"])
-
-    def words() -> set[str]:
-        found = kube.get(DNS, claim_["kind"], *key)
-        return {verdict(found, "Programmed"), verdict(found, "Accepted")}
-
-    eventually(lambda: expected in words(), what=f"{expected} of {key}")
-
-
 def placed(kube: Kube) -> set[str]:
     """Return the claims that have an item."""
     objects_ = [one for kind in ("ZoneUnit", "ZoneUnitSlice") for one in kube.list(DNS, kind)]
@@ -229,37 +180,6 @@ def write(scene: str, stack: Stack, kube: Kube) -> None:
 
 def records(stack: Stack, zone_: Document) -> list[RecordDocument]:
     return stack.emulator.records(str(zone_["id"]))
-
-
-def at_rest(kube: Kube) -> list[Document]:
-    """Return all objects once nothing is written any more, so that they are of one moment."""
-    last: list[Document] = []
-    since = 0
-
-    def quiet() -> bool:
-        nonlocal last, since
-        found = objects(kube)
-        since = since + 1 if found == last else 0
-        last = found
-        return since > 30
-
-    eventually(quiet, what="a moment without a write")
-    return last
-
-
-def objects(kube: Kube) -> list[Document]:
-    found = [one for api_version, kind in KINDS for one in listed(kube, api_version, kind)]
-    for one in found:
-        one["metadata"].pop("managedFields", None)
-    return [one for one in found if one["metadata"].get("namespace", "") in OURS and is_ours(one)]
-
-
-def listed(kube: Kube, api_version: str, kind: str) -> list[Document]:
-    return [{"apiVersion": api_version, "kind": kind, **one} for one in kube.list(api_version, kind)]
-
-
-def is_ours(found: Document) -> bool:
-    return found["kind"] != "Namespace" or found["metadata"]["name"] in OURS
 
 
 if __name__ == "__main__":

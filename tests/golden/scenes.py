@@ -1,10 +1,12 @@
-"""What an earlier version stored, as `record.py` wrote it down."""
+"""What earlier versions stored, as `record.py` and `record_providers.py` wrote it down. These files never change."""
 
 import json
 from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
 
+from e2e.claims import title
+from libdnsapi.api.cloudflare.identity import CLOUDFLARE_IDENTITY_KIND
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -12,19 +14,60 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ResourceType
+from libdnsapi.api.rfc2136.identity import RFC2136_IDENTITY_KIND
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
 
 FOLDER = Path(__file__).parent / "65311bd"
+PROVIDER_FOLDERS = Path(__file__).parent / "5a42bef"
+PROVIDER_NAMES = ("route53", "cloudflare", "rfc2136")
+MOMENTS = ("settled", "answered", "unanswered", "held", "confirmed")
+"""One after the other in the same cluster:
+
+- settled: all types and options, an adopted record, and RecordSets that core or the provider refuses.
+- answered: the provider has answered the call `ANSWERED`, and nothing was read since.
+- unanswered: the call `UNANSWERED` is on its way.
+- held: the deletions `HELD` wait for a confirmation.
+- confirmed: they are confirmed, and their call is on its way.
+"""
+GUARD = {"max_delete_count": 2, "max_delete_percent": 10}
+"""The settings of the provider controllers in these moments."""
 LEDGER_KINDS = (ZONE_UNITS, ZONE_UNIT_SLICES)
+_IDENTITIES = (ROUTE53_IDENTITIES, CLOUDFLARE_IDENTITY_KIND.resource, RFC2136_IDENTITY_KIND.resource)
 _KINDS = {
-    kind.kind: kind
-    for kind in (NAMESPACES, PROVIDERS, ROUTE53_IDENTITIES, ZONE_CLASSES, ZONES, RECORD_SETS, *LEDGER_KINDS)
+    kind.kind: kind for kind in (NAMESPACES, PROVIDERS, *_IDENTITIES, ZONE_CLASSES, ZONES, RECORD_SETS, *LEDGER_KINDS)
 }
 
 
 @dataclass(frozen=True)
+class Call:
+    """The RecordSets of one call: `written` are created or edited, with a TTL of 60.
+
+    `copies` are created with the content of the RecordSet whose name follows `copy-`. Only a call stores the digest of
+    a programmed record set, so these cover all types.
+    """
+
+    written: tuple[str, ...]
+    deleted: tuple[str, ...]
+    copies: tuple[str, ...] = ()
+
+    @property
+    def names(self) -> list[str]:
+        """All of them, sorted."""
+        return sorted((*self.written, *self.deleted, *self.copies))
+
+
+ANSWERED = Call(written=("new", "host-1"), deleted=("host-2",))
+UNANSWERED = Call(
+    written=("late", "host-3"),
+    deleted=("host-4",),
+    copies=tuple(f"copy-{name}" for name in ("v6", "apex-txt", "any", "mail", "caa", "sub", "many", "special")),
+)
+HELD = Call(written=(), deleted=("host-6", "host-7", "host-8"))
+
+
+@dataclass(frozen=True)
 class Scene:
-    """One moment: the API server's objects, and the hosted zones of the account."""
+    """One moment: the API server's objects, and the provider's zones."""
 
     recorded_at: datetime
     objects: list[tuple[ResourceType, JsonObject]]
@@ -32,7 +75,18 @@ class Scene:
 
 
 def scene(name: str) -> Scene:
-    """Read `settled`, `in-flight` or `put-off`."""
+    """Read a moment of 0.1.0: `settled`, `in-flight` or `put-off`."""
     document = json.loads((FOLDER / f"{name}.json").read_text())
     objects = [(_KINDS[one["kind"]], one) for one in document["objects"]]
     return Scene(datetime.fromisoformat(document["recordedAt"]), objects, document["route53"])
+
+
+def provider_scene(provider: str, moment: str, *, arrived: bool = False) -> Scene:
+    """Read a moment of 0.2.0. With `arrived`, the provider has applied the call that was on its way."""
+    first, document = (
+        json.loads((PROVIDER_FOLDERS / provider / f"{one}.json").read_text()) for one in ("settled", moment)
+    )
+    settled = {title(one): one for one in first["objects"]}
+    found = [settled[one] if isinstance(one, str) else one for one in document["objects"]]
+    objects = [(_KINDS[one["kind"]], one) for one in found]
+    return Scene(datetime.fromisoformat(document["recordedAt"]), objects, [document["arrived" if arrived else "zone"]])

@@ -1,5 +1,7 @@
 """Core takes over what an earlier version stored: it wants nothing, and what it does not write stays as it was."""
 
+from functools import partial
+
 import pytest
 
 from core_controller.zoneunit.snapshot import LedgerLimits
@@ -7,14 +9,18 @@ from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.testing.faults import WRITES
 from tests.core_controller.zoneunit.world import World
-from tests.golden.scenes import LEDGER_KINDS, Scene, scene
+from tests.golden.scenes import LEDGER_KINDS, MOMENTS, PROVIDER_NAMES, UNANSWERED, Scene, provider_scene, scene
 
 UNIT = ObjectKey("dns", "example-com")
+SCENES = {
+    **{name: partial(scene, name) for name in ("settled", "in-flight", "put-off")},
+    **{f"{one}/{moment}": partial(provider_scene, one, moment) for one in PROVIDER_NAMES for moment in MOMENTS},
+}
 
 
 async def taken_over(name: str) -> World:
     """Return the world after core has looked at everything; the provider does nothing."""
-    world, recorded = World(LedgerLimits(inline=5, per_slice=5)), scene(name)
+    world, recorded = World(LedgerLimits(inline=5, per_slice=5)), SCENES[name]()
     world.clock.jump(recorded.recorded_at - world.clock.now())
     world.provided = False
     world.put(*recorded.objects)
@@ -45,7 +51,7 @@ def words(world: World) -> dict[ObjectKey, list[tuple[str, str, str]]]:
     }
 
 
-@pytest.mark.parametrize("name", ["settled", "in-flight", "put-off"])
+@pytest.mark.parametrize("name", SCENES)
 async def test_nothing_is_wanted_and_only_what_waits_gets_new_words_once(name: str) -> None:
     world = await taken_over(name)
     waiting = {key for key, found in words(world).items() if ("Programmed", "True", "Programmed") not in found}
@@ -54,8 +60,12 @@ async def test_nothing_is_wanted_and_only_what_waits_gets_new_words_once(name: s
     assert set(world.api.writes()) <= {("json_patch", "recordsets/status")}
     assert waiting.issuperset(written)
     assert len(written) == len(set(written))
-    assert words(world) == verdicts(scene(name))
-    assert not world.recorder.events
+    before, now = verdicts(SCENES[name]()), words(world)
+    # That call is a bulk change, during which 0.2.0 had not yet told its RecordSets that they wait.
+    untold = UNANSWERED.names if name.endswith("/unanswered") else ()
+    assert now.keys() == before.keys()
+    assert {key.name for key in now if now[key] != before[key]} <= set(untold)
+    assert {event.regarding.name for event in world.recorder.events} <= set(untold)
 
     world.api.requests.clear()
     world.restart()
@@ -63,7 +73,7 @@ async def test_nothing_is_wanted_and_only_what_waits_gets_new_words_once(name: s
     assert not world.api.writes()
 
 
-@pytest.mark.parametrize("name", ["settled", "in-flight", "put-off"])
+@pytest.mark.parametrize("name", SCENES)
 async def test_an_edit_changes_one_item_and_no_mark(name: str) -> None:
     world = await taken_over(name)
     items, entries = ledger(world, "spec"), ledger(world, "status")

@@ -1,6 +1,5 @@
 """The Route 53 controller takes over what an earlier version stored: marks, digests and changes in flight."""
 
-from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -8,10 +7,8 @@ import pytest
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine.adapter import RecordKey, RecordSet
-from route53_controller.aws.api import ChangeInfo, ChangeStatus
-from route53_controller.aws.wire import name_from_wire
-from tests.fakes.route53 import FakeZone
-from tests.golden.scenes import LEDGER_KINDS, Scene, scene
+from tests.golden.scenes import LEDGER_KINDS, scene
+from tests.golden.worlds import fill_route53
 from tests.route53_controller.zoneunit.world import World
 
 SECOND = ObjectKey("dns", "second")
@@ -27,27 +24,8 @@ def taken_over(name: str) -> World:
     for resource, document in recorded.objects:
         world.kubernetes.seed(resource, document)
     world.sync()
-    for zone in recorded.zones:
-        made = world.route53.add_zone(zone["name"].rstrip("."), zone["id"], reference=zone["callerReference"])
-        found = replace(made, name_servers=tuple(zone["nameServers"]))
-        world.route53.zones[made.id] = FakeZone(found, {}, dict(zone["tags"]))
-        world.route53.put(made.id, *map(record_set, zone["records"]))
-    for change in changes_in_flight(recorded):
-        world.route53.changes[change] = ChangeInfo(change, ChangeStatus.PENDING)
+    fill_route53(world.route53, recorded)
     return world
-
-
-def record_set(document: JsonObject) -> RecordSet:
-    key = RecordKey(name_from_wire(document["name"]), document["type"])
-    return RecordSet(key, document["ttl"], tuple(document["values"]))
-
-
-def changes_in_flight(recorded: Scene) -> list[str]:
-    """Return the ids of the changes that Route 53 had taken."""
-    states = [one["status"]["provider"]["state"] for kind, one in recorded.objects if kind is ZONE_UNITS]
-    changes = [change for state in states for change in state.get("pendingRecordSetChanges", ())]
-    changes += [state["pendingHostedZoneChange"] for state in states if "pendingHostedZoneChange" in state]
-    return [change["id"] for change in changes if "id" in change]
 
 
 def marks(world: World) -> dict[str, JsonObject]:

@@ -1,35 +1,58 @@
 """What an earlier version settled goes on under today's services: nothing is sent, nothing turns, little is written."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, closing
+from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
 
 from benchmarks.rig import object_writes
 from e2e import releases
-from e2e.claims import DNS, is_true, title
+from e2e.claims import DNS, title
 from e2e.conditions import conditions_of
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
-from e2e.stack.bringup import start_all
 from e2e.stack.stack import Stack
-from tests.golden import record
+from tests.golden.backends import BACKENDS, Route53
+from tests.golden.cluster import at_rest, await_word
+from tests.golden.sites import Site, serving, settle
 
 CLAIMS = ("Zone", "RecordSet")
+RELEASES = {"0.1.0": (releases.FIRST, (Route53,)), "0.2.0": (releases.SECOND, BACKENDS)}
 
 
-@pytest.fixture
-def settled(tmp_path: Path) -> Iterator[Stack]:
-    """A stack of the earliest version, at rest, with all types and with claims that are refused."""
-    with releases.stack_of(releases.FIRST, tmp_path) as found:
-        yield record.with_small_objects(found)
+@dataclass(frozen=True)
+class Released:
+    """The stack of a release, with a site for each of its providers."""
+
+    stack: Stack
+    kube: Kube
+    sites: Sequence[Site]
+
+    def changes(self) -> dict[str, int]:
+        """Return how much each provider was asked to change so far."""
+        return {site.name: site.backend.changes() for site in self.sites}
+
+    def reads(self) -> dict[str, int]:
+        return {site.name: site.backend.reads() for site in self.sites}
+
+    def looked_at(self, reads: dict[str, int]) -> list[Document]:
+        """Return all objects once each provider was read again and nothing is written any more."""
+        eventually(self.reads, lambda now: all(now[name] > reads[name] for name in now), what="a read of each provider")
+        return at_rest(self.kube)
 
 
-@pytest.fixture
-def kube(settled: Stack) -> Iterator[Kube]:
-    client = settled.kube()
-    yield client
-    client.close()
+@pytest.fixture(params=RELEASES)
+def released(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Released]:
+    """A release at rest, with all types and with claims that are refused."""
+    version, kinds = RELEASES[request.param]
+    with releases.stack_of(version, tmp_path) as found, closing(found.kube()) as kube, ExitStack() as running:
+        backends = [running.enter_context(kind(found, f"{kind.service.component}.example").running()) for kind in kinds]
+        sites = [Site(one, one.port, prefix=f"{one.service.component}-") for one in backends]
+        stack = serving(found, kube, sites)
+        settle(kube, sites)
+        yield Released(stack, kube, sites)
 
 
 def versions(objects: list[Document]) -> dict[str, str]:
@@ -46,53 +69,44 @@ def verdicts(objects: list[Document]) -> dict[str, list[tuple[str, str, str]]]:
     }
 
 
-def sent(stack: Stack) -> dict[str, int]:
-    """Return the calls that change something at Route 53, by action."""
-    calls = stack.emulator.calls().items()
-    return {name: count for name, count in calls if name.startswith(("Change", "Create", "Delete"))}
-
-
 def writes(kube: Kube) -> int:
     """Return how often claims were written so far."""
     found = object_writes(kube).items()
     return sum(count for name, count in found if name.split()[1].partition("/")[0] in {"zones", "recordsets"})
 
 
-def looked_at(stack: Stack, kube: Kube, reads: int) -> list[Document]:
-    """Return all objects once Route 53 was read again and nothing is written any more."""
-    eventually(lambda: stack.emulator.calls()["ListResourceRecordSets"] > reads, what="a look at Route 53")
-    return record.at_rest(kube)
+def test_todays_services_go_on_with_what_an_earlier_version_settled(released: Released) -> None:
+    kube = released.kube
+    before = at_rest(kube)
+    releases.stop_services(released.stack)
+    changes, reads, written = released.changes(), released.reads(), writes(kube)
 
+    today = releases.hand_over(released.stack)
+    after = released.looked_at(reads)
 
-def test_todays_services_go_on_with_what_an_earlier_version_settled(settled: Stack, kube: Kube) -> None:
-    record.settle(settled, kube)
-    before = record.at_rest(kube)
-    calls, reads = sent(settled), settled.emulator.calls()["ListResourceRecordSets"]
-
-    written = writes(kube)
-    today = releases.hand_over(settled)
-    after = looked_at(today, kube, reads)
-
-    assert sent(today) == calls
+    assert released.changes() == changes
     assert verdicts(after) == verdicts(before)
     renewed = [name for name, version in versions(after).items() if versions(before)[name] != version]
     assert writes(kube) - written == len(renewed), "a claim is written once at most"
 
-    reads = today.emulator.calls()["ListResourceRecordSets"]
     releases.stop_services(today)
-    start_all(today.runner)
-    again = looked_at(today, kube, reads)
+    reads = released.reads()
+    releases.start_services(today)
+    again = released.looked_at(reads)
 
-    assert sent(today) == calls
+    assert released.changes() == changes
     assert versions(again) == versions(after)
 
-    kube.merge_patch(DNS, "RecordSet", "app", "host-5", {"spec": {"ttl": 60}})
-    kube.delete(DNS, "RecordSet", "app", "host-6")
-    eventually(lambda: is_true(kube.get(DNS, "RecordSet", "app", "host-5"), "Programmed"), what="the edit")
-    eventually(lambda: kube.find(DNS, "RecordSet", "app", "host-6") is None, what="the end of host-6")
-    ttls = {one.name.partition(".")[0]: one.ttl for one in today.emulator.records(str(today.emulator.zones()[0]["id"]))}
-    assert ttls["host-5"] == 60
-    assert "host-6" not in ttls
+    for site in released.sites:
+        edited = kube.merge_patch(DNS, "RecordSet", "app", f"{site.prefix}host-5", {"spec": {"ttl": 60}})
+        deleted = (DNS, "RecordSet", "app", f"{site.prefix}host-6")
+        kube.delete(*deleted)
+        await_word(kube, edited, "True/Programmed")
+        eventually(lambda deleted=deleted: kube.find(*deleted) is None, what=f"the end of {deleted}")
+        ttls = site.backend.ttls()
+        assert ttls["host-5"] == 60
+        assert "host-6" not in ttls
+        assert site.backend.changes() > changes[site.name]
 
 
 def test_a_checkout_without_its_history_says_how_to_get_it(tmp_path: Path) -> None:

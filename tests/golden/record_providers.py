@@ -1,0 +1,135 @@
+"""Writes what 0.2.0 stores with each provider: `python -m tests.golden.record_providers` runs that version and asks it.
+
+`scenes.py` describes the moments. Each provider has a cluster of its own, so that its Zone has the name that the worlds
+of the tests use.
+"""
+
+import json
+import sys
+import tempfile
+from collections.abc import Sequence
+from contextlib import closing
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from pathlib import Path
+
+from e2e import releases
+from e2e.claims import DNS, title
+from e2e.kube import Document, Kube
+from e2e.polling import eventually
+from e2e.stack.stack import Stack
+from e2e.toolchain import daemons
+from tests.golden import sites
+from tests.golden.backends import BACKENDS, Backend, DnsServer, with_options
+from tests.golden.cluster import at_rest, await_word, claim, made
+from tests.golden.relay import GARBLED, Relay
+from tests.golden.scenes import ANSWERED, GUARD, HELD, PROVIDER_FOLDERS, UNANSWERED, Call
+
+ZONE = (DNS, "Zone", "dns", "example-com")
+
+
+@dataclass
+class Recording:
+    """A running cluster with one site, and the files that are written of it."""
+
+    stack: Stack
+    kube: Kube
+    site: sites.Site
+    relay: Relay
+    settled: list[Document] = field(default_factory=list)
+
+    def run(self) -> None:
+        """Go through all moments."""
+        sites.settle(self.kube, [self.site])
+        if not isinstance(self.site.backend, DnsServer):  # a refusal by a DNS server is never stored
+            rejected = self.kube.apply(self.site.own(claim("rejected", a={"addresses": [GARBLED]})))
+            await_word(self.kube, rejected, "False/ProviderInvalidRequest")
+        self.write("settled", self.moment())
+
+        changed = self.prepare(ANSWERED)
+        with self.relay.holding("after", self.start):
+            self.write("answered", self.moment())
+        self.finish(ANSWERED, changed)
+
+        changed = self.prepare(UNANSWERED)
+        with self.relay.holding("before", self.start):
+            moment = self.moment()
+        self.write("unanswered", moment | {"arrived": self.finish(UNANSWERED, changed)})
+
+        self.prepare(HELD)
+        self.start()
+        eventually(lambda: self.kube.get(*ZONE)["status"]["heldDeletions"], what="held deletions")
+        self.write("held", self.moment())
+
+        token = self.kube.get(*ZONE)["status"]["heldDeletions"]["token"]  # 0.2.0 replaces its first token at once
+        confirmation = {"metadata": {"annotations": {"dns.appthrust.io/confirm-deletions": token}}}
+        with self.relay.holding("before", lambda: self.kube.merge_patch(*ZONE, confirmation)):
+            moment = self.moment()
+        self.write("confirmed", moment | {"arrived": self.finish(HELD, [])})
+
+    def start(self) -> None:
+        self.stack.runner.start(self.site.backend.service)
+
+    def prepare(self, call: Call) -> list[Document]:
+        """Stop the controller and change RecordSets, so that one call has it all. Return those that stay."""
+        daemons.stop_recorded(self.site.backend.service.name, self.stack.layout.pids)
+        body = {"addresses": ["203.0.113.7", "203.0.113.8"]}
+        changed = self.kube.apply_all(self.site.own(claim(name, ttl=60, a=body)) for name in call.written)
+        for name in call.copies:
+            original = self.kube.get(DNS, "RecordSet", "app", name.removeprefix("copy-"))
+            changed.append(self.kube.apply(made(DNS, "RecordSet", "app", name, original["spec"] | {"name": name})))
+        for name in call.deleted:
+            self.kube.delete(DNS, "RecordSet", "app", name)
+        at_rest(self.kube)
+        return changed
+
+    def finish(self, call: Call, changed: Sequence[Document]) -> Document:
+        """Wait for the end of a call; return the provider's zone."""
+        for one in changed:
+            await_word(self.kube, one, "True/Programmed")
+        eventually(lambda: not any(self.kube.find(DNS, "RecordSet", "app", name) for name in call.deleted))
+        return self.site.backend.zone()
+
+    def moment(self) -> Document:
+        """Return what the API server stores and what the provider has."""
+        found = at_rest(self.kube, (self.site.identity_kind,))
+        ours = [
+            one for one in found if one["kind"] != "Provider" or one["metadata"]["name"] == self.site.provider["name"]
+        ]
+        now = datetime.now(UTC).isoformat(timespec="seconds")
+        return {"recordedAt": now, "objects": ours, "zone": self.site.backend.zone()}
+
+    def write(self, name: str, moment: Document) -> None:
+        """Write a moment with one object on each line. Objects that are as in the first moment are only named."""
+        found = [title(one) if one in self.settled else one for one in moment["objects"]]
+        self.settled = self.settled or moment["objects"]
+        parts = [f'"{key}":{_line(value)}' for key, value in moment.items() if key != "objects"]
+        parts.append('"objects":[\n' + ",\n".join(map(_line, found)) + "\n]")
+        file = PROVIDER_FOLDERS / self.site.name / f"{name}.json"
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text("{\n" + ",\n".join(parts) + "\n}\n")
+
+
+def _line(value: object) -> str:
+    return json.dumps(value, sort_keys=True, separators=(",", ":"))
+
+
+def record(kind: type[Backend]) -> None:
+    """Record all moments of one provider."""
+    with (
+        tempfile.TemporaryDirectory(prefix="dnsapi-golden-") as folder,
+        releases.stack_of(releases.SECOND, Path(folder)) as stack,
+        closing(stack.kube()) as kube,
+        kind(stack, "example.com").running() as backend,
+        Relay(backend.port, backend.is_change).running() as relay,
+    ):
+        releases.stop_services(stack)  # they start again with the relay and the guard
+        site = sites.Site(backend, relay.port)
+        guard = (f"--{name.replace('_', '-')}={value}" for name, value in GUARD.items())
+        Recording(sites.serving(with_options(stack, backend.service, *guard), kube, [site]), kube, site, relay).run()
+
+
+if __name__ == "__main__":
+    for one in BACKENDS:
+        if one.service.component in sys.argv[1:] or not sys.argv[1:]:
+            record(one)

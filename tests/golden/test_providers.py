@@ -1,0 +1,154 @@
+"""Each provider's controller takes over what 0.2.0 stored: marks, digests, ids, calls in flight and held deletions.
+
+tests/dns_servers/test_golden.py runs the same tests with a real DNS server.
+"""
+
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import AsyncExitStack
+from pathlib import Path
+
+import pytest
+
+from tests.golden.scenes import ANSWERED, HELD, MOMENTS, UNANSWERED, Call, provider_scene
+from tests.golden.worlds import WORLDS, TakenOver
+
+TakeOver = Callable[..., Awaitable[TakenOver]]
+REFUSED = {"taken", "rejected"}
+"""A stranger has the first name. Route 53 and Cloudflare refused the second record, and would accept it now."""
+
+
+@pytest.fixture(params=["route53", "cloudflare"])
+def provider(request: pytest.FixtureRequest) -> str:
+    return request.param
+
+
+@pytest.fixture
+async def take_over(provider: str, tmp_path: Path) -> AsyncIterator[TakeOver]:
+    async with AsyncExitStack() as stack:
+
+        async def begin(moment: str, *, arrived: bool = False) -> TakenOver:
+            recorded = provider_scene(provider, moment, arrived=arrived)
+            return await stack.enter_async_context(WORLDS[provider](recorded, tmp_path))
+
+        yield begin
+
+
+def not_programmed(world: TakenOver) -> set[str]:
+    return {name for name, word in world.all_programmed().items() if word != "True Programmed"}
+
+
+async def check_finished(world: TakenOver, call: Call) -> None:
+    """Check that the provider has what a call asked for, and that the ledger says so."""
+    ttls = {key.name.partition(".")[0]: one.ttl for key, one in (await world.standing()).items()}
+    assert [ttls.get(name) for name in call.written] == [60] * len(call.written)
+    assert ttls.keys() >= set(call.copies)
+    assert ttls.keys().isdisjoint(call.deleted)
+    assert {status.key.name for status in world.item_statuses() if status.deletion_completed} == set(call.deleted)
+    assert not_programmed(world) - set(call.deleted) <= REFUSED
+    assert world.held_deletions() is None
+
+
+async def test_what_is_settled_is_left_alone_also_by_drift_checks(take_over: TakeOver) -> None:
+    world = await take_over("settled")
+    stored, verdicts = world.stored(), world.all_programmed()
+
+    await world.work()
+    calls = len(world.calls.log)
+    world.clock.jump(2 * world.settings.drift_interval)
+    await world.work()
+
+    assert len(world.calls.log) > calls > 0
+    assert not world.calls.writes
+    assert world.all_programmed() == verdicts
+    assert {name for name, _, _ in stored} == verdicts.keys() - {"taken"}
+    assert {field: world.stored().get(field) for field in stored} == stored
+
+
+async def test_every_record_set_is_still_ours_to_delete_and_the_strangers_is_not(take_over: TakeOver) -> None:
+    world = await take_over("settled")
+    await world.change_items(list(world.all_programmed()), deletionRequested=True)
+    await world.work()
+
+    await world.annotate(confirm_deletions=world.held_deletions().token)
+    await world.work()
+
+    left = {(key.name, key.type) for key in await world.standing()}
+    assert left - {("example.com", "NS"), ("example.com", "SOA")} == {("taken.example.com", "A")}
+
+
+async def test_large_and_adopted_record_sets_are_still_ours_to_edit(take_over: TakeOver) -> None:
+    world = await take_over("settled")
+    edit = Call(written=("adopted", "host-5", "many"), deleted=())
+
+    await world.change_items(edit.written, ttl=60)
+    await world.work()
+
+    assert sorted(world.sent) == sorted(edit.written)
+    await check_finished(world, edit)
+
+
+@pytest.mark.parametrize(
+    ("moment", "arrived", "call"),
+    [("answered", False, ANSWERED), ("unanswered", True, UNANSWERED), ("confirmed", True, HELD)],
+)
+async def test_a_call_that_the_provider_applied_is_not_made_again(
+    take_over: TakeOver, moment: str, arrived: bool, call: Call
+) -> None:
+    world = await take_over(moment, arrived=arrived)
+
+    await world.work()
+
+    assert not world.calls.writes
+    await check_finished(world, call)
+
+
+@pytest.mark.parametrize(("moment", "call"), [("unanswered", UNANSWERED), ("confirmed", HELD)])
+async def test_a_call_that_never_arrived_is_made_once(take_over: TakeOver, moment: str, call: Call) -> None:
+    world = await take_over(moment)
+
+    await world.work()
+
+    assert sorted(world.sent) == call.names
+    await check_finished(world, call)
+
+
+async def test_held_deletions_stay_held_and_their_token_confirms_them(take_over: TakeOver) -> None:
+    world = await take_over("held")
+    held = world.held_deletions()
+
+    await world.work()
+
+    assert not world.calls.writes
+    now = world.held_deletions()
+    assert (now.count, now.token, now.since) == (len(HELD.deleted), held.token, held.since)
+
+    await world.annotate(confirm_deletions=held.token)
+    await world.work()
+
+    assert sorted(world.sent) == sorted(HELD.deleted)
+    await check_finished(world, HELD)
+
+
+async def test_a_confirmation_that_was_given_during_the_upgrade_counts(take_over: TakeOver) -> None:
+    world = await take_over("held")
+
+    await world.annotate(confirm_deletions=world.held_deletions().token)
+    await world.work()
+
+    assert sorted(world.sent) == sorted(HELD.deleted)
+    await check_finished(world, HELD)
+
+
+@pytest.mark.parametrize("moment", MOMENTS)
+async def test_a_second_start_writes_nothing(take_over: TakeOver, moment: str) -> None:
+    world = await take_over(moment)
+    await world.work()
+    world.kubernetes.requests.clear()
+    world.calls.log.clear()
+
+    world.start()
+    await world.work()
+
+    assert world.calls.calls["page"]
+    assert not world.calls.writes
+    assert not world.kubernetes.writes()
