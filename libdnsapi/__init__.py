@@ -5,7 +5,7 @@ It is not a framework: it knows no controller, no provider and no webhook rule.
 
 from libdnsapi.moved import MOVED, install
 
-__version__ = "0.1.0"
+__version__ = "0.3.0"
 """The version of the package, from which the build takes it."""
 
 install(MOVED)

@@ -1,4 +1,4 @@
-"""`python -m tools.versions [--check]`: the package's version, where it has to stand: in charts and in names of images.
+"""`python -m tools.versions [--check]`: the package's version, where it has to stand: in charts and on pages.
 
 The chart pulls the images of its appVersion, so those that people build by the pages have to have the same tag.
 """
@@ -11,15 +11,16 @@ from libdnsapi import __version__
 from tools.generated import ROOT, run
 
 CHARTS = ROOT / "charts"
-PAGES = (ROOT / "docs" / "how-to" / "images.md",)
+PAGES = (ROOT / "README.md", *sorted((ROOT / "docs").rglob("*.md")))
 _OF_A_CHART = re.compile(r'^( *(?:version|appVersion): "?)[\w.+-]+', re.MULTILINE)
-_OF_AN_IMAGE = re.compile(r"(\bdnsapi-(?:core|route53|cloudflare|rfc2136|webhook):)[\w.-]+")
+_ON_A_PAGE = re.compile(r"(\bdnsapi-(?:(?:core|route53|cloudflare|rfc2136|webhook|cli):)?)\d+\.\d+\.\d+[\w.]*")
+"""The tag of an image, or the version in the name of a wheel."""
 
 
 def files() -> dict[Path, str]:
-    """Return the metadata of every chart and the pages that name images, with the version of the package."""
+    """Return the metadata of every chart and the pages that name images or wheels, with the version of the package."""
     charts = dict.fromkeys(sorted(CHARTS.rglob("Chart.yaml")), _OF_A_CHART)
-    found = {**charts, **dict.fromkeys(PAGES, _OF_AN_IMAGE)}
+    found = charts | {page: _ON_A_PAGE for page in PAGES if _ON_A_PAGE.search(page.read_text())}
     return {file: pattern.sub(rf"\g<1>{__version__}", file.read_text()) for file, pattern in found.items()}
 
 
