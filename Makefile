@@ -75,7 +75,7 @@ binaries: $(VENV) ## find or get the control plane programs, helm, promtool and 
 # ---- checks ---------------------------------------------------------------------------------------------------------
 
 .PHONY: test check lint types contracts drift unit unit-route53 unit-others long served apiserver dns-servers charts e2e faults soak
-.PHONY: kubernetes-versions upgrade
+.PHONY: kubernetes-versions upgrade upgrade-first upgrade-later
 test: check ## everything: check, long tests, API server tests, chart tests, the end-to-end suite, a short bad day, an upgrade
 	@$(MAKE) --no-print-directory binaries
 	@$(MAKE) --no-print-directory -j2 --output-sync=target long served kubernetes-versions
@@ -155,8 +155,17 @@ faults: $(VENV) ## services, API server, etcd and AWS misbehave for a minute; th
 	@$(BIN)/pytest -q tests/faults
 
 upgrade: $(VENV) ## each release settles zones, today's services take over; needs the history of the checkout
-	$(call say,an upgrade)
-	@$(BIN)/pytest -q tests/upgrade
+	@$(MAKE) --no-print-directory binaries
+	@$(MAKE) --no-print-directory -j2 --output-sync=target upgrade-first upgrade-later
+
+# Side by side, because most of the time they wait.
+upgrade-first: $(VENV)
+	$(call say,an upgrade from the first release)
+	@$(BIN)/pytest -q tests/upgrade -k 0.1.0
+
+upgrade-later: $(VENV)
+	$(call say,upgrades from later releases)
+	@$(BIN)/pytest -q tests/upgrade -k 'not 0.1.0'
 
 MINUTES ?= 30
 soak: $(VENV) ## the same for long: MINUTES=30, SEED=n plays a run again

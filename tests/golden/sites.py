@@ -9,6 +9,7 @@ from e2e.kube import Document, Kube
 from e2e.stack import services
 from e2e.stack.stack import Stack
 from e2e.toolchain import daemons
+from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 from tests.golden import record
 from tests.golden.backends import Backend, with_options
 from tests.golden.cluster import NAMESPACES, SMALL, await_word, claim, made, zone
@@ -91,8 +92,17 @@ def settle(kube: Kube, sites: Sequence[Site]) -> None:
     for site in sites:
         await_word(kube, site.zone, "True/Programmed")
     wanted = [(one, "True/Programmed") for site in sites for one in site.wanted()]
+    _request(kube, sites, "1")  # else a release may refuse the adoption from an old list, until the next comparison
     refused = [(site.own(one), word) for site in sites for one, word in record.REFUSED]
     for claims in (wanted, refused):
         kube.apply_all(one for one, _ in claims)
         for one, word in claims:
             await_word(kube, one, word)
+    _request(kube, sites, None)
+
+
+def _request(kube: Kube, sites: Sequence[Site], value: str | None) -> None:
+    """Set or remove the request to compare each Zone with its provider."""
+    patch = {"metadata": {"annotations": {RECONCILE_REQUEST_ANNOTATION: value}}}
+    for site in sites:
+        kube.merge_patch(DNS, "Zone", "dns", site.zone["metadata"]["name"], patch)
