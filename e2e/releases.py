@@ -18,7 +18,7 @@ from e2e.kube import Document
 from e2e.stack import charts, installation
 from e2e.stack.bringup import await_service
 from e2e.stack.layout import ROOT, SYSTEM_NAMESPACE
-from e2e.stack.services import SERVICES, Service
+from e2e.stack.services import CORE, SERVICES, Service
 from e2e.stack.stack import Stack, StackError
 from e2e.toolchain import daemons
 from e2e.toolchain.ports import free_ports
@@ -83,13 +83,15 @@ def with_providers(stack: Stack, controllers: Iterable[Service], secret_namespac
 def hand_over(stack: Stack) -> Stack:
     """Have today's services go on with a stack, by its own values and command lines, and return it.
 
-    In the order of an upgrade: definitions, rights and the Providers, then the services.
+    In the order of an upgrade: definitions, rights and the Providers, then the services. Core starts last: it then
+    writes new fields and the providers' new messages together, so that the number of writes does not depend on timing.
     """
     stop_services(stack)
     today = replace(stack, runner=replace(stack.runner, source=ROOT))
     with closing(stack.kube()) as kube:
         installation.definitions(kube, charts.custom_resource_definitions())
         rendered = _install(today, {})
+        start_services(today, but=CORE)
         start_services(today)
         installation.admission(kube, rendered.webhooks(f"127.0.0.1:{stack.runner.ports.webhook}"))
     return today
@@ -100,11 +102,12 @@ def services_of(stack: Stack) -> list[Service]:
     return [one for one in (*SERVICES, CLOUDFLARE, RFC2136) if one.name in stack.runner.chart_arguments]
 
 
-def start_services(stack: Stack) -> None:
-    """Start the services that do not run, and wait until all are ready. Raises StackError."""
-    for service in services_of(stack):
+def start_services(stack: Stack, but: Service | None = None) -> None:
+    """Start the services that do not run, and wait until they are ready. Raises StackError."""
+    wanted = [service for service in services_of(stack) if service != but]
+    for service in wanted:
         stack.runner.start(service)
-    for service in services_of(stack):
+    for service in wanted:
         await_service(stack.runner, service)
 
 
