@@ -1,0 +1,23 @@
+"""The few names and values that everybody uses, so that they collide."""
+
+from libdnsapi.api.meta import JsonObject
+from tests.simulation.world.zone import DOMAIN, Key
+
+NAMES = ("www", "api", "mail", "shop")
+TYPES = ("A", "AAAA", "CNAME", "TXT")
+_FORMS = {"A": "192.0.{}.{}", "AAAA": "2001:db8::{}:{}", "CNAME": "host-{}-{}.example.net", "TXT": "text-{}-{}"}
+_FIELDS = {"A": "addresses", "AAAA": "addresses", "TXT": "values"}
+
+
+def key(name: str, type_: str) -> Key:
+    return Key(f"{name}.{DOMAIN}", type_)
+
+
+def values(type_: str, series: int, size: int) -> list[str]:
+    """Return the first values of a series. Two series have no value in common."""
+    return [_FORMS[type_].format(series, number + 1) for number in range(1 if type_ == "CNAME" else size)]
+
+
+def body(type_: str, ttl: int, found: list[str]) -> JsonObject:
+    """Return the content of a RecordSet's spec."""
+    return {"ttl": ttl, type_.lower(): {"target": found[0]} if type_ == "CNAME" else {_FIELDS[type_]: found}}

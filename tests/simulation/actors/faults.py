@@ -1,0 +1,103 @@
+"""What goes wrong at the provider and on the machine. Most faults wait for a request, and `skip` lets some pass."""
+
+import asyncio
+
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.testing.faults import refused
+from tests.simulation.actors import contents
+from tests.simulation.world.network import Accident, Request, Route
+from tests.simulation.world.world import World
+
+LEASE = 15
+"""Seconds until another process leads."""
+
+
+class FaultyProvider:
+    """The provider on a bad day."""
+
+    def __init__(self, world: World) -> None:
+        self._zone, self._network = world.zone, world.network
+
+    def refuse(self, name: str, seconds: float) -> None:
+        """Refuse all new content at a name."""
+        self._zone.refuses[contents.key(name, "").name] = self._network.clock.monotonic() + seconds
+        self._network.out_of_order(seconds)
+
+    def throttle(self, route: Route, *, skip: int = 0) -> None:
+        self._fail(route, skip, Failure.THROTTLED, after=False)
+
+    def lose_call(self, route: Route, *, skip: int = 0) -> None:
+        self._fail(route, skip, Failure.UNKNOWN_OUTCOME if route == "write" else Failure.UNAVAILABLE, after=False)
+
+    def lose_answer(self, *, skip: int = 0) -> None:
+        self._fail("write", skip, Failure.UNKNOWN_OUTCOME, after=True)
+
+    def apply_late(self, seconds: float) -> None:
+        """Break the connection of the next write, and apply it later."""
+
+        async def happen(request: Request) -> None:
+            self._network.deliver_late(request, seconds)
+            raise ServiceError(Failure.UNKNOWN_OUTCOME, "timeout")
+
+        self._network.accidents.append(Accident("write", 0, False, happen))
+
+    def lag(self, seconds: float) -> None:
+        """From the next write on, have reads show the state before it."""
+
+        async def happen(_: Request) -> None:
+            self._zone.lag(seconds)
+
+        self._network.accidents.append(Accident("write", 0, False, happen))
+
+    def propagate_in(self, seconds: float) -> None:
+        self._zone.propagation = seconds
+
+    def _fail(self, route: Route, skip: int, failure: Failure, *, after: bool) -> None:
+        async def happen(_: Request) -> None:
+            self._network.out_of_order(60)  # the longest wait before a retry
+            raise ServiceError(failure, failure.value)
+
+        self._network.accidents.append(Accident(route, skip, after, happen))
+
+
+class Machine:
+    """The processes, and their connections to the API server."""
+
+    def __init__(self, world: World) -> None:
+        self._processes, self._network = world.processes, world.network
+
+    def kill(self, process: str, *, down_for: float = 1) -> None:
+        self._processes[process].kill(down_for)
+
+    def kill_at(self, route: Route, *, after: bool, skip: int = 0, down_for: float = 1) -> None:
+        """Kill the process that makes a request."""
+        self._network.accidents.append(Accident(route, skip, after, lambda _: self._die(route, down_for)))
+
+    def replace_leader(self, route: Route, *, skip: int = 0, frozen_for: float = 20) -> None:
+        """Freeze the leader in a request. Another process takes over, and the request arrives after all.
+
+        Core checks its lease right before a write, so its request arrives before another core leads.
+        """
+
+        async def happen(request: Request) -> None:
+            self._network.deliver_late(request, LEASE - 1 if route == "core" else frozen_for)
+            await self._die(route, LEASE)
+
+        self._network.accidents.append(Accident(route, skip, False, happen))
+
+    def fail_write(self, process: str, *, applied: bool, skip: int = 0) -> None:
+        """Answer a write to the API server with an error."""
+
+        async def happen(_: Request) -> None:
+            self._network.out_of_order(1)
+            raise refused(503, "ServiceUnavailable")
+
+        self._network.accidents.append(Accident(process, skip, applied, happen))
+
+    def delay_watch(self, process: str, kind: str, seconds: float) -> None:
+        self._processes[process].connection.stalled_until[kind] = self._network.clock.monotonic() + seconds
+        self._network.out_of_order(seconds)
+
+    async def _die(self, route: Route, down_for: float) -> None:
+        self.kill("core" if route == "core" else "engine", down_for=down_for)
+        await asyncio.Future()

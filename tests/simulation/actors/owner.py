@@ -1,0 +1,49 @@
+"""What the Zone's owner does."""
+
+from libdnsapi.api.dns.zone import ZONES
+from tests.core_controller.zoneunit.objects import allow
+from tests.simulation.world.world import ZONE, World
+from tests.simulation.world.zone import DOMAIN
+
+
+class Owner:
+    """Owns the one Zone."""
+
+    def __init__(self, world: World) -> None:
+        self._world = world
+
+    def create_zone(self) -> None:
+        """Create the Zone. It adopts the provider's zone if an earlier Zone left one."""
+        world = self._world
+        if world.api.read(ZONES, ZONE) is not None:
+            return
+        spec = {"domainName": DOMAIN, "zoneClassRef": {"name": "public"}, "provider": world.reference}
+        spec["allowedRecordSets"] = [allow()]
+        if world.zone.id and world.provider.zone_field:
+            spec["adoption"] = {world.provider.zone_field: world.zone.id}
+        metadata = {"name": ZONE.name, "annotations": {"dns.appthrust.io/allow-retain": "true"}}
+        world.run(world.api.create(ZONES, ZONE.namespace, {"metadata": metadata, "spec": spec}))
+
+    def delete_zone(self) -> None:
+        self._world.delete(ZONES, ZONE)
+
+    def allow(self, pattern: str) -> None:
+        """Let other namespaces write these names."""
+        self._world.patch(ZONES, ZONE, {"spec": {"allowedRecordSets": [allow(pattern)]}})
+
+    def allow_retain(self, *, allowed: bool) -> None:
+        self._world.annotate(ZONES, ZONE, "allow-retain", "true" if allowed else None)
+
+    def pause(self) -> None:
+        self._world.annotate(ZONES, ZONE, "paused", "true")
+
+    def resume(self) -> None:
+        self._world.annotate(ZONES, ZONE, "paused", None)
+
+    def confirm(self) -> None:
+        """Confirm the deletions that the Zone's status names."""
+        if held := (self._world.api.read(ZONES, ZONE) or {}).get("status", {}).get("heldDeletions"):
+            self._world.annotate(ZONES, ZONE, "confirm-deletions", held["token"])
+
+    def ask_for_comparison(self) -> None:
+        self._world.annotate(ZONES, ZONE, "reconcile-request", str(self._world.clock.monotonic()))

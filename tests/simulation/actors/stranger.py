@@ -1,0 +1,52 @@
+"""Somebody else who writes to the same zone at the provider."""
+
+from collections.abc import Sequence
+
+from tests.simulation.actors import contents
+from tests.simulation.world.network import Accident, Request, Route
+from tests.simulation.world.world import World
+from tests.simulation.world.zone import Key, Record, Records, Write, at, remove
+
+THEIRS = 9
+"""A series of values that no tenant begins with."""
+ACTIONS = ("put", "add", "edit", "delete", "delete-one")
+
+
+class Stranger:
+    """`put` replaces a record set, `add` adds one record to it, `edit` changes one in place."""
+
+    def __init__(self, world: World) -> None:
+        self._world = world
+        self._zone = world.zone
+
+    def write(self, action: str, name: str, type_: str, *, series: int = THEIRS, new_version: bool = True) -> None:
+        self._write(action, contents.key(name, type_), series, new_version=new_version)
+        self._world.wait(0)
+
+    def write_at_call(self, action: str, route: Route, *, after: bool, type_: str = "", series: int = THEIRS) -> None:
+        """Write right before or after our next call, at the name that we wrote last, and by default its type."""
+
+        async def happen(_: Request) -> None:
+            last = self._zone.last_written
+            self._write(action, Key(last.name, type_ or last.type), series)
+
+        self._world.network.accidents.append(Accident(route, 0, after, happen))
+
+    def _write(self, action: str, key: Key, series: int, *, new_version: bool = True) -> None:
+        before, after = self._zone.records, dict(self._zone.records)
+        if not self._zone.id or self._zone.obstacle(before, key):
+            return
+        self._change(action, after, key, contents.values(key.type, series, 1)[0], at(before, key))
+        self._world.network.counts["strangers' writes"] += after != before
+        self._zone.store(Write(False, self._world.clock.monotonic(), before, after), new_version=new_version)
+
+    def _change(self, action: str, records: Records, key: Key, value: str, there: Sequence[Record]) -> None:
+        is_new = all(record.value != value for record in there)
+        if action in ("put", "delete"):
+            remove(records, there)
+        if action == "put" or (action == "add" and is_new and not (there and key.type == "CNAME")):
+            self._zone.add(records, key, there[0].ttl if there else 300, [value])
+        elif action == "edit" and there and is_new:
+            records[there[0].id] = there[0]._replace(value=value)
+        elif action == "delete-one":
+            remove(records, there[:1])

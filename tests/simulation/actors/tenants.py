@@ -1,0 +1,103 @@
+"""What application teams do. A RecordSet is written as `namespace/name`; a step that is impossible does nothing."""
+
+import asyncio
+
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
+from tests.simulation.actors import contents
+from tests.simulation.world.world import ZONE, World
+from tests.simulation.world.zone import at
+
+NAMESPACE_GRACE = 5
+"""Seconds after which Kubernetes begins to empty a deleted namespace."""
+
+
+class Tenants:
+    """The object's name is its DNS name and type, such as www-a; `twin` adds a suffix."""
+
+    def __init__(self, world: World) -> None:
+        self._world = world
+        self._api = world.api
+
+    def create(self, namespace: str, name: str, type_: str, *, series: int = 1, size: int = 1, twin: str = "") -> None:
+        self._create(namespace, name, type_, contents.body(type_, 300, contents.values(type_, series, size)), twin)
+
+    def adopt(self, namespace: str, name: str, type_: str, *, twin: str = "") -> None:
+        """Create a RecordSet that adopts what the provider has."""
+        if found := at(self._world.zone.records, contents.key(name, type_)):
+            by_id = self._world.provider.chart == "cloudflare"
+            adoption = {"recordIDs": [record.id for record in found]} if by_id else {"enabled": True}
+            body = contents.body(type_, found[0].ttl, [record.value for record in found])
+            self._create(namespace, name, type_, {**body, "adoption": adoption}, twin)
+
+    def edit(self, claim: str, *, series: int = 1, size: int = 1, ttl: int = 300) -> None:
+        if spec := self._spec(claim):
+            body = contents.body(spec["type"], ttl, contents.values(spec["type"], series, size))
+            self._world.patch(RECORD_SETS, _key(claim), {"spec": body})
+
+    def copy_from_provider(self, claim: str) -> None:
+        """Edit a RecordSet so that it equals what the provider has."""
+        spec = self._spec(claim)
+        if spec and (found := at(self._world.zone.records, contents.key(spec["name"], spec["type"]))):
+            body = contents.body(spec["type"], found[0].ttl, [record.value for record in found])
+            self._world.patch(RECORD_SETS, _key(claim), {"spec": body})
+
+    def delete(self, *claims: str) -> None:
+        for claim in claims:
+            self._world.delete(RECORD_SETS, _key(claim))
+
+    def retain(self, claim: str, *, policy: str | None = "Retain") -> None:
+        self._world.annotate(RECORD_SETS, _key(claim), "deletion-policy", policy)
+
+    def replace(self, claim: str, type_: str, *, series: int = 2, pause: float = 0) -> None:
+        """Create a successor of any type in the same namespace, then delete the RecordSet."""
+        if spec := self._spec(claim):
+            twin = "-b" if type_ == spec["type"] and not claim.endswith("-b") else ""
+            self.create(_key(claim).namespace, spec["name"], type_, series=series, twin=twin)
+            self._world.wait(pause)
+            self.delete(claim)
+
+    def move(self, claim: str, namespace: str) -> None:
+        """Move a record to another namespace, as the manual says."""
+        if spec := self._spec(claim):
+            self.retain(claim)
+            self.adopt(namespace, spec["name"], spec["type"])
+            self.delete(claim)
+
+    def delete_namespace(self, namespace: str, *, pace: float = 0.1) -> None:
+        """Delete a namespace. Kubernetes then deletes its RecordSets, with `pace` seconds between two."""
+        found = self._api.read(NAMESPACES, ObjectKey("", namespace))
+        if found is not None and "deletionTimestamp" not in found["metadata"]:
+            self._world.delete(NAMESPACES, ObjectKey("", namespace))
+            self._world.clock.loop.create_task(self._empty(namespace, pace))
+
+    async def _empty(self, namespace: str, pace: float) -> None:
+        await asyncio.sleep(NAMESPACE_GRACE)
+        for key in self._api.keys(RECORD_SETS):
+            if key.namespace == namespace and self._api.read(RECORD_SETS, key) is not None:
+                await self._api.delete(RECORD_SETS, key)
+                await asyncio.sleep(pace)
+        while any(key.namespace == namespace for key in self._api.keys(RECORD_SETS)):
+            await self._api.changed[RECORD_SETS].wait()
+        await self._api.merge_patch(NAMESPACES, ObjectKey("", namespace), {"metadata": {"finalizers": None}})
+
+    def _create(self, namespace: str, name: str, type_: str, body: JsonObject, twin: str) -> None:
+        found = self._api.read(NAMESPACES, ObjectKey("", namespace))
+        if found is None:
+            metadata = {"name": namespace, "labels": {"dns": "yes"}, "finalizers": ["kubernetes"]}
+            self._api.seed(NAMESPACES, {"metadata": metadata})
+        elif "deletionTimestamp" in found["metadata"]:
+            return
+        key = ObjectKey(namespace, f"{name}-{type_.lower()}{twin}")
+        if self._api.read(RECORD_SETS, key) is None:
+            spec = {"zoneRef": ZONE._asdict(), "provider": self._world.reference, "name": name, "type": type_, **body}
+            self._world.run(self._api.create(RECORD_SETS, namespace, {"metadata": {"name": key.name}, "spec": spec}))
+
+    def _spec(self, claim: str) -> JsonObject | None:
+        """Return the spec of a RecordSet that is not being deleted."""
+        found = self._api.read(RECORD_SETS, _key(claim))
+        return None if found is None or "deletionTimestamp" in found["metadata"] else found["spec"]
+
+
+def _key(claim: str) -> ObjectKey:
+    return ObjectKey(*claim.split("/"))

@@ -1,0 +1,175 @@
+"""Checks the seven promises. It shares no code with the planners, and sees only objects and the provider's log."""
+
+from collections.abc import Collection, Iterable
+from math import inf
+
+from tests.simulation.judge import statuses
+from tests.simulation.judge.objects import Claim, Document, Objects, condition
+from tests.simulation.judge.ownership import Ownership, changed_keys, content
+from tests.simulation.judge.writes import Finding, KeyWrite
+from tests.simulation.world.network import Network
+from tests.simulation.world.providers import SimulatedProvider
+from tests.simulation.world.zone import Key, Records, Write, at
+
+LONGEST_CALL = 30
+"""Seconds. No promise covers what a provider applies or shows later than this after a call without an answer."""
+IN_DOUBT = 15
+"""Seconds after which a stored change without an id has lost its answer."""
+
+
+class BrokenPromiseError(AssertionError):
+    """The promise, and what happened."""
+
+    @property
+    def promise(self) -> str:
+        return self.args[0]
+
+    def __str__(self) -> str:
+        return ": ".join(self.args)
+
+
+class Judge:
+    """Is told of every change of an object, and of every entry in the provider's log."""
+
+    def __init__(self, provider: SimulatedProvider, network: Network, *, deletes_zones: bool) -> None:
+        self._provider, self._deletes_zones = provider, deletes_zones
+        self.objects = Objects(network)
+        self.ownership = Ownership(self.objects, has_ids=provider.has_ids)
+        self.last_write = 0.0
+        """When we last wrote anything but a reminder."""
+        self._findings: list[Finding] = []
+        self._written: dict[Key, list[float]] = {}
+        self._unanswered: dict[str, float] = {}
+        self._unit: Document = {}
+
+    def broken(self, promise: str, what: str) -> None:
+        self._findings.append((promise, f"at {self.objects.now:.2f} s, {what}"))
+
+    def check(self) -> None:
+        """Raise BrokenPromiseError for the first finding."""
+        since = statuses.last_comparison(self.objects)
+        for claim in self.objects.claims.values():
+            self._found(statuses.false_claims(claim, self.ownership, since))
+        if self._findings:
+            raise BrokenPromiseError(*self._findings[0])
+
+    def check_end(self) -> None:
+        self._found(statuses.unfinished(self.objects, self.ownership))
+        self.check()
+
+    def zone_created(self, *, second: bool) -> None:
+        if second:
+            self.broken("No orphan", "a second zone was created")
+
+    def read(self, shown: Records, names: Collection[str] | None) -> None:
+        in_doubt = any(since <= self.objects.now - IN_DOUBT for since in self._unanswered.values())
+        self.ownership.read(shown, names, in_doubt=in_doubt)
+        if in_doubt:
+            hidden = (record for record in self.ownership.records.values() if shown.get(record.id) != record)
+            for key in {record.key for record in hidden if record.id in self.ownership.ours}:
+                self.ownership.ours -= {record.id for record in at(self.ownership.records, key)}
+                self._written.pop(key, None)
+
+    def written(self, write: Write) -> None:
+        keys = changed_keys(write) if write.ours else ()
+        parts = [KeyWrite(write, key, self.objects, self.ownership, self._provider) for key in keys]
+        is_late = self.objects.now - write.sent_at > LONGEST_CALL
+        for part in () if is_late else parts:
+            self._found(part.findings(guarded=not (self._deletes_zones and self.objects.zone_deleted_at < inf)))
+        self.ownership.note(Write(False, *(write.sent_at, write.before, write.after)) if is_late else write)
+        for part in () if is_late else parts:
+            self.last_write = self.objects.now
+            self._written.setdefault(part.key, []).append(self.objects.now)
+            self.ownership.wrote(part.added, part.writers)
+            if part.deletes and not self.ownership.ours_at(part.key):
+                self.ownership.give_up(part.key)
+                self.ownership.unanswered[part.key] = set() if self._provider.has_ids else {content(part.removed)}
+
+    def object_changed(self, kind: str, event: str, document: Document) -> None:
+        if kind != "ZoneUnit" or _without_reminder(document) != _without_reminder(self._unit):
+            self.last_write = self.objects.now
+        match kind:
+            case "RecordSet":
+                self._claim_changed(self.objects.claim_changed(document), gone=event == "DELETED")
+            case "Zone":
+                self.objects.zone_changed(document, gone=event == "DELETED")
+            case "Namespace":
+                self.objects.namespace_changed(document)
+            case "ZoneUnit":
+                self._unit_changed(document)
+                self._ledger_changed(document)
+            case "ZoneUnitSlice":
+                self._ledger_changed(document)
+
+    def _claim_changed(self, claim: Claim, *, gone: bool) -> None:
+        if (said := claim.condition("Programmed"))["status"] == "True":
+            asked_at = claim.versions[said["observedGeneration"]].since
+            since = max((time for time in self._written.get(claim.key, ()) if time < asked_at), default=-inf)
+            self._found(statuses.false_claims(claim, self.ownership, since))
+        self.ownership.claim_changed(claim)
+        if gone:
+            self._claim_gone(claim)
+
+    def _claim_gone(self, claim: Claim) -> None:
+        self.objects.claim_gone(claim)
+        owners, left = self.ownership.owners[claim.key], self.ownership.ours_at(claim.key)
+        if claim not in owners:
+            return
+        owners.remove(claim)
+        if claim.may_be_retained:
+            self.ownership.ours -= {record.id for record in left}
+        elif left and not owners:
+            self.broken("No orphan", f"{claim} is gone, and its record is not: {left[0]}")
+        if not owners:
+            self.ownership.give_up(claim.key)
+
+    def _unit_changed(self, unit: Document) -> None:
+        self._unit, status = unit, unit.get("status", {})
+        changes = status.get("provider", {}).get("state", {}).get("pendingRecordSetChanges", ())
+        since = {"": self.objects.now, "partly": -inf}
+        unanswered = ((each["submittedAt"], since[each["id"]]) for each in changes if each["id"] in since)
+        self._unanswered = {sent: min(time, self._unanswered.get(sent, inf)) for sent, time in unanswered}
+        held = status.get("zone", {}).get("heldDeletions")
+        for claim in self.objects.claims.values():
+            if held and claim.deleting:
+                claim.tokens.add(held["token"])
+            if self._unanswered and claim.placed_at < inf and (self.ownership.ours_at(claim.key) or not claim.deleting):
+                self.ownership.unanswered[claim.key].update(each.content for each in claim.versions.values())
+
+    def _ledger_changed(self, ledger: Document) -> None:
+        entries = {_claim_key(entry): entry for entry in ledger.get("status", {}).get("recordSets", ())}
+        for item in ledger["spec"].get("recordSets", ()):
+            claim, entry = self.objects.claims.get(_claim_key(item)), entries.get(_claim_key(item), {})
+            if claim is None or entry.get("deletionCompleted"):
+                continue
+            said = condition(entry, "Programmed")
+            if item.get("deletionRequested"):
+                claim.was_held |= claim.deleting and statuses.is_held(said)
+                continue
+            claim.placed_at = min(claim.placed_at, self.objects.now)
+            self.ownership.claim_changed(claim)
+            if said["status"] == "True" and not claim.was_programmed:
+                self._first_programmed(claim)
+
+    def _first_programmed(self, claim: Claim) -> None:
+        claim.was_programmed, ownership = True, self.ownership
+        there = at(ownership.records, claim.key)
+        if claim not in ownership.owners[claim.key]:
+            self.broken("Strangers are safe", f"{claim} took a record set that it neither created nor adopted")
+        elif there == at(ownership.shown, claim.key) and content(there) == claim.versions[max(claim.versions)].content:
+            ownership.wrote(there, [claim])
+
+    def _found(self, findings: Iterable[Finding]) -> None:
+        for finding in findings:
+            self.broken(*finding)
+
+
+def _claim_key(entry: Document) -> tuple[str, str]:
+    return entry["recordSetNamespace"], entry["recordSetName"]
+
+
+def _without_reminder(unit: Document) -> object:
+    status = unit.get("status", {})
+    state = status.get("provider", {}).get("state", {})
+    guard = {**state.get("deletionGuard", {}), "toldAt": None}
+    return unit.get("spec"), {**status, "provider": {**state, "deletionGuard": guard}}

@@ -1,0 +1,149 @@
+"""What a person learns by watching the objects in the cluster."""
+
+import re
+from dataclasses import dataclass, field
+from math import inf
+from typing import Any, NamedTuple
+
+from tests.simulation.world.network import Network
+from tests.simulation.world.zone import DOMAIN, Key
+
+Document = dict[str, Any]
+Content = frozenset[tuple[int, str]]
+"""TTL and value of each record."""
+REACTION = 10
+"""Seconds of undisturbed work in which the controllers must have noticed a change."""
+
+
+class Version(NamedTuple):
+    """One generation of a RecordSet."""
+
+    since: float
+    content: Content
+
+
+@dataclass(eq=False)
+class Claim:
+    """The life of one RecordSet. Times are `inf` for what has not happened."""
+
+    namespace: str
+    name: str
+    key: Key
+    adopts: bool
+    versions: dict[int, Version] = field(default_factory=dict)
+    document: Document = field(default_factory=dict)
+    placed_at: float = inf
+    """When it entered the ledger."""
+    deleted_at: float = inf
+    retains_since: float = inf
+    may_be_deleted: bool = False
+    """It was being deleted without Retain at some time."""
+    may_be_retained: bool = False
+    was_programmed: bool = False
+    was_held: bool = False
+    tokens: set[str] = field(default_factory=set)
+    """The tokens for held deletions that were shown since its deletion."""
+
+    def __str__(self) -> str:
+        return f"{self.namespace}/{self.name}"
+
+    @property
+    def created_at(self) -> float:
+        return self.versions[1].since
+
+    @property
+    def deleting(self) -> bool:
+        return self.deleted_at < inf
+
+    def condition(self, type_: str) -> Document:
+        return condition(self.document.get("status", {}), type_)
+
+
+class Objects:
+    """The RecordSets, the Zone and the namespaces, now and earlier."""
+
+    def __init__(self, network: Network) -> None:
+        self.network = network
+        self.claims: dict[tuple[str, str], Claim] = {}
+        self.former: list[Claim] = []
+        self.zone: Document = {}
+        self.zone_deleted_at = inf
+        self.policies: list[tuple[float, str]] = []
+        """Since when other namespaces may write which names."""
+        self.pauses: list[tuple[float, bool]] = []
+        self.requests: dict[str, float] = {}
+        self.confirmed: set[str] = set()
+        self.terminating: dict[str, float] = {}
+
+    @property
+    def now(self) -> float:
+        return self.network.clock.monotonic()
+
+    def at(self, name: str) -> list[Claim]:
+        return [claim for claim in self.claims.values() if claim.key.name == name]
+
+    def noticed(self, event: float, by: float) -> bool:
+        """Return True if the controllers must have known at the time `by` what happened at the time `event`."""
+        return event <= by - REACTION and self.network.worked(by - REACTION, by)
+
+    def believable(self, history: list[tuple[float, Any]], since: float) -> list[Any]:
+        """Return the values of a history that a controller may have seen as the newest at any time since."""
+        ends = [*(time for time, _ in history[1:]), inf]
+        return [value for (_, value), end in zip(history, ends, strict=False) if not self.noticed(end, since)]
+
+    def admissions(self, claim: Claim, since: float) -> list[bool]:
+        """Return what each policy since this time says about a claim."""
+        name = claim.key.name.removesuffix(f".{DOMAIN}")
+        is_owners = claim.namespace == "dns"
+        return [is_owners or bool(re.fullmatch(each, name)) for each in self.believable(self.policies, since)]
+
+    def claim_changed(self, document: Document) -> Claim:
+        metadata, spec = document["metadata"], document["spec"]
+        key = Key(f"{spec['name']}.{DOMAIN}", spec["type"])
+        new = Claim(metadata["namespace"], metadata["name"], key, "adoption" in spec)
+        claim = self.claims.setdefault((new.namespace, new.name), new)
+        body = spec[spec["type"].lower()]
+        values = body.get("addresses") or body.get("values") or [body["target"]]
+        claim.versions.setdefault(
+            metadata["generation"], Version(self.now, frozenset((spec["ttl"], v) for v in values))
+        )
+        claim.document = document
+        retains = _annotation(document, "deletion-policy") == "Retain"
+        claim.retains_since = min(claim.retains_since, self.now) if retains else inf
+        if "deletionTimestamp" in metadata:
+            claim.deleted_at = min(claim.deleted_at, self.now)
+            claim.may_be_deleted |= not retains
+            claim.may_be_retained |= retains
+        return claim
+
+    def claim_gone(self, claim: Claim) -> None:
+        self.former.append(self.claims.pop((claim.namespace, claim.name)))
+
+    def zone_changed(self, document: Document, *, gone: bool) -> None:
+        self.zone = {} if gone else document
+        self.zone_deleted_at = (
+            min(self.zone_deleted_at, self.now) if "deletionTimestamp" in document["metadata"] else inf
+        )
+        pattern = document["spec"]["allowedRecordSets"][0]["records"][0]["name"]["pattern"]
+        for history, value in ((self.policies, pattern), (self.pauses, _annotation(document, "paused") == "true")):
+            if not history or history[-1][1] != value:
+                history.append((self.now, value))
+        self.requests.setdefault(_annotation(document, "reconcile-request"), self.now)
+        self.confirmed.add(_annotation(document, "confirm-deletions"))
+
+    def namespace_changed(self, document: Document) -> None:
+        metadata = document["metadata"]
+        if "deletionTimestamp" in metadata:
+            self.terminating.setdefault(metadata["name"], self.now)
+        else:
+            self.terminating.pop(metadata["name"], None)
+
+
+def condition(status: Document, type_: str) -> Document:
+    """Return a condition of a status, or an empty one."""
+    found = (each for each in status.get("conditions", ()) if each["type"] == type_)
+    return next(found, {"status": "", "reason": "", "message": ""})
+
+
+def _annotation(document: Document, name: str) -> str:
+    return document["metadata"].get("annotations", {}).get(f"dns.appthrust.io/{name}", "")

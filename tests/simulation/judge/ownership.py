@@ -1,0 +1,113 @@
+"""Who owns which record, worked out from the provider's log and the objects alone."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+from math import inf
+
+from tests.simulation.judge.objects import Claim, Content, Objects
+from tests.simulation.world.zone import Key, Record, Records, Write, at
+
+
+def content(records: Iterable[Record]) -> Content:
+    return frozenset((record.ttl, record.value) for record in records)
+
+
+def changed_keys(write: Write) -> list[Key]:
+    return sorted({record.key for record in {*write.before.values()} ^ {*write.after.values()}})
+
+
+class Ownership:
+    """Rights and duties are kept apart: in a race, we may or may not have taken a record."""
+
+    def __init__(self, objects: Objects, *, has_ids: bool) -> None:
+        self._objects = objects
+        self._has_ids = has_ids
+        self.records: Records = {}
+        self.shown: Records = {}
+        """The records as our last read of each name showed them."""
+        self.history: dict[Key, list[tuple[float, Content]]] = defaultdict(list)
+        self.owners: dict[Key, set[Claim]] = defaultdict(set)
+        """The RecordSets that may own a record set."""
+        self.writable: set[str] = set()
+        """The ids of records that we may change and delete."""
+        self.ours: set[str] = set()
+        """The ids of records that we wrote or adopted, and that no stranger has touched. We must clean them up."""
+        self.unanswered: dict[Key, set[Content]] = defaultdict(set)
+        """Contents that cannot be told from ours while a call has no answer."""
+
+    def ours_at(self, key: Key) -> list[Record]:
+        return [record for record in at(self.records, key) if record.id in self.ours]
+
+    def had(self, key: Key, wanted: Content, since: float) -> bool:
+        """Return True if the provider had this content at any time since."""
+        history = self.history[key]
+        ends = [*(time for time, _ in history[1:]), inf]
+        return any(found == wanted and end >= since for (_, found), end in zip(history, ends, strict=False))
+
+    def note(self, write: Write) -> None:
+        self.records = write.after
+        for key in changed_keys(write):
+            self.history[key].append((self._objects.now, content(at(write.after, key))))
+            if not write.ours:
+                touched = set(at(write.before, key)) - (set(at(write.after, key)) if self._has_ids else set())
+                self.ours -= {record.id for record in touched}
+                self._note_drift(key)
+
+    def wrote(self, records: Iterable[Record], writers: Iterable[Claim]) -> None:
+        for record in records:
+            self.ours.add(record.id)
+            self.writable.add(record.id)
+            self.owners[record.key].update(writers)
+
+    def give_up(self, key: Key) -> None:
+        """From now on, whatever is or appears there is a stranger's."""
+        ids = {record.id for record in at(self.records, key)}
+        self.writable -= ids
+        self.ours -= ids
+        self.owners.pop(key, None)
+
+    def read(self, shown: Records, names: Collection[str] | None, *, in_doubt: bool) -> None:
+        kept = {id_: each for id_, each in self.shown.items() if names is not None and each.key.name not in names}
+        self.shown = kept | {id_: each for id_, each in shown.items() if names is None or each.key.name in names}
+        for claim in self._objects.claims.values():
+            if claim.placed_at < inf and (names is None or claim.key.name in names):
+                self._offer(claim, in_doubt=in_doubt)
+
+    def claim_changed(self, claim: Claim) -> None:
+        """An owner may add a stranger's values to its RecordSet, and a successor may take over."""
+        if claim in self.owners[claim.key] and self._is_equal(claim):
+            self._grant(claim, at(self.shown, claim.key))
+        for heir in self._objects.at(claim.key.name):
+            owners = self.owners[heir.key]
+            if heir.placed_at < inf and any(old.may_be_deleted and old.namespace == heir.namespace for old in owners):
+                owners.add(heir)
+
+    def _offer(self, claim: Claim, *, in_doubt: bool) -> None:
+        """Grant a claim what it may take after a read."""
+        seen = at(self.shown, claim.key)
+        if self._is_equal(claim) and (claim.adopts or claim in self.owners[claim.key]):
+            self._grant(claim, seen)
+        if not in_doubt:
+            return
+        contents = self.unanswered[claim.key]
+        if self._has_ids:
+            self._grant(claim, [each for each in seen if any((each.ttl, each.value) in sent for sent in contents)])
+        elif content(seen) in contents:
+            self._grant(claim, seen)
+
+    def _is_equal(self, claim: Claim) -> bool:
+        return content(at(self.shown, claim.key)) in self._objects.believable(
+            [*claim.versions.values()], self._objects.now
+        )
+
+    def _grant(self, claim: Claim, records: list[Record]) -> None:
+        if records:
+            self.owners[claim.key].add(claim)
+            self.writable.update(record.id for record in records)
+            if any(record != self.records.get(record.id) for record in records):
+                self._note_drift(claim.key)
+
+    def _note_drift(self, key: Key) -> None:
+        """What replaces all our records while we own the record set is drift."""
+        if self.owners[key] and not self.ours_at(key):
+            self.writable.update(record.id for record in at(self.records, key))

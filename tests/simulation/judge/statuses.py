@@ -1,0 +1,88 @@
+"""Promises 6 and 7: what the statuses say."""
+
+from collections.abc import Iterator
+from math import inf
+
+from tests.simulation.judge.objects import REACTION, Claim, Document, Objects, condition
+from tests.simulation.judge.ownership import Ownership
+from tests.simulation.judge.writes import Finding
+
+COMPARISON = 13 * 60
+"""Seconds within which every zone is compared with the provider."""
+REFUSALS = frozenset({"ProviderInvalidRequest", "ExternalResourceNotFound", "ExternalResourceMismatch"})
+
+
+def is_held(said: Document) -> bool:
+    return "unusually many" in said["message"]
+
+
+def false_claims(claim: Claim, ownership: Ownership, since: float) -> Iterator[Finding]:
+    """Find a Programmed=True whose content the provider has not had since a time."""
+    said = claim.condition("Programmed")
+    if said["status"] == "True":
+        version = claim.versions[said["observedGeneration"]]
+        if not ownership.had(claim.key, version.content, since):
+            yield "The status is true", f"{claim} is Programmed, but its content is gone since {since:.0f} s or longer"
+
+
+def last_comparison(objects: Objects) -> float:
+    """Return a time after which the whole zone must have been read, with its results in all statuses by now."""
+    handled = objects.zone.get("status", {}).get("handledReconcileRequest")
+    times = (objects.now - COMPARISON, objects.requests[handled] if handled else -inf)
+    worked = (time for time in times if objects.network.worked(time - REACTION, objects.now))
+    return max((time for time in worked if time <= objects.now - REACTION), default=-inf)
+
+
+def unfinished(objects: Objects, ownership: Ownership) -> Iterator[Finding]:
+    """Find objects that are not in a final state."""
+    for claim in objects.claims.values():
+        if not _is_final(claim, objects, ownership):
+            said = [claim.condition(type_) for type_ in ("Accepted", "Programmed")]
+            yield "It ends", f"{claim} still says {[(each['reason'], each['message']) for each in said]}"
+    said = condition(objects.zone.get("status", {}), "Programmed")
+    waits = objects.zone_deleted_at < inf and (
+        objects.claims or (said["reason"] == "ProviderConflict" and ownership.records)
+    )
+    if objects.zone and said["status"] != "True" and not waits and not objects.pauses[-1][1]:
+        yield "It ends", f"the Zone still says {said['reason']}: {said['message']}"
+
+
+def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
+    accepted, programmed = claim.condition("Accepted"), claim.condition("Programmed")
+    if accepted.get("observedGeneration", 0) != max(claim.versions) and not claim.deleting:
+        return False
+    if accepted["reason"] == "ZoneNotResolved":
+        return not objects.zone
+    if programmed["status"] == "True":
+        return not claim.deleting
+    if "paused" in programmed["message"] and not is_held(programmed):
+        return objects.pauses[-1][1]
+    if claim.deleting:
+        return _may_wait(claim, objects)
+    if programmed["reason"] == "ProviderConflict":
+        return any(
+            each.key.name == claim.key.name and _blocks(each.id, each.key, claim, ownership)
+            for each in ownership.records.values()
+        )
+    return accepted["status"] == "False" or programmed["reason"] in REFUSALS or _follows_a_deletion(claim, objects)
+
+
+def _blocks(id_: str, key: tuple[str, str], claim: Claim, ownership: Ownership) -> bool:
+    """A RecordSet never conflicts with its own record."""
+    return id_ not in ownership.ours or ownership.owners[key] != {claim}
+
+
+def _may_wait(claim: Claim, objects: Objects) -> bool:
+    """A deletion may wait for a confirmation, for the permission to retain, and for a successor."""
+    said = (claim.condition("Accepted"), claim.condition("Programmed"))
+    if is_held(said[1]):
+        return "heldDeletions" in objects.zone["status"]
+    if said[0]["reason"] == "NotAllowedByZone" and claim.retains_since < inf:
+        return True
+    successors = (new for new in objects.at(claim.key.name) if new.namespace == claim.namespace and not new.deleting)
+    is_named = any(str(new) in each["message"] for new in successors for each in said)
+    return is_named and objects.zone_deleted_at == inf
+
+
+def _follows_a_deletion(claim: Claim, objects: Objects) -> bool:
+    return objects.pauses[-1][1] and any(other.deleting for other in objects.at(claim.key.name))

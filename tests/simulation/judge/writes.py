@@ -1,0 +1,114 @@
+"""Promises 1, 2, 3 and 5, for each write that we make at the provider."""
+
+from collections.abc import Iterator
+from math import inf
+
+from libdnsapi.engine.adapter import Guard
+from tests.simulation.judge.objects import Claim, Objects
+from tests.simulation.judge.ownership import Ownership, content
+from tests.simulation.world.process import MOST_DELETIONS
+from tests.simulation.world.providers import SimulatedProvider
+from tests.simulation.world.zone import Key, Write, at
+
+Finding = tuple[str, str]
+"""The promise, and what happened."""
+
+
+class KeyWrite:
+    """What one write does to one record set."""
+
+    def __init__(
+        self, write: Write, key: Key, objects: Objects, ownership: Ownership, provider: SimulatedProvider
+    ) -> None:
+        self.write, self.key, self.objects, self.ownership, self.provider = write, key, objects, ownership, provider
+        before, after = set(at(write.before, key)), set(at(write.after, key))
+        self.removed, self.added = sorted(before - after), sorted(after - before)
+        self.owners = sorted(ownership.owners[key], key=str)
+        self.is_replaced = any(new.name == key.name and provider.excludes(key.type, new.type) for new in write.creates)
+        self.writers = [claim for claim in objects.at(key.name) if claim.key == key and self._may_write(claim)]
+        self.deletes = key not in write.creates and not self._only_drops_values()
+
+    def findings(self, *, guarded: bool) -> Iterator[Finding]:
+        """`guarded` is False while the whole zone is deleted with its Zone."""
+        yield from self._strangers_are_safe()
+        if self.added:
+            yield from self._has_one_owner()
+        if self.deletes and not self._withdraws():
+            yield from self._was_asked_for()
+            if not self.is_replaced:
+                yield from self._leaves_no_gap()
+                yield from self._was_confirmed() if guarded else ()
+        if all(self.objects.believable(self.objects.pauses, self.write.sent_at)):
+            yield "One owner", f"{self.key} was written while the Zone was paused"
+
+    def _strangers_are_safe(self) -> Iterator[Finding]:
+        unprotected = self.provider.dialect.traits.guard is Guard.NONE
+        for record in self.removed:
+            came_after_the_read = self.ownership.shown.get(record.id) != record
+            if record.id not in self.ownership.writable and not (unprotected and came_after_the_read):
+                yield "Strangers are safe", f"a stranger's record was changed or deleted: {record}"
+
+    def _has_one_owner(self) -> Iterator[Finding]:
+        if not self.writers:
+            yield "One owner", f"no admitted RecordSet asks for {self.added}"
+        elif self.owners and self.ownership.ours_at(self.key) and not set(self.writers) & set(self.owners):
+            yield "One owner", f"{self.writers[0]} wrote {self.key}, which belongs to {self.owners[0]}"
+
+    def _may_write(self, claim: Claim) -> bool:
+        """Return True if a claim in the ledger asks for the new records, and a policy admitted it then."""
+        versions = (version for version in claim.versions.values() if content(self.added) <= version.content)
+        return claim.placed_at < inf and any(any(self.objects.admissions(claim, each.since)) for each in versions)
+
+    def _only_drops_values(self) -> bool:
+        """Return True if the write is an edit of a record set with ids that needs no new record."""
+        claims = (claim for claim in self.owners if not self.objects.noticed(claim.deleted_at, self.write.sent_at))
+        kept = content(set(at(self.ownership.shown, self.key)) - set(self.removed))
+        return any(version.content == kept for claim in claims for version in claim.versions.values())
+
+    def _withdraws(self) -> bool:
+        """Return True if new records leave a record set that turned out to have a stranger's records, too."""
+        others = set(at(self.ownership.shown, self.key)) - set(self.removed)
+        return self.provider.has_ids and bool(others) and any(not claim.was_programmed for claim in self.owners)
+
+    def _was_asked_for(self) -> Iterator[Finding]:
+        sent_at = self.write.sent_at
+        if not any(
+            each.may_be_deleted and not self.objects.noticed(each.retains_since, sent_at) for each in self.owners
+        ):
+            yield "Every deletion was asked for", f"nobody asked for the deletion of {self.key}"
+
+    def _was_confirmed(self) -> Iterator[Finding]:
+        asking = [claim for claim in self.owners if claim.may_be_deleted]
+        if not asking or any(claim.tokens & self.objects.confirmed for claim in asking):
+            return
+        if all(claim.was_held for claim in asking):
+            yield "Every deletion was asked for", f"the held deletion of {asking[0]} went without a confirmation"
+        namespace = asking[0].namespace
+        going = [claim for claim in self.objects.claims.values() if claim.namespace == namespace and self._goes(claim)]
+        ended_at = self.objects.terminating.get(namespace, inf)
+        if len(going) > MOST_DELETIONS and self.objects.network.worked(ended_at, self.write.sent_at) and ended_at < inf:
+            if asking[0].deleted_at > ended_at:
+                yield "Every deletion was asked for", f"{asking[0]} went with its namespace before the guard acted"
+
+    def _goes(self, claim: Claim) -> bool:
+        is_published = claim.was_programmed and self.ownership.owners[claim.key] == {claim}
+        is_new = not claim.deleting or claim.deleted_at > self.objects.terminating.get(claim.namespace, inf)
+        return is_published and is_new and claim.retains_since == inf and bool(self.ownership.ours_at(claim.key))
+
+    def _leaves_no_gap(self) -> Iterator[Finding]:
+        objects, sent_at = self.objects, self.write.sent_at
+        if objects.zone_deleted_at < inf or at(self.write.after, self.key):
+            return
+        for new in objects.at(self.key.name):
+            succeeds = new.key == self.key or self.provider.excludes(new.key.type, self.key.type)
+            if new.deleting or not succeeds or new.namespace in objects.terminating:
+                continue
+            olds = [old for old in self.owners if old is not new]
+            if olds and all(self._waits_for(old, new, sent_at) for old in olds):
+                yield "No gap", f"{self.key} was deleted, and its successor {new} was not created"
+
+    def _waits_for(self, old: Claim, new: Claim, sent_at: float) -> bool:
+        """Return True if the successor was admitted all the time, and came early enough."""
+        came_in_time = new.created_at <= old.deleted_at or self.objects.noticed(new.placed_at, sent_at)
+        is_admitted = all(self.objects.admissions(new, min(new.created_at, old.deleted_at, sent_at)))
+        return old.namespace == new.namespace and came_in_time and is_admitted

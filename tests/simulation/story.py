@@ -1,0 +1,61 @@
+"""A story as data: it can be played again, made shorter, and printed as a test."""
+
+from dataclasses import dataclass, field, replace
+from operator import attrgetter
+from typing import Any
+
+from tests.simulation.judge.judge import BrokenPromiseError
+from tests.simulation.simulation import Simulation
+
+
+@dataclass(frozen=True)
+class Step:
+    """A call of an actor's method, such as `tenants.delete`."""
+
+    action: str
+    args: tuple[Any, ...] = ()
+    kwargs: dict[str, Any] = field(default_factory=dict)
+
+    def play(self, simulation: Simulation) -> None:
+        simulation.world.network.counts["steps"] += 1
+        attrgetter(self.action)(simulation)(*self.args, **self.kwargs)
+
+    def __str__(self) -> str:
+        arguments = (*map(repr, self.args), *(f"{name}={value!r}" for name, value in self.kwargs.items()))
+        return f"{self.action}({', '.join(arguments)})".replace("'", '"')
+
+
+@dataclass(frozen=True)
+class Story:
+    """A world and what happens in it."""
+
+    provider: str
+    deletes_zones: bool
+    steps: list[Step] = field(default_factory=list)
+
+    def begin(self) -> Simulation:
+        return Simulation(self.provider, deletes_zones=self.deletes_zones)
+
+    def play(self) -> BrokenPromiseError | None:
+        try:
+            with self.begin() as simulation:
+                for step in self.steps:
+                    step.play(simulation)
+        except BrokenPromiseError as error:
+            return error
+        return None
+
+    def shortest(self, promise: str) -> "Story":
+        """Leave out all steps without which the same promise breaks, first many at a time."""
+        story = self
+        for size in (16, 8, 4, 2, 1, 1):
+            for end in range(len(story.steps), 0, -size):
+                shorter = replace(story, steps=[*story.steps[: max(0, end - size)], *story.steps[end:]])
+                if (error := shorter.play()) and error.promise == promise:
+                    story = shorter
+        return story
+
+    def __str__(self) -> str:
+        option = ", deletes_zones=True" if self.deletes_zones else ""
+        lines = "".join(f"        s.{step}\n" for step in self.steps)
+        return f'def test_story() -> None:\n    with Simulation("{self.provider}"{option}) as s:\n{lines}'

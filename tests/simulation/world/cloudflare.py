@@ -1,0 +1,105 @@
+"""Cloudflare's API on the simulated zone: a `RestClient` for the adapter's real service."""
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any, ClassVar
+from unittest.mock import Mock
+
+import orjson
+
+from libdnsapi.engine.rest.client import ApiRequest
+from tests.simulation.world.zone import DOMAIN, Key, Record, Records, Zone, at, plain, spelled
+
+
+class RefusedError(Exception):
+    """Has the HTTP status, Cloudflare's code and a pointer into the request."""
+
+
+class SimulatedCloudflare:
+    """One account with one zone at most. Its request budget never runs out."""
+
+    budget: ClassVar = Mock(due=lambda _: 0, take=lambda _: True, give_back=lambda: None, hurry=lambda _: None)
+
+    def __init__(self, zone: Zone) -> None:
+        self._zone = zone
+        self.reserved: set[str] = set()
+
+    async def call(self, request: ApiRequest, read: Callable[[int, bytes], Any]) -> Any:  # noqa: ANN401 — its result
+        try:
+            status, body = 200, {"result": await self._answer(request)}
+        except RefusedError as error:
+            status, code, pointer = error.args
+            body = {"errors": [{"code": code, "message": "refused", "source": {"pointer": pointer}}]}
+        return read(status, orjson.dumps(body))
+
+    async def _answer(self, request: ApiRequest) -> object:
+        zone, name = self._zone, request.query.get("name.exact")
+        match request.action:
+            case "GetZone":
+                return await zone.ask(partial(self._shown, request.zone))
+            case "ListZones":
+                return await zone.ask(lambda: [self._shown(zone.id)] if zone.id else [])
+            case "CreateZone":
+                return await zone.tell(self._create)
+            case "DeleteZone":
+                return await zone.tell(partial(self._delete, request.zone))
+            case "ListRecords":
+                return await zone.ask(partial(self._list, request.zone, name))
+        written = [_key(body) for part in ("patches", "posts") for body in request.body.get(part, ())]
+        deleted = [
+            zone.records[body["id"]].key for body in request.body.get("deletes", ()) if body["id"] in zone.records
+        ]
+        return await zone.change(partial(self._batch, request), deleted, written)
+
+    def _shown(self, zone_id: str) -> dict[str, object]:
+        if zone_id != self._zone.id:
+            raise RefusedError(404, 7003, "")
+        return {"id": zone_id, "name": DOMAIN, "status": "active", "name_servers": ["ns.example.net"]}
+
+    def _create(self) -> dict[str, object]:
+        if self._zone.id:
+            raise RefusedError(400, 1061, "")
+        self._zone.create()
+        return self._shown(self._zone.id)
+
+    def _delete(self, zone_id: str) -> dict[str, object]:
+        """Delete the zone with everything in it."""
+        shown = self._shown(zone_id)
+        self._zone.delete()
+        return shown
+
+    def _list(self, zone_id: str, name: str | None) -> list[dict[str, object]]:
+        self._shown(zone_id)
+        self._zone.log.read(self._zone.visible, None if name is None else [name])
+        found = (record for record in self._zone.visible.values() if name in (None, record.key.name))
+        return [{"id": each.id, **each.key._asdict(), "ttl": each.ttl, "content": _content(each)} for each in found]
+
+    def _batch(self, request: ApiRequest, records: Records) -> dict[str, object]:
+        self._shown(request.zone)
+        for part in ("deletes", "patches", "posts"):
+            for index, body in enumerate(request.body.get(part, ())):
+                if part != "posts" and records.pop(body["id"], None) is None:
+                    raise RefusedError(400, 81044, f"/{part}/{index}")
+                if part == "deletes":
+                    continue
+                new = Record(body.get("id") or self._zone.new_id(), _key(body), body["ttl"], plain(body["content"]))
+                if code := self._problem(new, records):
+                    raise RefusedError(400, code, f"/{part}/{index}")
+                records[new.id] = new
+        return {}
+
+    def _problem(self, new: Record, records: Records) -> int:
+        beside = at(records, new.key)
+        if self._zone.is_refused(new.key.name):
+            return 9005
+        if self._zone.obstacle(records, new.key) or (beside and new.key.type == "CNAME"):
+            return 81053
+        return 81058 if any(each.value == new.value for each in beside) else 0
+
+
+def _key(body: dict[str, Any]) -> Key:
+    return Key(body["name"], body["type"])
+
+
+def _content(record: Record) -> str:
+    return spelled(record).removesuffix(".")

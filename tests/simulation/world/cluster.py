@@ -1,0 +1,66 @@
+"""The API server, and the connection of one process to it."""
+
+import asyncio
+from collections import defaultdict
+from collections.abc import AsyncGenerator, Callable
+from functools import partial
+from typing import Any
+
+from libdnsapi.api.meta import JsonObject, ResourceType
+from libdnsapi.runtime.kubernetes import EventType, WatchEvent
+from libdnsapi.testing.faults import WRITES
+from libdnsapi.testing.kubernetes import FakeKubernetes
+from libdnsapi.testing.objects import listed
+from tests.simulation.world.network import Network, Route
+
+WATCH_DELAY = 0.005
+Watcher = Callable[[str, EventType, JsonObject], None]
+"""Gets the kind, what happened and the object."""
+
+
+class ApiServer(FakeKubernetes):
+    """Keeps the changes of each kind apart, so that hours of watching cost nothing."""
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        self.changes: dict[ResourceType, list[tuple[int, EventType, JsonObject]]] = defaultdict(list)
+        self.changed: dict[ResourceType, asyncio.Event] = defaultdict(asyncio.Event)
+        self.watchers: list[Watcher] = []
+
+    def _tell(self, kind: EventType, resource: ResourceType, old: JsonObject | None, new: JsonObject) -> None:
+        del old
+        self.changes[resource].append((self._version, kind, new))
+        self.changed.pop(resource, asyncio.Event()).set()
+        for watcher in self.watchers:
+            watcher(resource.kind, kind, new)
+
+
+class Connection:
+    """One process's `Kubernetes`: writes go over the network, and watches can stall."""
+
+    def __init__(self, server: ApiServer, network: Network, route: Route) -> None:
+        self._server = server
+        self._network = network
+        self._route = route
+        self.stalled_until: dict[str, float] = {}
+        """By kind: the time before which its watch delivers nothing."""
+
+    def __getattr__(self, verb: str) -> Any:  # noqa: ANN401 — any method of the server
+        method = getattr(self._server, verb)
+        if verb not in WRITES:
+            return method
+        return lambda *args, **kwargs: self._network.send(self._route, partial(method, *args, **kwargs))
+
+    async def watch(
+        self, resource: ResourceType, *, resource_version: str, metadata_only: bool = False, **_: object
+    ) -> AsyncGenerator[WatchEvent, None]:
+        changes = self._server.changes[resource]
+        position = sum(version <= int(resource_version) for version, _, _ in changes)
+        while True:
+            if position == len(changes):
+                await self._server.changed[resource].wait()
+            stall = self.stalled_until.get(resource.kind, 0) - self._network.clock.monotonic()
+            await asyncio.sleep(round(max(WATCH_DELAY, stall), 6))
+            news, position = changes[position:], len(changes)
+            for _, kind, document in news:
+                yield WatchEvent(kind, listed(document, metadata_only=metadata_only))

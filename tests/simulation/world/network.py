@@ -1,0 +1,76 @@
+"""The way of every request to the API server and the provider. It takes time, and accidents wait on it."""
+
+import asyncio
+from collections import Counter
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass
+from typing import Any, Literal
+
+from tests.simulation.world.clock import VirtualClock
+
+Route = Literal["core", "engine", "read", "write"]
+"""Writes of core or the engine to the API server; reads and writes at the provider."""
+Request = Callable[[], Awaitable[Any]]
+"""Delivers a request and returns the answer."""
+ONE_WAY = {"core": 0.01, "engine": 0.01, "read": 0.05, "write": 0.05}
+
+
+@dataclass
+class Accident:
+    """Happens once, before or after a request, when `skip` others have passed."""
+
+    route: Route
+    skip: int
+    after: bool
+    happen: Callable[[Request], Awaitable[None]]
+
+
+class Network:
+    """Delivers requests, and remembers when something was out of order."""
+
+    def __init__(self, clock: VirtualClock) -> None:
+        self.clock = clock
+        self.accidents: list[Accident] = []
+        self.counts: Counter[str] = Counter()
+        self._outages: list[tuple[float, float]] = []
+
+    def out_of_order(self, seconds: float = 0) -> None:
+        """Note that a part of the system does not work for a while."""
+        now = self.clock.monotonic()
+        self._outages.append((now, now + seconds))
+
+    def worked(self, since: float, until: float) -> bool:
+        """Return True if everything worked for all of this time."""
+        return not any(start <= until and since <= end for start, end in self._outages)
+
+    @property
+    def works_again_at(self) -> float:
+        return max((end for _, end in self._outages), default=0)
+
+    async def send(self, route: Route, request: Request) -> Any:  # noqa: ANN401 — the request's answer
+        await asyncio.sleep(ONE_WAY[route])
+        await self._meet(route, request, after=False)
+        try:
+            return await request()
+        finally:
+            await self._meet(route, request, after=True)
+            await asyncio.sleep(ONE_WAY[route])
+
+    def deliver_late(self, request: Request, seconds: float) -> None:
+        """Deliver a request whose sender no longer listens."""
+
+        async def deliver() -> None:
+            await asyncio.sleep(seconds)
+            await asyncio.gather(request(), return_exceptions=True)
+
+        self.out_of_order(seconds)
+        self.clock.loop.create_task(deliver())
+
+    async def _meet(self, route: Route, request: Request, *, after: bool) -> None:
+        waiting = [each for each in self.accidents if (each.route, each.after) == (route, after)]
+        for accident in waiting:
+            accident.skip -= 1
+        for accident in waiting:
+            if accident.skip < 0:
+                self.accidents.remove(accident)
+                await accident.happen(request)

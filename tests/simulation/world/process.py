@@ -1,0 +1,99 @@
+"""Core and the provider's controller as processes: their real caches, queues and reconcilers."""
+
+import asyncio
+from collections.abc import Callable
+from functools import cache
+from unittest.mock import AsyncMock
+
+from core_controller.main import add_zoneunit
+from core_controller.settings import CoreSettings
+from libdnsapi.engine.adapter import Dialect, Service
+from libdnsapi.engine.assembly import add_zone_units, shared_caches
+from libdnsapi.engine.controller import ProviderController
+from libdnsapi.engine.settings import EngineSettings
+from libdnsapi.runtime.events import Event
+from libdnsapi.runtime.manager import Manager
+from libdnsapi.testing.interceptor import Interceptor
+from libdnsapi.testing.world import ACCOUNTS, NAMES, PlainParameters
+from tests.simulation.world.cluster import ApiServer, Connection
+from tests.simulation.world.network import Network, Route
+
+CONTROLLER_NAME = "simulation.example/controller"
+MOST_DELETIONS = 2
+"""The guard holds more deletions than this."""
+ITEMS_PER_OBJECT = 2
+
+
+class Events(list[Event]):
+    """The `EventRecorder` of both processes."""
+
+    emit = list.append
+
+    def emit_if_it_stays(self, event: Event, stands: Callable[[], bool]) -> None:
+        """Drop an Event that would only repeat a status."""
+
+    async def run(self) -> None:
+        await asyncio.Future()
+
+
+class Process:
+    """One controller. It can be killed, and then its successor starts without any memory."""
+
+    def __init__(
+        self, route: Route, server: ApiServer, network: Network, events: Events, assemble: Callable[[Manager], None]
+    ) -> None:
+        self._route, self._server, self._network, self._events = route, server, network, events
+        self._assemble = assemble
+        self._start(0)
+
+    def kill(self, down_for: float) -> None:
+        self._task.cancel()
+        self._network.counts["crashes"] += 1
+        self._network.out_of_order(down_for)
+        self._start(down_for)
+
+    def _start(self, delay: float) -> None:
+        self.connection = Connection(self._server, self._network, self._route)
+        self._task = self._network.clock.loop.create_task(self._run(self.connection, delay))
+
+    async def _run(self, connection: Connection, delay: float) -> None:
+        await asyncio.sleep(delay)
+        manager = Manager(self._route, connection, _core_settings(), clock=self._network.clock)
+        manager.recorder, manager.health.start = self._events, AsyncMock()
+        self._assemble(manager)
+        await manager.run()
+
+
+def assemble_core(manager: Manager) -> None:
+    add_zoneunit(_core_settings(), manager)
+
+
+def assemble_engine(provider_name: str, dialect: Dialect, connect: Callable[[], Service], manager: Manager) -> None:
+    """Add the controller of zones. Classes and identities are accepted from the start."""
+    controller, settings = ProviderController(NAMES, ACCOUNTS, dialect, None), _engine_settings(provider_name)
+    caches = shared_caches(controller, settings, manager)
+    add_zone_units(controller, settings, manager, caches, PlainParameters(dialect), Interceptor(connect()))
+
+
+@cache
+def _core_settings() -> CoreSettings:
+    return CoreSettings(
+        _cli_parse_args=[],
+        leader_elect=False,
+        workers=1,
+        status_workers=2,
+        inline_record_sets=ITEMS_PER_OBJECT,
+        record_sets_per_slice=ITEMS_PER_OBJECT,
+    )
+
+
+@cache
+def _engine_settings(provider_name: str) -> EngineSettings:
+    return EngineSettings(
+        _cli_parse_args=[],
+        controller_name=CONTROLLER_NAME,
+        provider_name=provider_name,
+        workers=1,
+        max_delete_count=MOST_DELETIONS,
+        max_delete_percent=1,
+    )

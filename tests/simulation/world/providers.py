@@ -1,0 +1,76 @@
+"""The simulated providers: the three built-in ones, and two with the weakest traits that an adapter can have."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import cache, partial
+from pathlib import Path
+
+import yaml
+
+from cloudflare_controller.dialect import DIALECT as CLOUDFLARE
+from cloudflare_controller.service import CloudflareService
+from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine.adapter import Dialect, Guard, Service, Traits
+from libdnsapi.testing.memory import MemoryDialect
+from rfc2136_controller.dialect import Rfc2136Dialect
+from route53_controller.dialect import ROUTE53
+from route53_controller.service import Route53Service
+from tests.simulation.world.cloudflare import SimulatedCloudflare
+from tests.simulation.world.plain import ACCOUNT, PlainService
+from tests.simulation.world.route53 import SimulatedRoute53
+from tests.simulation.world.zone import Zone
+
+CHARTS = Path(__file__).parents[3] / "charts/dnsapi/charts"
+Connect = Callable[[], Service]
+
+
+@dataclass(frozen=True)
+class SimulatedProvider:
+    """What differs between two providers."""
+
+    chart: str
+    """The chart whose Provider object core gets."""
+    dialect: Dialect
+    serve: Callable[[Zone, Dialect], Connect]
+    """Sets the provider's side up. Each process that starts calls the result."""
+    zone_field: str = ""
+    """The field of a Zone's adoption that names the zone. Empty: the zone exists and is granted."""
+    id_form: str = "{:032x}"
+    text_beside_cname: bool = False
+
+    @property
+    def has_ids(self) -> bool:
+        return self.dialect.traits.guard is Guard.PRESENCE
+
+    @property
+    def document(self) -> JsonObject:
+        return _provider_object(self.chart)
+
+    def excludes(self, one: str, other: str) -> bool:
+        return one != other and "CNAME" in (one, other) and not (self.text_beside_cname and "TXT" in (one, other))
+
+
+@cache
+def _provider_object(chart: str) -> JsonObject:
+    return yaml.safe_load((CHARTS / chart / "files/provider.yaml").read_text())
+
+
+def _plain(zone: Zone, dialect: Dialect) -> Connect:
+    return partial(PlainService, zone, dialect)
+
+
+def _route53(zone: Zone, _: Dialect) -> Connect:
+    return partial(Route53Service, SimulatedRoute53(zone))
+
+
+def _cloudflare(zone: Zone, _: Dialect) -> Connect:
+    return lambda: CloudflareService(SimulatedCloudflare(zone), ACCOUNT)
+
+
+PROVIDERS = {
+    "route53": SimulatedProvider("route53", ROUTE53, _route53, "hostedZoneId", id_form="Z{:012d}"),
+    "cloudflare": SimulatedProvider("cloudflare", CLOUDFLARE, _cloudflare, "zoneID", text_beside_cname=True),
+    "rfc2136": SimulatedProvider("rfc2136", Rfc2136Dialect(), _plain),
+    "ids-only": SimulatedProvider("rfc2136", MemoryDialect(Traits(Guard.PRESENCE, grants_zones=True)), _plain),
+    "no-promises": SimulatedProvider("rfc2136", MemoryDialect(Traits(grants_zones=True)), _plain),
+}

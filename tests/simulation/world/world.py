@@ -1,0 +1,99 @@
+"""One cluster, one provider and both controllers, in one process and in virtual time."""
+
+import asyncio
+import random
+from collections.abc import Awaitable
+from contextlib import ExitStack
+from functools import partial
+
+from structlog.testing import capture_logs
+
+from libdnsapi.api.dns.provider import PROVIDERS
+from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
+from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, ResourceType
+from libdnsapi.testing.world import ACCOUNTS
+from tests.core_controller.zoneunit.objects import condition, namespace
+from tests.simulation.judge.judge import Judge
+from tests.simulation.world.clock import VirtualClock
+from tests.simulation.world.cluster import ApiServer
+from tests.simulation.world.network import Network
+from tests.simulation.world.plain import ACCOUNT
+from tests.simulation.world.process import CONTROLLER_NAME, Events, Process, assemble_core, assemble_engine
+from tests.simulation.world.providers import SimulatedProvider
+from tests.simulation.world.zone import Zone
+
+ZONE = ObjectKey("dns", "example-com")
+
+
+class World:
+    """Everything that a Zone needs, but no Zone yet."""
+
+    def __init__(self, provider: SimulatedProvider, *, deletes_zones: bool) -> None:
+        random.seed(0)  # the services spread their timers with it
+        self.provider = provider
+        self.reference: JsonObject = {"name": provider.document["metadata"]["name"], "version": "v1alpha1"}
+        self.clock = VirtualClock()
+        self.network = Network(self.clock)
+        self.api = ApiServer(self.clock)
+        self.events = Events()
+        self.judge = Judge(provider, self.network, deletes_zones=deletes_zones and bool(provider.zone_field))
+        self.api.watchers.append(self.judge.object_changed)
+        self.zone = Zone(self.network, self.judge, provider.excludes, provider.id_form)
+        self._closing = ExitStack()
+        self._log = self._closing.enter_context(capture_logs())
+        self._closing.callback(self.clock.close)
+        self._install(deletes_zones=deletes_zones)
+        connect = provider.serve(self.zone, provider.dialect)
+        engine = partial(assemble_engine, self.reference["name"], provider.dialect, connect)
+        self.processes = {
+            route: Process(route, self.api, self.network, self.events, assemble)
+            for route, assemble in (("core", assemble_core), ("engine", engine))
+        }
+
+    def run(self, step: Awaitable[object]) -> None:
+        """Run the world until this step is done. Raises BrokenPromiseError."""
+        self.clock.loop.run_until_complete(step)
+        for line in self._log:
+            if line.get("frames"):
+                self.judge.broken("It ends", f"{line['event']}: {line['error']} in {line['frames'][-3:]}")
+        self._log.clear()
+        self.judge.check()
+
+    def wait(self, seconds: float) -> None:
+        self.run(asyncio.sleep(seconds))
+
+    def patch(self, resource: ResourceType, key: ObjectKey, patch: JsonObject) -> None:
+        """Change an object if it exists."""
+        if self.api.read(resource, key) is not None:
+            self.run(self.api.merge_patch(resource, key, patch))
+
+    def annotate(self, resource: ResourceType, key: ObjectKey, name: str, value: str | None) -> None:
+        self.patch(resource, key, {"metadata": {"annotations": {f"dns.appthrust.io/{name}": value}}})
+
+    def delete(self, resource: ResourceType, key: ObjectKey) -> None:
+        """Delete an object if it exists."""
+        if self.api.read(resource, key) is not None:
+            self.run(self.api.delete(resource, key))
+
+    def close(self) -> None:
+        self._closing.close()
+
+    def _install(self, *, deletes_zones: bool) -> None:
+        parameters = {}
+        if self.provider.zone_field:
+            parameters = {"zoneCreationPolicy": "Create", "zoneDeletionPolicy": "Delete" if deletes_zones else "Retain"}
+        else:
+            self.zone.create()
+        ready = [condition(type_, "True", type_) for type_ in ("Accepted", "Ready")]
+        zone_class = {
+            "provider": self.reference,
+            "controllerName": CONTROLLER_NAME,
+            "identityRef": {"name": "public"},
+            "parameters": parameters,
+            "allowedZones": {"namespaces": {"from": "Same"}},
+        }
+        self.api.seed(NAMESPACES, namespace(ZONE.namespace)[1])
+        self.api.seed(PROVIDERS, self.provider.document)
+        for resource, spec in ((ACCOUNTS.resource, {"account": ACCOUNT}), (ZONE_CLASSES, zone_class)):
+            metadata = {"namespace": ZONE.namespace, "name": "public"}
+            self.api.seed(resource, {"metadata": metadata, "spec": spec, "status": {"conditions": ready}})
