@@ -17,6 +17,10 @@ else:
 
 MOVED: Mapping[str, str] = {
     "libdnsapi.api.route53.identity.ZoneDiscovery": "libdnsapi.api.dns.identity.ZoneDiscovery",
+    **{
+        f"libdnsapi.engine.zoneunit.plan.names.{name}": f"libdnsapi.engine.zoneunit.plan._ownership.{name}"
+        for name in ("as_shown", "ours_within", "owns", "picked", "without")
+    },
     "libdnsapi.runtime.ledgers": "libdnsapi.ledger.ledgers",
 }
 """Old names and new ones, such as `libdnsapi.a.old`: `libdnsapi.b.new`.

@@ -33,6 +33,7 @@ class Route53Dialect(ZoneFileDialect):
         batch_load=(wire.MAX_ELEMENTS, wire.MAX_CHARACTERS),
         creates_zones=True,
         tags_zones=True,
+        stores_tokens=True,
     )
 
     def desired(self, item: RecordSetItem, domain: str) -> RecordSet:

@@ -5,7 +5,7 @@ one failure does not hold up the others. Finalizers are written at the same time
 """
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import assert_never
 
 import structlog
@@ -45,9 +45,15 @@ class CoreApplier:
     """Writes claims' finalizers, Zones' statuses and the ledger's specs."""
 
     def __init__(
-        self, client: Kubernetes, caches: CoreCaches, recorder: EventRecorder, statuses: ClaimStatuses
+        self,
+        client: Kubernetes,
+        caches: CoreCaches,
+        recorder: EventRecorder,
+        statuses: ClaimStatuses,
+        permit: Callable[[], None] = lambda: None,
     ) -> None:
-        """Keep where to write; statuses of RecordSets are handed to `statuses`."""
+        """Keep where to write; statuses of RecordSets are handed to `statuses`. `permit` raises without the lease."""
+        self._permit = permit
         self._client = client
         self._caches = caches
         self._ledgers = Ledgers(client, caches.units, caches.slices)
@@ -175,6 +181,7 @@ class CoreApplier:
     async def _edit(self, unit: ObjectKey, action: EditLedger) -> None:
         """Write an edit, and remember for which claims it failed, so that others do not wait for them."""
         placed = [item.key for item in action.upserts if not item.is_leaving]
+        self._permit()  # the next leader may have released a claim that this edit still places
         try:
             await self._ledgers.edit(unit, action)
         except DnsapiError as error:

@@ -110,12 +110,14 @@ class CoreGatherer:
         self, entries: LedgerEntries, claim: RecordSet, view: VisibleZone | None, contract: Contract | None
     ) -> ClaimFacts:
         zone = view.zone if view is not None else None
+        namespace = self._caches.namespaces.fitting(ObjectKey("", claim.metadata.namespace))
         return ClaimFacts(
             claim=claim,
-            namespace_labels=self._labels(claim.metadata.namespace),
+            namespace_labels=namespace.metadata.labels if namespace is not None else None,
             conversion=None if claim.metadata.deleting else await self._payloads.of_record_set(contract, claim, zone),
             placed=entries.of_claim(claim.key),
             visibility=Visibility() if view is None else visibility(PublishedClaim(claim), view),
+            namespace_deleting=namespace is not None and namespace.metadata.deleting,
         )
 
     def _other_zones(self, groups: Iterable[NameGroup]) -> dict[ObjectKey, Zone]:

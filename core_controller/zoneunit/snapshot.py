@@ -12,10 +12,20 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
 from libdnsapi.contract.conversion import ConversionOutcome
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.visibility import Visibility
 from libdnsapi.ledger.edits import LedgerRef
+
+_NOT_PUBLISHED = frozenset(
+    {
+        Reason.PROVIDER_CONFLICT,
+        Reason.PROVIDER_INVALID_REQUEST,
+        Reason.EXTERNAL_RESOURCE_MISMATCH,
+        Reason.EXTERNAL_RESOURCE_NOT_FOUND,
+    }
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,6 +84,12 @@ class PlacedItem:
         return said is not None and said.is_true
 
     @property
+    def may_have_record(self) -> bool:
+        """False only if the provider's last word is that it could not publish the item, and it has no mark."""
+        said = find_condition(self.status.conditions, ConditionType.PROGRAMMED) if self.status is not None else None
+        return self.is_marked or said is None or not self.is_reported or said.reason not in _NOT_PUBLISHED
+
+    @property
     def is_reported(self) -> bool:
         """Whether the provider has seen this version of the item or a later one."""
         status = None if self.foreign else self.status
@@ -109,6 +125,7 @@ class ClaimFacts:
     """Every place in the unit that has the claim's key, whatever the name there."""
     visibility: Visibility = field(default_factory=Visibility)
     """What resolvers see of the claim and of its neighbours."""
+    namespace_deleting: bool = False
 
     @property
     def neighbour(self) -> PublishedClaim:

@@ -60,7 +60,9 @@ class Traits:
     grants_zones: bool = False
     """Credentials belong to particular zones. A Zone takes over the zone of its domain without `spec.adoption`."""
     versions: bool = False
-    """`Service.version` shows whether a zone has changed. The engine can then check often."""
+    """`Service.version` changes with the zone. The engine then notices changes before the periodic comparison."""
+    stores_tokens: bool = False
+    """A zone shows the token that it was created with. A zone with another token or none is then never ours."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -282,8 +284,15 @@ class Service(Protocol):
         ...
 
     async def page(self, zone_id: str, start: Hashable = None, *, priority: Priority = Priority.USER) -> Page:
-        """Return one page of the zone's record sets. `start` is `next` of the previous page."""
+        """Return one page of the zone's record sets. `start` is `next` of the previous page.
+
+        Always read from the provider, never from a copy: the periodic comparison relies on this.
+        """
         ...
+
+    async def catch_up(self, zone_id: str) -> Page:
+        """Return the first page after `version` has changed. A service with a copy may fetch only the differences."""
+        return await self.page(zone_id, priority=Priority.DRIFT)
 
     async def look_up(
         self, zone_id: str, names: Collection[str], known: int, goes_on: Callable[[], bool], priority: Priority

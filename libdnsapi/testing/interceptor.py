@@ -80,6 +80,10 @@ class Interceptor(Service):
         """Pass on."""
         return await self._pass("page", lambda: self.inner.page(zone_id, start, priority=priority))
 
+    async def catch_up(self, zone_id: str) -> Page:
+        """Pass on."""
+        return await self._pass("page", lambda: self.inner.catch_up(zone_id))
+
     async def look_up(
         self, zone_id: str, names: Collection[str], known: int, goes_on: Callable[[], bool], priority: Priority
     ) -> Mapping[str, tuple[RecordSet, ...]]:

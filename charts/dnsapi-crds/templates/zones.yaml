@@ -260,6 +260,12 @@ spec:
                     maxLength: 253
                     minLength: 1
                     type: string
+                  alreadyDeleted:
+                    minimum: 1
+                    type: integer
+                    description: How many record sets were deleted in the ten minutes before the hold began. Absent
+                      if none were.
+                    format: int64
                 required:
                 - count
                 - since

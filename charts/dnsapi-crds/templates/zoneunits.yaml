@@ -326,6 +326,12 @@ spec:
                     deletionRequested:
                       type: boolean
                       description: 'True: the claim is being deleted and the external record set must go.'
+                    replacedBy:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      description: 'With deletionRequested: the claim of this namespace that takes over, if its
+                        item is in another ledger object.'
                   required:
                   - recordSetNamespace
                   - recordSetName
@@ -454,6 +460,12 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
+                      alreadyDeleted:
+                        minimum: 1
+                        type: integer
+                        description: How many record sets were deleted in the ten minutes before the hold began.
+                          Absent if none were.
+                        format: int64
                     required:
                     - count
                     - since

@@ -251,6 +251,12 @@ spec:
                     deletionRequested:
                       type: boolean
                       description: 'True: the claim is being deleted and the external record set must go.'
+                    replacedBy:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      description: 'With deletionRequested: the claim of this namespace that takes over, if its
+                        item is in another ledger object.'
                   required:
                   - recordSetNamespace
                   - recordSetName

@@ -13,20 +13,21 @@ from core_controller.zoneunit.plan.decisions import (
 from core_controller.zoneunit.plan.ownership import desired_item, leaving, name_conflict
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict, zone_refuses
 from core_controller.zoneunit.plan.retention import Fate, fate
-from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
+from core_controller.zoneunit.plan.successors import replaced_by
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 
 
-def decide_holder(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision:
+def decide_holder(name: NameState, facts: ClaimFacts, place: PlacedItem, group: NameGroup) -> ClaimDecision:
     """Decide about a claim whose item is at `place`, the newest of its places."""
     item, claim = place.item, facts.claim
     if item is None:  # newest_places gives places with items only
         return ClaimDecision(facts, None)
     if claim.metadata.deleting:
-        return _decide_deleted(name, facts, place, item)
+        return _decide_deleted(name, facts, place, item, group)
     if (item.name, item.type) != (claim.spec.name, claim.spec.type):
         if not item.is_leaving:
             name.placement.update(place, leaving(item))  # no pass over its own name would see it
@@ -71,7 +72,9 @@ def _update(
     return (None if name.placement.update(place, wanted) is not None else too_large()), None
 
 
-def _decide_deleted(name: NameState, facts: ClaimFacts, place: PlacedItem, item: RecordSetItem) -> ClaimDecision:
+def _decide_deleted(
+    name: NameState, facts: ClaimFacts, place: PlacedItem, item: RecordSetItem, group: NameGroup
+) -> ClaimDecision:
     """Mark the item of a deleted claim; remove the finalizer once the provider has deleted the record set.
 
     A record set that is retained keeps no mark: its item is removed, so the provider deletes nothing.
@@ -87,7 +90,7 @@ def _decide_deleted(name: NameState, facts: ClaimFacts, place: PlacedItem, item:
     if isinstance(wish, Verdict) and not item.is_leaving:
         return ClaimDecision(facts, wish, place)
     if not item.is_leaving:
-        name.placement.update(place, leaving(item))
+        name.placement.update(place, leaving(item, replaced_by(name, place, item, group)))
     is_whole = all(other.item is None or other.ref == place.ref for other in facts.placed)
     is_over = item.is_leaving and is_whole and place.is_clean
     return ClaimDecision(

@@ -8,7 +8,8 @@ from core_controller.zoneunit.plan.newcomers import decide_newcomer
 from core_controller.zoneunit.plan.ownership import age, displaced_items, leaving, name_owners, newest_places
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
-from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, UnitSnapshot
+from core_controller.zoneunit.plan.successors import is_handing_over, wait_for_refused
+from core_controller.zoneunit.snapshot import NameGroup, OwnerState, UnitSnapshot
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
 
@@ -26,39 +27,15 @@ def decide_name(
     decisions = list(entering)
     for facts in group.claims:
         place = places[facts.claim.key]
-        if place is None or _waits_for_successor(snapshot, facts, place, entering, group):
+        if place is None or is_handing_over(name, facts, place, entering, group):
             continue
-        is_evicted = facts.claim.key in evicted
-        decisions.append(decide_evicted(name, facts) if is_evicted else decide_holder(name, facts, place))
+        if facts.claim.key in evicted:
+            decisions.append(decide_evicted(name, facts))
+        else:
+            decisions.append(
+                wait_for_refused(name, facts, place, entering, group) or decide_holder(name, facts, place, group)
+            )
     return decisions
-
-
-def _waits_for_successor(
-    snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem, entering: list[ClaimDecision], group: NameGroup
-) -> bool:
-    """Return whether a deleted claim keeps its item for now, so that a new claim takes over without a gap in DNS.
-
-    The new item must be in the ledger before the old one is marked as deleted. So the old one waits while the new claim
-    gets its finalizer, while its item goes into another ledger object, or while an earlier item of its key is still
-    being deleted. Nobody waits for a claim that cannot be written.
-    """
-    if not facts.claim.metadata.deleting or (place.item is not None and place.item.is_leaving):
-        return False
-    namespace = facts.claim.key.namespace  # only a claim of the same namespace can take over
-    if any(_is_recreated(other) and other.claim.key.namespace == namespace for other in group.claims):
-        return True
-    near = [d for d in entering if d.facts.claim.key.namespace == namespace]
-    return any(
-        d.awaits_finalizer or (d.place is not None and d.place.ref != place.ref)
-        for d in near
-        if d.facts.claim.key not in snapshot.unwritable
-    )
-
-
-def _is_recreated(facts: ClaimFacts) -> bool:
-    """Return whether a claim was deleted and created again while the old item is still being deleted."""
-    live = any(placed.item is not None and not placed.item.is_leaving for placed in facts.placed)
-    return not facts.claim.metadata.deleting and bool(facts.placed) and not live
 
 
 def _evict(snapshot: UnitSnapshot, group: NameGroup, placement: ItemPlacement) -> frozenset[ObjectKey]:

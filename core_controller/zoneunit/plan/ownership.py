@@ -90,9 +90,9 @@ def newest_places(items: Iterable[PlacedItem]) -> dict[ObjectKey, PlacedItem]:
     return found
 
 
-def leaving(item: RecordSetItem) -> RecordSetItem:
+def leaving(item: RecordSetItem, successor: str | None = None) -> RecordSetItem:
     """Return the item with its deletion requested."""
-    return item.model_copy(update={"deletion_requested": True})
+    return item.model_copy(update={"deletion_requested": True, "replaced_by": successor})
 
 
 def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[ObjectKey]) -> list[ItemOwner]:

@@ -91,6 +91,13 @@ def zone_refuses(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
     return labels is not None and _policy_refusal(zone, facts) is not None
 
 
+def zone_admits(snapshot: UnitSnapshot, zone: ZoneVerdicts, facts: ClaimFacts) -> bool:
+    """Return whether the Zone admits a claim, or may do so once more is known. Its content does not matter."""
+    check = RecordCheck(snapshot, zone, facts)
+    findings = (step(check) for step in (_zone_is_accepted, _provider_matches, _zone_allows))
+    return all(finding is None or finding.status is not ConditionStatus.FALSE for finding in findings)
+
+
 def _policy_refusal(zone: Zone, facts: ClaimFacts) -> str | None:
     claim = facts.claim
     return zone_refusal(zone, claim.metadata.namespace, facts.namespace_labels, claim.spec.name, claim.spec.type)

@@ -49,6 +49,8 @@ class RecordSetItem(RecordContent):
     """False: kept as an ownership and cleanup entry only; omitted means true."""
     deletion_requested: bool | None = None
     """True: the claim is being deleted and the external record set must go."""
+    replaced_by: str | None = Field(default=None, min_length=1, max_length=253)
+    """With deletionRequested: the claim of this namespace that takes over, if its item is in another ledger object."""
 
     @property
     def key(self) -> ObjectKey:

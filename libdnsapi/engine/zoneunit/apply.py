@@ -93,7 +93,11 @@ class Applier:
 
         The ZoneUnit's state may drop a finished change only after the slices show its result. If the ZoneUnit cannot be
         written, the Events about the slices are emitted now, because the next round sees no difference.
+
+        A hold is stored first: after a crash, no RecordSet may say "held" while the guard has forgotten it.
         """
+        if not set(plan.status.state.deletion_guard.held) <= set(snapshot.state.deletion_guard.held):
+            await self._writer.write_unit(snapshot, _beside(plan.status, plan.status.state, _over(snapshot, plan)))
         wrote = await self._writer.write_slices(snapshot, plan.status)
         try:
             return await self._writer.write_unit(snapshot, plan.status) or wrote

@@ -1,4 +1,4 @@
-"""Finds new items that old data would refuse, so that their names are read again first. Pure.
+"""Finds new items that old data would refuse or adopt, so that their names are read again first. Pure.
 
 Users often create or correct a record at the provider right before they adopt it, or remove one right before they
 publish the name. Reading a name takes one call, but the next drift check may be ten minutes away.
@@ -15,16 +15,15 @@ Owned = Container[tuple[str, str]]
 
 
 def doubtful_claims(snapshot: ZoneSnapshot, records: Records) -> set[str]:
-    """Return the names of new items that the known records would refuse."""
+    """Return the names of new items that the known records would refuse, or that would adopt them."""
     new = [item for item in snapshot.restless.values() if _is_new(item)]
     if not new:
         return set()
     marks = (item.facts.mark for item in snapshot.restless.values())
     owned = {(mark.record_name, mark.record_type) for mark in marks if mark is not None}
     changing = snapshot.state.changing
-    return {
-        item.name for item in new if item.hash not in changing and _is_refused(item, records, owned, snapshot.dialect)
-    }
+    undecided = (item for item in new if item.hash not in changing)
+    return {item.name for item in undecided if _meets_records(item, records, owned, snapshot.dialect)}
 
 
 def _is_new(item: Item) -> bool:
@@ -32,8 +31,8 @@ def _is_new(item: Item) -> bool:
     return not item.leaving and facts.mark is None and facts.observed_generation != item.generation
 
 
-def _is_refused(item: Item, records: Records, owned: Owned, dialect: Dialect) -> bool:
-    """Return True if the known records prevent this item from being published.
+def _meets_records(item: Item, records: Records, owned: Owned, dialect: Dialect) -> bool:
+    """Return True if the known records prevent this item from being published, or if it would adopt them.
 
     Records of other items do not count, because these hand over the name or are deleted. An adoption with `whenMissing:
     Create` is not refused if there is no record set. A CNAME conflicts with every other type.
@@ -44,7 +43,4 @@ def _is_refused(item: Item, records: Records, owned: Owned, dialect: Dialect) ->
     others = (found for found in seen if (item.name, found.key.type) not in owned)
     if blocked_by(item.desired, others, dialect) is not None:
         return True
-    there = [found for found in seen if found.key.type == item.type]
-    if not item.adopts:
-        return bool(there)
-    return not (item.creates_missing and not there) and not any(dialect.matches(item.desired, found) for found in there)
+    return any(found.key.type == item.type for found in seen) or (item.adopts and not item.creates_missing)

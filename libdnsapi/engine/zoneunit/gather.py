@@ -59,6 +59,7 @@ class Gatherer:
         zone = self._stores.zones.digest(unit.spec.zone.ref.key)
         holder = self._holder(unit, state)
         identity: Identity | None = None if zone_class is None else self._stores.identities.get(zone_class.identity_key)
+        terminating = self._terminating(restless)
         return ZoneSnapshot(
             now=now,
             settings=self._settings,
@@ -82,6 +83,8 @@ class Gatherer:
             live_claims=self._live_claims(items) if unit.metadata.deleting else frozenset(),
             arrived_at=memory.arrived_at,
             open_names=memory.attention.open_names(objects),
+            terminating=terminating,
+            doomed=self._doomed(items, terminating) if terminating else frozenset(),
         )
 
     def is_outdated(self, snapshot: ZoneSnapshot, memory: ZoneMemory) -> bool:
@@ -159,6 +162,15 @@ class Gatherer:
         held = (found for found in (self._stores.units.get(unit), *slices) if found is not None)
         marks = (item_facts(status).mark for found in held for status in found.status.record_sets)
         return frozenset(mark for mark in marks if mark is not None)
+
+    def _terminating(self, items: dict[ObjectKey, Item]) -> frozenset[str]:
+        names = {key.namespace for key, item in items.items() if item.leaving}
+        found = (self._stores.namespaces.get(ObjectKey("", name)) for name in names)
+        return frozenset(each.metadata.name for each in found if each is not None and each.metadata.deleting)
+
+    def _doomed(self, items: dict[ObjectKey, Item], terminating: frozenset[str]) -> frozenset[ObjectKey]:
+        claims = ((key, self._stores.record_sets.digest(key)) for key in items if key.namespace in terminating)
+        return frozenset(key for key, claim in claims if claim is None or not claim.retains)
 
     def _live_claims(self, items: dict[ObjectKey, Item]) -> frozenset[ObjectKey]:
         claims = ((key, self._stores.record_sets.digest(key)) for key in items)

@@ -29,6 +29,8 @@ class RecordListing:
     """The zone's version when the list began."""
     start: Hashable = None
     complete: bool = False
+    whole: bool = True
+    """False if only the zone's new version caused this list. The service may then use what it has read before."""
 
     def take(self, page: Page) -> None:
         """Add the next page."""

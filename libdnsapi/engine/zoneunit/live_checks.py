@@ -15,7 +15,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.plan.actions import DeleteProviderZone, Plan, SubmitChanges
 from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot
-from libdnsapi.engine.zoneunit.stores import Stores
+from libdnsapi.engine.zoneunit.stores import BY_UNIT, Stores
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.ledger.ledgers import ItemState, Ledgers
 from libdnsapi.runtime.kubernetes import Kubernetes
@@ -51,7 +51,20 @@ class LiveChecks:
 
         results = await asyncio.gather(*(look(place, keys) for place, keys in rests_on.items()))
         memory.checked.update(place for place, stands in zip(rests_on, results, strict=True) if stands)
-        return all(results)
+        return all(results) and not await self._finds_successors(snapshot, plan)
+
+    async def _finds_successors(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:
+        """Return True if a record is about to be deleted only because the caches do not show its successor yet."""
+        batches = (action.batch for action in plan.actions if isinstance(action, SubmitChanges))
+        named = (snapshot.items[each.key].successor for batch in batches for group in batch for each in group.affected)
+        missing = {key for key in named if key and (key not in snapshot.items or snapshot.items[key].leaving)}
+        if not missing:
+            return False
+        await self._ledgers.having(snapshot.unit.key, missing)
+        unit, slices = snapshot.unit.key, self._stores.slices
+        held = (self._stores.units.get(unit), *map(slices.get, slices.by_index(BY_UNIT, str(unit))))
+        items = (item for each in held if each is not None for item in each.spec.record_sets)
+        return any(item.key in missing and not item.is_leaving for item in items)
 
     async def _stands(self, snapshot: ZoneSnapshot, place: ObjectKey, keys: set[ObjectKey]) -> bool:
         """Return True if a live ledger object has these items in the planned versions."""

@@ -3,15 +3,17 @@
 Safety does not depend on it. After a restart, everything is read again.
 """
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 
+from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import Mends, consequence
 from libdnsapi.engine.zoneunit.attention import Attention
 from libdnsapi.engine.zoneunit.listing import RecordListing, Records
+from libdnsapi.engine.zoneunit.plan.actions import ReadAgain
 from libdnsapi.engine.zoneunit.snapshot import (
     Hold,
     LedgerObject,
@@ -97,10 +99,7 @@ class ZoneMemory:
     outdated: bool = False
     """True if we have changed the zone since we read its version."""
     list_at: datetime | None = None
-    """When to list the zone even if its version is the same.
-
-    Our own changes also change the version, and can hide the changes of others.
-    """
+    """When to read the whole zone, whatever its version says. Not every change at a provider raises the version."""
     listing: RecordListing | None = None
     """The complete list that is being read. Changes of the ledger may interrupt it."""
     changed: set[str] = field(default_factory=set)
@@ -128,7 +127,7 @@ class ZoneMemory:
     """Failures of changing tags."""
 
     refresh_at: datetime | None = None
-    """When to compare the whole zone again."""
+    """When to look at the zone's version or, at `list_at`, to compare the whole zone."""
     look_again_at: datetime | None = None
     """When to look again at a zone that cannot be used now."""
     looks: int = 0
@@ -154,6 +153,35 @@ class ZoneMemory:
     """The inputs of failed calls. When they change, these calls are tried again at once."""
     sent_at: datetime | None = None
     """When the last batch was sent."""
+    to_read: ReadAgain | None = None
+    """The names that the last plan wants to have read again."""
+    read_again: frozenset[str] = frozenset()
+    """Those of them that were due since."""
+    retried: str | None = None
+    """The last reconcile request for which refused record sets were released for another try."""
+
+    def read_later(self, wanted: ReadAgain | None) -> None:
+        """Store which names a plan wants to have read again. Further plans do not put that read off."""
+        known = self.to_read
+        is_known = wanted is not None and known is not None and wanted.names <= known.names
+        self.to_read = replace(wanted, at=min(wanted.at, known.at)) if wanted and known and is_known else wanted
+        self.read_again &= self.doubtful
+
+    def doubt_due_names(self, now: datetime) -> None:
+        """Have the names of `read_later` read if their time has come."""
+        if self.to_read is not None and now >= self.to_read.at:
+            self.doubtful |= self.to_read.names
+            self.read_again, self.to_read = self.read_again | self.to_read.names, None
+
+    def note_request(self, snapshot: ZoneSnapshot) -> None:
+        """After a new reconcile request, try everything again that the provider has refused."""
+        request, zone = snapshot.reconcile_request, snapshot.unit.status.zone
+        handled = zone.handled_reconcile_request if zone is not None else None
+        last, self.retried = handled if self.retried is None else self.retried, request[:REQUEST_MAX_LENGTH]
+        if request and last not in (None, self.retried):
+            refused = ((key, item.facts.rejected) for key, item in snapshot.restless.items() if item.facts.rejected)
+            self.rejections = {key: Rejection(digest, "", "", AT_ONCE, failures=0) for key, digest in refused}
+            self.repeats.clear()
 
     def with_answer(self, stored: UnitState) -> UnitState:
         """Return the stored state plus the unsaved change id. If the stored state has changed, forget that id."""
@@ -180,8 +208,7 @@ class ZoneMemory:
             return
         self.zone_id = zone_id
         self.tags, self.records, self.listing, self.refresh_at, self.version = None, None, None, None, ""
-        self.list_at = None
-        self.ask_at = None
+        self.list_at, self.ask_at, self.to_read = None, None, None
         self.attention.forget()
         for known in (self.doubtful, self.changed, self.settled, self.decided_at, self.rejections, self.repeats):
             known.clear()
@@ -196,7 +223,7 @@ class ZoneMemory:
                 self.look_again_at, self.looks = AT_ONCE, 0
             for trouble in (self.reading, self.writing, self.tagging):
                 trouble.clear()
-            self.rejections = {key: held for key, held in self.rejections.items() if held.retry_at is None}
+            self.rejections = {key: held for key, held in self.rejections.items() if held.retry_at in (None, AT_ONCE)}
             self.circumstances = circumstances
 
     def take_created(self, zone: ProviderZone, snapshot: ZoneSnapshot, random: Random) -> None:
@@ -209,7 +236,7 @@ class ZoneMemory:
     def take_list(self, listing: RecordListing) -> None:
         """Store the result of a complete list."""
         self.records, self.listing, self.request = listing.found, None, listing.request
-        self.version, self.list_at = listing.version, None
+        self.version, self.list_at = listing.version, None if listing.whole else self.list_at
         self.attention.forget()
         self.changed.clear()
         self.doubtful = listing.left_in_doubt(self.doubtful)
@@ -238,12 +265,12 @@ class ZoneMemory:
             self.repeats[key] = Repeat(digest, count, retry_at, forget_at=retry_at + settings.drift_interval)
 
     def schedule(self, snapshot: ZoneSnapshot, random: Random) -> None:
-        """Set the time of the next drift check: the interval plus a random part, so that zones are spread over time."""
-        settings = snapshot.settings
-        policy = snapshot.parameters
-        often = snapshot.dialect.traits.versions and (not isinstance(policy, ZonePolicy) or policy.shared)
-        interval = settings.version_interval if often else settings.drift_interval
-        self.refresh_at = snapshot.now + interval * (1 + settings.drift_jitter * random())
+        """Set the times of the next checks: the interval plus a random part, so that zones are spread over time."""
+        settings, policy = snapshot.settings, snapshot.parameters
+        stretch = 1 + settings.drift_jitter * random()
+        self.refresh_at = self.list_at = self.list_at or snapshot.now + settings.drift_interval * stretch
+        if snapshot.dialect.traits.versions and (not isinstance(policy, ZonePolicy) or policy.shared):
+            self.refresh_at = min(self.list_at, snapshot.now + settings.version_interval * stretch)
 
     def sight(self) -> ZoneSight:
         """Return what is known about the zone."""
@@ -277,6 +304,7 @@ class ZoneMemory:
             tagging=self.tagging.hold if self.tagging.rests(now) else None,
             sent_at=self.sent_at,
             next_read=self.next_read(now),
+            read_again=self.read_again,
         )
 
     def next_read(self, now: datetime) -> datetime | None:
@@ -287,5 +315,5 @@ class ZoneMemory:
             return self.look_again_at
         if self.doubtful or self.listing is not None:
             return now
-        times = [self.refresh_at, self.ask_at, *self.decided_at.values()]
+        times = [self.refresh_at, self.ask_at, self.to_read and self.to_read.at, *self.decided_at.values()]
         return min((time for time in times if time is not None), default=None)

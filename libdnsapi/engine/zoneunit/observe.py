@@ -58,6 +58,7 @@ class Observer:
         if not memory.within:
             return
         look = Look(lambda: self._is_outdated(snapshot, memory))
+        memory.doubt_due_names(snapshot.now)
         needs_reading = bool(memory.doubtful) or memory.records is None
         if not await see_changes(snapshot, memory, service, look.goes_on, self._random) and not needs_reading:
             return
@@ -107,9 +108,11 @@ class Look:
 async def _read_on(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, priority: Priority) -> None:
     """Read the next page of the current list. If there is none, begin one by reading version, zone and tags."""
     if memory.listing is not None:
-        memory.listing.take(await service.page(memory.zone_id, memory.listing.start, priority=priority))
+        start, is_whole = memory.listing.start, memory.listing.whole or memory.listing.start is not None
+        page = service.page(memory.zone_id, start, priority=priority) if is_whole else service.catch_up(memory.zone_id)
+        memory.listing.take(await page)
         return
-    listing = RecordListing(snapshot.reconcile_request, frozenset(memory.doubtful))
+    listing = RecordListing(snapshot.reconcile_request, frozenset(memory.doubtful), whole=_needs_all(snapshot, memory))
     if snapshot.dialect.traits.versions:
         listing.version = await service.version(memory.zone_id, priority=priority)
     if memory.records is not None:
@@ -120,15 +123,16 @@ async def _read_on(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service,
 
 
 async def _is_unchanged(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> bool:
-    """Return True if the zone's version is the same as at the last list.
-
-    A reconcile request always causes a new list, so the version is not read then.
-    """
-    if not memory.version or memory.listing is not None or memory.request != snapshot.reconcile_request:
-        return False
-    if memory.list_at is not None and snapshot.now >= memory.list_at:
+    """Return True if only the zone's version is due, and it is the same as at the last list."""
+    if memory.listing is not None or _needs_all(snapshot, memory):
         return False
     return await service.version(memory.zone_id) == memory.version
+
+
+def _needs_all(snapshot: ZoneSnapshot, memory: ZoneMemory) -> bool:
+    """Return True if the whole zone must be read. A version only says when to look sooner."""
+    is_time = memory.list_at is None or snapshot.now >= memory.list_at
+    return is_time or not memory.version or memory.request != snapshot.reconcile_request
 
 
 def _is_due(snapshot: ZoneSnapshot, memory: ZoneMemory) -> bool:
@@ -207,4 +211,3 @@ async def _see_doubtful(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Ser
 async def _take_version(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, priority: Priority) -> None:
     """Store the zone's version after our own change, so that this change alone does not cause a complete list."""
     memory.version, memory.outdated = await service.version(memory.zone_id, priority=priority), False
-    memory.list_at = memory.list_at or snapshot.now + snapshot.settings.drift_interval

@@ -125,6 +125,7 @@ class ZoneUnitReconciler:
         since = memory.imminent_since or snapshot.now
         memory.unplanned, memory.imminent_since = False, None
         memory.attention.note_decided(snapshot.objects, plan.open_names)
+        memory.read_later(plan.read_again)
         if plan.waiting is not None and service is not None:
             allowed = allowance(service.allowance, plan.waiting)
             if is_imminent(plan, allowed, snapshot.now - since):
@@ -143,7 +144,9 @@ class ZoneUnitReconciler:
         if unit is None or not self._gatherer.is_outdated(snapshot, memory):
             return replace(snapshot, now=now)
         newest = await self._gatherer.gather(unit, memory, now)
-        return newest if _basis(newest) == _basis(snapshot) else replace(snapshot, now=now)
+        records = memory.records or {}
+        is_read = doubtful_claims(newest, records) <= doubtful_claims(snapshot, records)
+        return newest if is_read and _basis(newest) == _basis(snapshot) else replace(snapshot, now=now)
 
     def _memory(self, unit: ZoneUnit) -> ZoneMemory:
         known = self._memories.get(unit.key)
@@ -168,6 +171,7 @@ class ZoneUnitReconciler:
         if circumstances != memory.circumstances and not snapshot.state.account:
             memory.zone = None  # it may have been found in another account
         memory.give_new_chance(circumstances)
+        memory.note_request(snapshot)
         if memory.records is not None:  # also while the provider cannot be read: old data must not refuse a new item
             memory.doubtful |= doubtful_claims(snapshot, memory.records)
         if service is None:

@@ -98,6 +98,8 @@ class Item:
     """If set, only the record set with these handles may be taken over."""
     allowed: bool = True
     leaving: bool = False
+    successor: ObjectKey | None = field(default=None, kw_only=True)
+    """Of a leaving item: the item in another ledger object that replaces it."""
     zones_own: bool = False
     """True for the zone's own NS records. They are never ours to delete, whatever the ledger says."""
     facts: ItemFacts = ItemFacts()
@@ -186,6 +188,8 @@ class ZoneUnitSettings:
     """A change is reported in slices only if it has been pending for this long."""
     unconfirmed_wait: timedelta = timedelta(seconds=30)
     """How long a call without an answer may still take effect."""
+    read_lag: timedelta = field(default=timedelta(minutes=10), kw_only=True)
+    """How long reads may show the state before a change, as a secondary DNS server does."""
     restore_lull: timedelta = timedelta(seconds=10)
     """A restored ledger counts as complete if nothing new has arrived for this long."""
     propagation: timedelta = timedelta(seconds=60)
@@ -208,7 +212,7 @@ class ZoneUnitSettings:
     state_limit: int = 512 * 1024
     """The maximum size of the pending changes in the ZoneUnit, in bytes.
 
-    It is enough for more than 20,000 record sets.
+    It is enough for more than 15,000 record sets.
     """
 
 
@@ -256,6 +260,10 @@ class ZoneSnapshot:
     """When the ledger's spec last changed."""
     open_names: frozenset[str] | None = None
     """Owner names that were not settled at the last decision, or whose items have changed since. None: all names."""
+    terminating: frozenset[str] = frozenset()
+    """Namespaces that are being deleted and have a leaving item."""
+    doomed: frozenset[ObjectKey] = frozenset()
+    """The items of these namespaces, except those whose RecordSets keep their records."""
 
     @property
     def zone_key(self) -> ObjectKey:
@@ -356,3 +364,5 @@ class Observation:
     sent_at: datetime | None = None
     """When the last batch was sent."""
     next_read: datetime | None = None
+    read_again: frozenset[str] = frozenset()
+    """Names that a plan asked to have read again later, and that were read then."""

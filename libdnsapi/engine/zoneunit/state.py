@@ -13,7 +13,7 @@ from hashlib import sha256
 from struct import Struct
 from typing import Self
 
-from pydantic import Field, ValidationError, field_validator, model_validator
+from pydantic import Field, ValidationError, ValidationInfo, field_validator, model_validator
 
 from libdnsapi.api.meta import JsonObject, ObjectKey, WireModel
 
@@ -31,6 +31,8 @@ class Stage(StrEnum):
 
 
 _ITEM = Struct("8s8s")
+FINGERPRINT_SIZE = 5
+_FINGERPRINT = Struct(f"4s{FINGERPRINT_SIZE}s")
 STORED_ITEM = 22
 """The maximum size of an item in a stored change, in bytes."""
 NOTHING = bytes(8)
@@ -53,11 +55,29 @@ class PendingChange(WireModel):
     submitted_at: datetime
     items: str = ""
     """For each item its hash and the digest of its content after the change, eight bytes each, in base64."""
+    fingerprints: str = ""
+    """What the change replaces and writes: pairs of four bytes of an item's hash and a fingerprint, in base64."""
 
     @classmethod
     def pack(cls, contents: Iterable[tuple[bytes, bytes]]) -> str:
         """Return the value of `items` for these pairs of hash and content."""
         return b64encode(b"".join(map(b"".join, contents))).decode()
+
+    @classmethod
+    def pack_fingerprints(cls, fingerprints: Iterable[tuple[bytes, bytes]]) -> str:
+        """Return the value of `fingerprints` for these pairs of an item's hash and one fingerprint."""
+        return b64encode(b"".join(_FINGERPRINT.pack(*pair) for pair in fingerprints)).decode()
+
+    def fingerprints_of(self, item: bytes) -> frozenset[bytes]:
+        """Return the fingerprints of the item with this hash."""
+        return frozenset(self._fingerprints.get(item[:4], ()))
+
+    @cached_property
+    def _fingerprints(self) -> Mapping[bytes, list[bytes]]:
+        found: dict[bytes, list[bytes]] = {}
+        for item, fingerprint in _FINGERPRINT.iter_unpack(b64decode(self.fingerprints)):
+            found.setdefault(item, []).append(fingerprint)
+        return found
 
     @cached_property
     def contents(self) -> Mapping[bytes, bytes]:
@@ -71,17 +91,20 @@ class PendingChange(WireModel):
 
     def only(self, hashes: Container[bytes]) -> Self:
         """Return a copy of the change with only these items."""
-        left = self.pack((key, content) for key, content in self.contents.items() if key in hashes)
-        return type(self)(**{**self.model_dump(), "items": left})
+        left = {key: content for key, content in self.contents.items() if key in hashes}
+        fingerprints = self.pack_fingerprints(
+            (key, each) for key in left for each in self._fingerprints.get(key[:4], ())
+        )
+        return type(self)(**{**self.model_dump(), "items": self.pack(left.items()), "fingerprints": fingerprints})
 
     def to_state(self) -> JsonObject:
         """Return the change in its stored form."""
-        return self.model_dump(mode="json", by_alias=True)
+        return self.model_dump(mode="json", by_alias=True, exclude=None if self.fingerprints else {"fingerprints"})
 
-    @field_validator("items")
+    @field_validator("items", "fingerprints")
     @classmethod
-    def _is_packed(cls, items: str) -> str:
-        if len(b64decode(items, validate=True)) % _ITEM.size:
+    def _is_packed(cls, items: str, info: ValidationInfo) -> str:
+        if len(b64decode(items, validate=True)) % (_ITEM if info.field_name == "items" else _FINGERPRINT).size:
             raise ValueError("no whole number of items")
         return items
 
@@ -143,6 +166,10 @@ class DeletionGuard(WireModel):
     """The deletions in the counting period."""
     held_since: datetime | None = None
     """Since when deletions are held. None: none are held."""
+    held: tuple[str, ...] = ()
+    """Short hashes of the items whose deletion is held."""
+    deleted: int = 0
+    """The number of deletions in the counting period when the hold began."""
     token: str = ""
     """Identifies the present set of held deletions. The owner confirms them with it."""
     token_since: datetime | None = None

@@ -9,6 +9,7 @@ from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import Namespace, ObjectKey, PartialObject
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.runtime.roster import Roster
 from libdnsapi.runtime.shelf import Indexers
 from libdnsapi.runtime.store import Store
@@ -47,12 +48,15 @@ class Claim:
 
     uid: str
     leaving: bool
+    retains: bool = False
+    """True if it asks to keep its record when it is deleted."""
 
 
 def claim_of(key: ObjectKey, found: PartialObject) -> Claim:
     """Return the part of an object's metadata that is cached."""
     del key
-    return Claim(found.metadata.uid, found.metadata.deleting)
+    metadata = found.metadata
+    return Claim(metadata.uid, metadata.deleting, metadata.annotations.get(DELETION_POLICY_ANNOTATION) == "Retain")
 
 
 Claims = Roster[PartialObject, Claim]

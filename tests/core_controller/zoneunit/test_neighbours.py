@@ -37,21 +37,20 @@ def unfinished(world: World, error: Exception = REFUSED, key: ObjectKey = BROKEN
     world.api.fail(Fault(error, "merge_patch", RECORD_SETS, key, times=9999))
 
 
-@pytest.mark.spec("CORE-BY-002")
+@pytest.mark.spec("CORE-BY-001")
 @pytest.mark.parametrize("error", [REFUSED, CRASHED], ids=["refused", "an admission webhook that crashes over it"])
-async def test_a_claim_of_the_same_namespace_that_cannot_be_let_in_holds_up_no_deletion(
-    served: World, error: Exception
-) -> None:
+async def test_a_record_stays_until_its_successor_can_be_let_in(served: World, error: Exception) -> None:
     served.put(record_set("www"))
     await served.settle()
     unfinished(served, error)
     served.put(renamed(cname("www"), "broken"))
     await served.delete(RECORD_SETS, WWW)
     await rounds(served)
-    assert served.api.read(RECORD_SETS, WWW) is None
-    assert served.provider.external == {}
+    assert f"stays until RecordSet {BROKEN}" in message(served, WWW)
+    assert served.provider.external
     served.api.faults.clear()
     await served.settle()
+    assert served.api.read(RECORD_SETS, WWW) is None
     assert words(served, BROKEN) == PROGRAMMED
 
 

@@ -299,8 +299,7 @@ async def test_two_types_of_a_name_that_fit_into_no_batch_together_are_changed_o
 
 @pytest.mark.spec("R53-WR-011")
 @pytest.mark.parametrize("restart", [False, True])
-async def test_an_owner_that_goes_does_not_wait_for_an_heir_that_is_bad_for_good(restart: bool) -> None:
-    """As it does not where the controller itself finds the heir's content bad."""
+async def test_an_owner_that_goes_keeps_its_record_until_its_refused_heir_goes_too(restart: bool) -> None:
     world = World()
     await world.set_items(a("www", claim="old"))
     await world.run()
@@ -311,10 +310,14 @@ async def test_an_owner_that_goes_does_not_wait_for_an_heir_that_is_bad_for_good
     if restart:
         world.start()
     await world.run()
-    old = world.item_status("old")
-    assert old is not None
-    assert old.deletion_completed
+    assert world.values(WWW) == ("192.0.2.1",)
+    assert "stays until RecordSet app/new" in world.message("old")
     assert world.programmed("new") == "False ProviderInvalidRequest"
+
+    await world.set_items(leaving(a("www", claim="old")), leaving(heir))
+    await world.run()
+    assert world.values(WWW) is None
+    assert all(status.deletion_completed for status in world.item_statuses())
 
 
 QUOTED = (

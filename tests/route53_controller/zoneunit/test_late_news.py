@@ -63,7 +63,7 @@ async def test_what_is_not_there_is_looked_for_once() -> None:
     assert world.route53.calls["ListResourceRecordSets"] == 1
 
 
-async def test_what_is_known_to_be_equal_is_adopted_without_a_look() -> None:
+async def test_what_was_equal_at_the_last_comparison_is_read_once_more_before_it_is_adopted() -> None:
     world = World()
     await world.run()
     world.route53.put(world.zone_id, THEIRS)
@@ -72,7 +72,7 @@ async def test_what_is_known_to_be_equal_is_adopted_without_a_look() -> None:
     await world.set_items(a("www", adoption=ADOPTION))
     await world.run()
     assert world.programmed("www") == TAKEN
-    assert world.route53.calls["ListResourceRecordSets"] == 0
+    assert world.route53.calls["ListResourceRecordSets"] == 1
 
 
 async def test_what_may_be_created_needs_no_look() -> None:

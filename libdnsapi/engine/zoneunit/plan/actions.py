@@ -118,6 +118,14 @@ class StatusPlan:
 
 
 @dataclass(frozen=True, slots=True)
+class ReadAgain:
+    """Names to read again at a later time, because the last read may have shown old or wrong data."""
+
+    names: frozenset[str]
+    at: datetime
+
+
+@dataclass(frozen=True, slots=True)
 class Plan:
     """What one round does."""
 
@@ -133,6 +141,7 @@ class Plan:
     """The batch that may be sent now."""
     open_names: frozenset[str] | None = None
     """The owner names that are not settled. None: there was no decision about records."""
+    read_again: ReadAgain | None = None
 
     @property
     def writes_outside(self) -> bool:

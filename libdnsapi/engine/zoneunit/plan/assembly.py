@@ -63,6 +63,7 @@ def assemble(
         again=again,
         waiting=work.waiting,
         open_names=work.open_names,
+        read_again=work.read_again,
     )
 
 

@@ -1,7 +1,8 @@
 """The guard against mass deletion.
 
 It counts the wanted deletions together with those of the last ten minutes. If the total exceeds both limits, all wanted
-deletions are held until the Zone's owner confirms exactly these with a one-time token.
+deletions are held until the Zone's owner confirms exactly these with a one-time token. While any deletion is held, each
+further one is held too. Neither time nor a smaller number ends a hold.
 """
 
 from collections.abc import Iterable, Sequence
@@ -19,7 +20,9 @@ LULL = timedelta(seconds=5)
 """How long the set of held deletions must stay the same before the owner is told how to confirm it."""
 REMINDER = timedelta(minutes=45)
 """After which time the Event is repeated. The API server deletes Events after an hour."""
-_NOTHING_HELD = {"held_since": None, "token": "", "token_since": None, "told_token": "", "told_at": None}
+_NOTHING_HELD = DeletionGuard().model_dump(
+    include={"held_since", "held", "deleted", "token", "token_since", "told_token", "told_at"}
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,8 +30,9 @@ class GuardCase:
     """The input of the deletion guard.
 
     `confirmation` is the value of the annotation. `exempt` is True if the whole zone is being deleted. `leaving` are
-    short hashes of the items that are being deleted. Their confirmation stays valid until the deletion is complete,
-    because it may be pending, queued or without an answer.
+    short hashes of the items that are being deleted. Their hold or confirmation lasts until the deletion is complete,
+    because it may be pending, queued or without an answer. `doomed` are the items of namespaces that are being deleted.
+    They count at once, although Kubernetes deletes their RecordSets one by one.
     """
 
     now: datetime
@@ -37,6 +41,7 @@ class GuardCase:
     confirmation: str
     exempt: bool
     leaving: frozenset[str] = frozenset()
+    doomed: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,22 +61,36 @@ def judge(
     removals: Sequence[ChangeGroup], guard: DeletionGuard, case: GuardCase, settings: ZoneUnitSettings
 ) -> GuardVerdict:
     """Decide which deletions may go now."""
-    guard = _in_window(guard, case, settings)
     confirmed = frozenset(guard.confirmed)
     free = [group for group in removals if _hashes(group) <= confirmed]
     wanted = [group for group in removals if not _hashes(group) <= confirmed]
-    left = guard.model_copy(update={"confirmed": tuple(sorted(confirmed & (_all_hashes(free) | case.leaving)))})
-    if case.exempt or not wanted or not _too_many(_deletions(wanted), left, case, settings):
-        return GuardVerdict((*free, *wanted), (), left.model_copy(update=_NOTHING_HELD))
-    held = left if left.held_since else left.model_copy(update={"held_since": case.now})
-    token = _token(wanted, held, case)
-    if case.confirmation == token and held.used_token != token:
-        names = tuple(sorted(_all_hashes(wanted) | set(held.confirmed)))
-        released = held.model_copy(update={**_NOTHING_HELD, "confirmed": names, "used_token": token})
+    still_confirmed = confirmed & (_all_hashes(free) | case.leaving)
+    guard = _in_window(guard, case, settings).model_copy(update={"confirmed": tuple(sorted(still_confirmed))})
+    held = _still_held(guard, _all_hashes(wanted), case)
+    coming = len(case.doomed - confirmed - _all_hashes(wanted))
+    if case.exempt or not (held or (wanted and _too_many(_deletions(wanted) + coming, guard, case, settings))):
+        return GuardVerdict((*free, *wanted), (), guard.model_copy(update=_NOTHING_HELD))
+    if guard.held_since is None or not held:
+        deleted = sum(entry.count for entry in guard.removals)
+        guard = guard.model_copy(update={**_NOTHING_HELD, "held_since": case.now, "deleted": deleted})
+    before, guard = guard.held, guard.model_copy(update={"held": tuple(sorted(held | _all_hashes(wanted)))})
+    token = guard.token if guard.held == before else _token(guard, case)
+    if case.confirmation == token and guard.used_token != token:
+        names = tuple(sorted({*guard.held, *guard.confirmed}))
+        released = guard.model_copy(update={**_NOTHING_HELD, "confirmed": names, "used_token": token})
         return GuardVerdict((*free, *wanted), (), released)
-    if token != held.token:
-        held = held.model_copy(update={"token": token, "token_since": case.now})
-    return GuardVerdict(tuple(free), tuple(wanted), held, token)
+    if token != guard.token:
+        guard = guard.model_copy(update={"token": token, "token_since": case.now})
+    return GuardVerdict(tuple(free), tuple(wanted), guard, token)
+
+
+def _still_held(guard: DeletionGuard, wanted: set[str], case: GuardCase) -> set[str]:
+    """Return the deletions that were held before and are still to be made, now or later."""
+    if guard.held_since is None:
+        return set()
+    if guard.held:
+        return set(guard.held) & (wanted | case.leaving)
+    return wanted or set(case.leaving) - set(guard.confirmed)  # earlier releases did not store the items
 
 
 def due_at(guard: DeletionGuard, now: datetime) -> datetime:
@@ -86,7 +105,8 @@ def due_at(guard: DeletionGuard, now: datetime) -> datetime:
 
 def unconfirmed(groups: Iterable[ChangeGroup], guard: DeletionGuard) -> int:
     """Return how many of these deletions count toward the limit. Confirmed deletions do not count."""
-    return sum(len(group.gone) for group in groups if not _hashes(group) <= frozenset(guard.confirmed))
+    confirmed = frozenset(guard.confirmed)
+    return sum(len(group.gone) for group in groups if not _hashes(group) <= confirmed)
 
 
 def counted(guard: DeletionGuard, now: datetime, count: int, managed: int) -> DeletionGuard:
@@ -131,6 +151,6 @@ def _all_hashes(groups: Sequence[ChangeGroup]) -> set[str]:
     return {name for group in groups for name in _hashes(group)}
 
 
-def _token(wanted: Sequence[ChangeGroup], guard: DeletionGuard, case: GuardCase) -> str:
-    parts = (case.uid, guard.held_since, sorted(_all_hashes(wanted)))
+def _token(guard: DeletionGuard, case: GuardCase) -> str:
+    parts = (case.uid, guard.held_since, list(guard.held))
     return sha256(repr(parts).encode()).hexdigest()[:TOKEN_LENGTH]

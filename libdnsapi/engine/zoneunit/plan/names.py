@@ -4,23 +4,30 @@ All changes of a name form one group and go into one batch. When a record type c
 the name therefore always has an answer.
 """
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from itertools import combinations
+from typing import TYPE_CHECKING
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine.adapter import Dialect, Guard, NameChange, RecordKey, RecordSet
+from libdnsapi.engine.adapter import Dialect, NameChange, RecordKey, RecordSet
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, unprogrammed
 from libdnsapi.engine.zoneunit.snapshot import Fact, Item, Mark, Rejection, Repeat, earliest
 from libdnsapi.engine.zoneunit.state import NOTHING, PendingChange, item_hash
 
+if TYPE_CHECKING:
+    from libdnsapi.engine.zoneunit.plan._ownership import as_shown as as_shown  # noqa: PLC0414 — moved
+    from libdnsapi.engine.zoneunit.plan._ownership import ours_within as ours_within  # noqa: PLC0414 — moved
+    from libdnsapi.engine.zoneunit.plan._ownership import owns as owns  # noqa: PLC0414 — moved
+    from libdnsapi.engine.zoneunit.plan._ownership import picked as picked  # noqa: PLC0414 — moved
+    from libdnsapi.engine.zoneunit.plan._ownership import without as without  # noqa: PLC0414 — moved
+
 Seen = tuple[RecordSet, ...]
 MOST_RECORDS = 10
-"""The search for our own records covers record sets up to this size. Each further record doubles the effort."""
+"""Not used any more: our own records are found in record sets of any size."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +43,8 @@ class Affected:
     type: str = ""
     again: bool = False
     """True if the provider accepted this same content before but does not show it."""
+    fingerprints: tuple[bytes, ...] = ()
+    """What the change replaces and writes. Set only in a batch that is about to be sent."""
 
     @property
     def key(self) -> ObjectKey:
@@ -88,6 +97,21 @@ class NameContext:
     """A change is reported in the status only if it has been pending for this long."""
     in_bulk: frozenset[ObjectKey] = frozenset()
     """Pending items that get no status yet (see `bulks`)."""
+    written: Mapping[ObjectKey, frozenset[bytes]] = field(default_factory=dict)
+    """The fingerprints of each item's stored changes since its last deletion."""
+    deleted: Mapping[ObjectKey, frozenset[bytes]] = field(default_factory=dict)
+    """For each item with a stored deletion: the fingerprints of those that may not have been applied."""
+    read_again: frozenset[str] = frozenset()
+    """Names that were read a second time, because an earlier plan did not trust the first read."""
+    unseen: Mapping[ObjectKey, PendingChange] = field(default_factory=dict)
+    """Each item's last change, if that is over but reads do not show it yet."""
+    terminating: frozenset[str] = frozenset()
+    """Namespaces that are being deleted."""
+    zone_deleting: bool = False
+
+    def observed(self, item: Item) -> RecordSet | None:
+        """Return the record set at an item's name and type that can be ours."""
+        return simple(each for each in self.records.get(item.name, ()) if each.key.type == item.type)
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,6 +128,8 @@ class ChangeGroup:
     affected: tuple[Affected, ...]
     beside: Seen = ()
     bound: bool = False
+    unbound: frozenset[str] = frozenset()
+    """In a bound group: the old types that no new type excludes."""
 
     @property
     def removal(self) -> bool:
@@ -122,11 +148,10 @@ class ChangeGroup:
 
     @property
     def gone(self) -> Seen:
-        """The record sets that are deleted without a replacement of the same type or of a type that excludes it."""
-        if self.bound:
-            return ()
-        created = {record_set.key for record_set in self.after}
-        return tuple(record_set for record_set in self.before if record_set.key not in created)
+        """The record sets in which our records are deleted, without new ones of the same or an excluding type."""
+        created = {record_set.key for record_set in self.after if not record_set.handles}
+        free = (record_set for record_set in self.before if not self.bound or record_set.key.type in self.unbound)
+        return tuple(record_set for record_set in free if record_set.key not in created)
 
     @property
     def types(self) -> tuple[str, ...]:
@@ -168,6 +193,8 @@ class NameDraft:
     later: list[ChangeGroup] = field(default_factory=list)
     """Changes that are too large for the same batch and follow later."""
     retry_at: datetime | None = None
+    unsure: bool = False
+    """True if the decision waits for a second read of the name."""
 
     def of_type(self, type_: str) -> Seen:
         """Return the observed record sets of a type."""
@@ -187,6 +214,15 @@ class NameDraft:
         self.deletes[observed.key] = observed
         self.affected.setdefault(item.key, Affected(item.key.namespace, item.key.name, type=item.type))
 
+    def keep(self, item: Item) -> None:
+        """Take back the changes for an item. A deletion that another item needs stays."""
+        self.affected.pop(item.key, None)
+        self.creates.pop(item.key, None)
+        if all(other.type != item.type for other in self.affected.values()):
+            key = RecordKey(item.name, item.type)
+            self.deletes.pop(key, None)
+            self.kept = {owner: rest for owner, rest in self.kept.items() if rest.key != key}
+
     def group(self, dialect: Dialect) -> ChangeGroup | None:
         """Return the changes of the name, or None if there are none.
 
@@ -197,10 +233,11 @@ class NameDraft:
         after = tuple(sorted(coming, key=lambda record_set: bool(dialect.targets(record_set))))
         if not before and not after:
             return None
-        old, new = ({record_set.key.type for record_set in found} for found in (before, after))
-        bound = any(one != other and dialect.excludes(one, other) for one in old for other in new)
+        old, new = ({record_set.key.type for record_set in found} for found in (before, self.creates.values()))
+        excluded = {one for one in old for other in new if one != other and dialect.excludes(one, other)}
+        unbound = frozenset(old - excluded if excluded else ())
         beside = tuple(record_set for record_set in self.seen if record_set.key not in self.deletes)
-        return ChangeGroup(self.name, before, after, tuple(self.affected.values()), beside, bound)
+        return ChangeGroup(self.name, before, after, tuple(self.affected.values()), beside, bool(excluded), unbound)
 
 
 def is_settled(items: Sequence[Item], seen: Seen, context: NameContext) -> bool:
@@ -231,59 +268,6 @@ def _is_settled(item: Item, seen: Seen, context: NameContext) -> bool:
 def own_mark(item: Item, context: NameContext) -> Mark:
     """Return the ownership mark that the item gets in this zone when it is programmed."""
     return Mark(context.zone_id, item.name, item.type)
-
-
-def owns(item: Item, observed: RecordSet | None, context: NameContext) -> bool:
-    """Return True if the record set at the item's name and type belongs to the item.
-
-    One of these must prove it: the mark in the item's status; an accepted change, if the provider compares contents; or
-    a stored intent with the same content. The zone's own records never belong to an item, and neither does a record set
-    that appeared after the item's own was deleted.
-    """
-    left = context.left.get(item.key)
-    if item.zones_own or left == "":
-        return False
-    proven = left is not None and context.dialect.traits.guard is Guard.CONTENT
-    if item.facts.mark == own_mark(item, context) or proven:
-        return True
-    return observed is not None and context.dialect.digest(observed) in context.intents.get(item.key, ())
-
-
-def ours_within(item: Item, observed: RecordSet, context: NameContext) -> tuple[int, ...]:
-    """Return the positions of our records in somebody else's record set.
-
-    Together they must equal the content of a stored intent.
-    """
-    intents, desired, places = context.intents.get(item.key), item.desired, range(len(observed.values))
-    if not intents or desired is None or len(observed.handles) != len(places) or len(places) > MOST_RECORDS:
-        return ()
-    parts = (part for size in places[1:] for part in combinations(places, size))
-    same = replace(observed, ttl=desired.ttl, extra=desired.extra)
-    return next((part for part in parts if context.dialect.digest(picked(same, part)) in intents), ())
-
-
-def as_shown(item: Item, observed: RecordSet, context: NameContext) -> tuple[int, ...]:
-    """Return the positions of the item's own records in a record set to which somebody else has added records.
-
-    The item's status shows which ones are its own. The result is empty if all are, or if the provider has no ids for
-    single records.
-    """
-    places, data = range(len(observed.values)), item.facts.data
-    if data is None or len(observed.handles) != len(places) or len(places) > MOST_RECORDS:
-        return ()
-    parts = (part for size in places[1:] for part in combinations(places, size))
-    return next((part for part in parts if context.dialect.record_set_data(picked(observed, part)) == data), ())
-
-
-def without(record_set: RecordSet, places: Collection[int]) -> RecordSet:
-    """Return the record set without the records at these positions."""
-    return picked(record_set, [place for place in range(len(record_set.values)) if place not in places])
-
-
-def picked(record_set: RecordSet, places: Sequence[int]) -> RecordSet:
-    """Return the record set with only the records at these positions. Each record must have a handle."""
-    values, handles = (tuple(each[place] for place in places) for each in (record_set.values, record_set.handles))
-    return replace(record_set, values=values, handles=handles)
 
 
 def simple(record_sets: Iterable[RecordSet]) -> RecordSet | None:
@@ -340,6 +324,8 @@ def _say_in_flight(item: Item, change: PendingChange, digest: str, draft: NameDr
         draft.say(item, _overtaken(item), item.facts.mark)
     elif item.key in context.in_bulk:
         return
+    elif item.key in context.unseen and context.now - change.submitted_at >= context.quiet:
+        draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, outcomes.LAGGING_MESSAGE), item.facts.mark)
     elif timedelta() <= context.now - change.submitted_at < context.quiet:
         draft.outcomes[item.key] = outcomes.under_way(item)
         draft.retry_at = earliest(change.submitted_at + context.quiet, draft.retry_at)

@@ -18,6 +18,10 @@ PENDING_MESSAGE = "The change is on its way to the provider's name servers; this
 UNCONFIRMED_MESSAGE = (
     "The provider did not confirm the change; what became of it is read again before anything more is sent."
 )
+LAGGING_MESSAGE = (
+    "The provider accepted the change but does not show it yet. Its reads lag, or somebody undid the change. It is read "
+    "again for up to ten minutes."
+)
 UNSEEN_PREFIX = "Whether the change has reached all name servers cannot be seen"
 DRIFT_MESSAGE = (
     "The provider no longer has this record set as declared. Most likely somebody changed it there, or the provider "
@@ -56,9 +60,10 @@ class RecordOutcome:
 
 def held_message(held: HeldDeletions) -> str:
     """Return the message that tells the Zone's owner about held deletions and how to confirm them."""
+    gone = f" {held.already_deleted} others were already deleted." if held.already_deleted else ""
     return (
         f"{held.count} deletions in this zone are held, for they are unusually many. To let exactly these go, annotate "
-        f"the Zone with {CONFIRM_DELETIONS_ANNOTATION}={held.token}."
+        f"the Zone with {CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
     )
 
 
@@ -85,9 +90,10 @@ def pending(item: Item) -> Fact:
 def under_way(item: Item) -> RecordOutcome:
     """Return the result while a change of the item waits or was just sent.
 
-    If the status still says that this content is programmed, the result corrects it at once.
+    If the status still says that this content is programmed or refused, the result corrects it at once.
     """
-    return outcome(item, pending(item), mark=item.facts.mark, minor=item.leaving or not claims_programmed(item))
+    corrects = bool(item.facts.rejected) or (not item.leaving and claims_programmed(item))
+    return outcome(item, pending(item), mark=item.facts.mark, minor=not corrects)
 
 
 def unseen(item: Item, error: ServiceError) -> Fact:

@@ -166,7 +166,9 @@ def _is_ours(zone: ProviderZone, snapshot: ZoneSnapshot) -> bool:
     Some providers store no tokens. There, a zone of this domain is ours if it appeared after we stored the token: the
     state contains an account only while a creation may have succeeded.
     """
-    return zone.token == snapshot.state.zone_token or (not zone.token and bool(snapshot.state.account))
+    by_token = zone.token == snapshot.state.zone_token
+    by_time = not (zone.token or snapshot.dialect.traits.stores_tokens) and bool(snapshot.state.account)
+    return not zone.unfit and (by_token or by_time)
 
 
 def _unused(snapshot: ZoneSnapshot, reference: str) -> StoreReference | CreateZone:

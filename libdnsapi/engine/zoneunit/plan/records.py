@@ -6,21 +6,19 @@ from datetime import datetime
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.adapter import Guard, RecordSet
 from libdnsapi.engine.zoneunit.plan import outcomes
+from libdnsapi.engine.zoneunit.plan._ownership import is_marked, others, own_part, owns
+from libdnsapi.engine.zoneunit.plan._successors import wait_for_successors
 from libdnsapi.engine.zoneunit.plan.names import (
     ChangeGroup,
     NameContext,
     NameDraft,
-    as_shown,
     busy,
     decide_busy,
     is_settled,
-    ours_within,
     own_mark,
-    owns,
     simple,
-    without,
 )
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, short_hash, unprogrammed
 from libdnsapi.engine.zoneunit.plan.refusals import (
@@ -50,6 +48,8 @@ class RecordPlan:
     open_names: set[str] = field(default_factory=set)
     """Names that are not settled."""
     retry_at: datetime | None = None
+    unsure: set[str] = field(default_factory=set)
+    """Names whose decision waits for a second read."""
 
 
 def decide_records(items: Mapping[str, Sequence[Item]], context: NameContext) -> RecordPlan:
@@ -65,6 +65,8 @@ def decide_records(items: Mapping[str, Sequence[Item]], context: NameContext) ->
         plan.outcomes.update(draft.outcomes)
         plan.later.extend(draft.later)
         plan.withdrawn.update(draft.kept)
+        if draft.unsure:
+            plan.unsure.add(name)
         group = draft.group(context.dialect)
         if group is not None:
             plan.groups.append(group)
@@ -104,6 +106,7 @@ def _decide_free(items: Sequence[Item], draft: NameDraft, context: NameContext) 
         else:
             _decide_leaving(item, live, draft, context)
     refuse_blocked(live, draft, context.dialect)
+    wait_for_successors(leaving, live, draft, context)
     refuse_oversized(items, draft, context.dialect)
     return draft
 
@@ -121,9 +124,12 @@ def _decide_live(item: Item, leaving: Sequence[Item], draft: NameDraft, context:
         draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, routed_message(routed[0])), item.facts.mark)
     elif observed is None:
         _decide_missing(item, item.desired, draft, context)
-    elif owns(item, observed, context) or _inherits(item, observed, leaving, context):
-        _decide_owned(item, item.desired, observed, draft, context)
-    elif not _withdraw(item, observed, draft, context):
+    elif owners := [each for each in (item, *_predecessors(item, leaving)) if owns(each, observed, context)]:
+        parts = [part for each in (item, *owners) if (part := own_part(each, observed, context))]
+        _decide_owned(item, item.desired, observed, others(observed, parts), draft, context)
+    elif own := own_part(item, observed, context):
+        _delete(item, observed, own, draft)
+    else:
         _decide_foreign(item, item.desired, observed, draft, context)
 
 
@@ -132,7 +138,7 @@ def _decide_missing(item: Item, desired: RecordSet, draft: NameDraft, context: N
 
     An adoption needs an existing record set, unless it has whenMissing: Create or succeeded before.
     """
-    adopted_before = owns(item, None, context) or item.facts.mark is not None
+    adopted_before = is_marked(item, context) or item.facts.mark is not None
     if item.adopts and not item.creates_missing and not adopted_before:
         message = f"{context.dialect.words.subject} has no record set of this name and type to adopt."
         draft.say(item, unprogrammed(item, Reason.EXTERNAL_RESOURCE_NOT_FOUND, message))
@@ -140,13 +146,18 @@ def _decide_missing(item: Item, desired: RecordSet, draft: NameDraft, context: N
         draft.create(item, desired, again=comes_again(item, context))
 
 
-def _decide_owned(item: Item, desired: RecordSet, observed: RecordSet, draft: NameDraft, context: NameContext) -> None:
-    """Keep a correct record set. Replace a wrong one: delete exactly what was read, and create the desired one."""
+def _decide_owned(
+    item: Item, desired: RecordSet, observed: RecordSet, added: RecordSet | None, draft: NameDraft, context: NameContext
+) -> None:
+    """Keep a correct record set. Replace a wrong one: delete exactly what was read, and create the desired one.
+
+    `added` are records that somebody else has added. With them, nothing is changed.
+    """
     if context.dialect.matches(desired, observed):
         _say_programmed(item, observed, draft, context)
-    elif own := as_shown(item, observed, context):
+    elif added is not None:
         message = (
-            f"{context.dialect.words.provider} has {shown(without(observed, own), context.dialect)} beside this record "
+            f"{context.dialect.words.provider} has {shown(added, context.dialect)} beside this record "
             "set, which no RecordSet owns. Remove it there, or add it to this RecordSet."
         )
         draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
@@ -180,18 +191,17 @@ def _decide_foreign(
     draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message))
 
 
-def _withdraw(item: Item, observed: RecordSet, draft: NameDraft, context: NameContext) -> bool:
-    """Remove our records from somebody else's record set. Return False if it has none.
+def _delete(item: Item, observed: RecordSet, own: RecordSet, draft: NameDraft) -> None:
+    """Plan to delete the item's own records. Those of somebody else in the same record set stay.
 
     Some providers add a record to an existing record set, whoever created that.
     """
-    ours = as_shown(item, observed, context) or ours_within(item, observed, context)
-    if not ours:
-        return False
-    draft.say(item, outcomes.pending(item), item.facts.mark)
+    earlier = next((owner for owner, rest in draft.kept.items() if rest.key == observed.key), None)
+    remaining = observed if earlier is None else draft.kept.pop(earlier)
+    is_deleted_whole = earlier is None and observed.key in draft.deletes
     draft.delete(item, observed)
-    draft.kept[item.key] = without(observed, ours)
-    return True
+    if not is_deleted_whole and (rest := others(remaining, [own])) is not None:
+        draft.kept[item.key] = rest
 
 
 def _say_programmed(item: Item, observed: RecordSet, draft: NameDraft, context: NameContext) -> None:
@@ -199,28 +209,36 @@ def _say_programmed(item: Item, observed: RecordSet, draft: NameDraft, context: 
     draft.outcomes[item.key] = outcome(item, outcomes.programmed(item), mark=own_mark(item, context), data=data)
 
 
-def _inherits(item: Item, observed: RecordSet, leaving: Sequence[Item], context: NameContext) -> bool:
-    """Return True if the owner of this record set is being deleted and this item takes over."""
-    return any(
-        other.type == item.type and other.key.namespace == item.key.namespace and owns(other, observed, context)
-        for other in leaving
-    )
+def _predecessors(item: Item, leaving: Sequence[Item]) -> list[Item]:
+    """Return the deleted items whose record set this item takes over."""
+    return [other for other in leaving if other.type == item.type and other.key.namespace == item.key.namespace]
 
 
 def _decide_leaving(item: Item, live: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
-    """Delete the item's own record set, and nothing else. Then report that the cleanup is complete."""
+    """Delete the item's own records, and nothing else. Then report that the cleanup is complete."""
     heir = next((other for other in live if other.type == item.type), None)
     observed = simple(draft.of_type(item.type))
-    handed_over = heir is not None and heir.facts.mark == own_mark(heir, context)
-    if observed is None or handed_over or not owns(item, observed, context):
-        if observed is None or handed_over or not _withdraw(item, observed, draft, context):
-            _complete(item, draft)
+    own = observed and own_part(item, observed, context)
+    if observed is None and _absence_is_unproven(item, context):
+        draft.say(item, outcomes.pending(item), item.facts.mark)
+        draft.unsure = True
+    elif observed is None or own is None or (heir is not None and heir.facts.mark == own_mark(heir, context)):
+        _complete(item, draft)
     elif heir is not None and (heir.key in draft.creates or _is_programmed(heir, draft)):
         draft.say(item, outcomes.pending(item), item.facts.mark)
         if heir.key in draft.creates:
             draft.delete(item, observed)
-    elif not is_rejected(item, draft, context) and not _withdraw(item, observed, draft, context):
-        draft.delete(item, observed)
+    elif not is_rejected(item, draft, context):
+        _delete(item, observed, own, draft)
+
+
+def _absence_is_unproven(item: Item, context: NameContext) -> bool:
+    """Return True if only one read says that a record set is gone which we may not have deleted.
+
+    A provider without a guard may answer with an empty list instead of an error.
+    """
+    may_exist = (item.facts.mark is not None or item.key in context.intents) and context.left.get(item.key) != ""
+    return may_exist and context.dialect.traits.guard is Guard.NONE and item.name not in context.read_again
 
 
 def _is_programmed(item: Item, draft: NameDraft) -> bool:

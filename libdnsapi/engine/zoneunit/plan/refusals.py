@@ -94,22 +94,17 @@ def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect) -> 
     Otherwise the provider refuses the whole batch.
     """
     remaining = [record_set for record_set in draft.seen if record_set.key not in draft.deletes]
+    remaining += draft.kept.values()
     for item in live:
         desired = draft.creates.get(item.key)
         other = blocked_by(desired, remaining, dialect) if desired is not None else None
         if other is not None:
-            _withdraw(item, draft)
+            draft.keep(item)
             message = (
                 f"{dialect.words.subject} has {shown(other, dialect)} at this name, which excludes a record set of "
                 f"type {item.type}."
             )
             draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
-
-
-def _withdraw(item: Item, draft: NameDraft) -> None:
-    draft.affected.pop(item.key, None)
-    desired = draft.creates.pop(item.key)
-    draft.deletes.pop(desired.key, None)
 
 
 def refuse_oversized(items: Sequence[Item], draft: NameDraft, dialect: Dialect) -> None:
@@ -145,10 +140,7 @@ def _leave_out(part: ChangeGroup, items: Sequence[Item], draft: NameDraft, defer
     for item in items:
         if item.key in keys:
             draft.say(item, unprogrammed(item, reason, deferred or _TOO_LARGE), item.facts.mark)
-            draft.affected.pop(item.key)
-            draft.creates.pop(item.key, None)
-    for record_set in part.record_sets:
-        draft.deletes.pop(record_set.key, None)
+            draft.keep(item)
 
 
 def routed_message(record_set: RecordSet) -> str:

@@ -13,6 +13,7 @@ from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import Allowance
 from libdnsapi.engine.zoneunit.plan import deletions, outcomes
+from libdnsapi.engine.zoneunit.plan._fingerprints import with_fingerprints
 from libdnsapi.engine.zoneunit.plan.actions import Notice, Plan, SubmitChanges, Waiting
 from libdnsapi.engine.zoneunit.plan.batches import first, in_order, least_waiting, pack
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
@@ -67,6 +68,7 @@ def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation
     if due_at is not None and due_at > snapshot.now:
         _wake(due_at, work)
     elif batch:
+        batch = tuple(with_fingerprints(group, snapshot.dialect) for group in batch)
         work.waiting = Waiting(work.state.zone_id, batch, _changes(queue), _few(queue), managed_count(snapshot))
 
 
@@ -78,7 +80,7 @@ def _drifted(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> list[Item
 
 def _room(snapshot: ZoneSnapshot, work: ZoneWork) -> int:
     """Return how many more record sets may be pending. The ZoneUnit stores each of them and has a limited size."""
-    stored = sum(len(change.items) for change in work.state.pending_record_set_changes)
+    stored = sum(len(change.items) + len(change.fingerprints) for change in work.state.pending_record_set_changes)
     return (snapshot.settings.state_limit - stored) // STORED_ITEM
 
 
@@ -134,11 +136,15 @@ def submit(plan: Plan, waiting: Waiting, allowance: Allowance, now: datetime) ->
 
 def intent(groups: Sequence[ChangeGroup], now: datetime) -> PendingChange:
     """Return the intent for this batch. It is stored before the call."""
+    affected = [each for group in groups for each in group.affected]
     return PendingChange(
         status=Stage.SUBMITTING,
         operation="DELETE_BATCH" if all(group.removal for group in groups) else "UPSERT_BATCH",
         submitted_at=now,
-        items=PendingChange.pack(affected.stored for group in groups for affected in group.affected),
+        items=PendingChange.pack(each.stored for each in affected),
+        fingerprints=PendingChange.pack_fingerprints(
+            (each.stored[0], one) for each in affected for one in each.fingerprints
+        ),
     )
 
 
@@ -168,27 +174,50 @@ def _guarded(snapshot: ZoneSnapshot, plan: RecordPlan, work: ZoneWork, *, exempt
     """
     removals = {group.name: removal for group in plan.groups if (removal := _removal(group, snapshot)) is not None}
     later = [removal for group in plan.later if (removal := _removal(group, snapshot)) is not None]
-    guard = work.state.deletion_guard
-    case = _case(snapshot, guard, exempt=exempt)
-    verdict = deletions.judge((*removals.values(), *later), guard, case, snapshot.settings)
-    work.state = work.state.model_copy(update={"deletion_guard": verdict.guard})
-    if verdict.held:
-        count, since = sum(len(group.gone) for group in verdict.held), verdict.guard.held_since or snapshot.now
-        work.held = HeldDeletions(count=count, since=since.replace(microsecond=0), token=verdict.token)
+    case = _case(snapshot, work, exempt=exempt)
+    verdict = deletions.judge((*removals.values(), *later), work.state.deletion_guard, case, snapshot.settings)
+    guard = verdict.guard
+    work.state = work.state.model_copy(update={"deletion_guard": guard})
+    if guard.held_since is not None:
+        since = guard.held_since.replace(microsecond=0)
+        deleted = {"already_deleted": guard.deleted} if guard.deleted else {}
+        work.held = HeldDeletions(count=len(guard.held), since=since, token=verdict.token, **deleted)
         _rest(verdict.held, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.HELD_MESSAGE)
-        _tell_of_held(snapshot, verdict.guard, outcomes.held_message(work.held), work)
+        _tell_of_held(snapshot, guard, outcomes.held_message(work.held), work)
     held = {group.name: group for group in verdict.held if group not in later}
     rests = (_without(group, held[group.name]) if group.name in held else group for group in plan.groups)
     return [group for group in rests if group.record_sets]
 
 
-def _case(snapshot: ZoneSnapshot, guard: DeletionGuard, *, exempt: bool) -> deletions.GuardCase:
-    metadata = snapshot.unit.metadata
+def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.GuardCase:
+    metadata, guard = snapshot.unit.metadata, work.state.deletion_guard
     confirmation = metadata.annotations.get(api_names.CONFIRM_DELETIONS_ANNOTATION, "")
-    leaving = {short_hash(key) for key, item in snapshot.restless.items() if item.leaving} if guard.confirmed else ()
+    undecided = snapshot.restless.values() if guard.confirmed or guard.held_since else ()
+    leaving = {short_hash(item.key) for item in undecided if item.leaving and not _is_deleted(item, work)}
+    if snapshot.foreign:
+        leaving.update(guard.held)  # their items may be in the slices that do not count yet
     return deletions.GuardCase(
-        snapshot.now, metadata.uid, managed_count(snapshot), confirmation, exempt, frozenset(leaving)
+        snapshot.now,
+        metadata.uid,
+        managed_count(snapshot),
+        confirmation,
+        exempt,
+        frozenset(leaving),
+        _doomed(snapshot, work),
     )
+
+
+def _doomed(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
+    """Return the items of terminating namespaces whose deletion was not sent yet."""
+    items = [snapshot.items[key] for key in snapshot.doomed]
+    sent = snapshot.state.changing if items else frozenset()
+    published = (item for item in items if item.facts.mark is not None and not _is_deleted(item, work))
+    return frozenset(short_hash(item.key) for item in published if not (item.leaving and item.hash in sent))
+
+
+def _is_deleted(item: Item, work: ZoneWork) -> bool:
+    said = work.items.get(item.key)
+    return item.facts.deletion_completed if said is None else said.deletion_completed
 
 
 def _tell_of_held(snapshot: ZoneSnapshot, guard: DeletionGuard, message: str, work: ZoneWork) -> None:
@@ -205,20 +234,23 @@ def _tell_of_held(snapshot: ZoneSnapshot, guard: DeletionGuard, message: str, wo
 
 
 def _removal(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup | None:
-    """Return the part of a group that deletes record sets without a replacement, or None."""
+    """Return the part of a group that deletes the records of deleted RecordSets without a replacement, or None."""
     if group.removal:
         return group
     types = {record_set.key.type for record_set in group.gone}
-    goes = tuple(a for a in group.affected if not a.digest and snapshot.items[a.key].type in types)
-    return ChangeGroup(group.name, group.gone, (), goes) if goes else None
+    goes = tuple(each for each in group.affected if each.type in types and snapshot.items[each.key].leaving)
+    gone = tuple(record_set for record_set in group.gone if any(each.type == record_set.key.type for each in goes))
+    return ChangeGroup(group.name, gone, (), goes) if goes else None
 
 
 def _without(group: ChangeGroup, removal: ChangeGroup) -> ChangeGroup:
     """Return the group without its held deletions."""
-    before = tuple(record_set for record_set in group.before if record_set not in removal.before)
-    affected = tuple(each for each in group.affected if each not in removal.affected)
+    before, after = (
+        (each for each in side if each.key.type not in removal.types) for side in (group.before, group.after)
+    )
+    affected = tuple(each for each in group.affected if each.type not in removal.types)
     beside = (*group.beside, *removal.before)
-    return ChangeGroup(group.name, before, group.after, affected, beside, group.bound)
+    return replace(group, before=tuple(before), after=tuple(after), affected=affected, beside=beside)
 
 
 def _rest(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: ZoneWork, reason: Reason, message: str) -> None:

@@ -7,7 +7,9 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine.zoneunit.plan import _fingerprints as fingerprints
 from libdnsapi.engine.zoneunit.plan.actions import Notice
+from libdnsapi.engine.zoneunit.plan.names import simple
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork
 from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot
 from libdnsapi.engine.zoneunit.state import NOTHING, PARTLY, UNKNOWN, PendingChange, named
@@ -23,59 +25,111 @@ class StoredChanges:
     in_flight: dict[ObjectKey, tuple[PendingChange, str]] = field(default_factory=dict)
     """The item's pending change, and the content after it."""
     intents: dict[ObjectKey, frozenset[str]] = field(default_factory=dict)
-    """All contents that changes of the item contain, whether they were applied or not."""
+    """All contents that the item's changes since its last deletion contain, whether they were applied or not."""
     left: dict[ObjectKey, str] = field(default_factory=dict)
     """The content after the item's last accepted and complete change."""
+    written: dict[ObjectKey, frozenset[bytes]] = field(default_factory=dict)
+    """The fingerprints of the changes in `intents`."""
+    deleted: dict[ObjectKey, frozenset[bytes]] = field(default_factory=dict)
+    """For each item with a deletion: the fingerprints of those that may not have been applied."""
+    unseen: dict[ObjectKey, PendingChange] = field(default_factory=dict)
+    """The item's last change, if that is over but reads do not show it yet."""
 
-    def note(self, item: Item, change: PendingChange, digest: str, *, over: bool) -> None:
+    def note(
+        self,
+        item: Item,
+        change: PendingChange,
+        digest: str,
+        *,
+        over: bool,
+        fingerprints: frozenset[bytes] = frozenset(),
+    ) -> None:
         """Add a change. Call this in order of time."""
-        if digest:
-            self.intents[item.key] = self.intents.get(item.key, frozenset()) | {digest}
+        key, is_applied = item.key, over and change.id not in UNPROVEN
         if not over:
-            self.in_flight[item.key] = (change, digest)
-        if over and change.id not in UNPROVEN:
-            self.left[item.key] = digest
-        elif digest and self.left.get(item.key) == "":
-            del self.left[item.key]
+            self.in_flight[key] = (change, digest)
+        if digest:
+            self.intents[key] = self.intents.get(key, frozenset()) | {digest}
+            self.written[key] = self.written.get(key, frozenset()) | fingerprints
+        else:
+            self.deleted[key] = frozenset() if is_applied else self.deleted.get(key, frozenset()) | fingerprints
+            for earlier in (self.intents, self.written):
+                earlier.pop(key, None)
+        if is_applied:
+            self.left[key] = digest
+        elif bool(digest) != bool(self.left.get(key)):
+            self.left.pop(key, None)
 
 
 def read_changes(snapshot: ZoneSnapshot, observation: Observation, items: Collection[Item]) -> StoredChanges:
-    """Return what the stored changes say about these items."""
-    found = StoredChanges()
-    for change in snapshot.state.pending_record_set_changes:
-        contents, over = change.contents, change.ref in observation.settled
-        for item in items:
-            content = contents.get(item.hash)
-            if content is not None:
-                digest = {NOTHING: "", UNKNOWN: item.digest}.get(content, content.hex())
-                found.note(item, change, digest, over=over)
+    """Return what the stored changes say about these items.
+
+    Reads can lag behind writes. An accepted change therefore stays pending for an item until a read shows it.
+    """
+    found, changes = StoredChanges(), snapshot.state.pending_record_set_changes
+    for item in items if changes else ():
+        own = [change for change in changes if item.hash in change.contents]
+        for change in own:
+            content = change.contents[item.hash]
+            digest = {NOTHING: "", UNKNOWN: item.digest}.get(content, content.hex())
+            over = change.ref in observation.settled
+            prints = fingerprints.stored(change, item, digest, snapshot.dialect) if over else frozenset()
+            may_lag = (
+                over and change is own[-1] and abs(snapshot.now - change.submitted_at) < snapshot.settings.read_lag
+            )
+            if may_lag and _shows_earlier_state(item, digest, prints, snapshot, observation):
+                found.unseen[item.key] = change
+                over = change.id in UNPROVEN
+            found.note(item, change, digest, over=over, fingerprints=prints)
     return found
 
 
-def drop_settled(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> None:
+def _shows_earlier_state(
+    item: Item, digest: str, prints: frozenset[bytes], snapshot: ZoneSnapshot, observation: Observation
+) -> bool:
+    """Return True if the provider shows the state before a change. Any other content is somebody else's later edit."""
+    observed = simple(each for each in (observation.records or {}).get(item.name, ()) if each.key.type == item.type)
+    if observed is None:
+        return bool(digest)
+    if item.key in (observation.repeats or ()):
+        return False  # the provider showed other content after the last write too, so it alters what it gets
+    is_result = not prints or snapshot.dialect.digest(observed) == digest
+    return not is_result and fingerprints.is_before(observed, prints, snapshot.dialect)
+
+
+def drop_settled(
+    snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, needed: Iterable[ObjectKey] = ()
+) -> None:
     """Remove complete changes from the state, and emit an Event for each of their record sets.
 
-    A change stays if it is the only proof of who owns a record set. That is so for items that are not visible now, and
-    for items with another pending change, because that change may never have been sent. For all other items, this pass
-    writes the ownership mark.
+    A change stays for an item if it is the only proof of who owns a record set. That is so for the `needed` items, for
+    items that are not visible now, and for items with another pending change, because that change may never have been
+    sent. For all other items, this pass writes the proof into their status.
     """
     changes = snapshot.state.pending_record_set_changes
     under_way = [change for change in changes if change.ref not in observation.settled]
     if len(under_way) == len(changes):
         return
     known = {item.hash: key for key, item in snapshot.items.items()}
+    staying = {snapshot.items[key].hash for key in needed}.union(*(change.contents for change in under_way))
     left: list[PendingChange] = []
-    for change in changes:
+    for place, change in enumerate(changes):
         if change in under_way or _is_out_of_sight(change, known, snapshot):
             left.append(change)
             continue
-        made = (key for key, content in change.contents.items() if content != NOTHING)
-        proof = {key for key in made if any(key in other.contents for other in under_way)}
+        repeats = [later for later in changes[place + 1 :] if not (change.id or later.id or later in under_way)]
+        proof = {key for key in staying & change.contents.keys() if not _is_repeated(key, change, repeats)}
         if proof:
             left.append(change.only(proof))
         told = [known[key] for key in change.contents if key in known and key not in proof]
         work.notices.extend(_in_sync(change, told, snapshot))
     work.state = work.state.with_changes(tuple(left))
+
+
+def _is_repeated(item: bytes, change: PendingChange, others: Iterable[PendingChange]) -> bool:
+    """Return True if another change proves the same. Retries during an outage must not fill the state."""
+    same = (change.contents[item], change.fingerprints_of(item))
+    return any((other.contents.get(item), other.fingerprints_of(item)) == same for other in others)
 
 
 def _in_sync(change: PendingChange, keys: Iterable[ObjectKey], snapshot: ZoneSnapshot) -> Iterable[Notice]:
@@ -101,13 +155,9 @@ def _is_out_of_sight(change: PendingChange, known: Mapping[bytes, ObjectKey], sn
 
 
 def keep_proof(snapshot: ZoneSnapshot, withdrawn: Iterable[ObjectKey], work: ZoneWork) -> None:
-    """Keep the changes that prove which records in a shared record set are ours, until these records are removed."""
+    """Put the changes of these items back into the state. Passing them to `drop_settled` does the same in one step."""
     hashes = {snapshot.items[key].hash for key in withdrawn}
     left = work.state.pending_record_set_changes
-    proof = [
-        change.only(hashes)
-        for change in snapshot.state.pending_record_set_changes
-        if change not in left and not hashes.isdisjoint(change.contents)
-    ]
-    if proof:
-        work.state = work.state.with_changes((*proof, *left))
+    dropped = (change for change in snapshot.state.pending_record_set_changes if change not in left)
+    proof = (change.only(hashes) for change in dropped if not hashes.isdisjoint(change.contents))
+    work.state = work.state.with_changes((*proof, *left))

@@ -8,7 +8,7 @@ from libdnsapi.api.conditions import ConditionType
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.zoneunit.ledger import fact
-from libdnsapi.engine.zoneunit.plan.actions import Action, Notice, Waiting
+from libdnsapi.engine.zoneunit.plan.actions import Action, Notice, ReadAgain, Waiting
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome
 from libdnsapi.engine.zoneunit.snapshot import Fact, ZoneSnapshot
 from libdnsapi.engine.zoneunit.state import UnitState
@@ -35,6 +35,7 @@ class ZoneWork:
     """True if a record set that must be deleted still exists, or its deletion is pending."""
     in_bulk: frozenset[ObjectKey] = frozenset()
     """Pending items that get no status yet (see `bulks`)."""
+    read_again: ReadAgain | None = None
 
 
 def paused(snapshot: ZoneSnapshot) -> bool:

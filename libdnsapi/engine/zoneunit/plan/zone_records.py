@@ -1,7 +1,7 @@
 """Plans the changes of all record sets in the unit's own zone."""
 
 from collections.abc import Collection
-from dataclasses import replace
+from datetime import timedelta
 
 from libdnsapi.api import names as api_names
 from libdnsapi.api.meta import ObjectKey
@@ -9,17 +9,22 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit.attention import at_names
-from libdnsapi.engine.zoneunit.plan.actions import Notice
+from libdnsapi.engine.zoneunit.plan._proofs import in_strangers_set, store_proofs
+from libdnsapi.engine.zoneunit.plan.actions import Notice, ReadAgain
 from libdnsapi.engine.zoneunit.plan.bulks import unreported
-from libdnsapi.engine.zoneunit.plan.names import NameContext, own_mark, owns, simple
-from libdnsapi.engine.zoneunit.plan.outcomes import outcome, short_hash
+from libdnsapi.engine.zoneunit.plan.names import NameContext, simple
+from libdnsapi.engine.zoneunit.plan.outcomes import short_hash
 from libdnsapi.engine.zoneunit.plan.records import RecordPlan, decide_records
 from libdnsapi.engine.zoneunit.plan.sending import send
-from libdnsapi.engine.zoneunit.plan.stored_changes import drop_settled, keep_proof, read_changes
+from libdnsapi.engine.zoneunit.plan.stored_changes import drop_settled, read_changes
 from libdnsapi.engine.zoneunit.plan.unmanaged import unread
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork
 from libdnsapi.engine.zoneunit.snapshot import Hold, Item, Observation, ZoneSnapshot, earliest
 from libdnsapi.engine.zoneunit.state import Restore, UnitState
+
+FIRST_PAUSE = timedelta(seconds=0.5)
+LONGEST_PAUSE = timedelta(minutes=1)
+"""Between two reads of a name that does not show an accepted change yet."""
 
 
 def work_on_records(
@@ -36,22 +41,22 @@ def work_on_records(
         work.items.update(unread(snapshot, observation.reading))
         work.open_removals = any(item.leaving or key in leaving for key, item in snapshot.items.items())
         return
-    drop_settled(snapshot, observation, work)
     work.state = _with_restore(snapshot, work)
     work.in_bulk, due = unreported(snapshot, observation)
     found = at_names(_open_names(snapshot, observation, leaving, due), snapshot.objects, snapshot.items)
     items = [item for at_name in found.values() for item in at_name]
     context = name_context(snapshot, observation, work, items, serving=serving, leaving=leaving)
     plan = decide_records(found, context)
-    work.open_names = frozenset(plan.open_names)
+    drop_settled(snapshot, observation, work, _needs_changes(items, plan, context))
+    work.open_names = frozenset(plan.open_names).union(snapshot.items[key].name for key in context.unseen)
     work.items.update(plan.outcomes)
     work.wake_at = earliest(plan.retry_at, work.rest_at)
     _note_adoptions(snapshot, context, work)
     _note_deletions(snapshot, context, work)
     work.open_removals = _leaves_anything(snapshot, plan, leaving)
-    keep_proof(snapshot, plan.withdrawn, work)
+    _read_again(snapshot, plan, context, work)
     send(snapshot, observation, plan, work, exempt=exempt)
-    _keep_ownership(snapshot, context, work)
+    store_proofs(items, context, work)
 
 
 def _open_names(
@@ -66,24 +71,21 @@ def _open_names(
     return names.union(item.name for item in snapshot.restless.values() if len(item.places) > 1)
 
 
-def _keep_ownership(snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork) -> None:
-    """Write an ownership mark for items whose only proof is a stored intent, before that intent can be removed.
+def _needs_changes(items: Collection[Item], plan: RecordPlan, context: NameContext) -> set[ObjectKey]:
+    """Return the items whose finished changes must stay in the state."""
+    done = {key for key, said in plan.outcomes.items() if said.deletion_completed}
+    unsure = (item.key for item in items if item.name in plan.unsure) if plan.unsure else ()
+    return {*context.unseen, *unsure, *in_strangers_set(items, context)} - done
 
-    Without the mark, an item that is edited or deleted now would lose its proof, and its record set would seem to
-    belong to somebody else.
-    """
-    for key in context.intents:
-        item, said = snapshot.items.get(key), work.items.get(key)
-        if item is None or item.facts.mark is not None or key in context.in_flight:
-            continue
-        if said is not None and (said.mark is not None or said.deletion_completed):
-            continue
-        observed = simple(r for r in context.records.get(item.name, ()) if r.key.type == item.type)
-        if observed is None or not owns(item, observed, context):
-            continue
-        mark = own_mark(item, context)
-        # A mark is never minor: the intent leaves the ZoneUnit in this pass, whether or not anything else is written.
-        work.items[key] = outcome(item, None, mark=mark) if said is None else replace(said, mark=mark, minor=False)
+
+def _read_again(snapshot: ZoneSnapshot, plan: RecordPlan, context: NameContext, work: ZoneWork) -> None:
+    """Ask for another read of names that may have shown old or wrong data. The pause grows with a change's age."""
+    lagging = {snapshot.items[key].name: change for key, change in context.unseen.items() if key in context.in_flight}
+    pauses = [min(max((snapshot.now - each.submitted_at) / 2, FIRST_PAUSE), LONGEST_PAUSE) for each in lagging.values()]
+    if pauses or plan.unsure:
+        at = snapshot.now + min(pauses, default=snapshot.settings.unconfirmed_wait)
+        work.read_again = ReadAgain(frozenset({*lagging, *plan.unsure}), at)
+        work.wake_at = earliest(work.wake_at, at)
 
 
 def name_context(
@@ -115,6 +117,12 @@ def name_context(
         denied=_denied(observation.reading),
         quiet=snapshot.settings.pending_quiet,
         in_bulk=work.in_bulk,
+        written=changes.written,
+        deleted=changes.deleted,
+        unseen=changes.unseen,
+        read_again=observation.read_again,
+        terminating=snapshot.terminating,
+        zone_deleting=snapshot.zone_deleting,
     )
 
 

@@ -1,0 +1,88 @@
+"""Decides whether a deleted claim keeps its item for a successor, so that its name always has an answer.
+
+A successor is a claim of the same namespace and name, with the same or an excluding type, that the Zone admits and that
+is not being deleted. Its item must be in the ledger before the old one is marked as deleted: the provider then replaces
+one record set by the other, or keeps the old one.
+"""
+
+from collections.abc import Sequence
+
+from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
+from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item, name_conflict
+from core_controller.zoneunit.plan.record_acceptance import zone_admits
+from core_controller.zoneunit.plan.retention import Fate, fate
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import undecided
+
+
+def is_handing_over(
+    name: NameState, facts: ClaimFacts, place: PlacedItem, entering: Sequence[ClaimDecision], group: NameGroup
+) -> bool:
+    """Return whether a new claim is about to enter the ledger, so that a deleted one waits for a moment.
+
+    That is so while the new claim gets its finalizer, while its item goes into another ledger object, or while an
+    earlier item of its key is still being deleted.
+    """
+    if not facts.claim.metadata.deleting or (place.item is not None and place.item.is_leaving):
+        return False
+    namespace = facts.claim.key.namespace
+    if any(_is_recreated(other) and other.claim.key.namespace == namespace for other in group.claims):
+        return True
+    near = [d for d in entering if d.facts.claim.key.namespace == namespace]
+    return any(
+        d.awaits_finalizer or (d.place is not None and d.place.ref != place.ref)
+        for d in near
+        if d.facts.claim.key not in name.snapshot.unwritable
+    )
+
+
+def wait_for_refused(
+    name: NameState, facts: ClaimFacts, place: PlacedItem, entering: Sequence[ClaimDecision], group: NameGroup
+) -> ClaimDecision | None:
+    """Return the decision that a deleted claim stays published because core lets none of its successors in, or None."""
+    item = place.item
+    if item is None or item.is_leaving or not facts.claim.metadata.deleting or not _may_wait(name, facts, place):
+        return None
+    successors = {other.claim.key for other in group.claims if _succeeds(name, other, item)}
+    refused = {d.facts.claim.key for d in entering if d.place is None and d.verdict is not None}
+    if not successors or not successors <= refused:
+        return None
+    told = (
+        f"The record stays until RecordSet {min(successors)} can replace it; see that RecordSet's status. To delete "
+        "the record now, delete that RecordSet too."
+    )
+    return ClaimDecision(facts, undecided(Reason.OWNER_STATE_NOT_RESOLVED, told), place)
+
+
+def replaced_by(name: NameState, place: PlacedItem, item: RecordSetItem, group: NameGroup) -> str | None:
+    """Return the name of a successor whose item is in another ledger object. The provider may not have seen it yet."""
+    for other in group.claims:
+        if any(each.item is not None and each.ref != place.ref for each in other.placed) and _succeeds(
+            name, other, item
+        ):
+            return other.claim.key.name
+    return None
+
+
+def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem) -> bool:
+    """Nothing waits in a namespace or Zone that is being deleted, or without a record."""
+    snapshot = name.snapshot
+    if facts.namespace_deleting or snapshot.zone is None or snapshot.zone.metadata.deleting:
+        return False
+    return place.may_have_record and fate(snapshot, facts.claim) is Fate.GOES
+
+
+def _succeeds(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
+    claim = new.claim
+    if claim.metadata.deleting or claim.key.namespace != old.key.namespace:
+        return False
+    excludes = name_conflict(name.snapshot, desired_item(new), [ItemOwner(old)]) is not None
+    return excludes and zone_admits(name.snapshot, name.zone, new)
+
+
+def _is_recreated(facts: ClaimFacts) -> bool:
+    """Return whether a claim was deleted and created again while the old item is still being deleted."""
+    live = any(placed.item is not None and not placed.item.is_leaving for placed in facts.placed)
+    return not facts.claim.metadata.deleting and bool(facts.placed) and not live

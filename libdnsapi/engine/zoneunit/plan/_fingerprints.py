@@ -1,0 +1,87 @@
+"""Short hashes of what a change replaces and writes. They are stored with its intent. Pure.
+
+With them, a later read tells whether the change was applied, and which records are ours. Clusters store fingerprints,
+so their calculation must never change.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from hashlib import sha256
+
+from libdnsapi.engine.adapter import Dialect, Guard, RecordSet
+from libdnsapi.engine.zoneunit.plan.names import Affected, ChangeGroup
+from libdnsapi.engine.zoneunit.snapshot import Item
+from libdnsapi.engine.zoneunit.state import FINGERPRINT_SIZE, PendingChange
+
+_REPLACED, _DELETED, _VALUE, _RECORD = b"p", b"d", b"v", b"r"
+"""The first byte of a fingerprint says what it stands for."""
+
+
+def has_ids(record_set: RecordSet) -> bool:
+    """Return True if each value of a record set is a record with its own id."""
+    return bool(record_set.handles) and len(record_set.handles) == len(record_set.values)
+
+
+def replaced(digest: str) -> bytes:
+    """Return the fingerprint of a content that a change replaces or deletes."""
+    return _hash(_REPLACED, digest)
+
+
+def deleted(handle: str) -> bytes:
+    """Return the fingerprint of a record with an id that a change deletes."""
+    return _hash(_DELETED, handle)
+
+
+def written(record_set: RecordSet, value: str, dialect: Dialect, *, value_only: bool) -> bytes:
+    """Return the fingerprint of one record that a change writes, with or without its TTL and other settings."""
+    ttl, extra = (None, None) if value_only else (record_set.ttl, record_set.extra)
+    return _hash(_VALUE if value_only else _RECORD, dialect.digest(RecordSet(record_set.key, ttl, (value,), extra)))
+
+
+def is_before(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
+    """Return True if a record set looks as if the change with these fingerprints had not been applied.
+
+    It still has what the change replaces or deletes. If records have ids, it is enough that a new one is missing.
+    """
+    if not prints.isdisjoint((replaced(dialect.digest(observed)), *map(deleted, observed.handles))):
+        return True
+    shown = {written(observed, value, dialect, value_only=True) for value in observed.values}
+    return has_ids(observed) and any(each.startswith(_VALUE) and each not in shown for each in prints)
+
+
+def with_fingerprints(group: ChangeGroup, dialect: Dialect) -> ChangeGroup:
+    """Return the group with the fingerprints of each item."""
+    if not group.before and dialect.traits.guard is Guard.CONTENT:
+        return group
+    affected = (replace(each, fingerprints=tuple(_of_item(each, group, dialect))) for each in group.affected)
+    return replace(group, affected=tuple(affected))
+
+
+def stored(change: PendingChange, item: Item, digest: str, dialect: Dialect) -> frozenset[bytes]:
+    """Return an item's fingerprints in a change. Earlier releases stored none: the item's content then stands in."""
+    if found := change.fingerprints_of(item.hash):
+        return found
+    if not digest:
+        return frozenset({replaced(item.digest)})
+    return frozenset(_values(item.desired, dialect) if item.desired is not None and digest == item.digest else ())
+
+
+def _of_item(affected: Affected, group: ChangeGroup, dialect: Dialect) -> Iterator[bytes]:
+    before = next((each for each in group.before if each.key.type == affected.type), None)
+    after = next((each for each in group.after if each.key.type == affected.type), None)
+    if before is not None and has_ids(before) and (after is None or after.handles):
+        yield from map(deleted, sorted(set(before.handles).difference(after.handles if after else ())))
+    elif before is not None:
+        yield replaced(dialect.digest(before))
+    if after is not None and affected.digest:
+        yield from _values(after, dialect)
+
+
+def _values(record_set: RecordSet, dialect: Dialect) -> Iterator[bytes]:
+    """Yield those of new records. A provider that compares contents never adds them to somebody else's record set."""
+    for value in () if dialect.traits.guard is Guard.CONTENT else record_set.values:
+        yield from (written(record_set, value, dialect, value_only=only) for only in (True, False))
+
+
+def _hash(kind: bytes, text: str) -> bytes:
+    return (kind + sha256(text.encode()).digest())[:FINGERPRINT_SIZE]

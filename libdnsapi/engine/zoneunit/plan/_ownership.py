@@ -1,0 +1,98 @@
+"""Decides which records at the provider belong to an item. Nothing else is ever changed or deleted. Pure.
+
+There are three proofs:
+
+- The mark in the item's status. It covers whatever has the item's name and type, so an edit by somebody else is drift.
+  It stops counting when a deletion is sent: from then on, only what that deletion names is ours.
+- A stored change. It covers the content that it writes. If the provider compares contents and accepted the change, it
+  counts like a mark.
+- The ids in the item's status, if records have ids. While one of our records exists, all others are somebody else's.
+"""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+
+from pydantic import JsonValue
+
+from libdnsapi.engine.adapter import Guard, RecordSet
+from libdnsapi.engine.zoneunit.plan import _fingerprints as fingerprints
+from libdnsapi.engine.zoneunit.plan.names import NameContext, own_mark
+from libdnsapi.engine.zoneunit.snapshot import Item
+
+
+def is_marked(item: Item, context: NameContext) -> bool:
+    """Return True if the item owns its name and type, whatever the provider has there."""
+    if context.left.get(item.key) and context.dialect.traits.guard is Guard.CONTENT:
+        return not item.zones_own
+    return item.facts.mark == own_mark(item, context) and item.key not in context.deleted
+
+
+def owns(item: Item, observed: RecordSet | None, context: NameContext) -> bool:
+    """Return True if the record set belongs to the item, apart from records that somebody else has added to it."""
+    if observed is None:
+        return is_marked(item, context)
+    own = own_part(item, observed, context)
+    return own is observed or (own is not None and is_marked(item, context))
+
+
+def own_part(item: Item, observed: RecordSet, context: NameContext) -> RecordSet | None:
+    """Return the item's records within a record set: `observed` itself if all are its own, None if none is."""
+    if item.zones_own or context.left.get(item.key) == "":
+        return None
+    if places := sorted({*as_shown(item, observed, context), *ours_within(item, observed, context)}):
+        return observed if len(places) == len(observed.values) else picked(observed, places)
+    if is_marked(item, context):
+        return observed
+    intents, deleted = context.intents.get(item.key, ()), context.deleted.get(item.key, ())
+    digest = context.dialect.digest(observed) if intents or deleted else ""
+    is_deleted_again = fingerprints.replaced(digest) in deleted and not observed.handles
+    return observed if digest in intents or is_deleted_again else None
+
+
+def as_shown(item: Item, observed: RecordSet, context: NameContext) -> tuple[int, ...]:
+    """Return the positions of the records whose ids are in the item's status."""
+    del context
+    ids = set(_leaves(item.facts.data)) if fingerprints.has_ids(observed) else ()
+    return tuple(place for place, handle in enumerate(observed.handles) if handle in ids)
+
+
+def ours_within(item: Item, observed: RecordSet, context: NameContext) -> tuple[int, ...]:
+    """Return the positions of the records that a stored change of the item writes, or deletes without an answer."""
+    written, deleted = context.written.get(item.key), context.deleted.get(item.key, ())
+    if not (written or deleted) or not fingerprints.has_ids(observed):
+        return ()
+    # An accepted record is ours even if the provider altered its TTL. Among mixed TTLs, that of one record is unknown.
+    value_only = item.key in context.left or observed.ttl is None
+    return tuple(
+        place
+        for place, (handle, value) in enumerate(zip(observed.handles, observed.values, strict=True))
+        if fingerprints.deleted(handle) in deleted
+        or (written and fingerprints.written(observed, value, context.dialect, value_only=value_only) in written)
+    )
+
+
+def others(observed: RecordSet, own: Collection[RecordSet]) -> RecordSet | None:
+    """Return the records of a record set that are in none of these parts, or None."""
+    handles = {handle for part in own for handle in part.handles}
+    places = [place for place, handle in enumerate(observed.handles) if handle in handles]
+    return None if observed in own or len(places) == len(observed.values) else without(observed, places)
+
+
+def without(record_set: RecordSet, places: Collection[int]) -> RecordSet:
+    """Return the record set without the records at these positions."""
+    return picked(record_set, [place for place in range(len(record_set.values)) if place not in places])
+
+
+def picked(record_set: RecordSet, places: Sequence[int]) -> RecordSet:
+    """Return the record set with only the records at these positions. Each record must have a handle."""
+    values, handles = (tuple(each[place] for place in places) for each in (record_set.values, record_set.handles))
+    return replace(record_set, values=values, handles=handles)
+
+
+def _leaves(data: JsonValue) -> Iterator[str]:
+    """Yield all plain values of JSON data. Each provider has its own form for the ids."""
+    if isinstance(data, dict | list):
+        for child in data.values() if isinstance(data, dict) else data:
+            yield from _leaves(child)
+    elif data is not None:
+        yield str(data)

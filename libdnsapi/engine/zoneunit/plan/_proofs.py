@@ -1,0 +1,50 @@
+"""Moves the proof of ownership from finished changes into the items' status, before these changes are dropped. Pure."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine.zoneunit.plan._ownership import own_part, owns
+from libdnsapi.engine.zoneunit.plan.names import NameContext, own_mark
+from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome
+from libdnsapi.engine.zoneunit.plan.work import ZoneWork
+from libdnsapi.engine.zoneunit.snapshot import Item
+
+
+def in_strangers_set(items: Iterable[Item], context: NameContext) -> set[ObjectKey]:
+    """Return the items whose records are in somebody else's record set. Only their changes prove these."""
+    found = ((item, context.observed(item)) for item in items if _has_finished_changes(item, context))
+    return {
+        item.key
+        for item, observed in found
+        if observed is not None and observed.handles and own_part(item, observed, context)
+        if not owns(item, observed, context)
+    }
+
+
+def store_proofs(items: Iterable[Item], context: NameContext, work: ZoneWork) -> None:
+    """Give each item with finished changes the mark and the ids that follow from them, whatever its result says."""
+    for item in items:
+        said = work.items.get(item.key) or outcome(item, None, mark=item.facts.mark, rejected=item.facts.rejected)
+        if _has_finished_changes(item, context) and not _is_final(said):
+            proven = _with_proof(item, said, context)
+            if proven.mark != item.facts.mark or proven.data not in (None, item.facts.data):
+                work.items[item.key] = replace(proven, minor=False)
+
+
+def _has_finished_changes(item: Item, context: NameContext) -> bool:
+    return (item.key in context.intents or item.key in context.deleted) and item.key not in context.in_flight
+
+
+def _is_final(said: RecordOutcome) -> bool:
+    """Return True for a result that has its own proof: deleted, or programmed just now."""
+    is_programmed = said.programmed is not None and said.programmed.status == said.accepted.status == "True"
+    return said.deletion_completed or is_programmed
+
+
+def _with_proof(item: Item, said: RecordOutcome, context: NameContext) -> RecordOutcome:
+    observed = context.observed(item)
+    if not owns(item, observed, context):
+        return replace(said, mark=None) if item.key in context.deleted else said
+    own = observed and own_part(item, observed, context)
+    return replace(said, mark=own_mark(item, context), data=own and context.dialect.record_set_data(own))

@@ -1,0 +1,30 @@
+"""Keeps a deleted item's record set until its successor can be created, so that the name always has an answer. Pure."""
+
+from collections.abc import Sequence
+
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine.zoneunit.plan.names import NameContext, NameDraft
+from libdnsapi.engine.zoneunit.plan.outcomes import unprogrammed
+from libdnsapi.engine.zoneunit.plan.refusals import refuse_blocked
+from libdnsapi.engine.zoneunit.snapshot import Item
+
+
+def wait_for_successors(leaving: Sequence[Item], live: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
+    """Take back each deletion with a successor that is not created in the same change."""
+    for item in leaving:
+        missing = [other for other in live if _succeeds(other, item, context) and other.key not in draft.creates]
+        if item.key in draft.affected and missing:
+            draft.keep(item)
+            message = (
+                f"The record stays until RecordSet {missing[0].key} can replace it; see that RecordSet's status. "
+                "To delete the record now, delete that RecordSet too."
+            )
+            draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message), item.facts.mark)
+            refuse_blocked(live, draft, context.dialect)
+
+
+def _succeeds(new: Item, old: Item, context: NameContext) -> bool:
+    namespace = old.key.namespace
+    if new.key.namespace != namespace or namespace in context.terminating or context.zone_deleting:
+        return False
+    return new.allowed and context.serving and (new.type == old.type or context.dialect.excludes(new.type, old.type))
