@@ -13,6 +13,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns.names import APEX, fqdn, record_name_problem
 from libdnsapi.dns.records import content_problems
+from libdnsapi.dns.records._new_values import new_value_problems
 from libdnsapi.dns.validations import RecordSetValidation
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.cloudflare import with_options
@@ -51,6 +52,8 @@ class Merged:
     contents: list[Content] = field(default_factory=list)
     findings: list[tuple[SourceKey, SourceFinding]] = field(default_factory=list)
     refused: set[tuple[SourceKey, RecordType]] = field(default_factory=set)
+    live: tuple[RecordSet, ...] = ()
+    """The RecordSets that exist at the name. Their values may stay, even if a new RecordSet could not have them."""
 
     def tell(self, sources: Iterable[SourceKey], reason: str, note: str) -> None:
         """Note a finding for each of these objects."""
@@ -71,11 +74,11 @@ def merge(
 
     `live` are those that stand there now.
     """
-    merged = Merged()
+    merged = Merged(live=tuple(live))
     by_type: dict[RecordType, list[SourceEndpoint]] = {}
     asked = tuple(endpoints)
     unable = frozenset(one for one in asked if one.type is RecordType.CNAME and not _can_stand(name, placement, one))
-    leading, findings = precedence(fqdn(name, placement.zone.domain), asked, tuple(live), unable)
+    leading, findings = precedence(fqdn(name, placement.zone.domain), asked, merged.live, unable)
     merged.findings += findings
     for endpoint in sorted(leading, key=_age):
         by_type.setdefault(endpoint.type, []).append(endpoint)
@@ -100,13 +103,13 @@ def _fitting(
     by_source: dict[SourceKey, list[SourceEndpoint]] = {}
     for one in same:
         by_source.setdefault(one.source, []).append(one)
-    if len(by_source) == 1 or _problem(name, type_, _fields(type_, same, pipeline)) is None:
+    if len(by_source) == 1 or _problem(merged, name, type_, _fields(type_, same, pipeline)) is None:
         return same
     fitting: list[SourceEndpoint] = []
     refused: list[tuple[SourceKey, str]] = []
     for source, own in by_source.items():
         more = [*fitting, *own]
-        problem = _problem(name, type_, _fields(type_, more, pipeline))
+        problem = _problem(merged, name, type_, _fields(type_, more, pipeline))
         if problem is None:
             fitting = more
         else:
@@ -301,7 +304,7 @@ def _add(
     """Add a record set, or a finding if the RecordSet API would refuse it."""
     type_, fields = content
     sources = tuple(sorted({one.source for one in same}, key=str))
-    problem = _problem(name, type_, fields, _AT_CLOUDFLARE if placement.zone.is_cloudflare else frozenset())
+    problem = _problem(merged, name, type_, fields, _AT_CLOUDFLARE if placement.zone.is_cloudflare else frozenset())
     if problem is None:
         if placement.zone.is_cloudflare:
             wishes = (*(one.options.cloudflare for one in same), placement.pipeline.cloudflare)
@@ -311,18 +314,23 @@ def _add(
         merged.refuse(sources, type_, "InvalidRecord", f"{name} {type_}: {problem}")
 
 
-def _problem(name: str, type_: RecordType, fields: JsonObject, disabled: frozenset[str] = frozenset()) -> str | None:
-    return record_name_problem(name, type_) or _content_problem(name, type_, fields, disabled)
+def _problem(
+    merged: Merged, name: str, type_: RecordType, fields: JsonObject, disabled: frozenset[str] = frozenset()
+) -> str | None:
+    return record_name_problem(name, type_) or _content_problem(merged, name, type_, fields, disabled)
 
 
-def _content_problem(name: str, type_: RecordType, fields: JsonObject, disabled: frozenset[str]) -> str | None:
+def _content_problem(
+    merged: Merged, name: str, type_: RecordType, fields: JsonObject, disabled: frozenset[str]
+) -> str | None:
     if "options" in fields:
         return None
     try:
         content = RecordContent.model_validate(fields)
     except ValueError:
         return "its values do not have the form of this type, or there are too many of them"
-    problems = content_problems(name, type_, content, disabled)
+    stored = (one.spec for one in merged.live)
+    problems = (*content_problems(name, type_, content, disabled), *new_value_problems(content, stored))
     return str(problems[0]) if problems else None
 
 

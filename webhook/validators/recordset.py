@@ -2,13 +2,15 @@
 
 from collections.abc import Iterator
 
+from libdnsapi.api.dns.bodies import RecordContent
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.reasons import RECORD_SET_REASONS
 from libdnsapi.contract.record_sets import own_problems
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns.advice import content_advice
 from libdnsapi.dns.names import fqdn_problem
-from libdnsapi.dns.problems import Problem
+from libdnsapi.dns.problems import Problem, all_at
+from libdnsapi.dns.records._new_values import new_value_problems
 from webhook.answer import AdmissionAnswer
 from webhook.review import Operation, Review
 from webhook.validators import payload, shape, statuses
@@ -31,6 +33,7 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         *reference_problems("spec.zoneRef", spec.zone_ref),
         *declared.problems,
         *own_problems(record_set, declared.version, snapshot.deadline),
+        *_new_value_problems(review, spec),
         *_length_problems(review, record_set, snapshot),
         *payload.payload_problems(declared.version, Target.RECORD_SET, review.object, snapshot.deadline),
     )
@@ -53,6 +56,14 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
             *statuses.data_problems("status", status.provider, Target.RECORD_SET, contract),
         )
     )
+
+
+def _new_value_problems(review: Review, spec: RecordContent) -> tuple[Problem, ...]:
+    """Return the problems of values that the stored object does not have."""
+    if not any(new_value_problems(spec)):
+        return ()
+    old = shape.read(RecordSet, review.old, bulky=review.bulky)
+    return all_at("spec", new_value_problems(spec, () if isinstance(old, tuple) else (old.spec,)))
 
 
 def _length_problems(review: Review, record_set: RecordSet, snapshot: Snapshot) -> Iterator[Problem]:

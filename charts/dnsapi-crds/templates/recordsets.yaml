@@ -168,7 +168,8 @@ spec:
                           - message: must be lower-case letters and digits, such as issue
                             rule: self.matches('^[a-z0-9]+$')
                         value:
-                          description: The property's value without quotes.
+                          description: The property's value without quotes. A new or changed entry must have a value
+                            in printable ASCII.
                           maxLength: 1024
                           minLength: 1
                           type: string

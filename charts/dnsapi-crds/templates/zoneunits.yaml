@@ -245,7 +245,8 @@ spec:
                                 pattern: ^[a-z0-9]+$
                                 type: string
                               value:
-                                description: The property's value without quotes.
+                                description: The property's value without quotes. A new or changed entry must have
+                                  a value in printable ASCII.
                                 maxLength: 1024
                                 minLength: 1
                                 type: string

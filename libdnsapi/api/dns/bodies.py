@@ -123,7 +123,7 @@ class CAARecord(WireModel):
     )
     """The property, such as issue, issuewild or iodef."""
     value: str = Field(min_length=1, max_length=1024)
-    """The property's value without quotes."""
+    """The property's value without quotes. A new or changed entry must have a value in printable ASCII."""
 
 
 class CAABody(WireModel):

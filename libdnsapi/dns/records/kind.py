@@ -40,3 +40,11 @@ def repeats(path: str, values: Sequence[Hashable | None]) -> Iterator[Problem]:
             yield Problem(f"{path}[{index}]", f"repeats entry [{first[value]}] of this list")
         else:
             first[value] = index
+
+
+def unprintable(text: str) -> str | None:
+    """Return a message about the first character that is not printable ASCII, or None."""
+    if text.isascii() and text.isprintable():
+        return None
+    wrong = next(index for index, character in enumerate(text) if not " " <= character <= "~")
+    return f"must be printable ASCII: character {wrong + 1} is {text[wrong]!a}"

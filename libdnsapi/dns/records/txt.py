@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from libdnsapi.api.dns.bodies import MAX_TXT_OCTETS, RecordContent, RecordType
 from libdnsapi.dns.problems import Problem
-from libdnsapi.dns.records.kind import repeats
+from libdnsapi.dns.records.kind import repeats, unprintable
 from libdnsapi.dns.validations import RecordSetValidation
 
 
@@ -33,7 +33,4 @@ def _message(value: str, *, printable: bool) -> str | None:
     octets = len(value.encode("utf-8", "surrogatepass"))
     if not 1 <= octets <= MAX_TXT_OCTETS:
         return f"must be 1 to {MAX_TXT_OCTETS} octets long, this has {octets}"
-    wrong = next((i for i, c in enumerate(value) if not " " <= c <= "~"), None)
-    if printable and wrong is not None:
-        return f"must be printable ASCII: character {wrong + 1} is {value[wrong]!a}"
-    return None
+    return unprintable(value) if printable else None

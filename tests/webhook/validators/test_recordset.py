@@ -5,8 +5,10 @@ from dataclasses import replace
 import pytest
 from pydantic import JsonValue
 
+from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.contract.record_sets import own_problems
 from tests.webhook.objects import changed, condition, creation, record_set, status_update, update, zone
 from webhook.answer import message
 from webhook.validators import recordset
@@ -138,6 +140,39 @@ def test_what_never_changes_is_told_with_what_it_is(snapshot: Snapshot) -> None:
 
 
 @pytest.mark.spec("CORE-RB-025")
+def authorisations(*values: str, **changes: JsonValue) -> JsonObject:
+    return of_type("CAA", {"records": [{"flags": 0, "tag": "issue", "value": value} for value in values]}, **changes)
+
+
+@pytest.mark.parametrize("sign", ["\n", "\r", "\t", "\x00", "\x7f", "\x85", "\u2028", "\u00e4"], ids=ascii)
+def test_a_new_caa_value_must_be_printable_ascii(sign: str) -> None:
+    answer = recordset.validate_spec(creation(authorisations(' ~"\\;', f"x{sign}")), Snapshot())
+
+    assert [str(one) for one in answer.problems if "caa" in one.path] == [
+        f"spec.caa.records[1].value: must be printable ASCII: character 2 is {sign!a}"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("new", "paths"),
+    [
+        (authorisations("x\n", spec__ttl=600), []),
+        (authorisations("ca.example", "x\n"), []),
+        (authorisations("ca.example"), []),
+        (authorisations("y\n"), ["spec.caa.records[0].value"]),
+        (authorisations("x\n", "y\n"), ["spec.caa.records[1].value"]),
+    ],
+)
+def test_a_stored_caa_value_may_stay_while_the_rest_is_edited(new: JsonObject, paths: list[str]) -> None:
+    answer = recordset.validate_spec(update(authorisations("x\n"), new), Snapshot())
+
+    assert [one.path for one in answer.problems if "caa" in one.path] == paths
+
+
+def test_core_accepts_a_stored_caa_value_that_is_not_printable() -> None:
+    assert list(own_problems(RecordSet.model_validate(authorisations("x\n\u00e4")), None)) == []
+
+
 def test_an_unregistered_caa_tag_is_only_warned_about(snapshot: Snapshot) -> None:
     document = of_type("CAA", {"records": [{"flags": 0, "tag": "wildissue", "value": "ca.example"}]})
     answer = recordset.validate_spec(creation(document), snapshot)
