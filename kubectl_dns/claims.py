@@ -13,6 +13,8 @@ if TYPE_CHECKING:
 
 Document = dict[str, Any]
 ZoneKey = tuple[str, str]
+ALIAS = "ALIAS "
+"""How the value of an alias begins."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +93,7 @@ def values(spec: Mapping[str, Any]) -> tuple[str, ...]:
     """Return what a RecordSet publishes, as a zone file writes it; an alias as `ALIAS target`."""
     alias = (spec.get("options") or {}).get("alias")
     if isinstance(alias, dict) and "dnsName" in alias:
-        return (f"ALIAS {str(alias['dnsName']).rstrip('.')}",)
+        return (f"{ALIAS}{str(alias['dnsName']).rstrip('.')}",)
     type_ = str(spec.get("type", ""))
     body = spec.get(type_.lower())
     return tuple(_WRITTEN[type_](body)) if body and type_ in _WRITTEN else ()
@@ -146,14 +148,19 @@ def _full(name: str, domain: str | None, zone: ZoneKey) -> str:
 
 
 _WRITTEN: Mapping[str, Callable[[Mapping[str, Any]], Iterable[str]]] = {
-    "A": lambda body: body["addresses"],
-    "AAAA": lambda body: body["addresses"],
-    "NS": lambda body: body["nameServers"],
+    "A": lambda body: _listed(body["addresses"]),
+    "AAAA": lambda body: _listed(body["addresses"]),
+    "NS": lambda body: _listed(body["nameServers"]),
     "CNAME": lambda body: (body["target"],),
-    "TXT": lambda body: map(_quoted, body["values"]),
+    "TXT": lambda body: map(_quoted, _listed(body["values"])),
     "MX": lambda body: (f"{one['preference']} {one['exchange']}" for one in body["records"]),
     "CAA": lambda body: (f"{one['flags']} {one['tag']} {_quoted(one['value'])}" for one in body["records"]),
 }
+
+
+def _listed(found: str | Iterable[str]) -> Iterable[str]:
+    """Keep a text whole that a manifest has in place of a list."""
+    return (found,) if isinstance(found, str) else found
 
 
 def _quoted(text: str) -> str:

@@ -109,5 +109,5 @@ def listed(kind: str, flags: list[str] | None = None) -> list[str]:
         except (OSError, subprocess.TimeoutExpired):
             return []
         if done.returncode == 0:
-            return done.stdout.split()
+            return [name for name in done.stdout.split() if name.isprintable()]
     return []

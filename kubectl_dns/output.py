@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 
 import click
@@ -41,16 +42,29 @@ def table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> None:
 
 def document(kind: str, fields: Mapping[str, Any]) -> None:
     """Print the answer as one JSON object with its version."""
-    import orjson  # noqa: PLC0415 — a slow import that help and completion do not need
-
     content = {"apiVersion": API_VERSION, "kind": kind, **fields}
-    text = orjson.dumps(content, option=orjson.OPT_INDENT_2 | orjson.OPT_APPEND_NEWLINE)
+    text = _json(content)
     context = click.get_current_context(silent=True)
     if context is not None and context.meta.get(YAML):
-        import yaml  # noqa: PLC0415 — a slow import that JSON does not need
+        import json  # noqa: PLC0415 — slow imports that JSON does not need
 
-        text = yaml.safe_dump(orjson.loads(text), sort_keys=False, allow_unicode=True, width=120).encode()
-    sys.stdout.buffer.write(text)
+        from kubectl_dns import yaml_output  # noqa: PLC0415
+
+        text = yaml_output.text(json.loads(text))
+    sys.stdout.buffer.write(text.encode())
+
+
+def _json(content: Mapping[str, Any]) -> str:
+    """Return JSON with escapes for all that acts on terminals; JSON itself demands them only below the space."""
+    import orjson  # noqa: PLC0415 — a slow import that help and completion do not need
+
+    with suppress(orjson.JSONEncodeError):  # it refuses long numbers, and file names that are not Unicode
+        text = orjson.dumps(content, option=orjson.OPT_INDENT_2 | orjson.OPT_APPEND_NEWLINE).decode()
+        if text.replace("\n", "").isprintable():
+            return text
+    import json  # noqa: PLC0415 — rarely needed
+
+    return json.dumps(content, indent=2) + "\n"
 
 
 def line(*parts: str) -> None:

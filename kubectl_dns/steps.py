@@ -3,8 +3,7 @@
 import shlex
 from collections.abc import Iterator, Sequence
 
-import yaml
-
+from kubectl_dns import yaml_output
 from kubectl_dns.claims import Document, ZoneKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 
@@ -17,7 +16,7 @@ def moving(copy: Document | None, old: ZoneKey, new: ZoneKey, flags: Sequence[st
     before, after = (["recordset", name, "--namespace", namespace, *shown] for namespace, name in (old, new))
     if copy is not None:
         yield f"{shlex.join(['kubectl', 'create', '--filename', '-', *shown])} <<'END'"
-        yield f"{yaml.safe_dump(copy, sort_keys=False, width=1000)}END"
+        yield f"{yaml_output.text(copy, width=1000)}END"
     yield shlex.join(["kubectl", "annotate", *before, "--overwrite", f"{DELETION_POLICY_ANNOTATION}=Retain"])
     yield shlex.join(["kubectl", "delete", *before])
     yield shlex.join(["kubectl", "wait", *after, "--for=condition=Programmed", "--timeout=5m"])

@@ -60,6 +60,8 @@ def _write(records: list[ClaimedRecord], domain: str, shape: str) -> None:
 
     lines = texts.bind(records, domain) if shape == "bind" else texts.octodns(records, domain)
     click.echo("\n".join(lines))
+    for one in filter(texts.invalid, records):
+        output.say(f"  left out  {one.name}  {one.type}  RecordSet {'/'.join(one.owner)} has an invalid name or value")
 
 
 def _order(claim: Document) -> tuple[str, str]:
@@ -67,7 +69,7 @@ def _order(claim: Document) -> tuple[str, str]:
 
 
 def _manifests(found: list[Document]) -> None:
-    from kubectl_dns.imports.run import write  # noqa: PLC0415 — a slow import that help does not need
+    from kubectl_dns.yaml_output import write  # noqa: PLC0415 — a slow import that help does not need
 
     write(map(_manifest, found))
 

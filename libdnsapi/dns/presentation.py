@@ -35,7 +35,7 @@ def _quoted(octets: bytes) -> str:
     return f'"{octets.decode("latin-1").translate(_ESCAPES)}"'
 
 
-def _txt(value: str) -> str:
+def txt_text(value: str) -> str:
     """Return quoted strings with at most 255 octets each."""
     octets = value.encode()
     strings = (octets[start : start + STRING_OCTETS] for start in range(0, len(octets), STRING_OCTETS))
@@ -59,7 +59,7 @@ _WRITERS: Mapping[RecordType, Callable[[RecordContent, Spelling], Iterable[str]]
     {
         RecordType.A: lambda content, _: content.a.addresses if content.a else (),
         RecordType.AAAA: lambda content, _: content.aaaa.addresses if content.aaaa else (),
-        RecordType.TXT: lambda content, _: map(_txt, content.txt.values) if content.txt else (),
+        RecordType.TXT: lambda content, _: map(txt_text, content.txt.values) if content.txt else (),
         RecordType.CNAME: lambda content, name: (name(content.cname.target),) if content.cname else (),
         RecordType.MX: _mx,
         RecordType.CAA: _caa,

@@ -33,10 +33,10 @@ def test_texts_of_users_cannot_move_a_terminal(capsys: pytest.CaptureFixture[str
     assert capsys.readouterr().out == "VALUE\n\\x1b[2J\na\\nb\n"
 
 
-def test_a_zone_file_has_other_characters_as_numbers() -> None:
+def test_a_zone_file_has_other_characters_as_the_numbers_of_utf_8() -> None:
     record = ClaimedRecord("a.example", "TXT", 60, ('"\x1b\xe4"',), ("d", "z"), ("t", "a"), Summary(State.LIVE))
 
-    assert list(texts.bind([record], "example"))[-1] == 'a.example. 60 IN TXT "\\027\\228"'
+    assert list(texts.bind([record], "example"))[-1] == 'a.example. 60 IN TXT "\\027\\195\\164"'
 
 
 @pytest.mark.parametrize("command", ["records", "check", "zones"])
