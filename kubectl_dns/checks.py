@@ -1,15 +1,19 @@
 """What the API server would refuse of a RecordSet, found without asking it."""
 
 from collections.abc import Iterator, Mapping
-from typing import Any
+from typing import Any, TypeVar
 
 from pydantic import ValidationError
 
+from libdnsapi.api.dns.bodies import RecordContent
 from libdnsapi.api.dns.recordset import RecordSetSpec
+from libdnsapi.api.meta import WireModel
 from libdnsapi.dns.names import record_name_problem
 from libdnsapi.dns.records import content_problems
+from libdnsapi.dns.records._new_values import new_value_problems
 from libdnsapi.dns.validations import RecordSetValidation
 
+M = TypeVar("M", bound=WireModel)
 ALIAS_VALIDATIONS = frozenset(
     {
         RecordSetValidation.REQUIRE_TTL,
@@ -18,21 +22,46 @@ ALIAS_VALIDATIONS = frozenset(
     }
 )
 """What an alias does without."""
+_PLAIN = {
+    "missing": "is required",
+    "string_type": "must be a text; write numbers and words such as `no` in quotes",
+    "tuple_type": "must be a list, such as [one, two]",
+    "dict_type": "must be an object with fields",
+    "model_type": "must be an object with fields",
+}
+"""Messages in place of those that speak of Python."""
+
+
+def modelled(model: type[M], spec: Mapping[str, Any]) -> M:
+    """Return a spec as its model. Raises ValueError with the first field that is wrong."""
+    try:
+        return model.model_validate(spec)
+    except ValidationError as error:
+        first = error.errors(include_input=False)[0]
+        path = "".join(f"[{part}]" if isinstance(part, int) else f".{part}" for part in first["loc"])
+        raise ValueError(f"spec{path}: {_PLAIN.get(first['type'], first['msg'])}") from error
 
 
 def checked(spec: Mapping[str, Any]) -> RecordSetSpec:
-    """Return a spec as the API server takes it. Raises ValueError with the first thing that is wrong."""
-    try:
-        content = RecordSetSpec.model_validate(spec)
-    except ValidationError as error:
-        first = error.errors()[0]
-        raise ValueError(f"{'.'.join(map(str, first['loc']))}: {first['msg']}") from error
+    """Return a spec as core accepts it. Raises ValueError with the first thing that is wrong."""
+    content = modelled(RecordSetSpec, spec)
     if problem := record_name_problem(content.name, content.type):
         raise ValueError(f"its name {problem}")
     disabled = ALIAS_VALIDATIONS if "options" in spec else frozenset()
     if problems := list(content_problems(content.name, content.type, content, disabled)):
-        raise ValueError(str(problems[0]))
+        raise ValueError(str(problems[0].at("spec")))
     return content
+
+
+def new_value_problem(spec: Mapping[str, Any], before: Mapping[str, Any] | None = None) -> str:
+    """Return why admission refuses a value of a valid spec, or "". Values that `before` has are not new."""
+    if spec.get("caa") is None:
+        return ""
+    try:
+        stored = [RecordContent.model_validate({"caa": (before or {}).get("caa")})]
+    except ValidationError:
+        stored = []
+    return next((str(one.at("spec")) for one in new_value_problems(RecordContent.model_validate(spec), stored)), "")
 
 
 def misread(given: object, read: object, path: str = "spec") -> Iterator[str]:
@@ -49,5 +78,14 @@ def misread(given: object, read: object, path: str = "spec") -> Iterator[str]:
     elif isinstance(given, list) and isinstance(read, list):
         for number, (value, other) in enumerate(zip(given, read, strict=False)):
             yield from misread(value, other, f"{path}[{number}]")
-    elif isinstance(given, str) and isinstance(read, int):
-        yield f"{path}: must be {read}, without quotes"
+    elif problem := _converted(given, read):
+        yield f"{path}: {problem}"
+
+
+def _converted(given: object, read: object) -> str:
+    """Return how to write a value that the model has converted, or ""."""
+    if isinstance(given, str) and isinstance(read, int):
+        return f"must be {read}, without quotes"
+    if isinstance(given, bool) != isinstance(read, bool):
+        return "must be true or false" if isinstance(read, bool) else "must be a number"
+    return ""

@@ -4,6 +4,7 @@ import sys
 from dataclasses import dataclass
 
 from core_controller.settings import CoreSettings
+from kubectl_dns import limits as files
 from libdnsapi.api.dns.provider import EXPRESSION_MAX_LENGTH
 from libdnsapi.api.dns.zoneunit import MAX_ITEMS
 from libdnsapi.contract import nesting
@@ -156,6 +157,20 @@ TABLES: dict[str, tuple[Limit, ...]] = {
         Limit("steps of one evaluation", f"{values.MAX_STEPS:,}", "likewise"),
         Limit("what it writes, or holds in one value", _kibibytes(values.MAX_OUTPUT), "likewise"),
         Limit("Zones in a pipeline's status", f"{MAX_ZONES}", "left out of the status; records go to all of them"),
+    ),
+    "Files that `kubectl dns import` and `plan` read": (
+        Limit("records from all `$GENERATE` lines of a zone file", f"{files.GENERATED_RECORDS:,}", "refused"),
+        Limit("characters in the names and values of these records", f"{files.GENERATED_CHARACTERS:,}", "refused"),
+        Limit("width in a modifier of `$GENERATE`", f"{files.GENERATED_WIDTH}", "refused"),
+        Limit(
+            "nodes that YAML aliases and merge keys add, in all files of `--filename` or `--old` together; "
+            f"{files.NODE_CHARACTERS} characters of a text count as one more node",
+            f"{files.ALIASED_NODES:,} plus {files.ALIASED_PER_NODE} for each node written before, "
+            f"and never more than {files.MOST_ALIASED_NODES:,}",
+            "refused",
+        ),
+        Limit("levels of nesting in YAML or JSON, with aliases expanded", f"{files.DEPTH}", "refused"),
+        Limit("aliases inside their own anchor; `!include`; `$INCLUDE`", "none", "refused"),
     ),
 }
 

@@ -76,10 +76,13 @@ def _same(before: Document, after: Document) -> bool:
 
 def _permitted(cluster: "Cluster", before: Document, new: ZoneKey) -> None:
     """Refuse what would lose the name on the way: nothing is touched until the Zone's rules allow both ends."""
+    from kubectl_dns.checks import new_value_problem  # noqa: PLC0415 — a slow import that help does not need
     from libdnsapi.api.dns.annotations import is_true  # noqa: PLC0415 — a slow import that help does not need
 
     if not before["metadata"].get("deletionTimestamp") and summarise(before).state is not State.LIVE:
         raise CommandError("the RecordSet is not live, so there is no record to hand over", "See: kubectl dns explain")
+    if problem := new_value_problem(before["spec"]):
+        raise CommandError(f"a new RecordSet cannot have this value: {problem}", "Correct the value, then move it.")
     zone_key = claims.zone_of(before)
     zone = cluster.get("zones", zone_key[1], zone_key[0])
     allowed = (zone["metadata"].get("annotations") or {}).get(ALLOW_RETAIN_ANNOTATION)

@@ -55,7 +55,7 @@ def command(  # noqa: PLR0913 — one argument an option
     Each change is sent to the API server as a dry run, so you need the right to make it. Exit status: 0 all would be
     accepted, 1 something would be refused, 2 unknown, 3 with --exit-code: accepted, and there are changes.
     """
-    from kubectl_dns.plans import changes, manifests, texts  # noqa: PLC0415 — slow imports that help does not need
+    from kubectl_dns.plans import changes, manifests, markdown, texts  # noqa: PLC0415 — slow imports
 
     if prune and offline:
         raise CommandError("--prune asks the cluster: with --offline give --old")
@@ -63,15 +63,15 @@ def command(  # noqa: PLR0913 — one argument an option
     new = manifests.read(files, namespace, recursive=recursive)
     before = manifests.read(old, namespace, recursive=recursive)
     if not new.objects and not before.objects:
-        raise CommandError("there are no Zones, ZoneClasses and RecordSets in these files")
+        raise CommandError(f"there are no Zones, ZoneClasses and RecordSets in these files: {', '.join(files)}")
     tried, domains = _offline(new, before) if offline else _online(connection, new, before, prune, ask=ask)
-    found = changes.together(tried)
+    found = changes.together([one.in_file(new.files.get(one.key, "")) for one in tried])
     notes = list(changes.guarded(found))
     if shape == "json":
         listed = [texts.as_json(one, domains) for one in found]
         output.document("Plan", {"summary": texts.totals(found), "changes": listed, "notes": notes})
     elif shape == "markdown":
-        click.echo(texts.markdown(found, domains, notes, name, limit), nl=False)
+        click.echo(markdown.comment(found, domains, notes, name, limit), nl=False)
     else:
         for line in texts.lines(found, domains):
             output.line(line[:2], output.Sign(line[2]), line[3:])
@@ -109,7 +109,8 @@ def _online(
 
 def _domains(found: "Manifests") -> "dict[ZoneKey, str]":
     """Return the domains of Zones among manifests."""
-    return claims.domains(one for key, one in found.objects.items() if key[0] == "Zone" and "domainName" in one["spec"])
+    named = {key[1:]: one["spec"].get("domainName") for key, one in found.objects.items() if key[0] == "Zone"}
+    return {key: domain for key, domain in named.items() if isinstance(domain, str)}
 
 
 def _code(found: "Sequence[PlannedChange]", *, exit_code: bool) -> ExitCode:

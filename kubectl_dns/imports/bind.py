@@ -1,6 +1,7 @@
 """Zone files as BIND reads them (RFC 1035, section 5), also from `dig AXFR`, PowerDNS, Cloudflare and DNSControl."""
 
 import re
+from collections.abc import Iterable
 from typing import Any
 
 import dns.exception
@@ -13,10 +14,11 @@ from dns.rdata import Rdata
 from dns.rdtypes.txtbase import TXTBase
 
 from kubectl_dns.errors import CommandError
+from kubectl_dns.imports import generated
 from kubectl_dns.imports.found import Found, Read, record_set
 
-ORIGIN = re.compile(r"^\s*\$ORIGIN\s+(\S+)", re.MULTILINE | re.IGNORECASE)
-SOA = re.compile(r"^(\S+)\s+(?:\S+\s+){0,2}SOA\s", re.MULTILINE | re.IGNORECASE)
+ORIGIN = re.compile(r"^[ \t]*\$ORIGIN\s+(\S+)", re.MULTILINE | re.IGNORECASE)
+SOA = re.compile(r"^(\S++)\s++(?:\S++\s++){0,2}SOA\s", re.MULTILINE | re.IGNORECASE)
 Key = tuple[dns.name.Name, dns.rdatatype.RdataType]
 
 
@@ -26,7 +28,7 @@ class _Records:
     def __init__(self, domain: dns.name.Name) -> None:
         self.manager = self
         self.domain = domain
-        self.sets: dict[Key, list[Rdata]] = {}
+        self.sets: dict[Key, dict[Rdata, None]] = {}
         self.ttls: dict[Key, int] = {}
 
     def origin_information(self) -> tuple[dns.name.Name, bool, dns.name.Name]:
@@ -37,12 +39,13 @@ class _Records:
         """Take one record; a record set has the lowest TTL of its records."""
         key = (name, rdata.rdtype)
         self.ttls[key] = min(ttl, self.ttls.get(key, ttl))
-        held = self.sets.setdefault(key, [])
-        if rdata not in held:
-            held.append(rdata)
+        self.sets.setdefault(key, {}).setdefault(rdata)
 
     def check_put_rdataset(self, _: object) -> None:
         """Do without dnspython's check for each record, which looks at all that came before."""
+
+    def add_unicode(self, _: str) -> None:
+        """Do nothing: the reader tells of $UNICODE."""
 
     def _set_origin(self, _: dns.name.Name) -> None:
         """Do nothing: the reader tells of $ORIGIN."""
@@ -53,9 +56,13 @@ def read(text: str, domain: str) -> Read:
     zone = domain or _own_domain(text)
     if not zone:
         raise CommandError("the zone file does not name its domain: give it with --domain")
-    records = _Records(dns.name.from_text(zone))
+    try:
+        records = _Records(dns.name.from_text(zone))
+    except (dns.exception.DNSException, ValueError) as error:
+        raise CommandError(f"{zone} is not a domain name: give the zone's domain with --domain") from error
     taker: Any = records
     try:
+        generated.check(text)
         reader = dns.zonefile.Reader(dns.tokenizer.Tokenizer(text, "line"), dns.rdataclass.IN, taker)
         reader.zone_origin = dns.name.root  # else names outside of the domain are passed over in silence
         reader.read()
@@ -73,7 +80,7 @@ def _own_domain(text: str) -> str:
     return ""
 
 
-def _found(key: Key, held: list[Rdata], ttl: int) -> Found:
+def _found(key: Key, held: Iterable[Rdata], ttl: int) -> Found:
     name, type_ = key[0].to_text(omit_final_dot=True), dns.rdatatype.to_text(key[1])
     if type_ == "TXT":
         values = [b"".join(one.strings).decode("latin-1") for one in held if isinstance(one, TXTBase)]

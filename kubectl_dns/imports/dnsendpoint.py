@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from kubectl_dns.imports.found import Found, Read, each, quoted, record_set
+from kubectl_dns.imports.found import Found, Read, each, listed, quoted, record_set
 
 DEFAULT_TTL = 300
 
@@ -26,5 +26,5 @@ def _found(one: Mapping[str, Any]) -> Found:
     left = "it has a routing policy" if one.get("setIdentifier") else ""
     if not left and specific:
         left = f"it has options of a provider: {', '.join(sorted(specific))}"
-    ttl = int(one.get("recordTTL") or DEFAULT_TTL)
-    return record_set(one["dnsName"], one["recordType"], one.get("targets") or (), ttl=ttl, text=quoted, left=left)
+    ttl, targets = one.get("recordTTL") or DEFAULT_TTL, listed(one.get("targets"), "targets")
+    return record_set(one["dnsName"], one["recordType"], targets, ttl=ttl, text=quoted, left=left)

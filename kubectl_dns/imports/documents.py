@@ -1,24 +1,32 @@
 """JSON and YAML as tools and editors save them."""
 
-import re
 from collections.abc import Mapping
 from typing import Any
 
 import orjson
 
 from kubectl_dns.errors import CommandError
+from kubectl_dns.imports.expansion import TOO_DEEP, Expansion
+from kubectl_dns.limits import DEPTH
 
 JSON = ("{", "[")
 """How a JSON file begins."""
 
 
-def documents(text: str, name: str, *, plain: bool = False, lists: bool = False) -> list[Mapping[str, Any]]:
+def documents(
+    text: str, name: str, *, plain: bool = False, lists: bool = False, expansion: Expansion | None = None
+) -> list[Mapping[str, Any]]:
     """Return the documents of a JSON or YAML file; raises with the line that is wrong.
 
     `plain` leaves all values as they are written: to YAML, `no` is false and `1.10` is 1.1. With `lists` a document may
-    be a list of records, as `aws --query` and `jq` write them.
+    be a list of records, as `aws --query` and `jq` write them. `expansion` counts for several files together.
     """
-    found = _json(text, name) if text.lstrip().startswith(JSON) else _yaml(text, name, plain=plain)
+    if text.lstrip().startswith(JSON):
+        found = _json(text, name)
+    else:
+        from kubectl_dns.imports import yaml_input  # noqa: PLC0415 — a slow import that JSON does not need
+
+        found = yaml_input.documents(text, name, expansion or Expansion(), plain=plain)
     if lists:
         found = [_framed(one, name) for one in found]
     if not all(isinstance(one, dict) for one in found):
@@ -42,23 +50,14 @@ def _framed(found: Any, name: str) -> Any:  # noqa: ANN401 — whatever a file h
 
 def _json(text: str, name: str) -> list[Any]:
     try:
-        return [one for one in (orjson.loads(text),) if one]
+        found = orjson.loads(text)
     except orjson.JSONDecodeError as error:
-        raise CommandError(f"{name}, line {error.lineno}: {error.msg}") from error
-
-
-def _yaml(text: str, name: str, *, plain: bool) -> list[Any]:
-    import yaml  # noqa: PLC0415 — a slow import that JSON does not need
-
-    loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-    if plain:
-        merging = {"<": [("tag:yaml.org,2002:merge", re.compile("<<"))]}
-        loader = type("PlainLoader", (loader,), {"yaml_implicit_resolvers": merging})
-    try:
-        return [one for one in yaml.load_all(text, loader) if one]
-    except yaml.YAMLError as error:
-        mark = getattr(error, "problem_mark", None)
-        where = f", line {mark.line + 1}" if mark is not None else ""
-        tab = mark is not None and text.split("\n")[mark.line][mark.column : mark.column + 1] == "\t"
-        problem = "YAML is indented with spaces, not with tabs" if tab else getattr(error, "problem", None) or error
-        raise CommandError(f"{name}{where}: {problem}") from error
+        problem = TOO_DEEP if "limit" in error.msg else error.msg  # orjson's own limit is higher than ours
+        raise CommandError(f"{name}, line {error.lineno}: {problem}") from error
+    level = [found]
+    for _ in range(DEPTH):
+        inner = (one.values() if isinstance(one, dict) else one for one in level)
+        level = [value for values in inner for value in values if isinstance(value, dict | list)]
+    if level:
+        raise CommandError(f"{name}: {TOO_DEEP}")
+    return [found] if found else []

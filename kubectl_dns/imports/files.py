@@ -14,11 +14,13 @@ from kubectl_dns.imports.found import Read, canonical
 
 _MARKS = (
     (codecs.BOM_UTF8, "utf-8"),
+    (codecs.BOM_UTF32_LE, "utf-32-le"),
+    (codecs.BOM_UTF32_BE, "utf-32-be"),
     (codecs.BOM_UTF16_LE, "utf-16-le"),
     (codecs.BOM_UTF16_BE, "utf-16-be"),
 )
 _SUSPECTS = {"\u00a0": "a no-break space, as text from web pages has", "\x1b": "colour codes of a terminal"}
-_QUOTED = re.compile(r'".*"".*"\s*')
+_QUOTED = re.compile(r'"(?>.*?"").*"')
 """A line as spreadsheets save it where a cell has quotes."""
 _TABLE = re.compile(r"[^\s,;:{]+([,;])[^,;]*\1")
 _ZONE_FILE = re.compile(
@@ -64,6 +66,15 @@ def hints(text: str) -> Iterator[None]:
         raise CommandError(error.message, *error.hints, *_suspects(text), code=error.code) from error
 
 
+@contextlib.contextmanager
+def named(name: str) -> Iterator[None]:
+    """Put the name of a file in front of an error about its content."""
+    try:
+        yield
+    except CommandError as error:
+        raise CommandError(f"{name}: {error.message}", *error.hints, code=error.code) from error
+
+
 def _suspects(text: str) -> Iterator[str]:
     """Yield what in a text most likely keeps it from being read."""
     lines = text.split("\n")
@@ -77,7 +88,7 @@ def _suspects(text: str) -> Iterator[str]:
         number = next((number for number, line in enumerate(lines, 1) if sign in line), None)
         if number is not None:
             yield f"Line {number} has {name}. Replace it with a normal space."
-    quoted = next((number for number, line in enumerate(lines, 1) if _QUOTED.fullmatch(line)), None)
+    quoted = next((number for number, line in enumerate(lines, 1) if _QUOTED.fullmatch(line.rstrip())), None)
     if quoted is not None:
         yield f"Line {quoted} is in quotes, as spreadsheets save it. Remove the outer quotes and each second inner one."
     if _TABLE.match(text):
@@ -88,7 +99,8 @@ def _read(text: str, name: str, wanted: str, form: str | None) -> Read:
     if form == "bind" or (form is None and not text.lstrip().startswith(JSON) and _ZONE_FILE.search(text)):
         from kubectl_dns.imports import bind  # noqa: PLC0415 — a slow import that the other formats do not need
 
-        return bind.read(text, wanted)
+        with named(name):
+            return bind.read(text, wanted)
     found = documents(text, name, lists=True)
     if not found:
         raise CommandError(f"{name} is neither a zone file nor JSON or YAML with records")
@@ -96,8 +108,11 @@ def _read(text: str, name: str, wanted: str, form: str | None) -> Read:
     if reader == "octodns":
         wanted = wanted or _domain_of(name)
         found = documents(text, name, plain=True, lists=True)
+    if len(found) > 1 and reader not in {"dnsendpoint", "manifests"}:
+        raise CommandError(f"{name} has {len(found)} documents, but a {reader} file has one", "Import each by itself.")
     try:
-        return _READERS[reader](found, wanted)
+        with named(name):
+            return _READERS[reader](found, wanted)
     except ValueError as error:
         raise CommandError(f"{name}: {error}") from error
     except (AttributeError, KeyError, TypeError) as error:
@@ -124,7 +139,7 @@ def _recognised(documents: Sequence[Mapping[str, Any]], name: str) -> str:
         raise CommandError(f"{name} is a raw Terraform state: use the output of `terraform show -json`")
     if recordsets.among(documents):
         return "manifests"
-    if document.get("kind") in {"DNSEndpoint", "DNSEndpointList", "List"}:
+    if str(document.get("kind")) in {"DNSEndpoint", "DNSEndpointList", "List"}:
         return "dnsendpoint"
     if all(isinstance(value, dict | list) for value in document.values()) and "apiVersion" not in document:
         return "octodns"
@@ -136,4 +151,7 @@ def _domain_of(name: str) -> str:
     stem = PurePath(name).name
     for ending in (".yaml", ".yml"):
         stem = stem.removesuffix(ending)
-    return canonical(stem) if "." in stem.rstrip(".") else ""
+    try:
+        return canonical(stem) if "." in stem.rstrip(".") else ""
+    except ValueError:
+        return ""

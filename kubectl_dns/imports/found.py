@@ -7,8 +7,14 @@ from typing import Any, TypeVar
 
 Body = dict[str, Any]
 T = TypeVar("T")
-_TEXT = re.compile(r'"((?:[^"\\]|\\.)*)"', re.DOTALL)
-_AUTHORISATION = re.compile(r"\s*(\d+)\s+(\S+)\s+(.*?)\s*", re.DOTALL)
+_TEXT = re.compile(r'"((?:[^"\\]|\\.)*+)"', re.DOTALL)
+_TEXTS = re.compile(rf"\s*+(?:{_TEXT.pattern}\s*+)++", re.DOTALL)
+LONGEST_NAME = 1024
+"""No spelling of a name is longer. Converting a longer text to Punycode would take very long."""
+
+
+class FieldError(ValueError):
+    """A record has a field of the wrong form. The text continues "record 1 has"."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,8 +50,28 @@ def each(entries: Iterable[T], make: Callable[[T], Found], within: str = "") -> 
             yield make(entry)
         except KeyError as error:
             raise ValueError(f"{within}record {number} has no {error}") from error
+        except FieldError as error:
+            raise ValueError(f"{within}record {number} has {error}") from error
         except (AttributeError, TypeError, ValueError) as error:
             raise ValueError(f"{within}record {number} has an empty or wrong value") from error
+
+
+def listed(values: object, field: str) -> list[str]:
+    """Return the texts of a field, which may be absent. Raises FieldError if it holds anything else."""
+    if values is None:
+        return []
+    if not isinstance(values, list) or not all(isinstance(value, str) for value in values):
+        raise FieldError(f"`{field}` in the wrong form: write a list of texts, with numbers in quotes")
+    return values
+
+
+def seconds(ttl: object) -> int | None:
+    """Return a TTL, which a file may have as 300, 300.0 or "300". Raises FieldError for anything else."""
+    if ttl is None:
+        return None
+    if not re.fullmatch(r"\s*[-+]?[0-9]{1,20}(\.0*)?\s*", str(ttl)):
+        raise FieldError("a TTL that is not a whole number of seconds")
+    return int(str(ttl).partition(".")[0])
 
 
 def canonical(name: str) -> str:
@@ -53,6 +79,8 @@ def canonical(name: str) -> str:
     bare = name.strip().rstrip(".").lower()
     if bare.isascii():
         return bare
+    if len(bare) > LONGEST_NAME:
+        raise ValueError(name)
     import dns.exception  # noqa: PLC0415 — a slow import, for names that are not ASCII only
     import dns.name  # noqa: PLC0415
 
@@ -72,9 +100,14 @@ def body(type_: str, values: Iterable[str], text: Callable[[str], str] = str) ->
 
 
 def quoted(value: str) -> str:
-    """Join quoted strings such as `"one" "two"` into one text. Return other texts unchanged."""
+    """Join quoted strings such as `"one" "two"` into one text. Return a text without quotes unchanged.
+
+    Raises ValueError if a quote is not closed, or if there is text between the strings.
+    """
     if not value.lstrip().startswith('"'):
         return value
+    if not _TEXTS.fullmatch(value):
+        raise ValueError(value)
     return re.sub(r"\\(\d{3}|.)", _unescaped, "".join(_TEXT.findall(value)), flags=re.DOTALL)
 
 
@@ -88,10 +121,8 @@ def _mail(value: str) -> Body:
 
 
 def _authorisation(value: str, text: Callable[[str], str]) -> Body:
-    found = _AUTHORISATION.fullmatch(value)
-    if found is None:
-        raise ValueError(value)
-    return {"flags": int(found[1]), "tag": found[2].lower(), "value": text(found[3])}
+    flags, tag, rest = value.strip().split(maxsplit=2)
+    return {"flags": int(flags), "tag": tag.lower(), "value": text(rest)}
 
 
 def _target(values: list[str]) -> str:
@@ -116,7 +147,7 @@ def record_set(  # noqa: PLR0913 — one keyword a field
     type_: str,
     values: Iterable[str],
     *,
-    ttl: int | None,
+    ttl: object,
     text: Callable[[str], str] = quoted,
     left: str = "",
     where: str = "",
@@ -137,7 +168,7 @@ def record_set(  # noqa: PLR0913 — one keyword a field
             left = left or ("" if given else "it has no value")
         except ValueError:
             left = "a value cannot be read"
-    return Found(full, type_, ttl, made, None, left, where)
+    return Found(full, type_, seconds(ttl), made, None, left, where)
 
 
 def aliased(name: str, type_: str, options: Callable[[], Body], where: str = "") -> Found:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from typing import Any
 
-from kubectl_dns.checks import checked
+from kubectl_dns.checks import checked, new_value_problem
 from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.found import Found
 from kubectl_dns.imports.object_names import object_names
@@ -105,6 +105,8 @@ def _checked(one: Found, target: ImportTarget, seen: set[tuple[str, str]]) -> di
         written = checked(spec).to_json()
     except ValueError as error:
         raise _LeftError(str(error)) from error
+    if problem := _content_reason(written):
+        raise _LeftError(problem)
     return {field: written[field] for field in spec if field in written}
 
 
@@ -116,26 +118,17 @@ def _reason(one: Found, relative: str, seen: set[tuple[str, str]]) -> str | None
         return one.left
     if one.type not in set(RecordType):
         return f"{one.type} records are not supported"
-    if (one.name, one.type) in seen:
-        return "the file has this name and type twice"
-    return _content_reason(one)
+    return "the file has this name and type twice" if (one.name, one.type) in seen else None
 
 
-def _content_reason(one: Found) -> str | None:
-    """Return why a record set is left out, judged by its content. The API's own checks come later."""
-    body, alias = one.body or {}, (one.options or {}).get("alias") or {}
-    if any(OWNERSHIP in text for text in body.get("values", ())):
+def _content_reason(spec: Mapping[str, Any]) -> str | None:
+    """Return why a record set with a valid spec is left out, judged by its content."""
+    if any(OWNERSHIP in text for text in spec.get("txt", {}).get("values", ())):
         return "it is an ownership record of ExternalDNS"
-    if one.type == "CAA" and not all(printable(record["value"]) for record in body.get("records", ())):
-        return "its value is not printable ASCII alone"
-    target = alias.get("dnsName")
-    wrong = target_name_problem(target.rstrip("."), underscores=True) if target else None
-    return wrong and f"the target of the alias {wrong}"
-
-
-def printable(text: str) -> bool:
-    """Whether a text is printable ASCII alone."""
-    return text.isascii() and text.isprintable()
+    alias = spec.get("options", {}).get("alias")
+    target = alias.get("dnsName") if isinstance(alias, dict) else None
+    wrong = target_name_problem(str(target).rstrip("."), underscores=True) if target else None
+    return f"the target of the alias {wrong}" if wrong else new_value_problem(spec)
 
 
 def _manifest(metadata: Mapping[str, Any], spec: dict[str, Any]) -> dict[str, Any]:

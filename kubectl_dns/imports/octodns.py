@@ -5,7 +5,7 @@ from functools import partial
 from typing import Any
 
 from kubectl_dns.errors import CommandError
-from kubectl_dns.imports.found import Found, Read, each, record_set
+from kubectl_dns.imports.found import TYPES, FieldError, Found, Read, each, record_set
 
 DEFAULT_TTL = 3600
 """octoDNS's own, unless the provider is configured otherwise."""
@@ -26,18 +26,26 @@ def _records(document: Mapping[str, Any], domain: str) -> Iterator[Found]:
 
 def _found(name: str, one: Mapping[str, Any]) -> Found:
     type_ = str(one.get("type", "")).upper()
-    listed = one["values"] if "values" in one else [one[key] for key in ("value",) if key in one]
+    listed = one.get("values", one.get("value", []))
     left = next((f"it has {kind}" for kind in ("dynamic", "geo") if kind in one), "")
-    values = [_value(type_, value) for value in (listed if isinstance(listed, list) else [listed])]
-    return record_set(name, type_, values, ttl=int(one.get("ttl", DEFAULT_TTL)), text=_text, left=left)
+    values = [_value(type_, value) for value in (listed if isinstance(listed, list) else [listed]) if type_ in TYPES]
+    return record_set(name, type_, values, ttl=one.get("ttl", DEFAULT_TTL), text=_text, left=left)
 
 
 def _value(type_: str, value: object) -> str:
     """Write a value as a zone file has it."""
     if isinstance(value, Mapping) and type_ == "MX":
-        return f"{value.get('preference', value.get('priority'))} {value.get('exchange', value.get('value'))}"
+        preference = value["priority" if "priority" in value and "preference" not in value else "preference"]
+        exchange = value["value" if "value" in value and "exchange" not in value else "exchange"]
+        return f"{_single(preference)} {_single(exchange)}"
     if isinstance(value, Mapping) and type_ == "CAA":
-        return f"{value.get('flags', 0)} {value['tag']} {value['value']}"
+        return " ".join(map(_single, (value.get("flags", 0), value["tag"], value["value"])))
+    return _single(value)
+
+
+def _single(value: object) -> str:
+    if not isinstance(value, str | int | float):
+        raise FieldError("a list or an object in place of one value; if it is a text, write it in quotes")
     return str(value)
 
 

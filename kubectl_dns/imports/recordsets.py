@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from kubectl_dns.errors import CommandError
-from kubectl_dns.imports.found import Found, Read, each
+from kubectl_dns.imports.found import FieldError, Found, Read, each, seconds
 from libdnsapi.api.names import GROUP
 
 Document = Mapping[str, Any]
@@ -23,7 +23,7 @@ def read(documents: Sequence[Document], domain: str) -> Read:
     ours = list(_ours(documents))
     zones = {one["spec"]["domainName"] for one in ours if one["kind"] == "Zone"}
     own = domain or (zones.pop() if len(zones) == 1 else "")
-    if not own:
+    if not own or not isinstance(own, str):
         raise CommandError("the file has not the one Zone that its RecordSets are of: give its domain with --domain")
     claims = (one for one in ours if one["kind"] == "RecordSet")
     return Read("RecordSets", list(each(claims, lambda one: _found(one, own))), own)
@@ -32,14 +32,17 @@ def read(documents: Sequence[Document], domain: str) -> Read:
 def _ours(documents: Sequence[Document]) -> Iterator[Document]:
     for document in documents:
         if document.get("kind") == "List":
-            yield from _ours(document.get("items") or ())
-        elif document.get("kind") in KINDS and str(document.get("apiVersion", "")).startswith(f"{GROUP}/"):
+            items = document.get("items")
+            yield from _ours([one for one in items if isinstance(one, dict)] if isinstance(items, list) else ())
+        elif str(document.get("kind")) in KINDS and str(document.get("apiVersion", "")).startswith(f"{GROUP}/"):
             yield document
 
 
 def _found(one: Document, domain: str) -> Found:
     spec, metadata = one["spec"], one["metadata"]
+    if not isinstance(spec["name"], str):
+        raise FieldError("a `spec.name` that is not a text: write numbers and words such as `no` in quotes")
     name = domain if spec["name"] == "@" else f"{spec['name']}.{domain}"
     own = {field: metadata[field] for field in METADATA if metadata.get(field)} if metadata.get("namespace") else None
     body, options = spec.get(spec["type"].lower()), spec.get("options")
-    return Found(name, spec["type"], spec.get("ttl"), body, options, metadata=own)
+    return Found(name, spec["type"], seconds(spec.get("ttl")), body, options, metadata=own)

@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from kubectl_dns.imports.found import Found, Read, aliased, canonical, each, quoted, record_set
+from kubectl_dns.imports.found import Found, Read, aliased, canonical, each, listed, quoted, record_set
 
 _OCTAL = re.compile(r"\\([0-3][0-7]{2})")
 _REASONS = (
@@ -36,7 +36,7 @@ def _found(one: Mapping[str, Any]) -> Found:
     left = next((reason for field, reason in _REASONS if one.get(field)), "")
     target = one.get("AliasTarget")
     if left or target is None:
-        values = [record["Value"] for record in one.get("ResourceRecords", ())]
+        values = listed([record["Value"] for record in one.get("ResourceRecords", ())], "ResourceRecords")
         return record_set(name, type_, values, ttl=one.get("TTL"), text=lambda text: quoted(_decimal(text)), left=left)
     if type_ not in {"A", "AAAA"}:
         return record_set(name, type_, (), ttl=None, left="it is an alias of another type than A and AAAA")

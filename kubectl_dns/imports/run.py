@@ -2,13 +2,9 @@
 
 import sys
 from collections import Counter
-from collections.abc import Iterable
 from pathlib import Path
-from typing import Any
 
-import yaml
-
-from kubectl_dns import output
+from kubectl_dns import output, yaml_output
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.imports import files, terraform
 from kubectl_dns.imports.found import Read
@@ -34,10 +30,10 @@ def run(  # noqa: PLR0913 — one argument an option
     strict: bool,
 ) -> int:
     """Write the RecordSets of a file and return the exit code."""
-    content = _content(file)
-    read = files.read(content, "standard input" if file == "-" else file, domain, form)
+    name = "standard input" if file == "-" else file
+    read = files.read(_content(file), name, domain, form)
     if not read.domain:
-        raise CommandError("the file does not say which domain it is of: give it with --domain")
+        raise CommandError(f"{name} does not say which domain it is of: give it with --domain")
     key = _pair(zone, "--zone", "NAMESPACE/NAME")
     target = ImportTarget(
         domain=read.domain,
@@ -47,25 +43,27 @@ def run(  # noqa: PLR0913 — one argument an option
         provider=_pair(provider, "--provider", "NAME/VERSION"),
         adopt=adopt,
     )
-    result = make(read.found, target)
+    with files.named(name):
+        result = make(read.found, target)
     if shape == "json":
         left = [{"name": one.name, "type": one.type, "reason": one.left} for one in result.left]
         output.document("Import", {"format": read.format, "recordSets": result.manifests, "left": left})
     else:
-        write(result.manifests)
+        yaml_output.write(result.manifests)
     if removed is not None:
-        blocks, kept = terraform.removed(result.taken, result.left)
-        Path(removed).write_text(blocks)
-        for address in kept:
-            output.say(f"  no `removed` block for {address}: a record of it is left out")
+        _write_removed(removed, result)
     _tell(read, result, everything=everything)
     return ExitCode.NO if strict and result.left else ExitCode.DONE
 
 
-def write(manifests: Iterable[dict[str, Any]]) -> None:
-    """Print manifests as YAML, one document each."""
-    dumper = getattr(yaml, "CSafeDumper", yaml.SafeDumper)
-    yaml.dump_all(manifests, sys.stdout, dumper, sort_keys=False, width=120, explicit_start=True)
+def _write_removed(path: str, result: ImportResult) -> None:
+    blocks, kept = terraform.removed(result.taken, result.left)
+    try:
+        Path(path).write_text(blocks, encoding="utf-8")
+    except OSError as error:
+        raise CommandError(f"--removed {path}: {error.strerror}") from error
+    for address in kept:
+        output.say(f"  no `removed` block for {address}: a record of it is left out")
 
 
 def _content(file: str) -> bytes:

@@ -4,10 +4,13 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from kubectl_dns.imports.found import Found, Read, aliased, canonical, each, quoted, record_set
+from kubectl_dns.imports.found import FieldError, Found, Read, aliased, canonical, each, listed, quoted, record_set
 from kubectl_dns.imports.route53 import alias, octal
 
 _KEY = re.compile(r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]')
+_STEP = rf"[^\W\d][\w-]*(?:{_KEY.pattern})?"
+_ADDRESS = re.compile(rf"{_STEP}(?:\.{_STEP})+")
+"""Nothing else may get into a `removed` block, where an address is code."""
 _REMOVED = "removed {{\n  from = {}\n  lifecycle {{\n    destroy = false\n  }}\n}}\n"
 POLICIES = ("set_identifier", "health_check_id")
 
@@ -28,14 +31,16 @@ def _resources(module: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
 
 def _found(resource: Mapping[str, Any]) -> Found:
     values, address = resource["values"], resource.get("address") or ""
-    name, type_ = octal(values.get("fqdn") or values["name"]), values["type"]
+    if address and not _ADDRESS.fullmatch(address):
+        raise FieldError("an address that is not one of Terraform")
+    name, type_ = octal(values.get("fqdn") or values["name"]), values["type"].upper()
     left = "it has a routing policy or a health check" if any(values.get(policy) for policy in POLICIES) else ""
     targets = values.get("alias") or ()
     if targets and not left:
         (target,) = targets
         zone, evaluate = target["zone_id"], target["evaluate_target_health"]
         return aliased(name, type_, lambda: alias(target["name"], zone, evaluate=evaluate), address)
-    texts = [f'"{value}"' if type_ == "TXT" else value for value in values.get("records") or ()]
+    texts = [f'"{value}"' if type_ == "TXT" else value for value in listed(values.get("records"), "records")]
     return record_set(name, type_, texts, ttl=values.get("ttl"), text=quoted, left=left, where=address)
 
 

@@ -1,12 +1,15 @@
 """Changes of a plan, and conflicts among them that a single dry run cannot find."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from kubectl_dns import claims
 from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.imports.found import seconds
 from kubectl_dns.plans.manifests import Key
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 from libdnsapi.dns.exclusions import cloudflare_excludes, dns_excludes
 
@@ -41,6 +44,8 @@ class PlannedChange:
     after: Document | None = None
     verdict: PlanVerdict = PlanVerdict.ACCEPTED
     notes: tuple[str, ...] = ()
+    file: str = ""
+    """The file with its manifest; "" for a deletion."""
 
     @property
     def place(self) -> tuple[ZoneKey, str, str] | None:
@@ -48,7 +53,12 @@ class PlannedChange:
         spec = self.after or self.before
         if self.key[0] != "RecordSet" or spec is None:
             return None
-        return claims.zone_of(claim(self.key, spec)), str(spec.get("name", "")), str(spec.get("type", ""))
+        shown = claim(self.key, spec)
+        return claims.zone_of(shown), shown["spec"]["name"], shown["spec"]["type"]
+
+    def in_file(self, file: str) -> "PlannedChange":
+        """Return it with the file of its manifest."""
+        return replace(self, file=file)
 
     def refused(self, note: str) -> "PlannedChange":
         """Return it with the reason of a refusal in front."""
@@ -56,28 +66,46 @@ class PlannedChange:
 
 
 def claim(key: Key, spec: Document) -> Document:
-    """Return an object with this key and spec."""
-    return {"metadata": {"namespace": key[1], "name": key[2]}, "spec": spec}
+    """Return an object with the fields that place a RecordSet. A manifest is not checked yet: it may hold anything."""
+    reference = spec.get("zoneRef")
+    zone = {field: _text(value) for field, value in reference.items()} if isinstance(reference, dict) else {}
+    fields = {"zoneRef": zone, "name": _text(spec.get("name")), "type": _text(spec.get("type"))}
+    return {"metadata": {"namespace": key[1], "name": key[2]}, "spec": fields}
+
+
+def _text(value: object) -> str:
+    return str(value) if isinstance(value, str | int | float) else ""
 
 
 def record(change: PlannedChange, domains: Mapping[ZoneKey, str]) -> tuple[ClaimedRecord | None, ClaimedRecord | None]:
     """Return a RecordSet's record before and after."""
-    before, after = (spec and claims.record(claim(change.key, spec), domains) for spec in (change.before, change.after))
-    return before or None, after or None
+    before, after = (_record(change.key, spec, domains) if spec else None for spec in (change.before, change.after))
+    return before, after
+
+
+def _record(key: Key, spec: Document, domains: Mapping[ZoneKey, str]) -> ClaimedRecord:
+    """Return a record without the TTL or the values where they have the wrong form. The refusal names the field."""
+    ttl, values = None, tuple[str, ...]()
+    with suppress(ValueError):
+        ttl = seconds(spec.get("ttl"))
+    with suppress(AttributeError, KeyError, TypeError):
+        values = tuple(map(_text, claims.values(spec)))
+    return replace(claims.record(claim(key, spec), domains), ttl=ttl, values=values)
 
 
 def together(changes: Sequence[PlannedChange]) -> list[PlannedChange]:
     """Judge all changes together: names that two manifests want, and names that move to another namespace."""
     leaving = {change.place: change for change in changes if change.action is PlannedAction.DELETE}
-    taken: dict[tuple[ZoneKey, str], list[PlannedChange]] = {}
+    taken: dict[tuple[ZoneKey, str], dict[str, PlannedChange]] = {}
     result = []
     for change in changes:
         judged, place = change, change.place
         if place is not None and change.action is not PlannedAction.DELETE:
-            beside = taken.setdefault(place[:2], [])
-            if rival := next((one for one in beside if _excludes(one, change)), None):
+            beside = taken.setdefault(place[:2], {})
+            if rival := next((one for one in beside.values() if _excludes(one, change)), None):
                 judged = change.refused(f"RecordSet {'/'.join(rival.key[1:])} in these manifests already has this name")
-            beside.append(change)
+            if place[2] in RecordType.__members__:
+                beside.setdefault(place[2], change)
             if change.action is PlannedAction.CREATE and place in leaving and judged is change:
                 judged = _moved(change, leaving[place])
         result.append(judged)

@@ -1,17 +1,13 @@
-"""A plan for people: lines for a terminal, Markdown for a pull request, and JSON."""
+"""A plan for people: lines for a terminal, and JSON."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
 from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.output import count
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict, record
 
 SIGNS = {PlannedAction.CREATE: "+", PlannedAction.CHANGE: "~", PlannedAction.DELETE: "-", PlannedAction.NONE: " "}
 TITLES = {PlannedAction.CREATE: "Created", PlannedAction.CHANGE: "Changed", PlannedAction.DELETE: "Deleted"}
-FOLDED = 20
-"""Longer lists are folded in Markdown."""
-_ESCAPES = str.maketrans({"<": "&lt;", ">": "&gt;", "@": "&#64;", **{sign: f"\\{sign}" for sign in "\\`*_[]#|"}})
 Domains = Mapping[ZoneKey, str]
 
 
@@ -50,34 +46,16 @@ def lines(changes: Sequence[PlannedChange], domains: Domains) -> Iterator[str]:
             if one.verdict is PlanVerdict.UNKNOWN
             else SIGNS[one.action]
         )
-        yield f"  {sign} {_what(one, domains)}"
+        yield f"  {sign} {described(one, domains)}"
         yield from (f"      {note}" for note in one.notes)
-
-
-def markdown(changes: Sequence[PlannedChange], domains: Domains, notes: Sequence[str], name: str, limit: int) -> str:
-    """Return a comment for a pull request, which a bot finds by its first line; only that where nothing changes."""
-    marker = f"<!-- dnsapi plan: {name} -->"
-    shown = told(changes)
-    if not shown:
-        return f"{marker}\n"
-    parts = [marker, f"**DNS:** {summary(changes)}", *notes]
-    refused = [one for one in shown if one.verdict is PlanVerdict.REFUSED]
-    parts += _list("Refused", refused, domains)
-    for action in (PlannedAction.DELETE, PlannedAction.CHANGE, PlannedAction.CREATE):
-        parts += _list(TITLES[action], [one for one in shown if one.action is action and one not in refused], domains)
-    text = "\n\n".join(parts) + "\n"
-    if len(text) <= limit:
-        return text
-    cut = "\n\n... The rest is cut off here: see the log.\n"
-    open_list = "\n</details>" if text[: limit - 40].count("<details>") > text[: limit - 40].count("</details>") else ""
-    return text[: limit - len(cut) - len(open_list)].rpartition("\n")[0] + open_list + cut
 
 
 def as_json(change: PlannedChange, domains: Domains) -> Document:
     """Return the fields that scripts read."""
     before, after = record(change, domains) if change.place else (None, None)
     either = after or before
-    adopts = change.action is PlannedAction.CREATE and ((change.after or {}).get("adoption") or {}).get("enabled")
+    adoption = (change.after or {}).get("adoption")
+    adopts = change.action is PlannedAction.CREATE and isinstance(adoption, dict) and adoption.get("enabled")
     return {
         "action": "adopt" if adopts else change.action.value,
         "verdict": change.verdict.value,
@@ -89,26 +67,14 @@ def as_json(change: PlannedChange, domains: Domains) -> Document:
         "before": before and {"ttl": before.ttl, "values": before.values},
         "after": after and {"ttl": after.ttl, "values": after.values},
         "notes": change.notes,
+        "file": change.file or None,
     }
 
 
-def _list(title: str, changes: Sequence[PlannedChange], domains: Domains) -> list[str]:
-    if not changes:
-        return []
-    items = "\n".join(_item(one, domains) for one in changes)
-    if len(changes) <= FOLDED:
-        return [f"**{title}**", items]
-    return [f"<details><summary>{title}: {count(len(changes), 'object')}</summary>\n\n{items}\n\n</details>"]
-
-
-def _item(one: PlannedChange, domains: Domains) -> str:
-    notes = "".join(f"\n  - {_escaped(note)}" for note in one.notes)
-    return f"- `{_what(one, domains).replace('`', '')}`{notes}"
-
-
-def _escaped(text: str) -> str:
-    """Keep what users wrote from becoming Markdown, HTML or a mention."""
-    return text.translate(_ESCAPES)
+def described(one: PlannedChange, domains: Domains) -> str:
+    """Return a change in one line; a refused one with its file."""
+    place = f"  in {one.file}" if one.file and one.verdict is PlanVerdict.REFUSED else ""
+    return f"{_what(one, domains)}{place}"
 
 
 def _what(one: PlannedChange, domains: Domains) -> str:

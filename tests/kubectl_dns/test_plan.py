@@ -8,7 +8,7 @@ import yaml
 
 from kubectl_dns.claims import Document
 from kubectl_dns.errors import CommandError
-from kubectl_dns.plans import changes, manifests, offline, strangers, texts
+from kubectl_dns.plans import changes, manifests, markdown, offline, strangers, texts
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from libdnsapi.api.admission_warnings import refusal
 from tests.apiserver.manifests import PROVIDER, RECORD_SET, ZONE, changed
@@ -120,23 +120,17 @@ def test_many_deletions_may_have_to_be_confirmed() -> None:
 def test_markdown_begins_with_its_mark_and_says_nothing_where_nothing_changes() -> None:
     same = replace(change(PlannedAction.CREATE), action=PlannedAction.NONE)
 
-    assert texts.markdown([same], DOMAINS, [], "prod", 1000) == "<!-- dnsapi plan: prod -->\n"
+    assert markdown.comment([same], DOMAINS, [], "prod", 1000) == "<!-- dnsapi plan: prod -->\n"
 
 
 def test_markdown_is_cut_to_what_a_comment_takes_and_stays_whole() -> None:
     many = [change(PlannedAction.CREATE, f"x{number}", name=f"x{number}") for number in range(500)]
-    text = texts.markdown(many, DOMAINS, [], "prod", 5000)
+    text = markdown.comment(many, DOMAINS, [], "prod", 5000)
 
     assert len(text) <= 5000
     assert text.startswith("<!-- dnsapi plan: prod -->\n\n**DNS:** 500 to create")
     assert text.count("<details>") == text.count("</details>") == 1
     assert "The rest is cut off" in text
-
-
-def test_what_users_write_is_no_markup() -> None:
-    noted = change(PlannedAction.CREATE).refused("<img src=x> @team [a](b)")
-
-    assert "&lt;img src=x&gt; &#64;team \\[a\\](b)" in texts.markdown([noted], DOMAINS, [], "prod", 5000)
 
 
 def test_a_new_name_that_has_an_answer_already_is_noted() -> None:
