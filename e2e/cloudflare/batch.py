@@ -1,6 +1,6 @@
 """A batch: deletions, patches, puts and creations in this order, all or none."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 
 from pydantic import JsonValue
 
@@ -12,11 +12,17 @@ SECTIONS = ("deletes", "patches", "puts", "posts")
 
 
 def apply(
-    records: Records, domain: str, plan: Plan, request: Mapping[str, JsonValue], *, points: bool
+    records: Records,
+    domain: str,
+    plan: Plan,
+    request: Mapping[str, JsonValue],
+    *,
+    points: bool,
+    ids: Callable[[], str] = new_id,
 ) -> tuple[Records, dict[str, JsonValue]]:
     """Return the records after a batch, and the answer; raises CloudflareError for the first that fails.
 
-    `points`: whether an error says which operation it is of.
+    `points`: whether an error says which operation it is of. `ids` makes the ids of new records.
     """
     wanted = {section: list(_operations(request.get(section))) for section in SECTIONS}
     if sum(map(len, wanted.values())) > plan.batch:
@@ -27,7 +33,8 @@ def apply(
         done: list[JsonValue] = []
         for index, operation in enumerate(wanted[section]):
             try:
-                done.append(_carry_out(section, operation, after, domain, plan))
+                identified = {**operation, "id": ids()} if section == "posts" else operation
+                done.append(_carry_out(section, identified, after, domain, plan))
             except CloudflareError as error:
                 error.pointer = f"/{section}/{index}" if points else ""
                 raise
@@ -42,7 +49,6 @@ def _operations(section: JsonValue) -> Iterable[dict[str, JsonValue]]:
 def _carry_out(section: str, operation: dict[str, JsonValue], records: Records, domain: str, plan: Plan) -> Record:
     identifier = str(operation.get("id", ""))
     if section == "posts":
-        identifier = new_id()
         if len(records) >= plan.records:
             raise CloudflareError(400, 81045, "Record quota exceeded.")
     elif identifier not in records:

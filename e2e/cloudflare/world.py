@@ -64,6 +64,8 @@ class World:
     points: bool = False
     """Whether errors of a batch say which operation failed."""
     monotonic: Callable[[], float] = time.monotonic
+    ids: Callable[[], str] = new_id
+    """Makes the ids of tokens, zones and records. Replace it to repeat a run exactly."""
     calls: Counter[str] = field(default_factory=Counter)
     faults: deque[tuple[str, CloudflareError]] = field(default_factory=deque)
     """Errors for the next calls whose name they have, in order."""
@@ -75,18 +77,18 @@ class World:
         """Make a token that acts in these accounts."""
         for account in accounts:
             self.accounts.setdefault(account, f"Account {len(self.accounts) + 1}")
-        self.tokens[text] = Token(accounts, owned=owned, expires_on=expires_on)
+        self.tokens[text] = Token(accounts, self.ids(), owned=owned, expires_on=expires_on)
         return self.tokens[text]
 
     def add_zone(self, name: str, account: str, plan: str = "", status: str = "active") -> Zone:
         """Make a zone."""
-        zone = Zone(name, account, PLANS.get(plan, self.plan), status=status)
+        zone = Zone(name, account, PLANS.get(plan, self.plan), self.ids(), status=status)
         self.zones[zone.id] = zone
         return zone
 
     def put(self, zone: Zone, **fields: JsonValue) -> Record:
         """Write a record behind the API, with the given id or a new one."""
-        record = normal(fields, zone.name, PLANS["pro"], str(fields.get("id") or new_id()))
+        record = normal(fields, zone.name, PLANS["pro"], str(fields.get("id") or self.ids()))
         zone.records[str(record["id"])] = record
         return record
 

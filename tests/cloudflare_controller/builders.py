@@ -1,14 +1,17 @@
 """Items, record sets and an emulated Cloudflare for the tests beside."""
 
+import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
+from http import HTTPStatus
 
 import aiohttp
 from prometheus_client import CollectorRegistry
 
 from cloudflare_controller.dialect import CloudflareDialect
 from cloudflare_controller.service import CloudflareService
+from e2e.cloudflare.api import Request, answer
 from e2e.cloudflare.app import serving
 from e2e.cloudflare.records import Record
 from e2e.cloudflare.world import PLANS, World, Zone
@@ -16,7 +19,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.engine.adapter import NameChange, RecordSet
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.rest.budget import TokenBudget
-from libdnsapi.engine.rest.client import RestClient
+from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.testing.clock import FakeClock
 
@@ -82,3 +85,28 @@ async def cloudflare(plan: str = "pro") -> AsyncIterator[Cloudflare]:
         budget = token_budget(clock, 1000, 1000)
         api = RestClient("Cloudflare", "platform/main", session, url, TOKEN, budget, metrics().calls, lambda: None)
         yield Cloudflare(world, zone, CloudflareService(api, ACCOUNT), clock, url)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DirectClient(RestClient):
+    """Calls an emulator without a socket. Bodies still pass through JSON."""
+
+    world: World
+
+    async def _send(self, request: ApiRequest) -> tuple[int, bytes]:
+        body = json.loads(json.dumps(request.body or {}))
+        given = answer(self.world, Request(request.method, request.path, f"Bearer {self.token}", request.query, body))
+        self.budget.heed(given.headers, refused=given.status == HTTPStatus.TOO_MANY_REQUESTS)
+        return given.status, json.dumps(given.body).encode()
+
+
+def without_sockets() -> Cloudflare:
+    """Return an emulator with one zone on a paid plan, and a service that calls it directly."""
+    clock = FakeClock()
+    world = World(plan=PLANS["pro"], monotonic=clock.monotonic)
+    world.add_token(TOKEN, ACCOUNT)
+    budget = token_budget(clock, 1000, 1000)
+    api = DirectClient(
+        "Cloudflare", "platform/main", None, "", TOKEN, budget, metrics().calls, lambda: None, world=world
+    )
+    return Cloudflare(world, world.add_zone(DOMAIN, ACCOUNT), CloudflareService(api, ACCOUNT), clock, "")

@@ -3,6 +3,7 @@
 import logging
 from dataclasses import replace
 from datetime import timedelta
+from itertools import count
 
 import aiohttp
 import pytest
@@ -21,6 +22,7 @@ from tests.cloudflare_controller.builders import (
     cloudflare,
     item,
     token_budget,
+    without_sockets,
 )
 
 WWW = ("www.example.com", "A")
@@ -257,3 +259,14 @@ async def test_the_token_shows_nowhere(caplog: pytest.LogCaptureFixture) -> None
         shown = f"{cf.service!r} {cf.service.api!r} {raised.value!r} {raised.value} {caplog.text}"
         assert TOKEN not in shown
         assert ACCOUNT not in shown
+
+
+async def test_a_run_without_sockets_can_be_repeated_exactly() -> None:
+    async def run() -> object:
+        cf = without_sockets()
+        cf.world.ids = map("{:032x}".format, count()).__next__
+        await cf.create(a("192.0.2.1", "192.0.2.2"))
+        assert DIALECT.matches(a("192.0.2.1", "192.0.2.2"), (await cf.read())[WWW])
+        return cf.zone.records
+
+    assert await run() == await run()
