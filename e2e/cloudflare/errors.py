@@ -7,13 +7,12 @@ from pydantic import JsonValue
 
 @dataclass
 class CloudflareError(Exception):
-    """A refused call. With `detail` the code is what is behind the general 1004."""
+    """A refused call. `pointer` names the operation of a batch."""
 
     status: int
     code: int
     message: str
     pointer: str = ""
-    detail: bool = False
 
     def __str__(self) -> str:
         """Return code and message."""
@@ -22,13 +21,14 @@ class CloudflareError(Exception):
     def body(self) -> dict[str, JsonValue]:
         """Return the answer."""
         error: dict[str, JsonValue] = {"code": self.code, "message": self.message}
-        if self.detail:
-            error = {"code": 1004, "message": "DNS Validation Error", "error_chain": [error]}
         if self.pointer:
             error["source"] = {"pointer": self.pointer}
         return {"success": False, "errors": [error], "messages": [], "result": None}
 
 
 def invalid(code: int, message: str) -> CloudflareError:
-    """Return the refusal of a record that is wrong by itself."""
-    return CloudflareError(400, code, message, detail=True)
+    """Return the refusal of a record that is wrong by itself.
+
+    Since October 2024 the code is not wrapped in a general 1004. Source: Cloudflare's "API deprecations".
+    """
+    return CloudflareError(400, code, message)

@@ -11,6 +11,8 @@ from e2e.cloudflare.errors import CloudflareError, invalid
 
 Record = dict[str, JsonValue]
 PROXIABLE = {"A", "AAAA", "CNAME"}
+DATES: Record = {"created_on": "2026-01-01T00:00:00Z", "modified_on": "2026-01-01T00:00:00Z"}
+"""The API schema requires them. Our provider does not read them, so they never change."""
 _HOSTS = {"A", "AAAA", "CNAME"}
 
 
@@ -51,6 +53,7 @@ def normal(fields: Mapping[str, JsonValue], domain: str, plan: Plan, identifier:
         "tags": _tags(fields, plan),
         "meta": fields.get("meta") or {},
         "settings": fields.get("settings") or {},
+        **DATES,
     }
     return record | _content(type_, fields)
 
@@ -102,7 +105,9 @@ def _address(type_: str, content: str) -> str:
         return str(version(content))
     except ValueError:
         kind = "IPv4" if type_ == "A" else "IPv6"
-        raise invalid(9005, f"Content for {type_} record must be a valid {kind} address.") from None
+        raise invalid(
+            9005 if type_ == "A" else 9006, f"Content for {type_} record must be a valid {kind} address."
+        ) from None
 
 
 def _target(type_: str, content: str) -> str:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from pydantic import JsonValue
 
 from e2e.cloudflare.errors import CloudflareError
-from e2e.cloudflare.records import PLANS, Plan, Record, new_id, normal
+from e2e.cloudflare.records import DATES, PLANS, Plan, Record, new_id, normal
 
 WINDOW = 300
 
@@ -37,7 +37,7 @@ class Zone:
     records: dict[str, Record] = field(default_factory=dict)
 
     def body(self) -> dict[str, JsonValue]:
-        """Return the zone as it is listed."""
+        """Return the zone as it is listed, with all fields that the API schema requires."""
         return {
             "id": self.id,
             "name": self.name,
@@ -46,6 +46,14 @@ class Zone:
             "name_servers": ["ada.ns.cloudflare.com", "bob.ns.cloudflare.com"],
             "account": {"id": self.account, "name": "An account"},
             "plan": {"legacy_id": self.plan.name},
+            "owner": {"id": None, "type": "user"},
+            "meta": {},
+            "development_mode": 0,
+            "activated_on": DATES["created_on"] if self.status == "active" else None,
+            "original_dnshost": None,
+            "original_name_servers": None,
+            "original_registrar": None,
+            **DATES,
         }
 
 

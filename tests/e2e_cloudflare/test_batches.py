@@ -45,24 +45,17 @@ def test_records_are_stored_in_cloudflares_form(fields: Record, stored: Record) 
         (record(ttl=30), PRO, 9021),
         (record("TXT", "x", proxied=True), PRO, 9004),
         (record(content="192.0.2.256"), PRO, 9005),
-        (record("AAAA", "192.0.2.1"), PRO, 9005),
+        (record("AAAA", "192.0.2.1"), PRO, 9006),
         (record("MX", "mail.example.com"), PRO, 9100),
         (record(tags=["a:b"]), FREE, 9300),
         (record(comment="x" * 101), FREE, 9207),
     ],
 )
-def test_a_wrong_record_is_refused_with_a_chain_of_codes(fields: Record, plan: Plan, code: int) -> None:
+def test_a_wrong_record_is_refused_with_the_code_of_its_fault(fields: Record, plan: Plan, code: int) -> None:
     with pytest.raises(CloudflareError) as raised:
         after({"posts": [fields]}, plan=plan)
     error = raised.value.body()["errors"]
-    assert error == [
-        {
-            "code": 1004,
-            "message": "DNS Validation Error",
-            "error_chain": [{"code": code, "message": raised.value.message}],
-            "source": {"pointer": "/posts/0"},
-        }
-    ]
+    assert error == [{"code": code, "message": raised.value.message, "source": {"pointer": "/posts/0"}}]
 
 
 @pytest.mark.parametrize(
