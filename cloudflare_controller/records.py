@@ -127,6 +127,6 @@ def _content(type_: str, value: str) -> JsonObject:
             return {"priority": int(priority), "content": exchange}
         case "CAA":
             flags, tag, text = caa_parts(value)
-            return {"data": {"flags": flags, "tag": tag, "value": text.decode("latin-1")}}
+            return {"data": {"flags": flags, "tag": tag, "value": text.decode()}}
         case _:
             return {"content": value}

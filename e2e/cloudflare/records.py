@@ -94,9 +94,15 @@ def _content(type_: str, fields: Mapping[str, JsonValue]) -> Record:
                 raise invalid(9100, "priority is a required field.")
             return {"content": _target(type_, content), "priority": fields["priority"]}
         case "CAA" if isinstance(data, dict) and {"flags", "tag", "value"} <= data.keys():
-            return {"content": f'{data["flags"]} {data["tag"]} "{data["value"]}"', "data": data}
+            return {"content": f"{data['flags']} {data['tag']} {_quoted(str(data['value']))}", "data": data}
         case _:
             raise invalid(9000, f"{type_} records need other fields.")
+
+
+def _quoted(text: str) -> str:
+    """Return a text of the JSON body as a zone file writes it. Assumed: DNS gets its UTF-8 octets."""
+    plain = set(range(0x20, 0x7F)) - set(b'"\\')
+    return '"' + "".join(chr(octet) if octet in plain else f"\\{octet:03}" for octet in text.encode()) + '"'
 
 
 def _address(type_: str, content: str) -> str:

@@ -12,6 +12,7 @@ from tests.cloudflare_controller.builders import DIALECT, DOMAIN, a, item
 ID = "0123456789abcdef0123456789abcdef"
 AUTO = {"ttl": "Auto"}
 CAA = {"records": [{"flags": 0, "tag": "issue", "value": "letsencrypt.org"}]}
+UMLAUT = {"flags": 0, "tag": "iodef", "value": "mailto:jürg@example.com"}
 MX = {"records": [{"preference": 10, "exchange": "mail.example.com"}, {"preference": 20, "exchange": "m2.example.net"}]}
 
 
@@ -195,6 +196,7 @@ def test_record_ids_are_shown_so_that_they_can_be_adopted() -> None:
             ),
             "9e6a6c30546935b1",
         ),
+        (DIALECT.desired(item("CAA", caa={"records": [UMLAUT]}), DOMAIN), "02441c020aa3a7b7"),
         (listed("SRV", "1 2 3 x.example.net"), "95e627311328fc8c"),
     ],
 )

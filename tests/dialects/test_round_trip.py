@@ -1,0 +1,123 @@
+"""Whatever admission takes is published as it was meant and read back as it was written, at every provider."""
+
+import asyncio
+from collections.abc import Callable, Iterable
+from functools import cache
+from pathlib import Path
+
+import dns.message
+import dns.name
+import dns.rdata
+import dns.rrset
+import pytest
+import yaml
+from hypothesis import assume, given, settings
+from hypothesis import strategies as st
+
+from e2e.route53.rdata import check_value, to_decimal_escapes
+from libdnsapi.api.dns.provider import Provider
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.contract.cel.interpreter import InterpretingEngine
+from libdnsapi.contract.versions import compile_contract
+from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet, UnwritableError
+from rfc2136_controller.dialect import Rfc2136Dialect
+from route53_controller.aws import shapes
+from route53_controller.dialect import ROUTE53
+from tests.cloudflare_controller.builders import DIALECT, DOMAIN, without_sockets
+from tests.dialects.contents import SPECS, STORED_CAA, meant
+from tests.webhook.objects import creation, record_set
+from webhook.validators import recordset
+from webhook.validators.snapshot import Snapshot
+
+CHARTS = Path(__file__).parents[2] / "charts/dnsapi/charts"
+Trip = tuple[RecordSet, Iterable[dns.rdata.Rdata]]
+"""What the provider lists, and what it answers in DNS."""
+
+
+def parsed(type_: str, text: str) -> dns.rdata.Rdata:
+    return dns.rdata.from_text("IN", type_, text, origin=dns.name.root, relativize=False)
+
+
+def through_cloudflare(desired: RecordSet) -> Trip:
+    async def trip() -> RecordSet:
+        await cf.create(desired)
+        (listed,) = (await cf.read()).values()
+        return listed
+
+    cf = without_sockets()
+    with asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:
+        listed = runner.run(trip())
+    texts = (f"{record.get('priority', '')} {record['content']}" for record in cf.zone.records.values())
+    return listed, [parsed(desired.key.type, text) for text in texts]
+
+
+def through_route53(desired: RecordSet) -> Trip:
+    shape = shapes.record_set_shape(desired)
+    values = [record["Value"] for record in shape["ResourceRecords"]]
+    for value in values:
+        check_value(shape["Type"], value)
+    return shapes.record_set(shape), [parsed(shape["Type"], to_decimal_escapes(value)) for value in values]
+
+
+def through_dns(desired: RecordSet) -> Trip:
+    message = dns.message.Message(id=1)
+    message.answer.append(dns.rrset.from_text(f"{desired.key.name}.", desired.ttl, "IN", desired.key.type, *desired.values))
+    (rrset,) = dns.message.from_wire(message.to_wire(want_shuffle=False)).answer
+    key = RecordKey(rrset.name.to_text(omit_final_dot=True), rrset.rdtype.name)
+    return RecordSet(key, rrset.ttl, tuple(rdata.to_text() for rdata in rrset)), rrset
+
+
+PROVIDERS: dict[str, tuple[Dialect, Callable[[RecordSet], Trip]]] = {
+    "cloudflare": (DIALECT, through_cloudflare),
+    "route53": (ROUTE53, through_route53),
+    "rfc2136": (Rfc2136Dialect(), through_dns),
+}
+
+
+@cache
+def admission(provider: str) -> Snapshot:
+    declared = Provider.model_validate(yaml.safe_load((CHARTS / provider / "files/provider.yaml").read_text()))
+    return Snapshot(contracts={declared.metadata.name: compile_contract(declared, InterpretingEngine())})
+
+
+def is_admitted(spec: dict[str, object], provider: str) -> bool:
+    (name,) = admission(provider).contracts
+    fields = {"a": None, "provider": {"name": name, "version": "v1alpha1"}, **spec}
+    document = record_set(**{f"spec__{field}": value for field, value in fields.items()})
+    return recordset.validate_spec(creation(document), admission(provider)).allowed
+
+
+def as_item(spec: dict[str, object]) -> RecordSetItem:
+    return RecordSetItem.model_validate({"recordSetNamespace": "app", "recordSetName": "r", **spec})
+
+
+def check_trip(spec: dict[str, object], provider: str) -> None:
+    dialect, through = PROVIDERS[provider]
+    desired = dialect.desired(as_item(spec), DOMAIN)
+    listed, answers = through(desired)
+    published = {b"".join(rdata.strings) if spec["type"] == "TXT" else rdata.to_wire() for rdata in answers}
+    assert published == meant(as_item(spec))
+    assert dialect.matches(desired, listed)
+    assert dialect.digest(desired) == dialect.digest(listed)
+
+
+@pytest.mark.parametrize("type_", SPECS)
+@pytest.mark.parametrize("provider", PROVIDERS)
+@settings(max_examples=settings().max_examples // 2)
+@given(data=st.data())
+def test_what_admission_takes_is_read_back_as_written(provider: str, type_: str, data: st.DataObject) -> None:
+    spec = data.draw(SPECS[type_])
+    assume(is_admitted(spec, provider))
+    check_trip(spec, provider)
+
+
+@pytest.mark.parametrize("provider", ["cloudflare", "rfc2136"])
+@given(spec=STORED_CAA)
+def test_a_stored_caa_value_outside_ascii_is_read_back_as_written(provider: str, spec: dict[str, object]) -> None:
+    check_trip(spec, provider)
+
+
+@given(spec=STORED_CAA)
+def test_route53_refuses_such_a_value_before_anything_is_sent(spec: dict[str, object]) -> None:
+    with pytest.raises(UnwritableError, match="only printable ASCII"):
+        ROUTE53.desired(as_item(spec), DOMAIN)
