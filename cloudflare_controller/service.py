@@ -11,7 +11,7 @@ from cloudflare_controller.batches import SMALL_BATCH, PerhapsTooLargeError, sen
 from cloudflare_controller.dialect import LARGEST_BATCH
 from cloudflare_controller.records import ApiRecord, record_sets
 from cloudflare_controller.zones import ApiZone, new_zone, provider_zone
-from libdnsapi.engine.adapter import CreatedZone, NameChange, Page, Priority, ProviderZone, RecordSet
+from libdnsapi.engine.adapter import CreatedZone, NameChange, Page, Priority, ProviderZone, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.client import ApiRequest
 from libdnsapi.engine.rest.service import RestService
@@ -22,10 +22,11 @@ PER_PAGE = 5000
 
 @dataclass(slots=True)
 class KnownZone:
-    """What calls have shown of a zone: how many records it has, and whether it takes small batches only."""
+    """What calls have shown of a zone: how many records it has, whether it takes small batches only, its domain."""
 
     records: int = 0
     takes_little: bool = False
+    domain: str = ""
 
 
 @dataclass
@@ -40,7 +41,9 @@ class CloudflareService(RestService):
         zone = (await call(self.api, request, ApiZone)).result
         if not self._has(zone):
             raise ServiceError(Failure.NO_SUCH_ZONE, "the zone does not exist in this account")
-        return provider_zone(zone)
+        found = provider_zone(zone)
+        self.known[zone_id].domain = found.domain
+        return found
 
     async def zones_of(self, domain: str) -> tuple[ProviderZone, ...]:
         """Return all zones of exactly this domain in the account."""
@@ -54,7 +57,7 @@ class CloudflareService(RestService):
     async def page(self, zone_id: str, start: Hashable = None, *, priority: Priority = Priority.USER) -> Page:
         """Return all record sets: there is one page."""
         del start
-        return Page(await self._list(zone_id, priority))
+        return Page(await self._read(zone_id, priority))
 
     async def look_up(
         self, zone_id: str, names: Collection[str], known: int, goes_on: Callable[[], bool], priority: Priority
@@ -62,7 +65,20 @@ class CloudflareService(RestService):
         """Return all record sets of these names, and of others where one list took fewer calls."""
         if len(names) > self.known[zone_id].records // PER_PAGE + 1:
             return await super().look_up(zone_id, names, known, goes_on, priority)
-        return {name: await self._list(zone_id, priority, name) for name in names if goes_on()}
+        return {name: await self._read(zone_id, priority, name) for name in names if goes_on()}
+
+    async def _read(self, zone_id: str, priority: Priority, name: str = "") -> tuple[RecordSet, ...]:
+        """Return all record sets, or those of a name, without NS records at the apex.
+
+        These name the servers of a second DNS provider. They are never ours, and unlike a delegation they exclude no
+        other type.
+        """
+        found = await self._list(zone_id, priority, name)
+        known = self.known[zone_id]
+        if not known.domain and any(each.key.type == "NS" for each in found):
+            await self.zone(zone_id, priority=priority)
+        own = RecordKey(known.domain, "NS")
+        return tuple(each for each in found if each.key != own)
 
     async def _list(self, zone_id: str, priority: Priority, name: str = "") -> tuple[RecordSet, ...]:
         """Return all record sets, or those of a name. Raises if they change between two pages."""

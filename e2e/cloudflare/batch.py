@@ -60,6 +60,6 @@ def _carry_out(section: str, operation: dict[str, JsonValue], records: Records, 
     record = normal(fields, domain, plan, identifier)
     if before and before["type"] != record["type"]:
         raise CloudflareError(400, 81059, "The type of a record cannot be changed.")
-    check_neighbours(record, [other for other in records.values() if other["name"] == record["name"]])
+    check_neighbours(record, [other for other in records.values() if other["name"] == record["name"]], domain)
     records[identifier] = record
     return record

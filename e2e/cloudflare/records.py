@@ -14,6 +14,7 @@ PROXIABLE = {"A", "AAAA", "CNAME"}
 DATES: Record = {"created_on": "2026-01-01T00:00:00Z", "modified_on": "2026-01-01T00:00:00Z"}
 """The API schema requires them. Our provider does not read them, so they never change."""
 _HOSTS = {"A", "AAAA", "CNAME"}
+_DS = ("key_tag", "algorithm", "digest_type", "digest")
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,6 +96,8 @@ def _content(type_: str, fields: Mapping[str, JsonValue]) -> Record:
             return {"content": _target(type_, content), "priority": fields["priority"]}
         case "CAA" if isinstance(data, dict) and {"flags", "tag", "value"} <= data.keys():
             return {"content": f"{data['flags']} {data['tag']} {_quoted(str(data['value']))}", "data": data}
+        case "DS" if isinstance(data, dict) and set(_DS) <= data.keys():
+            return {"content": " ".join(str(data[field]) for field in _DS), "data": data}
         case _:
             raise invalid(9000, f"{type_} records need other fields.")
 
@@ -123,8 +126,11 @@ def _target(type_: str, content: str) -> str:
     return name
 
 
-def check_neighbours(record: Record, others: Collection[Record]) -> None:
-    """Refuse a record that cannot stand beside those of its name."""
+def check_neighbours(record: Record, others: Collection[Record], domain: str) -> None:
+    """Refuse a record that cannot stand beside those of its name.
+
+    Source: "Cannot add DNS records with the same name". The codes are from users' reports.
+    """
     type_ = record["type"]
     types = {other["type"] for other in others}
     same = [other for other in others if all(other.get(k) == record.get(k) for k in ("type", "content", "priority"))]
@@ -134,5 +140,18 @@ def check_neighbours(record: Record, others: Collection[Record]) -> None:
         raise CloudflareError(400, 81053, "An A, AAAA, or CNAME record with that host already exists.")
     if type_ in {"A", "AAAA"} and "CNAME" in types:
         raise CloudflareError(400, 81054, "A CNAME record with that host already exists.")
-    if (type_ == "NS" and types - {"NS"}) or (type_ != "NS" and "NS" in types):
+    if record["name"] != domain:
+        _check_delegation(type_, types)
+
+
+def _check_delegation(type_: JsonValue, others: set[JsonValue]) -> None:
+    """Below the apex, NS records allow only DS beside them, and DS needs them.
+
+    Sources: the API schema; "Nameserver options" for NS at the apex; octodns/octodns-cloudflare#103 for DS, whose
+    code is assumed.
+    """
+    types = {type_, *others}
+    if type_ == "DS" and "NS" not in types:
+        raise invalid(9999, "A DS record needs an NS record of the same name.")
+    if "NS" in types and types - {"NS", "DS"}:
         raise CloudflareError(400, 81056, "NS records with that host already exist.")

@@ -7,6 +7,9 @@ def dns_excludes(one: str, other: str) -> bool:
 
 
 def cloudflare_excludes(one: str, other: str) -> bool:
-    """Return True if Cloudflare refuses the pair: NS with anything, or CNAME with addresses."""
+    """Return True if Cloudflare refuses the pair: NS with anything but DS, or CNAME with addresses.
+
+    NS means a delegation. NS records at the apex exclude nothing, so do not ask about them.
+    """
     types = {one, other}
-    return "NS" in types or ("CNAME" in types and not types.isdisjoint({"A", "AAAA"}))
+    return ("NS" in types and "DS" not in types) or ("CNAME" in types and not types.isdisjoint({"A", "AAAA"}))

@@ -148,10 +148,11 @@ def test_what_cloudflare_cannot_hold_is_said_before_a_call(wanted: RecordSetItem
         ("CNAME", "CAA", False),
         ("NS", "TXT", True),
         ("NS", "CNAME", True),
+        ("NS", "DS", False),
         ("A", "AAAA", False),
     ],
 )
-def test_a_cname_stands_beside_txt_mx_and_caa_and_ns_beside_nothing(one: str, other: str, excludes: bool) -> None:
+def test_a_cname_stands_beside_txt_mx_and_caa_and_ns_beside_ds(one: str, other: str, excludes: bool) -> None:
     assert DIALECT.excludes(one, other) is excludes
     assert DIALECT.excludes(other, one) is excludes
 

@@ -108,6 +108,7 @@ def test_admission_takes_what_the_controller_can_write(
         ("AAAA", "CNAME", False),
         ("NS", "TXT", False),
         ("A", "NS", False),
+        ("NS", "DS", True),
         ("A", "TXT", True),
     ],
 )
@@ -118,6 +119,12 @@ def test_what_may_stand_at_one_name(one: str, other: str, allowed: bool, cloudfl
     exclusive = "CNAME" in {one, other} and not storage.coexistence_allowed(*items, {})
     assert (not exclusive and not storage.pair_problems(*items, {})) is allowed
     assert CloudflareDialect().excludes(one, other) is not allowed
+
+
+def test_ns_records_at_the_apex_exclude_nothing(cloudflare: Snapshot) -> None:
+    storage = cloudflare.contracts[CLOUDFLARE_PROVIDER].storage
+    assert storage is not None
+    assert storage.pair_problems({"name": "@", "type": "NS"}, {"name": "@", "type": "A"}, {}) == ()
 
 
 @pytest.mark.parametrize(

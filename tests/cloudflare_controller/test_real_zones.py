@@ -1,12 +1,18 @@
 """The engine with Cloudflare's adapter, in zones as people really have them."""
 
 from dataclasses import dataclass
+from datetime import timedelta
+
+import pytest
 
 from e2e.cloudflare.records import Record
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone
-from libdnsapi.testing.items import item, leaving
+from libdnsapi.testing.items import a, cname, item, leaving, txt
 from tests.cloudflare_controller.builders import ACCOUNT, DIALECT, DOMAIN, Cloudflare, without_sockets
+
+OTHER_PROVIDER: Record = {"name": "@", "type": "NS", "content": "ns1.example.net"}
+DS: Record = {"type": "DS", "data": {"key_tag": 2371, "algorithm": 13, "digest_type": 2, "digest": "AB" * 32}}
 
 
 @dataclass
@@ -44,3 +50,36 @@ async def test_a_caa_value_with_an_umlaut_is_published_and_goes_with_its_record_
     assert [record["data"] for record in here.cf.zone.records.values()] == [value]
     await here.publish(leaving(caa))
     assert here.contents() == []
+
+
+def delegation(name: str, server: str, generation: int = 1) -> JsonObject:
+    return item(name, "NS", generation=generation, content={"ttl": 300, "ns": {"nameServers": [server]}})
+
+
+@pytest.mark.parametrize("address", [a("@"), cname("@")])
+async def test_name_servers_of_a_second_provider_at_the_apex_block_nothing_and_stay(address: JsonObject) -> None:
+    here = await adopted(OTHER_PROVIDER)
+    await here.publish(address, txt("@", claim="spf"))
+    here.world.check_programmed(address, txt("@", claim="spf"))
+    await here.publish(leaving(address), leaving(txt("@", claim="spf")))
+    assert here.contents() == [("NS", "ns1.example.net")]
+
+
+async def test_a_delegation_below_the_apex_still_excludes_other_types() -> None:
+    here = await adopted({**OTHER_PROVIDER, "name": "child"})
+    await here.publish(a("child"))
+    assert here.world.programmed("child") == "False ProviderConflict"
+    assert here.cf.world.calls["change_records"] == 0
+
+
+async def test_a_signed_delegation_can_be_changed_and_repaired() -> None:
+    here = await adopted()
+    await here.publish(delegation("child", "ns1.example.net"))
+    ds = here.cf.world.put(here.cf.zone, name="child", **DS)
+    moved = delegation("child", "ns2.example.net", generation=2)
+    await here.world.pass_time(timedelta(minutes=15))
+    await here.publish(moved)
+    here.world.check_programmed(moved)
+    here.cf.zone.records = {ds["id"]: ds}
+    await here.world.pass_time(timedelta(minutes=15))
+    assert here.contents() == [("DS", ds["content"]), ("NS", "ns2.example.net")]

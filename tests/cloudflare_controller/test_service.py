@@ -270,3 +270,14 @@ async def test_a_run_without_sockets_can_be_repeated_exactly() -> None:
         return cf.zone.records
 
     assert await run() == await run()
+
+
+async def test_ns_records_at_the_apex_are_not_listed_but_keep_the_zone_from_being_deleted() -> None:
+    cf = without_sockets()
+    cf.stranger("ns1.example.net", name=DOMAIN, type_="NS")
+    assert await cf.read() == {}
+    assert await cf.service.look_up(cf.zone.id, [DOMAIN], 1, lambda: True, Priority.USER) == {DOMAIN: ()}
+    assert cf.world.calls["get_zone"] == 1
+    with pytest.raises(ServiceError) as raised:
+        await cf.service.delete_zone(cf.zone.id)
+    assert raised.value.failure is Failure.ZONE_NOT_EMPTY

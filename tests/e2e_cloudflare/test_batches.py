@@ -8,6 +8,7 @@ from e2e.cloudflare.errors import CloudflareError
 from e2e.cloudflare.records import PLANS, Plan, Record, normal
 
 DOMAIN = "example.com"
+DS: JsonValue = {"key_tag": 2371, "algorithm": 13, "digest_type": 2, "digest": "AB" * 32}
 PRO, FREE = PLANS["pro"], PLANS["free"]
 
 
@@ -69,6 +70,11 @@ def test_a_wrong_record_is_refused_with_the_code_of_its_fault(fields: Record, pl
         (record("NS", "ns1.example.net"), record("TXT", "x"), 81056),
         (record("TXT", "x"), record("NS", "ns1.example.net"), 81056),
         (record("NS", "ns1.example.net"), record("NS", "ns2.example.net"), 0),
+        (record("NS", "ns1.example.net", "@"), record(name="@"), 0),
+        (record("TXT", "x", "@"), record("NS", "ns1.example.net", "@"), 0),
+        (record("CNAME", "x.example.net", "@"), record(name="@"), 81054),
+        (record("NS", "ns1.example.net"), record("DS", data=DS), 0),
+        (record("TXT", "x"), record("DS", data=DS), 9999),
     ],
 )
 def test_what_may_stand_beside_what(first: Record, second: Record, code: int) -> None:

@@ -169,5 +169,5 @@ spec:
           - name: forbid-cname-coexistence
             when: self.type == 'CNAME' && other.type in ['TXT', 'MX', 'CAA']
         validationRules:
-          - rule: self.type != 'NS' && other.type != 'NS'
-            message: at Cloudflare an NS record set has its name for itself
+          - rule: self.name == '@' || self.type != 'NS' || other.type == 'DS'
+            message: at Cloudflare a delegation (NS) allows only DS records at its name
