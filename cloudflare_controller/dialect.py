@@ -56,8 +56,6 @@ class CloudflareDialect(ZoneFileDialect):
         values = spell(item.type, item, str)
         if not values:
             raise UnwritableError(f"spec.{item.type.body} is missing")
-        if values == ("0 .",):
-            raise UnwritableError("Cloudflare takes no null MX record")
         if sum(map(len, values)) > LONGEST_CONTENT:
             raise UnwritableError(f"its values are longer than {LONGEST_CONTENT} characters in all")
         key = RecordKey(sys.intern(fqdn(item.name, domain)), item.type.value)

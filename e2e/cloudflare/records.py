@@ -93,7 +93,8 @@ def _content(type_: str, fields: Mapping[str, JsonValue]) -> Record:
         case "MX":
             if not isinstance(fields.get("priority"), int):
                 raise invalid(9100, "priority is a required field.")
-            return {"content": _target(type_, content), "priority": fields["priority"]}
+            # A null MX is listed with its dot. Source: DNSControl/dnscontrol#703.
+            return {"content": content if content == "." else _target(type_, content), "priority": fields["priority"]}
         case "CAA" if isinstance(data, dict) and {"flags", "tag", "value"} <= data.keys():
             return {"content": f"{data['flags']} {data['tag']} {_quoted(str(data['value']))}", "data": data}
         case "DS" if isinstance(data, dict) and set(_DS) <= data.keys():

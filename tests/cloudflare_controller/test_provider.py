@@ -77,7 +77,7 @@ def test_the_provider_passes_its_own_admission(document: JsonObject) -> None:
         ({"spec__adoption": {"recordIDs": [ID.upper()]}}, "spec.adoption.recordIDs[0]"),
         (
             {"spec__type": "MX", "spec__a": None, "spec__mx": {"records": [{"preference": 0, "exchange": "."}]}},
-            "no null MX",
+            "",
         ),
     ],
 )

@@ -83,3 +83,11 @@ async def test_a_signed_delegation_can_be_changed_and_repaired() -> None:
     here.cf.zone.records = {ds["id"]: ds}
     await here.world.pass_time(timedelta(minutes=15))
     assert here.contents() == [("DS", ds["content"]), ("NS", "ns2.example.net")]
+
+
+async def test_a_domain_without_mail_has_a_null_mx() -> None:
+    here = await adopted()
+    no_mail = item("@", "MX", content={"ttl": 300, "mx": {"records": [{"preference": 0, "exchange": "."}]}})
+    await here.publish(no_mail)
+    here.world.check_programmed(no_mail)
+    assert [(record["priority"], record["content"]) for record in here.cf.zone.records.values()] == [(0, ".")]

@@ -158,8 +158,6 @@ spec:
               !has(self.spec.options) || !has(self.spec.options.proxied) || self.spec.options.proxied == false
               || has(self.spec.options.ttl)
             message: spec.options.proxied needs spec.options.ttl Auto, and no spec.ttl
-          - rule: "!has(self.spec.mx) || !self.spec.mx.records.exists(record, record.exchange == '.')"
-            message: Cloudflare takes no null MX record (exchange .)
           - rule: >-
               !has(self.spec.adoption) || self.spec.adoption.recordIDs.all(one,
               self.spec.adoption.recordIDs.exists_one(other, other == one))
