@@ -1,6 +1,7 @@
 """Lists the zones of an account for the status of its identity."""
 
 from cloudflare_controller.api import pages
+from cloudflare_controller.idn import to_unicode
 from cloudflare_controller.zones import ApiZone, provider_zone
 from libdnsapi.api.cloudflare.identity import DiscoveredZone
 from libdnsapi.api.dns.identity import MAX_DISCOVERED, ZoneDiscovery
@@ -15,7 +16,7 @@ async def discover(api: RestClient, account: str, wanted: ZoneDiscovery) -> tupl
     request = ApiRequest("ListZones", "GET", "/zones", query, priority=Priority.VERIFY)
     async for answer in pages(api, request, tuple[ApiZone, ...]):
         for zone in map(provider_zone, answer.result):
-            if not zone.unfit and wanted.includes(zone.domain):
+            if not zone.unfit and (wanted.includes(zone.domain) or wanted.includes(to_unicode(zone.domain))):
                 found[zone.id] = DiscoveredZone(id=zone.id, name=zone.domain)
         if len(found) > MAX_DISCOVERED:
             break

@@ -9,6 +9,7 @@ import msgspec
 from cloudflare_controller.api import call, pages
 from cloudflare_controller.batches import SMALL_BATCH, PerhapsTooLargeError, send
 from cloudflare_controller.dialect import LARGEST_BATCH
+from cloudflare_controller.idn import to_unicode
 from cloudflare_controller.records import ApiRecord, record_sets
 from cloudflare_controller.zones import ApiZone, new_zone, provider_zone
 from libdnsapi.engine.adapter import CreatedZone, NameChange, Page, Priority, ProviderZone, RecordKey, RecordSet
@@ -46,10 +47,17 @@ class CloudflareService(RestService):
         return found
 
     async def zones_of(self, domain: str) -> tuple[ProviderZone, ...]:
-        """Return all zones of exactly this domain in the account."""
-        query = {"name": domain, "account.id": self.account_id, "per_page": "50"}
-        found = (await call(self.api, ApiRequest("ListZones", "GET", "/zones", query), tuple[ApiZone, ...])).result
-        return tuple(provider_zone(zone) for zone in found if zone.name.lower() == domain and self._has(zone))
+        """Return all zones of exactly this domain in the account.
+
+        Cloudflare does not document whether its filter takes Unicode or Punycode, so both are tried.
+        """
+        for name in dict.fromkeys((to_unicode(domain), domain)):
+            query = {"name": name, "account.id": self.account_id, "per_page": "50"}
+            listed = await call(self.api, ApiRequest("ListZones", "GET", "/zones", query), tuple[ApiZone, ...])
+            zones = (provider_zone(zone) for zone in listed.result if self._has(zone))
+            if found := tuple(zone for zone in zones if zone.domain == domain):
+                return found
+        return ()
 
     def _has(self, zone: ApiZone) -> bool:
         return zone.status != "deleted" and zone.account.id in {"", self.account_id}

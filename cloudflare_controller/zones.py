@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 import msgspec
 
+from cloudflare_controller.idn import to_ascii
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import ProviderZone
 
@@ -45,7 +46,7 @@ FULL = "full"
 
 
 def new_zone(domain: str, account_id: str) -> JsonObject:
-    """Return the request for a new zone."""
+    """Return the request for a new zone. The name stays in Punycode, which has only one reading."""
     return {"name": domain, "type": FULL, "account": {"id": account_id}}
 
 
@@ -59,7 +60,7 @@ def provider_zone(zone: ApiZone) -> CloudflareZone:
         unfit = f"is of type {zone.type}"
     return CloudflareZone(
         id=zone.id,
-        domain=zone.name.lower(),
+        domain=to_ascii(zone.name),
         unfit=unfit,
         waits=_WAITS.get(zone.status, ""),
         name_servers=tuple(name.lower().removesuffix(".") for name in zone.name_servers or ()),

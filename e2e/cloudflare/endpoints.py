@@ -9,6 +9,7 @@ from pydantic import JsonValue
 
 from e2e.cloudflare import batch
 from e2e.cloudflare.errors import CloudflareError
+from e2e.cloudflare.records import punycode
 from e2e.cloudflare.world import Token, World, Zone
 
 
@@ -70,7 +71,7 @@ def _list_zones(world: World, call: Call) -> Reply:
     name, account = call.query.get("name", ""), call.query.get("account.id", "")
     zones = [zone for zone in world.zones.values() if zone.account in call.token.accounts]
     found: list[JsonValue] = [
-        zone.body() for zone in zones if name in {"", zone.name} and account in {"", zone.account}
+        zone.body() for zone in zones if name in {"", zone.listed_name} and account in {"", zone.account}
     ]
     return _paged(found, call, 50)
 
@@ -80,7 +81,7 @@ def _create_zone(world: World, call: Call) -> Reply:
     account = wanted["account"]["id"]
     if account not in call.token.accounts:
         raise CloudflareError(403, 9109, "Unauthorized to access requested resource")
-    if any((zone.name, zone.account) == (wanted["name"], account) for zone in world.zones.values()):
+    if any((zone.name, zone.account) == (punycode(wanted["name"]), account) for zone in world.zones.values()):
         raise CloudflareError(400, 1061, f"{wanted['name']} already exists")
     return world.add_zone(wanted["name"], account, status="pending").body(), None
 

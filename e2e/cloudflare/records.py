@@ -59,8 +59,15 @@ def normal(fields: Mapping[str, JsonValue], domain: str, plan: Plan, identifier:
     return record | _content(type_, fields)
 
 
+def punycode(name: str) -> str:
+    """Return a name as records have it: always in Punycode. Source: the API schema."""
+    return ".".join(
+        label if label.isascii() else f"xn--{label.encode('punycode').decode()}" for label in name.split(".")
+    )
+
+
 def _name(name: str, domain: str) -> str:
-    name = name.lower().removesuffix(".")
+    name = punycode(name.lower().removesuffix("."))
     if name in {"@", domain}:
         return domain
     return name if name.endswith(f".{domain}") else f"{name}.{domain}"

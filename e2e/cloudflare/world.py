@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from pydantic import JsonValue
 
 from e2e.cloudflare.errors import CloudflareError
-from e2e.cloudflare.records import DATES, PLANS, Plan, Record, new_id, normal
+from e2e.cloudflare.records import DATES, PLANS, Plan, Record, new_id, normal, punycode
 
 WINDOW = 300
 
@@ -26,7 +26,7 @@ class Token:
 
 @dataclass(slots=True)
 class Zone:
-    """A zone with its records by id."""
+    """A zone with its records by id. `name` is in Punycode, as in the names of its records."""
 
     name: str
     account: str
@@ -36,11 +36,16 @@ class Zone:
     type: str = "full"
     records: dict[str, Record] = field(default_factory=dict)
 
+    @property
+    def listed_name(self) -> str:
+        """The name in lists and their filter: Unicode. Source: cloudflare/cloudflare-go#347."""
+        return ".".join(map(_unicode, self.name.split(".")))
+
     def body(self) -> dict[str, JsonValue]:
         """Return the zone as it is listed, with all fields that the API schema requires."""
         return {
             "id": self.id,
-            "name": self.name,
+            "name": self.listed_name,
             "status": self.status,
             "type": self.type,
             "name_servers": ["ada.ns.cloudflare.com", "bob.ns.cloudflare.com"],
@@ -89,8 +94,8 @@ class World:
         return self.tokens[text]
 
     def add_zone(self, name: str, account: str, plan: str = "", status: str = "active") -> Zone:
-        """Make a zone."""
-        zone = Zone(name, account, PLANS.get(plan, self.plan), self.ids(), status=status)
+        """Make a zone; its name may be in Unicode or in Punycode."""
+        zone = Zone(punycode(name), account, PLANS.get(plan, self.plan), self.ids(), status=status)
         self.zones[zone.id] = zone
         return zone
 
@@ -108,3 +113,10 @@ class World:
             began, used = now, 0
         self._window = (began, used + 1)
         return self.requests - used - 1, max(1, round(began + WINDOW - now))
+
+
+def _unicode(label: str) -> str:
+    try:
+        return label[4:].encode().decode("punycode") if label.startswith("xn--") else label
+    except UnicodeError:
+        return label

@@ -51,3 +51,13 @@ async def test_a_list_that_fails_leaves_the_last_one(monkeypatch: pytest.MonkeyP
         assert found.ready.is_true
         assert "zones could not be listed" in found.ready.message
         assert [one.id for one in found.status.zones] == [zone.id]
+
+
+@pytest.mark.parametrize("domain", ["example.com", "xn--bcher-kva.example.com", "bücher.example.com"])
+async def test_zones_are_listed_in_punycode_and_chosen_in_either_form(domain: str) -> None:
+    async with setting() as here:
+        here.world.add_token(TOKEN, ACCOUNT)
+        here.world.add_zone("bücher.example.com", ACCOUNT)
+
+        status = (await here.adapter.check(discovering(domain))).status
+        assert [one.name for one in status.zones] == ["xn--bcher-kva.example.com"]

@@ -91,3 +91,14 @@ async def test_a_domain_without_mail_has_a_null_mx() -> None:
     await here.publish(no_mail)
     here.world.check_programmed(no_mail)
     assert [(record["priority"], record["content"]) for record in here.cf.zone.records.values()] == [(0, ".")]
+
+
+async def test_a_zone_that_is_listed_in_unicode_is_adopted_by_its_name_in_punycode() -> None:
+    here = await adopted(OTHER_PROVIDER, domain="xn--bcher-kva.example.com")
+    assert here.cf.zone.body()["name"] == "bücher.example.com"
+    await here.publish(a("@"), a("www"))
+    here.world.check_programmed(a("@"), a("www"))
+    assert {record["name"] for record in here.cf.zone.records.values()} == {
+        "xn--bcher-kva.example.com",
+        "www.xn--bcher-kva.example.com",
+    }

@@ -281,3 +281,29 @@ async def test_ns_records_at_the_apex_are_not_listed_but_keep_the_zone_from_bein
     with pytest.raises(ServiceError) as raised:
         await cf.service.delete_zone(cf.zone.id)
     assert raised.value.failure is Failure.ZONE_NOT_EMPTY
+
+
+@pytest.mark.parametrize(
+    ("domain", "listed"),
+    [
+        ("xn--bcher-kva.example", "bücher.example"),
+        ("xn--fa-hia.example", "faß.example"),
+        ("xn--138h.example", "😺.example"),
+        ("xn--e1afmkfd.xn--p1ai", "пример.рф"),
+        ("xn--99999999.example", "xn--99999999.example"),
+    ],
+)
+async def test_a_zone_has_its_name_in_punycode_however_it_is_listed(domain: str, listed: str) -> None:
+    cf = without_sockets()
+    created = (await cf.service.create_zone(domain, "token")).zone
+    assert cf.world.zones[created.id].body()["name"] == listed
+    assert created.domain == domain
+    assert await cf.service.zone(created.id) == created
+    assert await cf.service.zones_of(domain) == (created,)
+
+
+async def test_a_zone_is_also_found_if_the_filter_takes_only_punycode(monkeypatch: pytest.MonkeyPatch) -> None:
+    cf = without_sockets()
+    zone = cf.world.add_zone("faß.example", ACCOUNT)
+    monkeypatch.setattr(type(zone), "listed_name", property(lambda each: each.name))
+    assert [found.id for found in await cf.service.zones_of("xn--fa-hia.example")] == [zone.id]
