@@ -1,7 +1,8 @@
 """What Cloudflare's error codes mean: one table. Pure.
 
 There is no complete official list. What stands here comes from the published API schema, the documentation and reports
-of users; an unknown code counts by its HTTP status. Messages of ours hold no ids, tokens or account names.
+of users. An unknown code counts by its HTTP status, and the call is tried again later: its cause may pass. Messages of
+ours hold no ids, tokens or account names.
 """
 
 import re
@@ -19,7 +20,14 @@ QUOTA = 81045
 _ZONE_UNKNOWN = frozenset({1001, 7000, 7003})
 _BAD_TOKEN = frozenset({1000, 6003, 6111, 9103, 9106})
 _DENIED = frozenset({9109, 10000, 10001})
-_TOO_MANY_ZONES = frozenset({1105})
+_NO_NEW_ZONE = {
+    1061: (Failure.CONFLICT, "a zone of this name exists already, perhaps one that is partial, secondary or moved"),
+    1105: (Failure.LIMIT_EXCEEDED, "Cloudflare blocks this domain for three hours after too many attempts to add it"),
+    1118: (Failure.LIMIT_EXCEEDED, "the account has too many zones that are pending, that is, not delegated yet"),
+}
+_BAD_CONTENT = frozenset({9000, 9002, 9004, 9005, 9006, 9007, 9015, 9021, 9100})
+"""Only an edit solves these. Codes that depend on the plan or on other records, such as 9300 for tags, are not here."""
+_WORKER = 81062
 _GONE = frozenset({81044})
 _IN_THE_WAY = {
     81053: "an A, AAAA or CNAME record is in the way",
@@ -29,9 +37,10 @@ _IN_THE_WAY = {
     81057: "the same record exists already",
     81058: "the same record exists already",
 }
-OF_RECORDS = frozenset(map(str, (*_GONE, *_IN_THE_WAY, QUOTA)))
+OF_RECORDS = frozenset(map(str, (*_GONE, *_IN_THE_WAY, *_BAD_CONTENT, _WORKER, QUOTA)))
 """Codes, as `ServiceError` has them, that a batch is refused with for its records and never for its size."""
 _FULL = "the zone is full: its Cloudflare plan allows no more records (error 81045, record quota exceeded)"
+_NOT_A_TOKEN = "Cloudflare does not accept the API token: it is mistyped, expired, revoked or a global API key"  # noqa: S105 — a message
 _SECRETS = re.compile(r"\b[0-9a-f]{32}\b|\b[A-Za-z0-9_-]{37,}\b|\S+@\S+")
 
 
@@ -63,6 +72,9 @@ class ApiProblem(msgspec.Struct, frozen=True):
 def call_error(status: int, problems: Sequence[ApiProblem], *, in_zone: bool) -> ServiceError:
     """Return what an error answer means; `in_zone`: the call was for one zone."""
     code = problems[0].code if problems else 0
+    if not in_zone and code in _NO_NEW_ZONE:
+        failure, text = _NO_NEW_ZONE[code]
+        return ServiceError(failure, f"{text} (error {code})", str(code))
     codes = {problem.code for problem in problems}
     unknown = in_zone and (codes & _ZONE_UNKNOWN or (status == HTTPStatus.NOT_FOUND and not codes))
     denied = codes & _DENIED or status in {HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN}
@@ -73,19 +85,19 @@ def call_error(status: int, problems: Sequence[ApiProblem], *, in_zone: bool) ->
             Failure.UNAVAILABLE,
             f"Cloudflare had an internal error (HTTP {status})",
         ),
-        (codes & _BAD_TOKEN, Failure.ACCESS_DENIED, f"Cloudflare does not accept the API token (error {code})"),
+        (codes & _BAD_TOKEN, Failure.ACCESS_DENIED, f"{_NOT_A_TOKEN} (error {code})"),
         (unknown, Failure.NO_SUCH_ZONE, "the zone does not exist in this account"),
         (denied, Failure.ACCESS_DENIED, _denied(code, in_zone=in_zone)),
-        (codes & _TOO_MANY_ZONES, Failure.LIMIT_EXCEEDED, f"the account may have no more zones (error {code})"),
         (True, Failure.INVALID_REQUEST, said(problems, status)),
     )
     return next(ServiceError(failure, message, str(code)) for applies, failure, message in cases if applies)
 
 
 def _denied(code: int, *, in_zone: bool) -> str:
+    causes = "has expired, was revoked or has an IP address filter that excludes this cluster"
     if in_zone:
-        return f"the API token may not do this in the zone, or the zone is gone (error {code})"
-    return f"the API token lacks a permission, has expired or was revoked (error {code})"
+        return f"the zone is gone, or the API token lacks a permission for this zone, {causes} (error {code})"
+    return f"the API token lacks a permission, {causes} (error {code})"
 
 
 def batch_error(
@@ -111,7 +123,8 @@ def _refusal(problem: ApiProblem, key: RecordKey | None) -> Refusal:
     cause, message = _words(problem)
     code = problem.innermost.code
     name, type_ = (key.name, key.type) if key else ("", "")
-    return Refusal(name, type_, cause, message, conflict=code in _IN_THE_WAY, about_one=not key and code != QUOTA)
+    conflict = code in _IN_THE_WAY or code == _WORKER
+    return Refusal(name, type_, cause, message, conflict=conflict, about_one=not key and code != QUOTA)
 
 
 def _words(problem: ApiProblem) -> tuple[Cause, str]:
@@ -122,7 +135,9 @@ def _words(problem: ApiProblem) -> tuple[Cause, str]:
         return Cause.STALE, f"a record was deleted at Cloudflare meanwhile (error {code})"
     if code in _IN_THE_WAY:
         return Cause.STALE, f"{_IN_THE_WAY[code]} (error {code})"
-    return Cause.MALFORMED, said((problem,), HTTPStatus.BAD_REQUEST)
+    if code == _WORKER:
+        return Cause.OTHER, f"this name is the custom domain of a Worker; remove it there (error {code})"
+    return Cause.MALFORMED if code in _BAD_CONTENT else Cause.OTHER, said((problem,), HTTPStatus.BAD_REQUEST)
 
 
 def said(problems: Sequence[ApiProblem], status: int) -> str:

@@ -83,6 +83,9 @@ def _create_zone(world: World, call: Call) -> Reply:
         raise CloudflareError(403, 9109, "Unauthorized to access requested resource")
     if any((zone.name, zone.account) == (punycode(wanted["name"]), account) for zone in world.zones.values()):
         raise CloudflareError(400, 1061, f"{wanted['name']} already exists")
+    if sum((zone.account, zone.status) == (account, "pending") for zone in world.zones.values()) >= world.pending_zones:
+        # The code is from users' reports, the status is assumed.
+        raise CloudflareError(400, 1118, "You have exceeded the limit for adding zones. Please activate some zones.")
     return world.add_zone(wanted["name"], account, status="pending").body(), None
 
 

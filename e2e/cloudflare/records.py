@@ -144,12 +144,20 @@ def check_neighbours(record: Record, others: Collection[Record], domain: str) ->
     same = [other for other in others if all(other.get(k) == record.get(k) for k in ("type", "content", "priority"))]
     if same:
         raise CloudflareError(400, 81058, "An identical record already exists.")
+    if type_ in _HOSTS and any(map(_is_worker, others)):
+        raise CloudflareError(400, 81062, "A DNS record managed by Workers already exists on that host.")
     if type_ == "CNAME" and types & _HOSTS:
         raise CloudflareError(400, 81053, "An A, AAAA, or CNAME record with that host already exists.")
     if type_ in {"A", "AAAA"} and "CNAME" in types:
         raise CloudflareError(400, 81054, "A CNAME record with that host already exists.")
     if record["name"] != domain:
         _check_delegation(type_, types)
+
+
+def _is_worker(record: Record) -> bool:
+    """Whether this is how a Worker's custom domain is listed. Source: DNSControl/dnscontrol#4907."""
+    meta = record["meta"]
+    return record["content"] == "100::" and isinstance(meta, dict) and meta.get("read_only") is True
 
 
 def _check_delegation(type_: JsonValue, others: set[JsonValue]) -> None:

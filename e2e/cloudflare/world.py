@@ -74,6 +74,8 @@ class World:
     requests: int = 1200
     per_page: int = 5000
     """The longest page; who asks for more gets this many."""
+    pending_zones: int = 50
+    """How many zones of an account may wait for their delegation. Source: "Add multiple sites via automation"."""
     points: bool = False
     """Whether errors of a batch say which operation failed."""
     monotonic: Callable[[], float] = time.monotonic

@@ -5,13 +5,16 @@ from datetime import timedelta
 
 import pytest
 
+from e2e.cloudflare.errors import CloudflareError
 from e2e.cloudflare.records import Record
+from e2e.cloudflare.world import PLANS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone
 from libdnsapi.testing.items import a, cname, item, leaving, txt
 from tests.cloudflare_controller.builders import ACCOUNT, DIALECT, DOMAIN, Cloudflare, without_sockets
 
 OTHER_PROVIDER: Record = {"name": "@", "type": "NS", "content": "ns1.example.net"}
+WORKER: Record = {"name": "app", "type": "AAAA", "content": "100::", "proxied": True, "meta": {"read_only": True}}
 DS: Record = {"type": "DS", "data": {"key_tag": 2371, "algorithm": 13, "digest_type": 2, "digest": "AB" * 32}}
 
 
@@ -102,3 +105,65 @@ async def test_a_zone_that_is_listed_in_unicode_is_adopted_by_its_name_in_punyco
         "xn--bcher-kva.example.com",
         "www.xn--bcher-kva.example.com",
     }
+
+
+async def test_a_name_of_a_worker_is_a_conflict_until_the_worker_is_removed() -> None:
+    here = await adopted(WORKER)
+    app = a("app", ttl=None, options={"ttl": "Auto", "proxied": True})
+    await here.publish(app, a("www"))
+    assert here.world.all_programmed() == {"app": "False ProviderConflict", "www": "True Programmed"}
+    assert "Worker" in here.world.message("app")
+    here.cf.zone.records = {key: one for key, one in here.cf.zone.records.items() if one["type"] == "A"}
+    await here.world.pass_time(timedelta(minutes=15))
+    here.world.check_programmed(app, a("www"))
+
+
+async def test_an_unknown_refusal_is_tried_again_slowly() -> None:
+    here = await adopted()
+    here.cf.world.faults.extend([("change_records", CloudflareError(400, 4711, "Not today."))] * 100)
+    await here.publish(a("www"))
+    for _ in range(60):
+        await here.world.pass_time(timedelta(minutes=1))
+    assert "Not today (error 4711)" in here.world.message("www")
+    assert 2 < here.cf.world.calls["change_records"] < 20
+    here.cf.world.faults.clear()
+    await here.world.pass_time(timedelta(minutes=15))
+    here.world.check_programmed(a("www"))
+
+
+async def test_tags_are_published_once_the_plan_has_them() -> None:
+    here = await adopted()
+    here.cf.zone.plan = PLANS["free"]
+    tagged = a("www", options={"tags": ["team:dns"]})
+    await here.publish(tagged)
+    assert here.world.programmed("www") == "False ProviderInvalidRequest"
+    here.cf.zone.plan = PLANS["pro"]
+    await here.world.pass_time(timedelta(minutes=15))
+    here.world.check_programmed(tagged)
+
+
+async def test_content_that_cloudflare_calls_invalid_is_sent_only_once() -> None:
+    here = await adopted()
+    here.cf.world.faults.append(("change_records", CloudflareError(400, 9007, "Content for CNAME record is invalid.")))
+    await here.publish(cname("www"))
+    await here.world.pass_time(timedelta(hours=1))
+    assert here.world.programmed("www") == "False ProviderInvalidRequest"
+    assert here.cf.world.calls["change_records"] == 1
+
+
+@pytest.mark.parametrize(("code", "says"), [(1105, "three hours"), (1118, "pending"), (4711, "Not today")])
+async def test_a_refused_zone_is_tried_again_slowly(code: int, says: str) -> None:
+    cf = without_sockets()
+    if code == 1118:
+        cf.world.pending_zones = 0
+    else:
+        cf.world.faults.extend([("create_zone", CloudflareError(400, code, "Not today."))] * 100)
+    world = await TestedZone.begin(ProviderSetup(DIALECT, cf.service, "example.net"))
+    for _ in range(60):
+        await world.pass_time(timedelta(minutes=1))
+    assert says in world.zone_message()
+    assert 2 < cf.world.calls["create_zone"] < 20
+    cf.world.pending_zones = 1
+    cf.world.faults.clear()
+    await world.pass_time(timedelta(minutes=15))
+    assert world.zone_condition() == "True Programmed"

@@ -27,6 +27,10 @@ KEY = RecordKey("www.example.com", "A")
         (404, 81044, True, Failure.INVALID_REQUEST),
         (400, 1001, False, Failure.INVALID_REQUEST),
         (400, 1105, False, Failure.LIMIT_EXCEEDED),
+        (403, 1105, False, Failure.LIMIT_EXCEEDED),
+        (400, 1118, False, Failure.LIMIT_EXCEEDED),
+        (429, 1118, False, Failure.LIMIT_EXCEEDED),
+        (400, 1061, False, Failure.CONFLICT),
         (400, 12345, True, Failure.INVALID_REQUEST),
     ],
 )
@@ -44,6 +48,11 @@ def test_codes_count_whatever_status_they_come_with(status: int, code: int, in_z
         (ApiProblem(81056, "…"), Failure.BATCH_REFUSED, Cause.STALE, True, "NS"),
         (ApiProblem(81057, "…"), Failure.BATCH_REFUSED, Cause.STALE, True, "exists already"),
         (ApiProblem(81058, "…"), Failure.BATCH_REFUSED, Cause.STALE, True, "exists already"),
+        (ApiProblem(81062, "…"), Failure.BATCH_REFUSED, Cause.OTHER, True, "Worker"),
+        (ApiProblem(4711, "New rule."), Failure.BATCH_REFUSED, Cause.OTHER, False, "says: New rule .error 4711"),
+        (ApiProblem(1004, "DNS Validation Error"), Failure.BATCH_REFUSED, Cause.OTHER, False, "1004"),
+        (ApiProblem(9300, "Quota of tags."), Failure.BATCH_REFUSED, Cause.OTHER, False, "Quota of tags"),
+        (ApiProblem(9007, "Bad target."), Failure.BATCH_REFUSED, Cause.MALFORMED, False, "Bad target"),
         (ApiProblem(81045, "…"), Failure.LIMIT_EXCEEDED, Cause.OTHER, False, "the zone is full.*81045.*quota"),
         (
             ApiProblem(1004, "DNS Validation Error", (ApiProblem(9005, "Content must be a valid IPv4 address."),)),
@@ -78,3 +87,19 @@ def test_messages_show_no_ids_tokens_or_people() -> None:
     text = f"Zone {'0a' * 16} of joe@example.com with {'Ab1_' * 10}\x1b[2J is bad"
     message = call_error(400, (ApiProblem(1, text),), in_zone=True).message
     assert message == "Cloudflare says: Zone [hidden] of [hidden] with [hidden]\\x1b[2J is bad (error 1)"
+
+
+@pytest.mark.parametrize(
+    ("status", "code", "in_zone", "causes"),
+    [
+        (401, 1000, False, ["mistyped", "expired", "revoked", "global API key"]),
+        (403, 9109, False, ["permission", "expired", "revoked", "IP address filter"]),
+        (403, 10000, True, ["permission for this zone", "expired", "IP address filter", "zone is gone"]),
+        (400, 1105, False, ["too many attempts", "three hours"]),
+        (400, 1118, False, ["too many zones", "pending"]),
+        (400, 1061, False, ["exists already", "partial"]),
+    ],
+)
+def test_a_message_names_the_real_causes(status: int, code: int, in_zone: bool, causes: list[str]) -> None:
+    message = call_error(status, (ApiProblem(code, "words"),), in_zone=in_zone).message
+    assert [cause for cause in (*causes, f"(error {code})") if cause not in message] == []
