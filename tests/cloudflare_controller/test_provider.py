@@ -25,6 +25,7 @@ ROOT = Path(__file__).parents[2]
 FILE = ROOT / "charts/dnsapi/charts/cloudflare/files/provider.yaml"
 REFERENCE: JsonValue = {"name": CLOUDFLARE_PROVIDER, "version": "v1alpha1"}
 ID = "0123456789abcdef0123456789abcdef"
+TUNNEL = "00000000-0000-0000-0000-000000000000.cfargotunnel.com"
 AUTO: JsonObject = {"ttl": "Auto"}
 PROXIED: JsonObject = {"ttl": "Auto", "proxied": True}
 TXT: JsonObject = {"spec__type": "TXT", "spec__a": None, "spec__txt": {"values": ["x"]}}
@@ -96,6 +97,31 @@ def test_admission_takes_what_the_controller_can_write(
     elif "adoption" not in expected and "adoption" not in spec:
         with pytest.raises(UnwritableError):
             CloudflareDialect().desired(item, "example.com")
+
+
+@pytest.mark.parametrize(
+    ("name", "target", "options", "told"),
+    [
+        ("app", TUNNEL, AUTO, "is a Cloudflare Tunnel"),
+        ("app", TUNNEL, {**AUTO, "proxied": False}, "is a Cloudflare Tunnel"),
+        ("app", TUNNEL, PROXIED, ""),
+        ("app", "x.notcfargotunnel.com", AUTO, ""),
+        ("_acme-challenge", "x.example.net", PROXIED, "hides the CNAME"),
+        ("_acme-challenge.www", "x.example.net", PROXIED, "hides the CNAME"),
+        ("s1._domainkey", "x.example.net", PROXIED, "hides the CNAME"),
+        ("_acme-challenge", "x.example.net", AUTO, ""),
+        ("acme-challenge", "x.example.net", PROXIED, ""),
+    ],
+)
+def test_a_cname_that_cannot_work_is_admitted_with_a_warning(
+    name: str, target: str, options: JsonObject, told: str, cloudflare: Snapshot
+) -> None:
+    changes = {**CNAME, "spec__name": name, "spec__cname": {"target": target}, "spec__ttl": None}
+    wanted = record_set(spec__provider=REFERENCE, spec__options=options, **changes)
+    answer = recordset.validate_spec(creation(wanted), cloudflare)
+    assert answer.allowed
+    assert len(answer.warnings) == bool(told)
+    assert told in "".join(answer.warnings)
 
 
 @pytest.mark.parametrize(
