@@ -2,8 +2,9 @@
 
 import sys
 from collections.abc import Iterable
+from dataclasses import replace
 
-from cloudflare_controller.records import AUTOMATIC, Mixed, attributes, attributes_of
+from cloudflare_controller.records import AUTOMATIC, Attributes, Mixed, attributes, attributes_of
 from cloudflare_controller.values import READERS
 from cloudflare_controller.zones import CloudflareZone
 from libdnsapi.api.cloudflare.payloads import (
@@ -60,6 +61,13 @@ class CloudflareDialect(ZoneFileDialect):
             raise UnwritableError(f"its values are longer than {LONGEST_CONTENT} characters in all")
         key = RecordKey(sys.intern(fqdn(item.name, domain)), item.type.value)
         return RecordSet(key, ttl, values, attributes(options))
+
+    def matches(self, desired: RecordSet, observed: RecordSet) -> bool:
+        """Whether both mean the same, however their values and tags are spelled."""
+        ours, theirs = desired.extra, observed.extra
+        if ours != theirs and isinstance(ours, Attributes) and isinstance(theirs, Attributes):
+            return ours.meaning == theirs.meaning and super().matches(desired, replace(observed, extra=ours))
+        return super().matches(desired, observed)
 
     def content(self, record_set: RecordSet) -> list[object]:
         """Return what a record set means, as JSON data."""
@@ -125,8 +133,8 @@ def _ttl(item: RecordSetItem, options: CloudflareRecordSetOptions) -> int:
 def _extra(record_set: RecordSet) -> list[object]:
     """Return TTL and attributes as they stand in digests: of each record, or once where they are the same."""
     if isinstance(record_set.extra, Mixed):
-        return [[ttl, *each] for ttl, each in record_set.extra.parts]
-    return [record_set.ttl, *attributes_of(record_set)]
+        return [[ttl, *each.in_digest] for ttl, each in record_set.extra.parts]
+    return [record_set.ttl, *attributes_of(record_set).in_digest]
 
 
 def _special(record_set: RecordSet) -> Iterable[str]:

@@ -6,12 +6,13 @@ A record is an object of its own with an id, TTL, comment and tags. All of one n
 
 import sys
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Hashable, Iterable
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
 import msgspec
 
+from cloudflare_controller.tags import distinct, in_digest, meaning
 from libdnsapi.api.cloudflare.payloads import CloudflareRecordSetOptions
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns.presentation import caa_parts, caa_text
@@ -45,11 +46,21 @@ class ApiRecord(msgspec.Struct, frozen=True):
 
 
 class Attributes(NamedTuple):
-    """What a record has beside content and TTL, as `RecordSet.extra`. Stored digests contain it in this order."""
+    """What a record has beside content and TTL, as `RecordSet.extra`."""
 
     proxied: bool = False
     comment: str = ""
     tags: tuple[str, ...] = ()
+
+    @property
+    def meaning(self) -> Hashable:
+        """Equal for attributes that Cloudflare treats as the same."""
+        return self.proxied, self.comment, frozenset(map(meaning, self.tags))
+
+    @property
+    def in_digest(self) -> list[object]:
+        """The attributes as stored digests contain them."""
+        return [self.proxied, self.comment, in_digest(self.tags)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,7 +109,7 @@ def attributes(source: ApiRecord | CloudflareRecordSetOptions) -> Attributes:
     """Return the attributes of a record or of options. Most have none and share one object."""
     if not (source.proxied or source.comment or source.tags):
         return PLAIN
-    return Attributes(bool(source.proxied), source.comment or "", tuple(sorted(source.tags or ())))
+    return Attributes(bool(source.proxied), source.comment or "", distinct(source.tags or ()))
 
 
 def attributes_of(record_set: RecordSet) -> Attributes:

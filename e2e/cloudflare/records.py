@@ -1,6 +1,7 @@
 """What a record must be like, and what may stand beside it. Pure, but for new ids."""
 
 import ipaddress
+import re
 import uuid
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
@@ -14,12 +15,13 @@ PROXIABLE = {"A", "AAAA", "CNAME"}
 DATES: Record = {"created_on": "2026-01-01T00:00:00Z", "modified_on": "2026-01-01T00:00:00Z"}
 """The API schema requires them. Our provider does not read them, so they never change."""
 _HOSTS = {"A", "AAAA", "CNAME"}
+_TAG = re.compile(r"[\w-]{1,32}(:[^\r\n]{0,100})?")
 _DS = ("key_tag", "algorithm", "digest_type", "digest")
 
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """What a zone may have."""
+    """What a zone may have. Sources: "Features and plans", "Batch record changes"."""
 
     name: str
     records: int
@@ -74,18 +76,28 @@ def _name(name: str, domain: str) -> str:
 
 
 def _comment(fields: Mapping[str, JsonValue], plan: Plan) -> str | None:
+    """Return the comment. Source: "Record attributes"; the codes are assumed."""
     comment = str(fields.get("comment") or "")
+    if "\n" in comment or "\r" in comment:
+        raise invalid(9208, "A comment cannot have a line break.")
     if len(comment) > plan.comment:
         raise invalid(9207, f"Comment is {len(comment)} characters long, exceeding the limit of {plan.comment}.")
     return comment or None
 
 
 def _tags(fields: Mapping[str, JsonValue], plan: Plan) -> list[JsonValue]:
+    """Return the tags. Source: "Record attributes"; the code for a wrong tag is assumed.
+
+    Repeated tags are dropped (octodns/octodns-cloudflare#85). Assumed: an empty value is listed without its colon.
+    """
     tags = fields.get("tags") or []
     if not isinstance(tags, list) or len(tags) > plan.tags:
         count = len(tags) if isinstance(tags, list) else 0
         raise invalid(9300, f"DNS record has {count} tags, exceeding the quota of {plan.tags}.")
-    return tags
+    if not all(_TAG.fullmatch(str(tag)) for tag in tags):
+        raise invalid(9301, "A tag is invalid.")
+    parts = (str(tag).partition(":") for tag in tags)
+    return list({(name.lower(), value): f"{name}:{value}" if value else name for name, _, value in parts}.values())
 
 
 def _content(type_: str, fields: Mapping[str, JsonValue]) -> Record:

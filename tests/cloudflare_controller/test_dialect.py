@@ -118,6 +118,27 @@ def test_options_are_a_part_of_the_content() -> None:
 
 
 @pytest.mark.parametrize(
+    ("written", "seen", "same"),
+    [
+        (["flag"], ("flag",), True),
+        (["flag", "flag2:x"], ("flag2:x", "flag:"), True),
+        (["flag:"], ("flag",), True),
+        (["a:b", "a:b", "flag", "flag:"], ("a:b", "flag"), True),
+        (["flag"], ("flag:x",), False),
+        (["a:b:"], ("a:b",), False),
+        (["team:DNS"], ("team:dns",), False),
+    ],
+)
+def test_tags_are_compared_by_what_they_mean(written: list[str], seen: tuple[str, ...], same: bool) -> None:
+    wanted = item("A", a={"addresses": ["192.0.2.1"]}, options={"tags": written})
+    assert agree(wanted, listed("A", "192.0.2.1", tags=seen)) is same
+
+
+def test_the_case_of_a_tags_name_does_not_matter() -> None:
+    assert DIALECT.matches(a("192.0.2.1", tags=["Team:DNS", "b"]), listed("A", "192.0.2.1", tags=("b", "team:DNS")))
+
+
+@pytest.mark.parametrize(
     ("wanted", "says"),
     [
         (item("A", ttl=30, a={"addresses": ["192.0.2.1"]}), "60 to 86400"),
@@ -128,7 +149,7 @@ def test_options_are_a_part_of_the_content() -> None:
         (item("TXT", ttl=None, txt={"values": ["x"]}, options={"proxied": True, **AUTO}), "options.proxied"),
         (item("A", a={"addresses": ["192.0.2.1"]}, options={"weight": 3}), "weight"),
         (item("A", a={"addresses": ["192.0.2.1"]}, options={"comment": "x" * 101}), "comment"),
-        (item("A", a={"addresses": ["192.0.2.1"]}, options={"tags": ["novalue"]}), "tags"),
+        (item("A", a={"addresses": ["192.0.2.1"]}, options={"tags": [":noname"]}), "tags"),
         (item("TXT", txt={"values": [f"{n}{'x' * 3999}" for n in range(3)]}), "8192"),
         (item("A"), "spec.a"),
     ],
@@ -198,6 +219,10 @@ def test_record_ids_are_shown_so_that_they_can_be_adopted() -> None:
             "9e6a6c30546935b1",
         ),
         (DIALECT.desired(item("CAA", caa={"records": [UMLAUT]}), DOMAIN), "02441c020aa3a7b7"),
+        (a("192.0.2.1", tags=["Team:DNS"]), "679d0ecca9e79ff8"),
+        (a("192.0.2.1", tags=["flag:"]), "f531c4d2ad91a069"),
+        (a("192.0.2.1", tags=["a:b", "a-b:c", "flag:", "flag2:x"]), "9340329dc9208103"),
+        (a("192.0.2.1", comment="two\nlines"), "7384291ca46ad4ef"),
         (listed("SRV", "1 2 3 x.example.net"), "95e627311328fc8c"),
     ],
 )

@@ -12,8 +12,10 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
+from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import compile_contract
 from libdnsapi.engine.adapter import UnwritableError
+from tests.cloudflare_controller.builders import a
 from tests.webhook.objects import creation, record_set, zone, zone_class
 from webhook.answer import message
 from webhook.validators import provider, recordset
@@ -70,7 +72,11 @@ def test_the_provider_passes_its_own_admission(document: JsonObject) -> None:
         ({"spec__options": {"comment": "x" * 101}}, "spec.options.comment"),
         ({"spec__options": {"tags": ["team:dns"] * 20}}, ""),
         ({"spec__options": {"tags": ["team:dns"] * 21}}, "spec.options.tags"),
-        ({"spec__options": {"tags": ["team"]}}, "spec.options.tags[0]"),
+        ({"spec__options": {"tags": ["team", "empty:", "url:https://example.com/ü", "A_b-1:x"]}}, ""),
+        ({"spec__options": {"tags": ["a:two\nlines"]}}, "spec.options.tags[0]"),
+        ({"spec__options": {"tags": [":value"]}}, "spec.options.tags[0]"),
+        ({"spec__options": {"tags": ["x" * 33]}}, "spec.options.tags[0]"),
+        ({"spec__options": {"comment": "für alle\t😺"}}, ""),
         ({"spec__options": {"weight": 1}}, "spec.options.weight"),
         ({"spec__adoption": {"recordIDs": [ID]}}, ""),
         ({"spec__adoption": {"recordIDs": []}}, "spec.adoption.recordIDs"),
@@ -97,6 +103,28 @@ def test_admission_takes_what_the_controller_can_write(
     elif "adoption" not in expected and "adoption" not in spec:
         with pytest.raises(UnwritableError):
             CloudflareDialect().desired(item, "example.com")
+
+
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        ({"comment": "two\nlines"}, "spec.options.comment must be one line"),
+        ({"comment": "from a block of YAML\n"}, "spec.options.comment must be one line"),
+        ({"comment": "two\rlines"}, "spec.options.comment must be one line"),
+        ({"tags": ["ok", "my tag:x"]}, "spec.options.tags must be"),
+        ({"tags": ["app.kubernetes.io/name:x"]}, "spec.options.tags must be"),
+        ({"tags": ["two\nlines:x"]}, "spec.options.tags must be"),
+    ],
+)
+def test_notes_that_cloudflare_refuses_are_not_admitted_but_stay_valid_where_they_are_stored(
+    options: JsonObject, expected: str, cloudflare: Snapshot
+) -> None:
+    wanted = record_set(spec__provider=REFERENCE, spec__options=options)
+    assert expected in message(recordset.validate_spec(creation(wanted), cloudflare).problems)
+    # Core checks stored objects against the schema in each pass, and against the rules only after an edit.
+    storage = cloudflare.contracts[CLOUDFLARE_PROVIDER].storage
+    assert storage.payload_problems(Target.RECORD_SET, {"options": options}) == ()
+    assert a("192.0.2.1", **options).values == ("192.0.2.1",)
 
 
 @pytest.mark.parametrize(

@@ -167,3 +167,21 @@ async def test_a_refused_zone_is_tried_again_slowly(code: int, says: str) -> Non
     cf.world.faults.clear()
     await world.pass_time(timedelta(minutes=15))
     assert world.zone_condition() == "True Programmed"
+
+
+async def test_a_record_with_a_tag_without_value_is_adopted() -> None:
+    here = await adopted({"name": "www", "type": "A", "content": "192.0.2.1", "tags": ["legacy", "team:dns"]})
+    www = a("www", options={"tags": ["team:dns", "legacy"]}, adoption={"recordIDs": list(here.cf.zone.records)})
+    await here.publish(www)
+    here.world.check_programmed(www)
+    assert here.cf.world.calls["change_records"] == 0
+
+
+@pytest.mark.parametrize("tags", [["flag"], ["flag:"], ["a:b", "a:b"], ["Team:x", "team:x"]])
+async def test_tags_that_cloudflare_lists_in_another_form_are_still_ours(tags: list[str]) -> None:
+    here = await adopted()
+    www = a("www", options={"tags": tags})
+    await here.publish(www)
+    here.world.check_programmed(www)
+    await here.publish(leaving(www))
+    assert here.contents() == []

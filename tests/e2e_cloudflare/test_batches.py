@@ -29,6 +29,7 @@ def after(*batches: dict[str, JsonValue], plan: Plan = PRO) -> Records:
         (record(), {"name": "www.example.com", "ttl": 300, "proxied": False}),
         (record(name="WWW.example.com."), {"name": "www.example.com"}),
         (record(name="@"), {"name": "example.com"}),
+        (record(tags=["a:", "a", "b:c:", "b:c:"]), {"tags": ["a", "b:c:"]}),
         (record(proxied=True), {"proxied": True, "ttl": 1}),
         (record("TXT", "v=spf1 -all"), {"content": '"v=spf1 -all"'}),
         (record("TXT", '"a" "b"'), {"content": '"a" "b"'}),
@@ -50,6 +51,9 @@ def test_records_are_stored_in_cloudflares_form(fields: Record, stored: Record) 
         (record("MX", "mail.example.com"), PRO, 9100),
         (record(tags=["a:b"]), FREE, 9300),
         (record(comment="x" * 101), FREE, 9207),
+        (record(comment="two\nlines"), PRO, 9208),
+        (record(tags=["my tag:x"]), PRO, 9301),
+        (record(tags=["a:two\rlines"]), PRO, 9301),
     ],
 )
 def test_a_wrong_record_is_refused_with_the_code_of_its_fault(fields: Record, plan: Plan, code: int) -> None:

@@ -25,7 +25,8 @@ _SHAPES: Mapping[str, tuple[str, str]] = {
     "aws-zone-type": ("public", "must be public: private hosted zones are not supported"),
     "cloudflare-account-id": (ID_PATTERN, ACCOUNT_ID_WORDS),
     "cloudflare-proxied": ("true|false", 'must be "true" or "false"'),
-    "cloudflare-record-comment": (r"(?s).{1,500}", "must have 1 to 500 characters"),
+    # The sources remove white space around the comment, such as the line break after a block of YAML.
+    "cloudflare-record-comment": (r"(?!\Z)\s*+[^\r\n]{0,500}+\s*+", "must be one line of 1 to 500 characters"),
     "rfc2136-host": _ANY,
     "rfc2136-port": (PORT_PATTERN, "must be a port such as 53"),
     "rfc2136-tsig-keyname": (KEY_NAME_PATTERN.replace("$", r"\.?"), "must be the name of the key at the server"),

@@ -8,7 +8,7 @@ from libdnsapi.api.route53.payloads import ClosedModel
 
 ID_PATTERN = "^[0-9a-f]{32}$"
 """The form of Cloudflare's ids for accounts, zones and records."""
-TAG_PATTERN = "^[^:]{1,32}:.{0,100}$"
+TAG_PATTERN = "^[^:]{1,32}(:.{0,100})?$"
 MAX_COMMENT = 100
 MAX_TAGS = 20
 ObjectID = Annotated[str, Field(pattern=ID_PATTERN)]
@@ -40,7 +40,7 @@ class CloudflareRecordSetOptions(ClosedModel):
     comment: str = Field(default="", max_length=MAX_COMMENT)
     """A note for people who read the records at Cloudflare."""
     tags: tuple[Annotated[str, Field(pattern=TAG_PATTERN)], ...] = Field(default=(), max_length=MAX_TAGS)
-    """Tags of the records, each written as name:value."""
+    """Tags of the records, each written as name or name:value."""
 
 
 class CloudflareRecordSetAdoption(ClosedModel):

@@ -176,6 +176,11 @@ def test_a_domain_filter_holds_domain_names(filters: JsonObject, told: str) -> N
             ["spec.config.rfc2136-tsig-secret-alg: must be hmac-sha256, hmac-sha384 or hmac-sha512"],
         ),
         ({"rfc2136-port": "dns"}, ["spec.config.rfc2136-port: must be a port such as 53"]),
+        ({"cloudflare-record-comment": "a block of YAML\n"}, []),
+        (
+            {"cloudflare-record-comment": "two\nlines"},
+            ["spec.config.cloudflare-record-comment: must be one line of 1 to 500 characters"],
+        ),
         ({"aws-prefer-cname": "yes"}, ['spec.config.aws-prefer-cname: must be "true" or "false"']),
         ({"aws-evaluate-target-health": ""}, ['spec.config.aws-evaluate-target-health: must be "true" or "false"']),
         (

@@ -92,7 +92,7 @@ spec:
                 comment:
                   type: string
                   maxLength: 100
-                  description: A note for people who read the records at Cloudflare. It changes no answer.
+                  description: One line for people who read the records at Cloudflare. It changes no answer.
                 tags:
                   type: array
                   maxItems: 20
@@ -100,8 +100,8 @@ spec:
                     Tags of the records at Cloudflare, which the free plan does not have. They change no answer.
                   items:
                     type: string
-                    pattern: "^[^:]{1,32}:.{0,100}$"
-                    description: One tag, written as name:value.
+                    pattern: "^[^:]{1,32}(:.{0,100})?$"
+                    description: One tag, written as name or name:value.
           adoption:
             openAPIV3Schema:
               type: object
@@ -158,6 +158,15 @@ spec:
               !has(self.spec.options) || !has(self.spec.options.proxied) || self.spec.options.proxied == false
               || has(self.spec.options.ttl)
             message: spec.options.proxied needs spec.options.ttl Auto, and no spec.ttl
+          # These two are rules and not patterns of the schema, so that stored RecordSets stay accepted.
+          - rule: >-
+              !has(self.spec.options) || !has(self.spec.options.comment)
+              || !self.spec.options.comment.matches('[\\r\\n]')
+            message: spec.options.comment must be one line; in YAML, write >- instead of | or >
+          - rule: >-
+              !has(self.spec.options) || !has(self.spec.options.tags)
+              || self.spec.options.tags.all(tag, tag.matches('^[\\pL\\pN_-]+(:|$)'))
+            message: spec.options.tags must be name or name:value; a name has only letters, digits, - and _
           - rule: >-
               !has(self.spec.adoption) || self.spec.adoption.recordIDs.all(one,
               self.spec.adoption.recordIDs.exists_one(other, other == one))
