@@ -54,9 +54,9 @@ async def call(
 
 
 async def pages(api: RestClient, request: ApiRequest, kind: type[ResultT]) -> AsyncIterator[ApiAnswer[ResultT]]:
-    """Yield the pages of a list, ordered by name."""
+    """Yield the pages of a list."""
     for page in count(1):
-        answer = await call(api, replace(request, query={**request.query, "order": "name", "page": str(page)}), kind)
+        answer = await call(api, replace(request, query={**request.query, "page": str(page)}), kind)
         yield answer
         if answer.result_info is None or answer.result_info.is_last:
             return

@@ -12,7 +12,7 @@ from libdnsapi.engine.rest.client import ApiRequest, RestClient
 async def discover(api: RestClient, account: str, wanted: ZoneDiscovery) -> tuple[tuple[DiscoveredZone, ...], bool]:
     """Return the zones that a Zone can adopt, and whether there are more than a status holds. Raises ServiceError."""
     found: dict[str, DiscoveredZone] = {}
-    query = {"account.id": account, "per_page": "50"}
+    query = {"account.id": account, "order": "name", "per_page": "50"}
     request = ApiRequest("ListZones", "GET", "/zones", query, priority=Priority.VERIFY)
     async for answer in pages(api, request, tuple[ApiZone, ...]):
         for zone in map(provider_zone, answer.result):

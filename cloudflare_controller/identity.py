@@ -6,7 +6,7 @@ from datetime import datetime
 
 import msgspec
 
-from cloudflare_controller.api import ResultT, call
+from cloudflare_controller.api import ResultT, call, pages
 from cloudflare_controller.discovery import discover
 from cloudflare_controller.service import CloudflareService, KnownZone
 from cloudflare_controller.settings import CloudflareSettings
@@ -86,8 +86,8 @@ class CloudflareIdentities(RestIdentities[CloudflareIdentity]):
         return CheckedCredentials(ready(message), status, token.expires_on)
 
 
-async def _get(api: RestClient, action: str, path: str, kind: type[ResultT], **query: str) -> ResultT:
-    return (await call(api, ApiRequest(action, "GET", path, query, priority=Priority.VERIFY), kind)).result
+async def _token(api: RestClient, path: str) -> Token:
+    return (await call(api, ApiRequest("VerifyToken", "GET", path, priority=Priority.VERIFY), Token)).result
 
 
 async def _as_user(answer: Awaitable[ResultT]) -> ResultT | None:
@@ -102,9 +102,9 @@ async def _as_user(answer: Awaitable[ResultT]) -> ResultT | None:
 
 async def _account(api: RestClient, wanted: str | None) -> Account | Verdict:
     """Return the account to act in, or why there is none. Without a list of accounts, the zones show some of them."""
-    listed = await _as_user(_get(api, "ListAccounts", "/accounts", tuple[Account, ...], per_page="50"))
-    zones = () if listed else await _get(api, "ListZones", "/zones", tuple[ApiZone, ...], per_page="50")
-    by_id = {account.id: account for account in listed or (zone.account for zone in zones)}
+    listed = await _as_user(_listed_accounts(api, wanted))
+    # A token that may not ask for accounts belongs to one, which any of its zones shows.
+    by_id = listed or await _accounts_of_zones(api, all_pages=listed is not None and wanted is None)
     if wanted is not None:
         if wanted in by_id or not listed:
             return by_id.get(wanted, Account(wanted))
@@ -118,8 +118,30 @@ async def _account(api: RestClient, wanted: str | None) -> Account | Verdict:
     return unready(Reason.PROVIDER_ACCESS_DENIED, text)
 
 
+async def _listed_accounts(api: RestClient, wanted: str | None) -> dict[str, Account]:
+    """Return the token's accounts by id, up to the page that has the wanted one."""
+    found: dict[str, Account] = {}
+    request = ApiRequest("ListAccounts", "GET", "/accounts", {"per_page": "50"}, priority=Priority.VERIFY)
+    async for answer in pages(api, request, tuple[Account, ...]):
+        found |= {account.id: account for account in answer.result}
+        if wanted in found:
+            break
+    return found
+
+
+async def _accounts_of_zones(api: RestClient, *, all_pages: bool) -> dict[str, Account]:
+    """Return the accounts of the token's zones by id."""
+    found: dict[str, Account] = {}
+    request = ApiRequest("ListZones", "GET", "/zones", {"order": "name", "per_page": "50"}, priority=Priority.VERIFY)
+    async for answer in pages(api, request, tuple[ApiZone, ...]):
+        found |= {zone.account.id: zone.account for zone in answer.result}
+        if not all_pages:
+            break
+    return found
+
+
 async def _verified(api: RestClient, account_id: str) -> Token:
     """Return what Cloudflare says of a token, whether it belongs to a user or to an account."""
-    if token := await _as_user(_get(api, "VerifyToken", "/user/tokens/verify", Token)):
+    if token := await _as_user(_token(api, "/user/tokens/verify")):
         return token
-    return await _get(api, "VerifyToken", f"/accounts/{account_id}/tokens/verify", Token)
+    return await _token(api, f"/accounts/{account_id}/tokens/verify")

@@ -90,7 +90,7 @@ class CloudflareService(RestService):
 
     async def _list(self, zone_id: str, priority: Priority, name: str = "") -> tuple[RecordSet, ...]:
         """Return all record sets, or those of a name. Raises if they change between two pages."""
-        query = {"per_page": str(PER_PAGE)} | ({"name.exact": name} if name else {})
+        query = {"order": "name", "per_page": str(PER_PAGE)} | ({"name.exact": name} if name else {})
         path = f"/zones/{zone_id}/dns_records"
         request = ApiRequest("ListRecords", "GET", path, query, zone=zone_id, priority=priority)
         answers = [answer async for answer in pages(self.api, request, tuple[ApiRecord, ...])]

@@ -63,13 +63,18 @@ def _verified(token: Token) -> Reply:
 def _list_accounts(world: World, call: Call) -> Reply:
     if call.token.owned:
         raise CloudflareError(400, 1001, "List accounts endpoint does not support account owned tokens.")
+    if "order" in call.query:
+        # The schema has no such parameter here. Assumed: it is refused.
+        raise CloudflareError(400, 1002, "Invalid query parameter: order")
     found: list[JsonValue] = [{"id": i, "name": world.accounts[i], "type": "standard"} for i in call.token.accounts]
-    return _paged(found, call, 50)
+    return _paged(found if call.token.reads_accounts else [], call, 50)
 
 
 def _list_zones(world: World, call: Call) -> Reply:
     name, account = call.query.get("name", ""), call.query.get("account.id", "")
     zones = [zone for zone in world.zones.values() if zone.account in call.token.accounts]
+    if call.query.get("order") == "name":
+        zones.sort(key=lambda zone: zone.listed_name)
     found: list[JsonValue] = [
         zone.body() for zone in zones if name in {"", zone.listed_name} and account in {"", zone.account}
     ]

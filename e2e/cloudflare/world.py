@@ -15,13 +15,15 @@ WINDOW = 300
 
 @dataclass(slots=True)
 class Token:
-    """An API token. `owned`: it belongs to an account and not to a user; `verifiable` tokens have these fields."""
+    """An API token. `owned`: it belongs to an account and not to a user."""
 
     accounts: tuple[str, ...]
     id: str = field(default_factory=new_id)
     status: str = "active"
     expires_on: str = ""
     owned: bool = False
+    reads_accounts: bool = True
+    """False: a token with only permissions for zones. Assumed: its list of accounts is empty."""
 
 
 @dataclass(slots=True)

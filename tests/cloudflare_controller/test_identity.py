@@ -113,6 +113,39 @@ async def test_of_several_accounts_the_spec_names_one() -> None:
         assert (await here.check("c" * 32)).ready.reason == "AccountMismatch"
 
 
+async def test_an_account_is_found_on_any_page() -> None:
+    async with setting() as here:
+        accounts = [f"{number:032x}" for number in range(120)]
+        here.world.add_token(TOKEN, *accounts)
+        assert "acts in 120 accounts" in (await here.check()).ready.message
+        assert (await here.check(OTHER)).ready.reason == "AccountMismatch"
+        here.world.calls.clear()
+        found = await here.check(accounts[60])
+        assert found.ready.is_true
+        assert (found.status.account.id, found.status.account.name) == (accounts[60], "Account 61")
+        assert here.world.calls["list_accounts"] == 2, "the list is read only as far as needed"
+
+
+async def test_without_a_list_of_accounts_all_zones_show_whether_there_is_a_second_one() -> None:
+    async with setting() as here:
+        here.world.add_token(TOKEN, ACCOUNT, OTHER).reads_accounts = False
+        for number in range(60):
+            here.world.add_zone(f"a{number}.example", ACCOUNT)
+        assert (await here.check()).status.account.id == ACCOUNT
+        here.world.add_zone("z.example", OTHER)
+        assert (await here.check()).ready.reason == "AccountMismatch"
+        assert (await here.check(OTHER)).status.account.id == OTHER
+
+
+async def test_one_page_of_zones_shows_the_account_that_a_token_belongs_to() -> None:
+    async with setting() as here:
+        here.world.add_token(TOKEN, ACCOUNT, owned=True)
+        for number in range(60):
+            here.world.add_zone(f"a{number}.example", ACCOUNT)
+        assert (await here.check()).status.account.id == ACCOUNT
+        assert here.world.calls["list_zones"] == 1
+
+
 async def test_an_unknown_token_is_denied() -> None:
     async with setting() as here:
         with pytest.raises(ServiceError, match="does not accept the API token") as raised:

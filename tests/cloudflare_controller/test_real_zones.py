@@ -185,3 +185,14 @@ async def test_tags_that_cloudflare_lists_in_another_form_are_still_ours(tags: l
     here.world.check_programmed(www)
     await here.publish(leaving(www))
     assert here.contents() == []
+
+
+async def test_a_partial_zone_is_neither_adopted_nor_changed() -> None:
+    cf = without_sockets()
+    cf.zone.type = "partial"
+    world = await TestedZone.begin(ProviderSetup(DIALECT, cf.service, adoption={"zoneID": cf.zone.id}))
+    await world.set_items(a("www"))
+    await world.run()
+    assert world.zone_condition() == "False ExternalResourceMismatch"
+    assert "partial" in world.zone_message()
+    assert cf.zone.records == {}
