@@ -1,4 +1,4 @@
-"""A batch: deletions, patches, puts and creations in this order, all or none."""
+"""A batch: deletions, patches, puts and creations in this order, all or none. Source: "Batch record changes"."""
 
 from collections.abc import Callable, Iterable, Mapping
 
@@ -59,6 +59,7 @@ def _carry_out(section: str, operation: dict[str, JsonValue], records: Records, 
     fields = {**before, **operation} if section == "patches" else operation
     record = normal(fields, domain, plan, identifier)
     if before and before["type"] != record["type"]:
+        # Assumed.
         raise CloudflareError(400, 81059, "The type of a record cannot be changed.")
     check_neighbours(record, [other for other in records.values() if other["name"] == record["name"]], domain)
     records[identifier] = record

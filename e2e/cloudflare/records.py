@@ -39,7 +39,10 @@ def new_id() -> str:
 
 
 def normal(fields: Mapping[str, JsonValue], domain: str, plan: Plan, identifier: str) -> Record:
-    """Return a record as it is stored and listed; raises CloudflareError."""
+    """Return a record as it is stored and listed; raises CloudflareError.
+
+    Source of fields and limits: the API schema. The codes are from users' reports.
+    """
     type_, ttl, proxied = str(fields.get("type", "")), fields.get("ttl") or 1, bool(fields.get("proxied"))
     if not isinstance(ttl, int) or (ttl != 1 and not 60 <= ttl <= 86400):
         raise invalid(9021, "Invalid TTL. Must be between 60 and 86400 seconds, or 1 for Automatic.")
