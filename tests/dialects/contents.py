@@ -33,7 +33,9 @@ def _body(field: str, values: st.SearchStrategy[object]) -> st.SearchStrategy[di
 
 
 def _caa(values: st.SearchStrategy[str]) -> st.SearchStrategy[dict[str, object]]:
-    tags = st.sampled_from(["issue", "iodef"]) | st.text(string.ascii_lowercase + string.digits, min_size=1, max_size=15)
+    tags = st.sampled_from(["issue", "iodef"]) | st.text(
+        string.ascii_lowercase + string.digits, min_size=1, max_size=15
+    )
     return _body("records", _some(st.fixed_dictionaries({"flags": st.integers(0, 255), "tag": tags, "value": values})))
 
 

@@ -61,7 +61,9 @@ def through_route53(desired: RecordSet) -> Trip:
 
 def through_dns(desired: RecordSet) -> Trip:
     message = dns.message.Message(id=1)
-    message.answer.append(dns.rrset.from_text(f"{desired.key.name}.", desired.ttl, "IN", desired.key.type, *desired.values))
+    message.answer.append(
+        dns.rrset.from_text(f"{desired.key.name}.", desired.ttl, "IN", desired.key.type, *desired.values)
+    )
     (rrset,) = dns.message.from_wire(message.to_wire(want_shuffle=False)).answer
     key = RecordKey(rrset.name.to_text(omit_final_dot=True), rrset.rdtype.name)
     return RecordSet(key, rrset.ttl, tuple(rdata.to_text() for rdata in rrset)), rrset
