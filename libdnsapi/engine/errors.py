@@ -3,7 +3,7 @@
 A raw error of an SDK or library never leaves its adapter.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import StrEnum
 
 
@@ -78,7 +78,8 @@ class ServiceError(Exception):
     """A failed call. `message` and `refusals` contain no account ids, request ids, secrets or SDK text.
 
     `forbidden`: the provider knows the caller but denies this request; it may allow others. `step` is the index of the
-    failed step in a chain of credentials, None for any other call.
+    failed step in a chain of credentials, None for any other call. `advice` says what to do and follows the message
+    after a semicolon. None selects the general advice for this kind of failure, and "" means no advice.
 
     This class is not frozen, because Python's context managers assign `__traceback__`.
     """
@@ -89,6 +90,7 @@ class ServiceError(Exception):
     refusals: tuple[Refusal, ...] = ()
     step: int | None = None
     forbidden: bool = False
+    advice: str | None = field(default=None, kw_only=True)
 
     def __str__(self) -> str:
         """Return the message, which is safe to show."""

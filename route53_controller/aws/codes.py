@@ -114,6 +114,8 @@ _DENIED_MESSAGES = {
     "RequestTimeTooSkewed": "the request's time was refused: check the clock of the node",
     "OptInRequired": "the account is not signed up for this service",
 }
+_GRANT = "grant it in the IAM policy of the identity's role or user"
+_NOT_ABOUT_IAM = frozenset({"RequestExpired", "RequestTimeTooSkewed", "OptInRequired"})
 _ACTION = re.compile(r"\b(?:route53|sts|iam):[A-Z][A-Za-z]+")
 
 _WORD = re.compile(r"(?<![^\s'\"\[(])[^\s'\"\[(),\]]+(?=[\s'\",\])]|$)")
@@ -180,10 +182,8 @@ def error_from_response(
     if failure is Failure.ZONE_NOT_EMPTY and "Key Signing Key" in text:
         message = "the hosted zone still has DNSSEC key signing keys"
     if failure is Failure.ACCESS_DENIED:
-        message = _denied_message(code, text, operation)
-    elif not message:
-        message = sanitised(text, own_names) or f"{operation} was refused"
-    return ServiceError(failure, message, code, forbidden=code in FORBIDDEN_CODES)
+        return _denied(code, text, operation)
+    return ServiceError(failure, message or sanitised(text, own_names) or f"{operation} was refused", code)
 
 
 def listed_messages(messages: object, own_names: Collection[str] = ()) -> tuple[str, ...]:
@@ -239,6 +239,12 @@ def _unknown_failure(response: Mapping[str, object]) -> Failure:
     if isinstance(status, int) and status >= HTTPStatus.INTERNAL_SERVER_ERROR:
         return Failure.UNAVAILABLE
     return Failure.INVALID_REQUEST
+
+
+def _denied(code: str, text: str, operation: str) -> ServiceError:
+    message, forbidden = _denied_message(code, text, operation), code in FORBIDDEN_CODES
+    advice = _GRANT if forbidden else "" if code in _NOT_ABOUT_IAM else "check the identity's IAM credentials"
+    return ServiceError(Failure.ACCESS_DENIED, message, code, forbidden=forbidden, advice=advice)
 
 
 def _denied_message(code: str, text: str, operation: str) -> str:

@@ -253,7 +253,7 @@ IN_THE_FIELD = [
             "resource: arn:aws:route53:::change/C06400651MBI4Q3GLGAHH because no identity-based policy allows it",
         ),
         "ProviderAccessDenied",
-        "AWS denied route53:GetChange; grant it",
+        "AWS denied route53:GetChange; grant it in the IAM policy",
     ),
     (
         "cert-manager/cert-manager#668",
@@ -280,3 +280,14 @@ def test_what_aws_says_in_the_field_ends_as_a_reason_and_words_that_say_what_to_
     assert consequence(error).reason == reason, report
     assert told in failure_message(error)
     assert "111122223333" not in failure_message(error)
+
+
+@pytest.mark.parametrize(
+    ("code", "message"),
+    [
+        ("RequestTimeTooSkewed", "The request's time was refused: check the clock of the node"),
+        ("ExpiredToken", "The credentials have expired; check the identity's IAM credentials"),
+    ],
+)
+def test_only_a_missing_permission_gets_the_advice_to_grant_it(code: str, message: str) -> None:
+    assert failure_message(error_from_response(answer(code, "no"), "route53:GetChange")) == message
