@@ -7,7 +7,7 @@ its error is heeded.
 
 import asyncio
 import struct
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 
@@ -47,12 +47,12 @@ class RefusedError(Exception):
 
 
 class KeyRefusedError(ServiceError):
-    """The server does not know the key, or has another secret or algorithm for it."""
+    """The server does not know the key, or has another secret or algorithm for it. PowerDNS: or another time."""
 
     def __init__(self) -> None:
         """Say so."""
-        message = "the DNS server does not accept the TSIG key: its name, algorithm or secret is another there"
-        super().__init__(Failure.ACCESS_DENIED, message)
+        advice = "compare its name, algorithm and secret with the server's, and check the clocks of server and node"
+        super().__init__(Failure.ACCESS_DENIED, "the DNS server does not accept the TSIG key", advice=advice)
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,16 +88,20 @@ async def connected(server: Server) -> AsyncIterator[ServerConnection]:
         writer.close()
 
 
-async def ask(server: Server, query: dns.message.Message, wire: bytes | None = None) -> dns.message.Message:
-    """Send a signed message and return the answer, whose signature is valid; `wire` is the message where it is encoded.
+async def ask(
+    server: Server, query: dns.message.Message, permit: Callable[[], None] = lambda: None
+) -> dns.message.Message:
+    """Send a signed message and return the answer, whose signature is valid. `permit` is called right before it goes.
 
     Raises RefusedError for a code other than NOERROR. Raises ServiceError: UNKNOWN_OUTCOME where the message may have
     arrived without a usable answer, ACCESS_DENIED where the key is not accepted.
     """
     async with connected(server) as connection:
+        wire = await asyncio.to_thread(query.to_wire)
+        permit()
         try:
             async with asyncio.timeout(ANSWER_SECONDS):
-                await connection.send(query.to_wire() if wire is None else wire)
+                await connection.send(wire)
                 answer = await connection.receive()
         except (OSError, EOFError):
             raise ServiceError(Failure.UNKNOWN_OUTCOME, "the DNS server did not answer in time") from None
@@ -118,9 +122,8 @@ def read(wire: bytes, query: dns.message.Message) -> dns.message.Message:
 def failure(error: dns.exception.DNSException, wire: bytes) -> ServiceError | RefusedError:
     """Return what it means that an answer is not accepted."""
     if isinstance(error, dns.tsig.PeerBadTime | dns.tsig.BadTime):
-        return ServiceError(
-            Failure.ACCESS_DENIED, "the clocks of the DNS server and of this controller differ by minutes"
-        )
+        message = "the clocks of the DNS server and of this controller differ by minutes"
+        return ServiceError(Failure.ACCESS_DENIED, message, advice="correct the time on the server or on the node")
     if isinstance(error, dns.tsig.PeerError):
         return KeyRefusedError()
     rcode = Rcode(wire[_RCODE_OCTET] & _RCODE_BITS) if len(wire) >= _HEADER_OCTETS else Rcode.NOERROR

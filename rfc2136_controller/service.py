@@ -4,25 +4,26 @@ import asyncio
 from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
+from functools import partial
 from hashlib import sha256
 
 import dns.flags
 import dns.message
 import dns.name
 import dns.rrset
+import dns.update
 from dns.rcode import Rcode
 from dns.rdatatype import RdataType
+from dns.serial import Serial
 
 from libdnsapi.engine.adapter import NameChange, Page, Priority, ProviderZone, RecordSet, Service
 from libdnsapi.engine.errors import Failure, ServiceError
-from rfc2136_controller import updates
+from rfc2136_controller.contents import ZoneContent
 from rfc2136_controller.exchange import KeyRefusedError, RefusedError, Server, ask
 from rfc2136_controller.transfers import ZoneCopy
+from rfc2136_controller.updating import ZoneUpdate
 
-_UNMET = frozenset({Rcode.YXDOMAIN, Rcode.YXRRSET, Rcode.NXRRSET, Rcode.NXDOMAIN})
-"""What a server answers where a prerequisite does not hold."""
 VIEW_DIGITS = 12
-_FORBIDDEN = frozenset({Rcode.REFUSED, Rcode.NOTAUTH})
 
 
 Watch = Callable[[str], AbstractContextManager[None]]
@@ -105,10 +106,15 @@ class Rfc2136Service(Service):
         return found
 
     async def page(self, zone_id: str, start: Hashable = None, *, priority: Priority = Priority.USER) -> Page:
-        """Return all record sets: there is one page. It is transferred anew where that is not for a mere comparison."""
-        del start
-        copy = await self._read(self._domain(zone_id), whole=priority is not Priority.DRIFT)
-        return Page(await asyncio.to_thread(copy.record_sets))
+        """Return all record sets in one page. This is always an AXFR: an edit can leave the serial as it was."""
+        del start, priority
+        content = await self._read(self._domain(zone_id), whole=True)
+        return Page(await asyncio.to_thread(content.record_sets))
+
+    async def catch_up(self, zone_id: str) -> Page:
+        """Return all record sets after a change of the serial. Only the differences are transferred, if possible."""
+        content = await self._read(self._domain(zone_id))
+        return Page(await asyncio.to_thread(content.record_sets))
 
     async def look_up(
         self, zone_id: str, names: Collection[str], known: int, goes_on: Callable[[], bool], priority: Priority
@@ -117,56 +123,44 @@ class Rfc2136Service(Service):
         del known, priority
         if not goes_on():
             return {}
-        copy = await self._read(self._domain(zone_id))
-        return await asyncio.to_thread(copy.of_names, names)
+        content = await self._read(self._domain(zone_id))
+        return await asyncio.to_thread(content.of_names, names)
 
-    async def _read(self, domain: str, *, whole: bool = False) -> ZoneCopy:
-        """Return a copy of the zone that has every change that was answered before this call."""
+    async def _read(self, domain: str, *, whole: bool = False) -> ZoneContent:
+        """Return the zone with every change that `server` had before this call."""
         copy = self.copies.setdefault(domain, ZoneCopy(domain))
         least = await self._serial(domain) if self.source != self.server else None
         try:
             with self.watch("Transfer"):
-                await copy.refresh(self.source, whole=whole)
+                content = await copy.refresh(self.source, whole=whole)
         except RefusedError:
             await self._serial(domain)  # says so where the zone or the key is the reason
             message = "the DNS server refuses zone transfers with the TSIG key"
-            raise ServiceError(Failure.ACCESS_DENIED, message) from None
-        if least is not None and copy.serial != least:
+            raise ServiceError(Failure.ACCESS_DENIED, message, advice=ALLOW_TRANSFERS) from None
+        if least is not None and not Serial(content.soa.serial) >= least:  # serials wrap around (RFC 1982)
             message = "the server that zones are transferred from does not have the latest changes yet"
             raise ServiceError(Failure.UNAVAILABLE, message)
-        return copy
+        return content
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
         """Change all names, or none where one is not as it was read."""
         domain = self._domain(zone_id)
-        update, wire = await asyncio.to_thread(self._encoded, domain, batch)
-        self.permit()
-        try:
-            with self.watch("Update"):
-                await ask(self.server, update, wire)
-        except RefusedError as error:
-            raise await self._refusal(domain, batch, error) from None
+        read, check_zone = partial(self._read, domain), partial(self._serial, domain)
+        await ZoneUpdate(domain, self.server.key, batch, self._send, read, check_zone).run()
         return ""
 
-    def _encoded(self, domain: str, batch: Sequence[NameChange]) -> tuple[dns.message.Message, bytes]:
-        update = updates.message(domain, batch, self.server.key)
-        return update, update.to_wire()
-
-    async def _refusal(self, domain: str, batch: Sequence[NameChange], error: RefusedError) -> ServiceError:
-        """Find out why an update was refused; raises ServiceError where that has nothing to do with it."""
-        if error.rcode in _UNMET:
-            standing = (await self._read(domain)).of_names({change.name for change in batch})
-            refusals = updates.stale(batch, standing)
-            return ServiceError(Failure.BATCH_REFUSED, "the zone has changed since it was read", str(error), refusals)
-        await self._serial(domain)
-        if error.rcode in _FORBIDDEN:
-            return ServiceError(Failure.ACCESS_DENIED, UPDATE_REFUSED, str(error), forbidden=True)
-        return ServiceError(Failure.BATCH_REFUSED, f"the DNS server refuses this update ({error})", str(error))
+    async def _send(self, update: dns.update.UpdateMessage) -> Rcode:
+        self.permit()  # and again after the wait for a connection
+        try:
+            with self.watch("Update"):
+                await ask(self.server, update, self.permit)
+        except RefusedError as error:
+            return error.rcode
+        return Rcode.NOERROR
 
 
 NOT_SERVED = "the DNS server has no authority over this zone, or shows it to other keys only"
-
-UPDATE_REFUSED = "the DNS server refuses this update: by its policy for the TSIG key, or by its rules for host names"
+ALLOW_TRANSFERS = "allow them at the server: allow-transfer (BIND), acl (Knot DNS) or TSIG-ALLOW-AXFR (PowerDNS)"
 
 
 def _no_answer(error: RefusedError) -> ServiceError:
@@ -174,5 +168,5 @@ def _no_answer(error: RefusedError) -> ServiceError:
     if error.rcode == Rcode.NOTAUTH and not error.signed:
         return KeyRefusedError()
     if error.rcode == Rcode.SERVFAIL:
-        return ServiceError(Failure.UNAVAILABLE, "the DNS server cannot answer for this zone now")
+        return ServiceError(Failure.UNAVAILABLE, "the DNS server cannot answer for this zone now", advice="see its log")
     return ServiceError(Failure.NO_SUCH_ZONE, NOT_SERVED)

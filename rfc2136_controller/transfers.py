@@ -4,26 +4,19 @@ Messages are parsed in a thread, one at a time: ten thousand record sets take mo
 """
 
 import asyncio
-from collections.abc import Collection, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field
 
 import dns.exception
 import dns.message
-import dns.name
-import dns.node
-import dns.rdatatype
 import dns.tsig
 import dns.xfr
 import dns.zone
 from dns.rcode import Rcode
 
-from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
+from rfc2136_controller.contents import ZoneContent
 from rfc2136_controller.exchange import ANSWER_SECONDS, RefusedError, Server, connected, failure
-
-_SIGNING = frozenset({"RRSIG", "NSEC", "NSEC3", "NSEC3PARAM", "DNSKEY", "CDS", "CDNSKEY", "TYPE65534"})
-"""What a server that signs a zone adds by itself."""
 
 
 @dataclass(slots=True)
@@ -34,8 +27,8 @@ class ZoneCopy:
     zone: dns.zone.Zone | None = None
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
-    async def refresh(self, server: Server, *, whole: bool = False) -> None:
-        """Bring the copy up to date; with `whole`, transfer everything anew.
+    async def refresh(self, server: Server, *, whole: bool = False) -> ZoneContent:
+        """Bring the copy up to date and return it; with `whole`, transfer everything anew.
 
         Raises ServiceError, and RefusedError where the server refuses the transfer.
         """
@@ -44,7 +37,7 @@ class ZoneCopy:
                 # Without IXFR, with an older serial than ours, or with a journal that does not fit, everything is read.
                 with suppress(RefusedError, dns.exception.DNSException):
                     await self._transfer(server, self.zone)
-                    return
+                    return ZoneContent(self.zone.get_soa(), self.zone.nodes)
             zone = dns.zone.Zone(self.domain, relativize=False)
             self.zone = None
             try:
@@ -52,6 +45,7 @@ class ZoneCopy:
             except dns.exception.DNSException:
                 raise ServiceError(Failure.UNAVAILABLE, "the DNS server broke a zone transfer off") from None
             self.zone = zone
+            return ZoneContent(zone.get_soa(), zone.nodes)
 
     async def _transfer(self, server: Server, zone: dns.zone.Zone) -> None:
         query, serial = dns.xfr.make_query(zone, keyring=server.key)
@@ -68,23 +62,6 @@ class ZoneCopy:
                         done, context = await asyncio.to_thread(_take, answer, query, inbound, context)
                 except (OSError, EOFError):
                     raise ServiceError(Failure.UNAVAILABLE, "the DNS server broke a zone transfer off") from None
-
-    @property
-    def serial(self) -> int:
-        """The serial of the copy."""
-        if self.zone is None:
-            raise ServiceError(Failure.UNAVAILABLE, "the zone was not read yet")
-        return self.zone.get_soa().serial
-
-    def record_sets(self) -> tuple[RecordSet, ...]:
-        """Return all record sets."""
-        nodes = self.zone.nodes.items() if self.zone is not None else ()
-        return tuple(record_set for name, node in nodes for record_set in _of_node(_canonical(name), node))
-
-    def of_names(self, names: Collection[str]) -> dict[str, tuple[RecordSet, ...]]:
-        """Return the record sets of some names, () for one that has none."""
-        nodes = self.zone.nodes if self.zone is not None else {}
-        return {name: tuple(_of_node(name, nodes.get(dns.name.from_text(name)))) for name in names}
 
 
 def _take(
@@ -109,15 +86,3 @@ def _take(
     if message.rcode() != Rcode.NOERROR:
         raise RefusedError(message.rcode(), signed=message.had_tsig)
     return inbound.process_message(message), message.tsig_ctx
-
-
-def _canonical(name: dns.name.Name) -> str:
-    return name.to_text(omit_final_dot=True).lower()
-
-
-def _of_node(name: str, node: dns.node.Node | None) -> Iterable[RecordSet]:
-    for rdataset in node or ():
-        type_ = dns.rdatatype.to_text(rdataset.rdtype)
-        if type_ not in _SIGNING:
-            values = tuple(sorted(rdata.to_text() for rdata in rdataset))
-            yield RecordSet(RecordKey(name, type_), rdataset.ttl, values)

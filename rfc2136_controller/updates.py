@@ -4,15 +4,15 @@ All prerequisites hold or nothing is done (RFC 2136, 3.2). They do not look at T
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
 
 import dns.name
 import dns.tsig
 import dns.update
 
 from libdnsapi.dns.presentation import meaning
-from libdnsapi.engine.adapter import NameChange, RecordSet
+from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
 from libdnsapi.engine.dialect import CNAME
-from libdnsapi.engine.errors import Cause, Refusal
 from rfc2136_controller.sizes import OTHER_TYPES
 
 NEIGHBOURS = (
@@ -36,12 +36,30 @@ NEIGHBOURS = (
 assert len(NEIGHBOURS) <= OTHER_TYPES  # noqa: S101 — sizes count on it
 
 
-def message(domain: str, batch: Iterable[NameChange], key: dns.tsig.Key) -> dns.update.UpdateMessage:
+@dataclass(frozen=True, slots=True)
+class Terms:
+    """How the prerequisites differ from the exact ones."""
+
+    loose: frozenset[RecordKey] = frozenset()
+    """Record sets that only have to exist, whatever their values are."""
+    soa: str = ""
+    """The value that the zone's SOA must have. It protects the `loose` record sets."""
+
+    def loosens(self, change: NameChange) -> bool:
+        """Return True if one of the change's record sets only has to exist."""
+        return any(record_set.key in self.loose for record_set in change.before)
+
+
+EXACT = Terms()
+
+
+def message(
+    domain: str, batch: Sequence[NameChange], key: dns.tsig.Key, terms: Terms = EXACT
+) -> dns.update.UpdateMessage:
     """Return the message that makes a batch of changes, or none of them."""
-    update = dns.update.UpdateMessage(domain, keyring=key)
+    update = probe(domain, batch, key, terms)
     for change in batch:
         name = dns.name.from_text(change.name)
-        _require(update, name, change)
         for gone in change.before:
             update.delete(name, gone.key.type)
         for new in change.after:
@@ -49,10 +67,21 @@ def message(domain: str, batch: Iterable[NameChange], key: dns.tsig.Key) -> dns.
     return update
 
 
-def _require(update: dns.update.UpdateMessage, name: dns.name.Name, change: NameChange) -> None:
+def probe(domain: str, batch: Iterable[NameChange], key: dns.tsig.Key, terms: Terms) -> dns.update.UpdateMessage:
+    """Return a message with only the prerequisites of a batch. It changes nothing."""
+    update = dns.update.UpdateMessage(domain, keyring=key)
+    if terms.loose:
+        update.present(dns.name.from_text(domain), "SOA", terms.soa)
+    for change in batch:
+        _require(update, change, terms)
+    return update
+
+
+def _require(update: dns.update.UpdateMessage, change: NameChange, terms: Terms) -> None:
     """Demand that what was read stands as it was read, and that nothing new is in the way."""
+    name = dns.name.from_text(change.name)
     for standing in change.before:
-        update.present(name, standing.key.type, *standing.values)
+        update.present(name, standing.key.type, *(() if standing.key in terms.loose else standing.values))
     if not change.before and not change.beside:
         update.absent(name)
         return
@@ -68,22 +97,20 @@ def _absent_types(change: NameChange) -> list[str]:
     return sorted(wanted - known)
 
 
-def stale(batch: Sequence[NameChange], standing: Mapping[str, Collection[RecordSet]]) -> tuple[Refusal, ...]:
-    """Return the names whose prerequisites do not hold: the server says only that there is one."""
-    return tuple(
-        Refusal(change.name, type_, Cause.STALE, "what stands there has changed since it was read", conflict=True)
+def stale(batch: Sequence[NameChange], standing: Mapping[str, Collection[RecordSet]]) -> list[NameChange]:
+    """Return the changes whose prerequisites do not hold: the server says only that there is one."""
+    return [
+        change
         for change in batch
-        for type_ in _changed(change, {record_set.key.type: record_set for record_set in standing.get(change.name, ())})
-    )
+        if not _holds(change, {record_set.key.type: record_set for record_set in standing.get(change.name, ())})
+    ]
 
 
-def _changed(change: NameChange, standing: Mapping[str, RecordSet]) -> list[str]:
-    """Return the types of a change that must be read again."""
-    held = all(_same(before, standing.get(before.key.type)) for before in change.before)
-    empty = not change.before and not change.beside
-    if held and not (standing if empty else standing.keys() & set(_absent_types(change))):
-        return []
-    return list(dict.fromkeys(record_set.key.type for record_set in (*change.before, *change.after)))
+def _holds(change: NameChange, standing: Mapping[str, RecordSet]) -> bool:
+    if not change.before and not change.beside:
+        return not standing
+    same = all(_same(before, standing.get(before.key.type)) for before in change.before)
+    return same and standing.keys().isdisjoint(_absent_types(change))
 
 
 def _same(one: RecordSet, other: RecordSet | None) -> bool:

@@ -1,6 +1,14 @@
 """BIND: journals beside the zone files; IXFR from the journal."""
 
+from dataclasses import dataclass
+
+import dns.flags
+import dns.message
+import dns.opcode
+import dns.query
+
 from e2e.nameservers.server import HOST, NameServer
+from e2e.polling import eventually
 
 _OPTIONS = """key "{key.name}." {{ algorithm {key.algorithm}; secret "{key.secret}"; }};
 options {{
@@ -11,11 +19,15 @@ options {{
 }};
 controls {{ }};
 """
-_ZONE = 'zone "{zone}" {{ type primary; file "{zone}.zone"; allow-update {{ key "{key}."; }}; }};\n'
+_ZONE = 'zone "{zone}" {{ {role} {more} }};\n'
 
 
+@dataclass(slots=True)
 class Bind(NameServer):
     """named."""
+
+    zone_options: str = ""
+    """More statements for each zone."""
 
     @property
     def program(self) -> str:
@@ -26,11 +38,36 @@ class Bind(NameServer):
         """Write named.conf."""
         transfer = f'key "{self.key.name}."' if self.transfers else "none"
         text = _OPTIONS.format(key=self.key, folder=self.folder, port=self.port, host=HOST, transfer=transfer)
-        text += "".join(_ZONE.format(zone=zone, key=self.key.name) for zone in self.zones)
+        text += "".join(_ZONE.format(zone=zone, role=self._role(zone), more=self.zone_options) for zone in self.zones)
         (self.folder / "named.conf").write_text(text)
         return ["-g", "-c", f"{self.folder}/named.conf", "-n", "1"]
+
+    def _role(self, zone: str) -> str:
+        return f'type primary; file "{zone}.zone"; allow-update {{ key "{self.key.name}."; }};'
 
     def forget(self) -> None:
         """Remove the journals, and the zone files into which BIND may have copied them when it stopped."""
         for file in (*self.folder.glob("*.jnl"), *self.folder.glob("*.zone")):
             file.unlink()
+
+
+@dataclass(slots=True, kw_only=True)
+class BindSecondary(Bind):
+    """A secondary with the key of its primary. Nobody notifies it, so it lags until `catch_up`."""
+
+    primary: NameServer
+    forwards: bool = True
+    """Whether it forwards updates to the primary."""
+
+    def _role(self, zone: str) -> str:
+        del zone
+        source = f'{HOST} port {self.primary.port} key "{self.key.name}."'
+        senders = "any" if self.forwards else "none"
+        return f"type secondary; primaries {{ {source}; }}; allow-update-forwarding {{ {senders}; }};"
+
+    def catch_up(self, zone: str) -> None:
+        """Notify it, and wait until it has the primary's serial."""
+        notify = dns.message.make_query(zone, "SOA", flags=dns.flags.AA)
+        notify.set_opcode(dns.opcode.NOTIFY)
+        dns.query.tcp(notify, HOST, port=self.port, timeout=30)
+        eventually(lambda: self.serial(zone) == self.primary.serial(zone), what="a secondary with the latest serial")

@@ -2,8 +2,11 @@
 
 import sqlite3
 from contextlib import closing
+from dataclasses import dataclass, field
 
+import dns.rdata
 import dns.zone
+from dns.rdatatype import RdataType
 
 from e2e.nameservers.server import HOST, NameServer
 
@@ -42,11 +45,16 @@ zone-cache-refresh-interval=0
 cache-ttl=0
 query-cache-ttl=0
 negquery-cache-ttl=0
+enable-lua-records=yes
 """
 
 
+@dataclass(slots=True)
 class PowerDns(NameServer):
     """pdns_server."""
+
+    metadata: dict[str, str] = field(default_factory=dict)
+    """More metadata for each zone."""
 
     @property
     def program(self) -> str:
@@ -70,12 +78,21 @@ class PowerDns(NameServer):
         """Go back to the zone files."""
         (self.folder / "pdns.db").unlink()
 
+    def store(self, zone: str, name: str, type_: str, content: str) -> None:
+        """Add a record in exactly this spelling, as `pdnsutil load-zone` does. The serial stays."""
+        with closing(sqlite3.connect(self.folder / "pdns.db")) as database, database:
+            database.execute(
+                "INSERT INTO records (domain_id, name, type, content, ttl) "
+                "SELECT id, ?, ?, ?, 300 FROM domains WHERE name = ?",
+                (name, type_, content, zone),
+            )
+
     def _add(self, database: sqlite3.Connection, zone: str) -> None:
         cursor = database.execute("INSERT INTO domains (name, type) VALUES (?, 'NATIVE')", (zone,))
         read = dns.zone.from_file(str(self.folder / f"{zone}.zone"), zone, relativize=False)
         rows = []
         for name, ttl, rdata in read.iterate_rdatas():
-            content = rdata.to_text().removesuffix(".")
+            content = _stored(rdata)
             rows.append((cursor.lastrowid, name.to_text(omit_final_dot=True), rdata.rdtype.name, content, ttl))
         database.executemany("INSERT INTO records (domain_id, name, type, content, ttl) VALUES (?, ?, ?, ?, ?)", rows)
 
@@ -91,10 +108,16 @@ class PowerDns(NameServer):
         database.execute(
             "INSERT INTO tsigkeys (name, algorithm, secret) VALUES (?, ?, ?)", (key.name, key.algorithm, key.secret)
         )
-        kinds = {"TSIG-ALLOW-DNSUPDATE": key.name, "SOA-EDIT-DNSUPDATE": "INCREASE"}
+        kinds = {"TSIG-ALLOW-DNSUPDATE": key.name, "SOA-EDIT-DNSUPDATE": "INCREASE", **self.metadata}
         if self.transfers:
             kinds["TSIG-ALLOW-AXFR"] = key.name
         for kind, content in kinds.items():
             database.execute(
                 "INSERT INTO domainmetadata (domain_id, kind, content) SELECT id, ?, ? FROM domains", (kind, content)
             )
+
+
+def _stored(rdata: dns.rdata.Rdata) -> str:
+    """Return a value as `pdnsutil load-zone` stores it: names have no final dot."""
+    text = rdata.to_text()
+    return text.replace(". ", " ") if rdata.rdtype == RdataType.SOA else text.removesuffix(".")

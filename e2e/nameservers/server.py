@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import TypeVar
 
 import dns.exception
 import dns.message
@@ -108,6 +109,18 @@ class NameServer(ABC):
         self.stop()
         self.start()
 
+    def serial(self, zone: str) -> int:
+        """Return the serial of a zone."""
+        answer = dns.query.tcp(dns.message.make_query(zone, "SOA"), HOST, port=self.port, timeout=30)
+        return int(answer.answer[0][0].serial)
+
+    def load(self, zone: str, text: str) -> None:
+        """Start again from this zone file, as after an edit by hand. Other zones go back to their first version."""
+        self.stop()
+        self.forget()
+        (self.folder / f"{zone}.zone").write_text(text)
+        self.start()
+
     def _answers(self) -> bool:
         query = dns.message.make_query(self.zones[0] if self.zones else ".", "SOA")
         try:
@@ -117,8 +130,11 @@ class NameServer(ABC):
         return answer.rcode() != dns.rcode.SERVFAIL
 
 
+ServerT = TypeVar("ServerT", bound=NameServer)
+
+
 @contextmanager
-def running(server: NameServer) -> Iterator[NameServer]:
+def running(server: ServerT) -> Iterator[ServerT]:
     """Run a server for a while."""
     try:
         server.start()

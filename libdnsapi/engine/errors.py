@@ -6,6 +6,8 @@ A raw error of an SDK or library never leaves its adapter.
 from dataclasses import dataclass, field
 from enum import StrEnum
 
+from libdnsapi.api.reasons import Reason
+
 
 class Failure(StrEnum):
     """The kinds of failure that planning treats differently."""
@@ -80,6 +82,7 @@ class ServiceError(Exception):
     `forbidden`: the provider knows the caller but denies this request; it may allow others. `step` is the index of the
     failed step in a chain of credentials, None for any other call. `advice` says what to do and follows the message
     after a semicolon. None selects the general advice for this kind of failure, and "" means no advice.
+    `reason` likewise replaces the general reason in conditions, which tells people who must act.
 
     This class is not frozen, because Python's context managers assign `__traceback__`.
     """
@@ -91,6 +94,7 @@ class ServiceError(Exception):
     step: int | None = None
     forbidden: bool = False
     advice: str | None = field(default=None, kw_only=True)
+    reason: Reason | None = field(default=None, kw_only=True)
 
     def __str__(self) -> str:
         """Return the message, which is safe to show."""

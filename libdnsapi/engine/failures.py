@@ -1,7 +1,7 @@
 """The effect of each kind of failure on conditions and retries, as one table. Pure."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import StrEnum
 from types import MappingProxyType
 
@@ -90,7 +90,8 @@ CONSEQUENCES: Mapping[Failure, Consequence] = MappingProxyType(
 
 def consequence(error: ServiceError) -> Consequence:
     """Return the effect of a failed call. The table has an entry for every Failure."""
-    return CONSEQUENCES[error.failure]
+    general = CONSEQUENCES[error.failure]
+    return general if error.reason is None else replace(general, reason=error.reason)
 
 
 def failure_message(error: ServiceError) -> str:

@@ -7,9 +7,13 @@ import dns.query
 import dns.rcode
 import dns.tsig
 import dns.update
+import dns.xfr
+import dns.zone
 
 from e2e.nameservers.server import HOST, Key, NameServer
 from libdnsapi.engine.adapter import Priority, RecordSet
+from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
+from rfc2136_controller.dialect import Rfc2136Dialect
 from rfc2136_controller.exchange import Server
 from rfc2136_controller.service import Rfc2136Service
 from tests.rfc2136_controller.records import DOMAIN
@@ -44,3 +48,19 @@ def stranger(server: NameServer, name: str, type_: str, value: str, ttl: int = 6
     update = dns.update.UpdateMessage(DOMAIN, keyring=tsig(server.key))
     update.replace(dns.name.from_text(name), ttl, type_, value)
     assert dns.query.tcp(update, HOST, port=server.port, timeout=30).rcode() == dns.rcode.NOERROR
+
+
+def edit_by_hand(server: NameServer, name: str, address: str) -> None:
+    """Change the address of a name in the zone file and leave the serial as it is; "" removes the name."""
+    zone = dns.zone.Zone(DOMAIN, relativize=False)
+    query, _ = dns.xfr.make_query(zone, keyring=tsig(server.key))
+    dns.query.inbound_xfr(HOST, zone, query, port=server.port, lifetime=30)
+    serial = server.serial(DOMAIN)
+    zone.delete_node(f"{name}.")
+    server.load(DOMAIN, zone.to_text(relativize=False) + (f"{name}. 300 IN A {address}\n" if address else ""))
+    assert server.serial(DOMAIN) == serial
+
+
+async def zone_on(server: NameServer) -> TestedZone:
+    """Return a Zone that the engine serves on this server."""
+    return await TestedZone.open(ProviderSetup(dialect=Rfc2136Dialect(), service=service(server), domain=DOMAIN))

@@ -72,7 +72,8 @@ def failed(error: ServiceError) -> Verdict:
     reason = _REASONS.get(error.failure, Reason.RECONCILE_ERROR)
     if error.step is not None:  # the message already begins with the failed step
         return unready(reason if reason is Reason.PROVIDER_UNAVAILABLE else Reason.ASSUME_ROLE_FAILED, error.message)
-    return unready(reason, error.message[:1].upper() + error.message[1:])
+    said = error.message[:1].upper() + error.message[1:]
+    return unready(reason, f"{said}; {error.advice}" if error.advice else said)
 
 
 def plan(snapshot: IdentitySnapshot) -> IdentityPlan:

@@ -1,0 +1,42 @@
+"""What a transfer has shown of a zone, as the engine's record sets. Pure."""
+
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass
+
+import dns.name
+import dns.node
+import dns.rdatatype
+from dns.rdtypes.ANY.SOA import SOA
+
+from libdnsapi.engine.adapter import RecordKey, RecordSet
+
+_SIGNING = frozenset({"RRSIG", "NSEC", "NSEC3", "NSEC3PARAM", "DNSKEY", "CDS", "CDNSKEY", "TYPE65534"})
+"""What a server that signs a zone adds by itself."""
+
+
+@dataclass(frozen=True, slots=True)
+class ZoneContent:
+    """One version of a zone. Later transfers do not change it."""
+
+    soa: SOA
+    nodes: Mapping[dns.name.Name, dns.node.Node]
+
+    def record_sets(self) -> tuple[RecordSet, ...]:
+        """Return all record sets."""
+        return tuple(record_set for name, node in self.nodes.items() for record_set in _of_node(_canonical(name), node))
+
+    def of_names(self, names: Collection[str]) -> dict[str, tuple[RecordSet, ...]]:
+        """Return the record sets of some names, () for one that has none."""
+        return {name: tuple(_of_node(name, self.nodes.get(dns.name.from_text(name)))) for name in names}
+
+
+def _canonical(name: dns.name.Name) -> str:
+    return name.to_text(omit_final_dot=True).lower()
+
+
+def _of_node(name: str, node: dns.node.Node | None) -> Iterable[RecordSet]:
+    for rdataset in node or ():
+        type_ = dns.rdatatype.to_text(rdataset.rdtype)
+        if type_ not in _SIGNING:
+            values = tuple(sorted(rdata.to_text() for rdata in rdataset))
+            yield RecordSet(RecordKey(name, type_), rdataset.ttl, values)

@@ -1,0 +1,61 @@
+"""The errors for a refused update. A server answers with a code only, so each message lists the likely causes. Pure.
+
+The causes are those of BIND 9.18, Knot DNS 3.2 and PowerDNS 4.7.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from dns.rcode import Rcode
+
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine.adapter import NameChange
+from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
+
+CHANGED = "the record has changed since it was read"
+NOT_AS_TRANSFERRED = (
+    "its zone transfer does not show the record as the primary has it. Either a secondary lags behind, or PowerDNS "
+    "stores the record in another spelling: then enter it again with pdnsutil replace-rrset"
+)
+_FORBIDDEN = frozenset({Rcode.REFUSED, Rcode.NOTAUTH, Rcode.NOTIMP})
+_HOSTS = frozenset({"A", "AAAA", "MX"})
+
+
+def read_again(changes: Iterable[NameChange], message: str = CHANGED) -> ServiceError:
+    """Return the error for changes whose prerequisites failed. The engine reads their names again."""
+    refusals = tuple(
+        Refusal(change.name, type_, Cause.STALE, message, conflict=True)
+        for change in changes
+        for type_ in dict.fromkeys(record_set.key.type for record_set in (*change.before, *change.after))
+    )
+    return ServiceError(Failure.BATCH_REFUSED, "the zone has changed since it was read", refusals=refusals)
+
+
+def refused(code: Rcode, batch: Sequence[NameChange]) -> ServiceError:
+    """Return the error for an update that was certainly not applied, and not because of a prerequisite."""
+    if code == Rcode.SERVFAIL:
+        # One record set can be the cause. The engine searches a batch for it only if the error is a denial.
+        return ServiceError(
+            Failure.ACCESS_DENIED,
+            "the DNS server failed to store this update (SERVFAIL)",
+            code.name,
+            forbidden=True,
+            reason=Reason.PROVIDER_UNAVAILABLE,
+            advice="its operator finds the cause in the server's log. Often the server cannot write the zone's "
+            "journal, or the record has more values than BIND's max-records-per-type (default: 100)",
+        )
+    message = f"the DNS server refuses this update ({code.name})"
+    if code not in _FORBIDDEN:
+        return ServiceError(Failure.BATCH_REFUSED, message, code.name)
+    advice = f"the server's log says why. Likely causes: {', '.join(_causes(batch))}"
+    return ServiceError(Failure.ACCESS_DENIED, message, code.name, forbidden=True, advice=advice)
+
+
+def _causes(batch: Sequence[NameChange]) -> Iterator[str]:
+    new = [record_set for change in batch for record_set in change.after]
+    if any(each.key.type == "MX" for each in new):
+        yield "the mail server has no address in the zone or is a CNAME (check-integrity, check-mx)"
+    if any(each.key.type in _HOSTS and "_" in each.key.name + "".join(each.values) for each in new):
+        yield "a host name contains an underscore (check-names)"
+    yield "the zone is frozen (rndc thaw)"
+    yield "the server is a secondary"
+    yield "its update policy denies this to the TSIG key"
