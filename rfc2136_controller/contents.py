@@ -2,13 +2,17 @@
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
+from itertools import groupby
+from operator import itemgetter
 
 import dns.name
 import dns.node
+import dns.rdataset
 import dns.rdatatype
 from dns.rdtypes.ANY.SOA import SOA
 
 from libdnsapi.engine.adapter import RecordKey, RecordSet
+from rfc2136_controller import computed
 
 _SIGNING = frozenset({"RRSIG", "NSEC", "NSEC3", "NSEC3PARAM", "DNSKEY", "CDS", "CDNSKEY", "TYPE65534"})
 """What a server that signs a zone adds by itself."""
@@ -37,6 +41,15 @@ def _canonical(name: dns.name.Name) -> str:
 def _of_node(name: str, node: dns.node.Node | None) -> Iterable[RecordSet]:
     for rdataset in node or ():
         type_ = dns.rdatatype.to_text(rdataset.rdtype)
-        if type_ not in _SIGNING:
+        if rdataset.rdtype in computed.NAMES:
+            yield from _computed(name, rdataset)
+        elif type_ not in _SIGNING:
             values = tuple(sorted(rdata.to_text() for rdata in rdataset))
             yield RecordSet(RecordKey(name, type_), rdataset.ttl, values)
+
+
+def _computed(name: str, rdataset: dns.rdataset.Rdataset) -> Iterable[RecordSet]:
+    records = sorted({computed.describe(rdataset.rdtype, rdata.to_digestable()) for rdata in rdataset})
+    for type_, alike in groupby(records, key=itemgetter(0)):
+        values = tuple(value for _, value in alike)
+        yield RecordSet(RecordKey(name, type_), rdataset.ttl, values, foreign="the server computes its answers")

@@ -15,7 +15,8 @@ from libdnsapi.engine.adapter import (
     ZonePolicy,
 )
 from libdnsapi.engine.dialect import ZoneFileDialect, compact_digest, parsed
-from rfc2136_controller.sizes import MAX_MESSAGE, MAX_OWN, octets
+from rfc2136_controller.computed import competes
+from rfc2136_controller.sizes import MAX_MESSAGE, MAX_OWN, guarded_octets, octets
 
 
 class Rfc2136Dialect(ZoneFileDialect):
@@ -38,9 +39,13 @@ class Rfc2136Dialect(ZoneFileDialect):
         """Return 16 hex digits for what a record set means. They are stored: the same content has them for ever."""
         return compact_digest(self.content(record_set)[:-1])
 
+    def excludes(self, one: str, other: str) -> bool:
+        """Return True if one type is CNAME, or computes answers of the other type."""
+        return super().excludes(one, other) or competes(one, other) or competes(other, one)
+
     def load(self, record_sets: Iterable[RecordSet]) -> tuple[int, ...]:
         """Return how many octets of a message changes take."""
-        return (sum(map(octets, record_sets)),)
+        return (sum(map(guarded_octets, record_sets)),)
 
     def policy(self, parameters: JsonObject) -> ZonePolicy:
         """Read the parameters of a ZoneClass: zones are the server administrator's to make and to remove."""

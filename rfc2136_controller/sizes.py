@@ -4,6 +4,7 @@ Source: RFC 1035, 4.2.2 (a message over TCP has at most 65,535 octets) and 3.2.1
 """
 
 from libdnsapi.engine.adapter import RecordSet
+from rfc2136_controller.computed import ADDRESSES, GUARDED
 
 MAX_MESSAGE = 64_500
 """Octets of a message, without its header, zone and signature."""
@@ -23,3 +24,9 @@ def octets(record_set: RecordSet) -> int:
     data = sum(_RECORD + max(len(value) + 2, _LONGEST_FIXED) for value in record_set.values)
     conditions = OTHER_TYPES if record_set.key.type == "CNAME" else 2
     return owner + data + conditions * _RECORD
+
+
+def guarded_octets(record_set: RecordSet) -> int:
+    """Return `octets` plus the prerequisites against types that compute addresses."""
+    guarded = record_set.key.type in ADDRESSES or record_set.key.type == "CNAME"
+    return octets(record_set) + (len(GUARDED) * _RECORD if guarded else 0)

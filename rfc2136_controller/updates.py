@@ -13,6 +13,7 @@ import dns.update
 from libdnsapi.dns.presentation import meaning
 from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
 from libdnsapi.engine.dialect import CNAME
+from rfc2136_controller.computed import ADDRESSES, GUARDED, stored_type
 from rfc2136_controller.sizes import OTHER_TYPES
 
 NEIGHBOURS = (
@@ -44,6 +45,8 @@ class Terms:
     """Record sets that only have to exist, whatever their values are."""
     soa: str = ""
     """The value that the zone's SOA must have. It protects the `loose` record sets."""
+    private_types: bool = True
+    """Whether prerequisites may name private types."""
 
     def loosens(self, change: NameChange) -> bool:
         """Return True if one of the change's record sets only has to exist."""
@@ -86,14 +89,17 @@ def _require(update: dns.update.UpdateMessage, change: NameChange, terms: Terms)
         update.absent(name)
         return
     for type_ in _absent_types(change):
-        update.absent(name, type_)
+        if terms.private_types or type_ not in GUARDED:
+            update.absent(name, GUARDED.get(type_, type_))
 
 
 def _absent_types(change: NameChange) -> list[str]:
     """Return the types that must not stand at a name at which something stands."""
-    known = {record_set.key.type for record_set in (*change.before, *change.beside)}
+    known = {stored_type(record_set.key.type) for record_set in (*change.before, *change.beside)}
     new = {record_set.key.type for record_set in change.after}
     wanted = {*NEIGHBOURS, CNAME} if CNAME in new else {*new, CNAME} if new else set()
+    if CNAME in new or new & ADDRESSES:
+        wanted.update(GUARDED)
     return sorted(wanted - known)
 
 
@@ -110,7 +116,7 @@ def _holds(change: NameChange, standing: Mapping[str, RecordSet]) -> bool:
     if not change.before and not change.beside:
         return not standing
     same = all(_same(before, standing.get(before.key.type)) for before in change.before)
-    return same and standing.keys().isdisjoint(_absent_types(change))
+    return same and set(map(stored_type, standing)).isdisjoint(_absent_types(change))
 
 
 def _same(one: RecordSet, other: RecordSet | None) -> bool:

@@ -20,6 +20,7 @@ from rfc2136_controller.updates import EXACT, Terms, message, probe, stale
 
 _UNMET = frozenset({Rcode.YXDOMAIN, Rcode.YXRRSET, Rcode.NXRRSET, Rcode.NXDOMAIN})
 """What a server answers if a prerequisite does not hold."""
+_NOT_UNDERSTOOD = frozenset({Rcode.FORMERR, Rcode.NOTIMP})
 
 
 @dataclass(slots=True)
@@ -39,6 +40,9 @@ class ZoneUpdate:
     async def run(self) -> None:
         """Apply the whole batch, or raise ServiceError."""
         code = await self._update()
+        if code in _NOT_UNDERSTOOD:
+            self.terms = Terms(private_types=False)
+            code = await self._update()
         if code in _UNMET:
             self.terms = await self._other_terms()
             code = await self._update()

@@ -23,7 +23,12 @@ PREREQUISITES: list[tuple[str, NameChange, list[str]]] = [
     (
         "a change",
         replace(A, NEW_A),
-        ["www.example.test. 0 IN A 192.0.2.1", "www.example.test. NONE CNAME"],
+        [
+            "www.example.test. 0 IN A 192.0.2.1",
+            "www.example.test. NONE TYPE65401",
+            "www.example.test. NONE CNAME",
+            "www.example.test. NONE TYPE65402",
+        ],
     ),
     ("a deletion", replace(A), ["www.example.test. 0 IN A 192.0.2.1"]),
     (
