@@ -18,9 +18,9 @@ import dns.tsig
 from dns.rcode import Rcode
 
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.runtime._turns import stepped_aside
+from rfc2136_controller.network import Network
 
-DNS_PORT = 53
-CONNECT_SECONDS = 5.0
 ANSWER_SECONDS = 30.0
 _LENGTH = struct.Struct("!H")
 _HEADER_OCTETS = 12
@@ -34,6 +34,7 @@ class Server:
     host: str
     port: int
     key: dns.tsig.Key = field(repr=False)
+    network: Network = field(default_factory=Network, repr=False, compare=False)
 
 
 class RefusedError(Exception):
@@ -75,17 +76,13 @@ class ServerConnection:
 
 @asynccontextmanager
 async def connected(server: Server) -> AsyncIterator[ServerConnection]:
-    """Connect to a server; raises ServiceError UNAVAILABLE, in which case nothing was sent."""
-    try:
-        async with asyncio.timeout(CONNECT_SECONDS):
-            reader, writer = await asyncio.open_connection(server.host, server.port)
-    except OSError as error:  # TimeoutError is one, too
-        reason = "does not answer" if isinstance(error, TimeoutError) else "cannot be reached"
-        raise ServiceError(Failure.UNAVAILABLE, f"the DNS server {reason}") from None
-    try:
-        yield ServerConnection(reader, writer)
-    finally:
-        writer.close()
+    """Connect to a server. Other identities and zones go on meanwhile. Raises as `Network.open` does."""
+    async with stepped_aside(), server.network.limit((server.host, server.port, server.key.name)):
+        reader, writer = await server.network.open(server.host, server.port)
+        try:
+            yield ServerConnection(reader, writer)
+        finally:
+            writer.transport.abort()  # `close` would wait for a server that does not read
 
 
 async def ask(

@@ -12,15 +12,19 @@ import dns.tsig
 from dns.rcode import Rcode
 from dns.rdatatype import RdataType
 
+from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.identity import IdentityStatus
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
 from libdnsapi.api.rfc2136.identity import Rfc2136Identity, address
-from libdnsapi.api.verdicts import ready
+from libdnsapi.api.verdicts import ready, refused
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.identity.adapter import CheckedCredentials, IdentityAdapter
+from rfc2136_controller.allowed import AllowedServers
 from rfc2136_controller.exchange import KeyRefusedError, RefusedError, Server, ask
 from rfc2136_controller.metrics import Rfc2136Metrics
+from rfc2136_controller.network import ASK_FOR_IT, Network
 from rfc2136_controller.service import Rfc2136Service, Watch
 from rfc2136_controller.settings import Rfc2136Settings
 from rfc2136_controller.transfers import ZoneCopy
@@ -42,10 +46,18 @@ class Accounts(IdentityAdapter[Rfc2136Identity]):
 
     def __init__(self, settings: Rfc2136Settings, context: AdapterContext) -> None:
         """Start without any."""
-        del settings
+        self._network = Network(AllowedServers.parse(settings.allowed_servers), settings.workers)
+        self._limits = settings.transfer_limits
         self._context = context
         self._metrics = Rfc2136Metrics(context.registry)
         self._accounts: dict[ObjectKey, _Account] = {}
+
+    def refusal(self, identity: Rfc2136Identity) -> Verdict | None:
+        """Refuse a server that the settings do not allow. The addresses of a name are checked at each connection."""
+        for path, text in (("spec.server", identity.spec.server), ("spec.transferFrom", identity.spec.transfer_from)):
+            if text and not self._network.allowed.may_allow(*address(text)):
+                return refused(Reason.DENIED_BY_POLICY, f"The controller may not connect to {path}; {ASK_FOR_IT}")
+        return None
 
     async def check(self, identity: Rfc2136Identity) -> CheckedCredentials:
         """Ask the server something, signed with the key."""
@@ -69,13 +81,13 @@ class Accounts(IdentityAdapter[Rfc2136Identity]):
         tsig = identity.spec.tsig
         secret = self._context.secrets.read(identity, (tsig.secret_ref.key,), cleanup=cleanup)[tsig.secret_ref.key]
         key = dns.tsig.Key(dns.name.from_text(tsig.key_name), _octets(secret, identity), tsig.algorithm or ALGORITHM)
-        server = Server(*address(identity.spec.server), key)
-        source = Server(*address(identity.spec.transfer_from), key) if identity.spec.transfer_from else server
+        server = Server(*address(identity.spec.server), key, self._network)
+        source = Server(*address(identity.spec.transfer_from or identity.spec.server), key, self._network)
         account = self._accounts.get(identity.key)
         if account is None or account.name != identity.account:
             account = self._accounts[identity.key] = _Account(identity.account)
         return Rfc2136Service(
-            account.name, server, source, self._context.permit, self._watched(identity), account.copies
+            account.name, server, source, self._context.permit, self._watched(identity), account.copies, self._limits
         )
 
     def _watched(self, identity: Rfc2136Identity) -> Watch:

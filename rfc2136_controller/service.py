@@ -20,7 +20,7 @@ from libdnsapi.engine.adapter import NameChange, Page, Priority, ProviderZone, R
 from libdnsapi.engine.errors import Failure, ServiceError
 from rfc2136_controller.contents import ZoneContent
 from rfc2136_controller.exchange import KeyRefusedError, RefusedError, Server, ask
-from rfc2136_controller.transfers import ZoneCopy
+from rfc2136_controller.transfers import TransferLimits, ZoneCopy
 from rfc2136_controller.updating import ZoneUpdate
 
 VIEW_DIGITS = 12
@@ -43,6 +43,7 @@ class Rfc2136Service(Service):
     watch: Watch
     copies: dict[str, ZoneCopy] = field(default_factory=dict, repr=False)
     """By domain; shared by all services of an identity."""
+    limits: TransferLimits = field(default_factory=TransferLimits)
 
     async def account(self) -> str:
         """Return server and key."""
@@ -128,7 +129,7 @@ class Rfc2136Service(Service):
 
     async def _read(self, domain: str, *, whole: bool = False) -> ZoneContent:
         """Return the zone with every change that `server` had before this call."""
-        copy = self.copies.setdefault(domain, ZoneCopy(domain))
+        copy = self.copies.setdefault(domain, ZoneCopy(domain, self.limits))
         least = await self._serial(domain) if self.source != self.server else None
         try:
             with self.watch("Transfer"):

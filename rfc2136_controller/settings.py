@@ -4,13 +4,17 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import ClassVar
 
-from pydantic import Field
+from pydantic import Field, field_validator
 from pydantic_settings import SettingsConfigDict
 
 from libdnsapi.api.names import RFC2136_CONTROLLER, RFC2136_PROVIDER
-from libdnsapi.engine.settings import ControllerName, EngineSettings, ProviderName
+from libdnsapi.engine.settings import ControllerName, EngineSettings, Names, ProviderName
 from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
 from libdnsapi.runtime.settings import Duration
+from rfc2136_controller.allowed import AllowedServers
+from rfc2136_controller.transfers import TransferLimits
+
+_LIMITS = TransferLimits()
 
 
 class Rfc2136Settings(EngineSettings):
@@ -23,6 +27,25 @@ class Rfc2136Settings(EngineSettings):
     provider_name: ProviderName = RFC2136_PROVIDER
     serial_interval: Duration = Field(timedelta(seconds=30), ge=timedelta(seconds=1))
     """How often a zone's serial is asked for, to see edits of others; ZoneClasses with sharedWith Nobody go without."""
+    allowed_servers: Names = ()
+    """Servers that identities may name, such as ns1.example.net, *.example.net or 10.0.0.0/8:5353. Default: all."""
+    transfer_timeout: Duration = Field(_LIMITS.time, ge=timedelta(seconds=1))
+    """Timeout for one zone transfer."""
+    max_transfer_records: int = Field(_LIMITS.records, ge=1)
+    """Maximum number of records in one zone transfer."""
+    max_transfer_bytes: int = Field(_LIMITS.octets, ge=1)
+    """Maximum size of one zone transfer."""
+
+    @field_validator("allowed_servers")
+    @classmethod
+    def _are_servers(cls, entries: tuple[str, ...]) -> tuple[str, ...]:
+        AllowedServers.parse(entries)
+        return entries
+
+    @property
+    def transfer_limits(self) -> TransferLimits:
+        """The limits of one zone transfer."""
+        return TransferLimits(self.transfer_timeout, self.max_transfer_records, self.max_transfer_bytes)
 
     @property
     def zone_units(self) -> ZoneUnitSettings:

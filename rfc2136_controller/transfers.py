@@ -6,6 +6,7 @@ Messages are parsed in a thread, one at a time: ten thousand record sets take mo
 import asyncio
 from contextlib import suppress
 from dataclasses import dataclass, field
+from datetime import timedelta
 
 import dns.exception
 import dns.message
@@ -14,9 +15,35 @@ import dns.xfr
 import dns.zone
 from dns.rcode import Rcode
 
+from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.runtime._turns import stepped_aside
+from libdnsapi.runtime.options import duration_text
 from rfc2136_controller.contents import ZoneContent
-from rfc2136_controller.exchange import ANSWER_SECONDS, RefusedError, Server, connected, failure
+from rfc2136_controller.exchange import ANSWER_SECONDS, RefusedError, Server, ServerConnection, connected, failure
+
+BROKEN_OFF = "the DNS server broke a zone transfer off"
+_ANSWER_COUNT = slice(6, 8)
+"""Where the header of a message has the number of its records (RFC 1035, 4.1.1)."""
+
+
+@dataclass(frozen=True, slots=True)
+class TransferLimits:
+    """The limits of one transfer. Without them, a server could send for ever."""
+
+    time: timedelta = timedelta(minutes=5)
+    records: int = 200_000
+    octets: int = 32 << 20
+
+
+class TooLargeError(ServiceError):
+    """A transfer has passed a limit of size."""
+
+    def __init__(self, limit: str, option: str) -> None:
+        """Name the limit and its setting."""
+        message = f"the zone transfer has more than {limit}"
+        advice = f"ask the platform team to raise {option}, and the controller's memory"
+        super().__init__(Failure.LIMIT_EXCEEDED, message, advice=advice, reason=Reason.PROVIDER_UNAVAILABLE)
 
 
 @dataclass(slots=True)
@@ -24,44 +51,64 @@ class ZoneCopy:
     """What a zone holds, as it was transferred last."""
 
     domain: str
+    limits: TransferLimits = field(default_factory=TransferLimits)
     zone: dns.zone.Zone | None = None
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
+    records: int = 0
+    octets: int = 0
+    """Both count all transfers since the copy was empty, so that many IXFRs cannot pass the limits together."""
 
     async def refresh(self, server: Server, *, whole: bool = False) -> ZoneContent:
         """Bring the copy up to date and return it; with `whole`, transfer everything anew.
 
         Raises ServiceError, and RefusedError where the server refuses the transfer.
         """
-        async with self.lock:
+        async with stepped_aside(), self.lock:
             if self.zone is not None and not whole:
                 # Without IXFR, with an older serial than ours, or with a journal that does not fit, everything is read.
-                with suppress(RefusedError, dns.exception.DNSException):
-                    await self._transfer(server, self.zone)
-                    return ZoneContent(self.zone.get_soa(), self.zone.nodes)
+                with suppress(RefusedError, TooLargeError, dns.exception.DNSException):
+                    return await self._transfer(server, self.zone)
             zone = dns.zone.Zone(self.domain, relativize=False)
-            self.zone = None
+            self.zone, self.records, self.octets = None, 0, 0
             try:
-                await self._transfer(server, zone)
+                content = await self._transfer(server, zone)
             except dns.exception.DNSException:
-                raise ServiceError(Failure.UNAVAILABLE, "the DNS server broke a zone transfer off") from None
+                raise ServiceError(Failure.UNAVAILABLE, BROKEN_OFF) from None
             self.zone = zone
-            return ZoneContent(zone.get_soa(), zone.nodes)
+            return content
 
-    async def _transfer(self, server: Server, zone: dns.zone.Zone) -> None:
-        query, serial = dns.xfr.make_query(zone, keyring=server.key)
-        wire = query.to_wire()
+    async def _transfer(self, server: Server, zone: dns.zone.Zone) -> ZoneContent:
+        async with connected(server) as connection:
+            try:
+                async with asyncio.timeout(self.limits.time.total_seconds()) as deadline:
+                    await self._receive(connection, server.key, zone)
+            except (OSError, EOFError):
+                if not deadline.expired():
+                    raise ServiceError(Failure.UNAVAILABLE, BROKEN_OFF) from None
+                message = f"the zone transfer took longer than {duration_text(self.limits.time)} (--transfer-timeout)"
+                raise ServiceError(Failure.UNAVAILABLE, message) from None
+        return ZoneContent(zone.get_soa(), zone.nodes)
+
+    async def _receive(self, connection: ServerConnection, key: dns.tsig.Key, zone: dns.zone.Zone) -> None:
+        query, serial = dns.xfr.make_query(zone, keyring=key)
+        await connection.send(query.to_wire())
         context: dns.tsig.HMACTSig | None = None
         with dns.xfr.Inbound(zone, query.question[0].rdtype, serial) as inbound:
-            async with connected(server) as connection:
-                try:
-                    await connection.send(wire)
-                    done = False
-                    while not done:
-                        async with asyncio.timeout(ANSWER_SECONDS):
-                            answer = await connection.receive()
-                        done, context = await asyncio.to_thread(_take, answer, query, inbound, context)
-                except (OSError, EOFError):
-                    raise ServiceError(Failure.UNAVAILABLE, "the DNS server broke a zone transfer off") from None
+            done = False
+            while not done:
+                async with asyncio.timeout(ANSWER_SECONDS):
+                    answer = await connection.receive()
+                self._count(answer)
+                done, context = await asyncio.to_thread(_take, answer, query, inbound, context)
+
+    def _count(self, wire: bytes) -> None:
+        """Count a message before it is parsed. Raises TooLargeError."""
+        self.records += int.from_bytes(wire[_ANSWER_COUNT])
+        self.octets += len(wire)
+        if self.records > self.limits.records:
+            raise TooLargeError(f"{self.limits.records:,} records", "--max-transfer-records")
+        if self.octets > self.limits.octets:
+            raise TooLargeError(f"{self.limits.octets:,} bytes", "--max-transfer-bytes")
 
 
 def _take(

@@ -14,13 +14,15 @@ The result of a reconcile decides what happens to its key:
 """
 
 import asyncio
+import contextvars
 import itertools
-from collections.abc import Hashable
+from collections.abc import Callable, Hashable
 from datetime import timedelta
 from typing import Generic, TypeVar
 
 import structlog
 
+from libdnsapi.runtime._turns import CURRENT, Turn
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import (
     ConflictError,
@@ -60,6 +62,7 @@ class Controller(Generic[K]):
         self._reconciler = reconciler
         self._clock = clock
         self._workers = workers
+        self._turns = asyncio.Semaphore(workers)
         self._metrics = metrics or Metrics()
         self._serials = itertools.count(1)
         self._metrics.max_workers.labels(name).set(workers)
@@ -70,9 +73,14 @@ class Controller(Generic[K]):
     async def run(self) -> None:
         """Work until `stop`, then wait for the running reconciles. A cancellation ends them at once."""
         self.queue.start()
+        numbers, context = itertools.count(), contextvars.copy_context()
+
+        def add_worker() -> None:
+            workers.create_task(self._work(add_worker), name=f"{self.name}-{next(numbers)}", context=context.copy())
+
         async with asyncio.TaskGroup() as workers:
-            for number in range(self._workers):
-                workers.create_task(self._work(), name=f"{self.name}-{number}")
+            for _ in range(self._workers):
+                add_worker()
 
     def stop(self) -> None:
         """Take no more keys. Running reconciles continue."""
@@ -82,15 +90,19 @@ class Controller(Generic[K]):
         """Return the state of the queue. Each list has at most `limit` keys."""
         return self.queue.view(limit)
 
-    async def _work(self) -> None:
-        while True:
+    async def _work(self, add_worker: Callable[[], None]) -> None:
+        turn = Turn(self._turns, add_worker)
+        CURRENT.set(turn)
+        while not turn.replaced:
             try:
                 key = await self.queue.get()
             except QueueShutDownError:
                 return
             try:
+                await turn.take()
                 await self.reconcile(key)
             finally:
+                turn.give_up()
                 self.queue.done(key)
 
     async def reconcile(self, key: K) -> None:

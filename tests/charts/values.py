@@ -44,7 +44,15 @@ VALUES: dict[str, dict[str, Any]] = {
             },
         },
         "cloudflare": {"enabled": True, "settings": {"secretNamespaces": ["team-a"], "driftInterval": "1h"}},
-        "rfc2136": {"enabled": True, "settings": {"secretNamespaces": ["team-a"], "driftInterval": "1h"}},
+        "rfc2136": {
+            "enabled": True,
+            "settings": {
+                "secretNamespaces": ["team-a"],
+                "driftInterval": "1h",
+                "allowedServers": ["*.example.net", "2001:db8::/32:5353"],
+                "maxTransferBytes": 67108864,
+            },
+        },
         "core": {
             "priorityClassName": "high",
             "topologySpreadConstraints": [],

@@ -235,7 +235,7 @@ groups:
           runbook_url: RUNBOOKS/DnsapiRfc2136Denied.md
       - alert: DnsapiRfc2136Unavailable
         expr: |
-          sum by (namespace, identity) (rate(rfc2136_requests_total{outcome=~"Unavailable|UnknownOutcome"}[10m]))
+          sum by (namespace, identity) (rate(rfc2136_requests_total{outcome=~"Unavailable|UnknownOutcome|SERVFAIL"}[10m]))
             / sum by (namespace, identity) (rate(rfc2136_requests_total[10m])) > 0.25
         for: 15m
         labels: {severity: warning}

@@ -83,12 +83,21 @@ settings:
   providerName: null
   # The Provider's storage version that this controller reads; default v1alpha1.
   providerVersion: null
-  # Zones that are worked on at once; default 32.
+  # Zones that are processed at the same time, and connections for each server and key. A zone that waits for its
+  # server does not count. Default: 32.
   workers: null
   # How often an unchanged zone is compared with its server, such as 10m, the default; spread by jitter.
   driftInterval: null
   # How often a zone's serial is asked for, to see edits of others soon; default 30s.
   serialInterval: null
+  # Servers that identities may name: names (ns1.example.net, "*.example.net"), addresses or networks (10.0.0.0/8), each
+  # with :PORT or :* if the port is not 53. Empty: all. Set it if tenants may write identities or DNSProviders.
+  allowedServers: []
+  # Timeout for one zone transfer. Default: 5m.
+  transferTimeout: null
+  # Maximum size of one zone transfer, in records and in bytes. Default: 200000 and 33554432 (32 MiB).
+  maxTransferRecords: null
+  maxTransferBytes: null
   # First and longest pause after a failure of a server that passes by itself; default 2s and 1m.
   retryInitial: null
   retryMax: null

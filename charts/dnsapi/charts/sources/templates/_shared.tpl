@@ -211,6 +211,7 @@ least:
     retryInitial: 0.1
     retryMax: 1.0
     serialInterval: 1.0
+    transferTimeout: 1.0
   route53:
     awsConnectTimeout: 1.0e-06
     awsReadTimeout: 1.0e-06
