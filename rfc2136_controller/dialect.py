@@ -22,7 +22,9 @@ from rfc2136_controller.sizes import MAX_MESSAGE, MAX_OWN, guarded_octets, octet
 class Rfc2136Dialect(ZoneFileDialect):
     """DNS as DNS servers themselves write it."""
 
-    words = Words(provider="the DNS server", zone="zone", event="Rfc2136", change="UpdateZone")
+    words = Words(
+        provider="the DNS server", zone="zone", event="Rfc2136", change="UpdateZone", account="server or key name"
+    )
     traits = Traits(guard=Guard.CONTENT, atomic=True, batch_load=(MAX_MESSAGE,), grants_zones=True, versions=True)
 
     def desired(self, item: RecordSetItem, domain: str) -> RecordSet:

@@ -53,9 +53,11 @@ class Accounts(IdentityAdapter[Rfc2136Identity]):
         self._accounts: dict[ObjectKey, _Account] = {}
 
     def refusal(self, identity: Rfc2136Identity) -> Verdict | None:
-        """Refuse a server that the settings do not allow. The addresses of a name are checked at each connection."""
-        for path, text in (("spec.server", identity.spec.server), ("spec.transferFrom", identity.spec.transfer_from)):
-            if text and not self._network.allowed.may_allow(*address(text)):
+        """Refuse bad names, and servers that are not allowed. The addresses of a name are checked when connecting."""
+        if problems := [f"{path} {words}" for path, words in identity.spec.problems()]:
+            return refused(Reason.DENIED_BY_POLICY, "; ".join(problems))
+        for path, text in identity.spec.servers.items():
+            if not self._network.allowed.may_allow(*address(text)):
                 return refused(Reason.DENIED_BY_POLICY, f"The controller may not connect to {path}; {ASK_FOR_IT}")
         return None
 
@@ -79,7 +81,7 @@ class Accounts(IdentityAdapter[Rfc2136Identity]):
     def service(self, identity: Rfc2136Identity, *, cleanup: bool = False) -> Rfc2136Service:
         """Return the server as this identity sees it. Raises ServiceError CREDENTIALS_UNAVAILABLE."""
         tsig = identity.spec.tsig
-        secret = self._context.secrets.read(identity, (tsig.secret_ref.key,), cleanup=cleanup)[tsig.secret_ref.key]
+        (secret,) = self._context.secrets.read(identity, (tsig.secret_ref.key,), cleanup=cleanup, compact=True).values()
         key = dns.tsig.Key(dns.name.from_text(tsig.key_name), _octets(secret, identity), tsig.algorithm or ALGORITHM)
         server = Server(*address(identity.spec.server), key, self._network)
         source = Server(*address(identity.spec.transfer_from or identity.spec.server), key, self._network)

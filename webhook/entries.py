@@ -18,12 +18,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ResourceType
-from libdnsapi.api.rfc2136.identity import (
-    KEY_NAME_WORDS,
-    RFC2136_IDENTITIES,
-    RFC2136_IDENTITY_KIND,
-    SERVER_WORDS,
-)
+from libdnsapi.api.rfc2136.identity import RFC2136_IDENTITIES
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
 from webhook.answer import AdmissionAnswer
 from webhook.review import Operation, Review
@@ -33,6 +28,7 @@ from webhook.validators import (
     previews,
     provider,
     recordset,
+    rfc2136identity,
     route53identity,
     zone,
     zoneclass,
@@ -41,6 +37,7 @@ from webhook.validators import (
 )
 from webhook.validators.identity import IdentityRules
 from webhook.validators.markings import preview_annotations
+from webhook.validators.rfc2136identity import identity_account, pipeline_account, warn_of_move
 from webhook.validators.snapshot import Snapshot
 
 Rule = Callable[[Review, Snapshot], AdmissionAnswer]
@@ -153,21 +150,22 @@ ENTRIES = (
         status=route53identity.validate_status,
     ),
     _identity(CLOUDFLARE_IDENTITY_KIND, "spec.accessToken.secretRef", {"spec.accountID": ACCOUNT_ID_WORDS}),
-    _identity(
-        RFC2136_IDENTITY_KIND,
-        "spec.tsig.secretRef",
-        {"spec.server": SERVER_WORDS, "spec.transferFrom": SERVER_WORDS, "spec.tsig.keyName": KEY_NAME_WORDS},
+    AdmissionEntry(
+        resource=RFC2136_IDENTITIES,
+        create=rfc2136identity.validate_spec,
+        update=warn_of_move(rfc2136identity.validate_spec, identity_account),
+        status=rfc2136identity.RULES.validate_status,
     ),
     AdmissionEntry(
         resource=DNS_PROVIDERS,
         create=dnsprovider.validate_namespaced,
-        update=dnsprovider.validate_namespaced,
+        update=warn_of_move(dnsprovider.validate_namespaced, pipeline_account),
         status=dnsprovider.validate_namespaced_status,
     ),
     AdmissionEntry(
         resource=CLUSTER_DNS_PROVIDERS,
         create=dnsprovider.validate_cluster,
-        update=dnsprovider.validate_cluster,
+        update=warn_of_move(dnsprovider.validate_cluster, pipeline_account),
         status=dnsprovider.validate_cluster_status,
     ),
     AdmissionEntry(

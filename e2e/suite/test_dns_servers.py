@@ -175,6 +175,36 @@ def test_each_trouble_is_named_and_passes_with_its_cause(
     assert not any(server.key.secret in text for server in servers.values() for text in shown)
 
 
+def test_a_zone_moves_to_another_primary_as_the_manual_says(cluster: Cluster, team: str, tmp_path: Path) -> None:
+    with running(Bind(tmp_path / "bind", zones=[DOMAIN])) as server:
+        platform = dns_servers.platform(server, "moving")
+        claims = [zone(team, "moving"), record(team, "moving", "www", "192.0.2.1")]
+        cluster.apply(*platform, *claims)
+        cluster.programmed(*claims)
+        serial = server.serial(DOMAIN)
+
+        server.stop()
+        server.port = 0
+        server.start()
+        cluster.apply(*dns_servers.platform(server, "moving"))
+        cluster.having(claims[0], "Accepted", "False/InvalidIdentityRef")
+
+        kept = record(team, "moving", "www", "192.0.2.1")
+        kept["metadata"]["annotations"] = {"dns.appthrust.io/deletion-policy": "Retain"}
+        cluster.apply(kept)
+        cluster.delete(kept)
+        cluster.delete(claims[0])
+        claims[1]["spec"]["adoption"] = {"enabled": True}
+        cluster.apply(*claims)
+        cluster.programmed(*claims)
+        assert server.serial(DOMAIN) == serial
+
+        cluster.delete(claims[1])
+        assert answers(server, "www") == ()
+        cluster.clean(team)
+        cluster.delete(*reversed(platform))
+
+
 def drifted(cluster: Cluster, namespace: str) -> set[str]:
     """Return the RecordSets with an Event that their record was changed or lost."""
     events = cluster.kube.list("events.k8s.io/v1", "Event", namespace)

@@ -83,16 +83,22 @@ class IdentitySecrets:
         return informer.store.get(ObjectKey(identity.metadata.namespace, identity.secret_name))
 
     def read(
-        self, identity: Identity, required: Sequence[str], optional: Sequence[str] = (), *, cleanup: bool = False
+        self,
+        identity: Identity,
+        required: Sequence[str],
+        optional: Sequence[str] = (),
+        *,
+        cleanup: bool = False,
+        compact: bool = False,
     ) -> Mapping[str, str]:
         """Return the values of these keys without surrounding white space. A missing optional key gives "".
 
         Raises ServiceError CREDENTIALS_UNAVAILABLE, which names the missing part. With `cleanup`, the last usable
-        values are returned if the Secret no longer exists.
+        values are returned if the Secret no longer exists. With `compact`, white space inside values is removed too.
         """
         name, secret = identity.secret_name, self.secret(identity)
         if secret is not None:
-            values = _values(secret, required, optional)
+            values = _values(secret, required, optional, compact=compact)
             self._kept[identity.key] = _LastGood(identity.metadata.uid, name, values)
             return values
         last = self._kept.get(identity.key)
@@ -113,17 +119,20 @@ class IdentitySecrets:
         )
 
 
-def _values(secret: CredentialSecret, required: Sequence[str], optional: Sequence[str]) -> Mapping[str, str]:
-    found = {key: _text(secret, key) for key in (*required, *optional)}
+def _values(
+    secret: CredentialSecret, required: Sequence[str], optional: Sequence[str], *, compact: bool
+) -> Mapping[str, str]:
+    found = {key: _text(secret, key, compact=compact) for key in (*required, *optional)}
     missing = [key for key in required if not found[key]]
     if missing:
         raise _unavailable(f"the Secret {secret.metadata.name} has no {' and no '.join(missing)}")
     return found
 
 
-def _text(secret: CredentialSecret, key: str) -> str:
+def _text(secret: CredentialSecret, key: str, *, compact: bool) -> str:
     try:
-        text = base64.b64decode(secret.data.get(key, ""), validate=True).decode("ascii").strip()
+        text = base64.b64decode(secret.data.get(key, ""), validate=True).decode("ascii")
+        text = "".join(text.split()) if compact else text.strip()
     except (binascii.Error, UnicodeDecodeError):
         text = "\n"
     if text.isprintable():

@@ -15,6 +15,8 @@ class Words:
     """The prefix for the reasons of its Events, such as Route53."""
     change: str = "ChangeRecordSets"
     """The action in Events about changed record sets."""
+    account: str = "account"
+    """What an identity names and a zone belongs to, such as account or server."""
 
     @property
     def subject(self) -> str:

@@ -73,3 +73,17 @@ async def test_a_wrong_clock_is_named(server: NameServer, monkeypatch: pytest.Mo
         await service(server).zone(zone_id(server))
     assert "clock" in failure_message(caught.value)
     assert "grant it" not in failure_message(caught.value)
+
+
+async def test_a_zone_whose_identity_names_another_server_says_so_and_goes_on_after_the_undo(tmp_path: Path) -> None:
+    with running(Bind(tmp_path)) as server:
+        world = await zone_on(server)
+        world.put_identity(account=f"localhost:{server.port}/dnsapi")
+        await world.run()
+        assert world.zone_condition("Accepted") == "False InvalidIdentityRef"
+        assert "another server" in world.zone_message("Accepted")
+        assert "account" not in world.zone_message("Accepted").replace("platform/account", "")
+
+        world.put_identity()
+        await world.run()
+        assert world.zone_condition("Accepted") == "True Accepted"

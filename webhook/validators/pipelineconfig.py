@@ -7,7 +7,13 @@ from libdnsapi.api.cloudflare.identity import ACCOUNT_ID_WORDS
 from libdnsapi.api.cloudflare.payloads import ID_PATTERN
 from libdnsapi.api.externaldns import rfc2136
 from libdnsapi.api.externaldns.dnsprovider import CONFIG_KEYS, UNSUPPORTED_CONFIG, PipelineSpec
-from libdnsapi.api.rfc2136.identity import KEY_NAME_PATTERN, PORT_PATTERN, SERVER_PATTERN
+from libdnsapi.api.rfc2136.identity import (
+    KEY_NAME_PATTERN,
+    PORT_PATTERN,
+    SERVER_PATTERN,
+    labels_problem,
+    server_problem,
+)
 from libdnsapi.api.route53.identity import REGION_PATTERN, ROLE_ARN_PATTERN
 from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.problems import Problem
@@ -87,6 +93,11 @@ def _server_problems(config: Mapping[str, str]) -> Iterator[Problem]:
     # With a valid port, so that a wrong one is reported only once.
     if config.get(rfc2136.HOST) and not re.fullmatch(SERVER_PATTERN, rfc2136.server_of({**config, rfc2136.PORT: "53"})):
         yield Problem(f"{PATH}.{rfc2136.HOST}", f"must be one host name or address; the port goes into {rfc2136.PORT}")
+    elif config.get(rfc2136.HOST) and (wrong := server_problem(rfc2136.server_of({**config, rfc2136.PORT: "53"}))):
+        yield Problem(f"{PATH}.{rfc2136.HOST}", wrong)
+    key_name = config.get(rfc2136.KEY_NAME, "")
+    if re.fullmatch(_SHAPES[rfc2136.KEY_NAME][0], key_name) and (wrong := labels_problem(key_name.removesuffix("."))):
+        yield Problem(f"{PATH}.{rfc2136.KEY_NAME}", wrong)
     for domain in rfc2136.zones_of(config):
         if wrong := domain_name_problem(domain):
             yield Problem(f"{PATH}.{rfc2136.ZONE}", f'"{domain[:253]}" {wrong}')

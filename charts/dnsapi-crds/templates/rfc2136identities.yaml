@@ -42,7 +42,11 @@ spec:
             properties:
               server:
                 description: 'The primary server of the zones: a host name or address, with a port where that is
-                  not 53.'
+                  not 53.
+
+
+                  Its zones belong to this text: an edit stops them. Prefer a name that can follow the primary when
+                  it moves.'
                 maxLength: 255
                 minLength: 1
                 type: string

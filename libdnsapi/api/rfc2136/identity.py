@@ -1,6 +1,8 @@
 """Rfc2136Identity: a DNS server that takes dynamic updates, and the TSIG key that signs them."""
 
 import re
+from collections.abc import Iterator
+from ipaddress import IPv6Address
 from typing import Literal, NamedTuple
 
 from pydantic import Field
@@ -20,7 +22,8 @@ SERVER_WORDS = "must be a host name or address with an optional port, such as ns
 KEY_NAME_PATTERN = "^[A-Za-z0-9_]([A-Za-z0-9_.-]*[A-Za-z0-9_])?$"
 KEY_NAME_WORDS = "must be the name of the key as the server has it, without a final dot"
 _SERVER: JsonDict = claim_validations(rule(f"self.matches(r'{SERVER_PATTERN}')", SERVER_WORDS))
-_HAS_PORT = re.compile(r"(^[^:]*|\]):[0-9]+$")
+_HAS_PORT = re.compile(r"(^[^:]*|\]):[0-9]{1,5}$")
+_LABELS = re.compile(r"(?=.{1,253}$)[^.]{1,63}(\.[^.]{1,63})*")
 
 
 class Address(NamedTuple):
@@ -34,6 +37,30 @@ def address(text: str) -> Address:
     """Return the address in a field that matches SERVER_PATTERN."""
     host, _, port = text.rpartition(":") if _HAS_PORT.search(text) else (text, "", DNS_PORT)
     return Address(host.strip("[]").lower(), int(port))
+
+
+def account_of(server: str, key_name: str) -> str:
+    """Return one text for a server and a key, however they are written."""
+    host, port = address(server)
+    return f"{f'[{host}]' if ':' in host else host}:{port}/{key_name.lower()}"
+
+
+def labels_problem(name: str) -> str | None:
+    """Return why DNS cannot hold a name (RFC 1035, 2.3.4), or None."""
+    words = "must have 1 to 63 characters between its dots, and at most 253 in all"
+    return None if _LABELS.fullmatch(name) else words
+
+
+def server_problem(text: str) -> str | None:
+    """Return why a text that matches SERVER_PATTERN names no server, or None."""
+    host = address(text).host
+    if ":" not in host:
+        return labels_problem(host)
+    try:
+        IPv6Address(host)
+    except ValueError:
+        return "must have an IPv6 address between its brackets"
+    return None
 
 
 class Tsig(WireModel):
@@ -56,13 +83,27 @@ class Rfc2136IdentitySpec(WireModel):
     """Which server, and with which key."""
 
     server: str = Field(min_length=1, max_length=255, pattern=SERVER_PATTERN, json_schema_extra=_SERVER)
-    """The primary server of the zones: a host name or address, with a port where that is not 53."""
+    """The primary server of the zones: a host name or address, with a port where that is not 53.
+
+    Its zones belong to this text: an edit stops them. Prefer a name that can follow the primary when it moves.
+    """
     tsig: Tsig
     """The key that signs updates, questions and zone transfers."""
     transfer_from: str | None = Field(
         default=None, min_length=1, max_length=255, pattern=SERVER_PATTERN, json_schema_extra=_SERVER
     )
     """Where zones are transferred from, written as server is; omitted: from the server itself."""
+
+    @property
+    def servers(self) -> dict[str, str]:
+        """The servers that the controller connects to, by the paths of their fields."""
+        return {"spec.server": self.server} | ({"spec.transferFrom": self.transfer_from} if self.transfer_from else {})
+
+    def problems(self) -> Iterator[tuple[str, str]]:
+        """Yield path and message for each name that can never work. The schema takes them, so stored objects load."""
+        found = {path: server_problem(text) for path, text in self.servers.items()}
+        found["spec.tsig.keyName"] = labels_problem(self.tsig.key_name)
+        return ((path, words) for path, words in found.items() if words)
 
 
 class Rfc2136Identity(Identity):
@@ -76,8 +117,7 @@ class Rfc2136Identity(Identity):
     @property
     def account(self) -> str:
         """The server and the key, because a server may show each key another view."""
-        host, port = address(self.spec.server)
-        return f"{f'[{host}]' if ':' in host else host}:{port}/{self.spec.tsig.key_name.lower()}"
+        return account_of(self.spec.server, self.spec.tsig.key_name)
 
     @property
     def secret_name(self) -> str:

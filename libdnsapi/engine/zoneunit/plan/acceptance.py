@@ -108,10 +108,10 @@ def _account_is_the_same(snapshot: ZoneSnapshot) -> Acceptance | None:
     """
     if not snapshot.state.account or snapshot.state.account == own_account(snapshot):
         return None
+    account = snapshot.dialect.words.account
     message = (
-        f"{snapshot.identity_kind} {_identity_key(snapshot)} is of another account than this zone; "
-        "what exists there is left as it is. Let the class name an identity of that account again, or move the "
-        "domain to a new Zone."
+        f"{snapshot.identity_kind} {_identity_key(snapshot)} names another {account} than this Zone was created with. "
+        f"Records stay, but nothing is changed. Go back to the earlier {account}, or move the domain to a new Zone."
     )
     return _denied(Reason.INVALID_IDENTITY_REF, message, Extent.NOTHING)
 

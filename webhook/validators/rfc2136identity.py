@@ -1,0 +1,67 @@
+"""Rules for Rfc2136Identities, and the warning that managed pipelines of the type rfc2136 share with them."""
+
+from collections.abc import Callable
+from dataclasses import replace
+
+from libdnsapi.api.externaldns import rfc2136
+from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.rfc2136.identity import (
+    KEY_NAME_WORDS,
+    RFC2136_IDENTITY_KIND,
+    SERVER_WORDS,
+    Rfc2136Identity,
+    account_of,
+)
+from libdnsapi.dns.problems import Problem
+from webhook.answer import AdmissionAnswer
+from webhook.documents import object_at, text_at, value_at
+from webhook.review import Review
+from webhook.validators.identity import IdentityRules
+from webhook.validators.markings import Rule
+from webhook.validators.snapshot import Snapshot
+
+RULES = IdentityRules(
+    RFC2136_IDENTITY_KIND,
+    "spec.tsig.secretRef",
+    {"spec.server": SERVER_WORDS, "spec.transferFrom": SERVER_WORDS, "spec.tsig.keyName": KEY_NAME_WORDS},
+)
+MOVED = (
+    "The server or the key name changes. Zones that were created with the old one stop, even if it is the same "
+    'machine; their records stay. Undo this edit, or follow "Move to another server" in the manual for DNS servers.'
+)
+
+
+def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
+    """Check a new or edited identity."""
+    answer = RULES.validate_spec(review, snapshot)
+    if not answer.allowed:
+        return answer
+    spec = Rfc2136Identity.model_validate(review.object).spec
+    return AdmissionAnswer(tuple(Problem(path, words) for path, words in spec.problems()))
+
+
+def identity_account(document: JsonObject) -> str:
+    """Return the server and key of a valid identity."""
+    return account_of(text_at(document, "spec", "server"), text_at(document, "spec", "tsig", "keyName"))
+
+
+def pipeline_account(document: JsonObject) -> str:
+    """Return the server and key of a valid managed pipeline of the type rfc2136, and "" for other pipelines."""
+    config = {name: str(value) for name, value in object_at(document, "spec", "config").items()}
+    managed = text_at(document, "spec", "type") == "rfc2136" and value_at(document, "spec", "zones") is None
+    if not managed or rfc2136.missing_settings(config):
+        return ""
+    return account_of(rfc2136.server_of(config), config[rfc2136.KEY_NAME].removesuffix("."))
+
+
+def warn_of_move(rule: Rule, account: Callable[[JsonObject], str]) -> Rule:
+    """Return a rule for updates that runs another rule, and warns if the server or the key name changes."""
+
+    def validate(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
+        answer = rule(review, snapshot)
+        if not answer.allowed:
+            return answer
+        old, new = account(review.old), account(review.object)
+        return replace(answer, warnings=(*answer.warnings, MOVED)) if old and new and old != new else answer
+
+    return validate
