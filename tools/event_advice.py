@@ -39,8 +39,8 @@ WARNINGS: dict[str, Advice] = {
         "Correct what the message names. Name and type cannot be edited: create another object.",
     ),
     WarningReason.HIDDEN_BY_DELEGATION: Advice(
-        "The name is below a delegation, so resolvers ask other name servers for it.",
-        "Create the record in the delegated zone, or remove the delegation.",
+        "The name is below a delegation or a DNAME, so resolvers look for it elsewhere.",
+        "Create the record in the other zone, or remove the delegation or DNAME.",
     ),
     WarningReason.BELONGS_TO_OTHER_ZONE: Advice(
         "Another Zone exists for the subdomain that contains this name.", "Create the RecordSet in that Zone."

@@ -1,6 +1,7 @@
-"""Records from which a server computes answers, such as PowerDNS's LUA and ALIAS. Ours never join them."""
+"""Records from which a server computes answers, such as DNAME and PowerDNS's LUA and ALIAS."""
 
 from collections.abc import Iterator
+from datetime import timedelta
 
 import pytest
 
@@ -44,13 +45,18 @@ async def test_a_record_conflicts_with_one_that_computes_the_same_answer(powerdn
     assert "ALIAS (TTL 300, lb.example.net.)" in world.message("alias")
 
 
-async def test_our_record_can_be_deleted_after_a_script_has_joined_it(powerdns: PowerDns) -> None:
+async def test_our_record_reports_a_script_that_joins_it_and_can_still_be_deleted(powerdns: PowerDns) -> None:
     world = await zone_on(powerdns)
     await world.set_items(a("joined"))
     await world.run()
     powerdns.store(DOMAIN, f"joined.{DOMAIN}", "LUA", LUA_A)
     await world.annotate(reconcile_request="1")
     await world.run()
+    assert world.programmed("joined") == "False ProviderConflict"
+    assert "LUA A" in world.message("joined")
+    world.forget_calls()
+    await world.pass_time(timedelta(minutes=15))
+    assert not world.kubernetes.writes()
 
     await world.set_items(leaving(a("joined")))
     await world.run()
@@ -70,3 +76,19 @@ async def test_one_that_comes_between_reading_and_writing_stops_the_update(
         await client.submit(zone_id(server), [NameChange(text.key.name, (), (address,), (text,))])
     assert [refusal.name for refusal in caught.value.refusals] == [text.key.name]
     assert address not in await look(client, server, text.key.name)
+
+
+async def test_a_name_below_a_dname_has_a_warning_until_the_dname_goes(server: NameServer) -> None:
+    stranger(server, f"old.{DOMAIN}", "DNAME", "new.example.net.")
+    world = await zone_on(server)
+    await world.set_items(a("www.old"))
+    await world.run()
+    (entry,) = world.item_statuses()
+    assert [warning.reason for warning in entry.warnings or ()] == ["HiddenByDelegation"]
+
+    (dname,) = await look(service(server), server, f"old.{DOMAIN}")
+    await service(server).submit(zone_id(server), [NameChange(dname.key.name, (dname,), ())])
+    await world.pass_time(timedelta(minutes=15))
+    (entry,) = world.item_statuses()
+    assert entry.warnings is None
+    world.check_programmed(a("www.old"))

@@ -368,6 +368,27 @@ spec:
                       type: boolean
                       description: 'True: the external record set is gone, or was never ours; core may remove the
                         item.'
+                    warnings:
+                      items:
+                        description: Something that no condition says and that its author most likely did not mean.
+                        properties:
+                          reason:
+                            description: A CamelCase word for machines.
+                            maxLength: 128
+                            minLength: 1
+                            type: string
+                          message:
+                            description: What is the case and what to do, for people.
+                            maxLength: 1024
+                            type: string
+                        required:
+                        - reason
+                        - message
+                        type: object
+                      maxItems: 16
+                      type: array
+                      description: What only the provider controller can see, such as a DNAME above the name; core
+                        copies it to the RecordSet.
                   required:
                   - recordSetNamespace
                   - recordSetName

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.projection import zone_result
+from core_controller.zoneunit.plan.provider_warnings import provider_advice
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns.annotations import annotation_problems, is_true
@@ -111,6 +112,7 @@ def _record_set_advice(
     if zone is not None and name is not None and facts.placed:
         reader = TenantReader(claim.metadata.namespace, facts.namespace_labels, zone, snapshot.other_zones)
         yield from lasting_advice(facts.neighbour, facts.visibility, zone.spec.domain_name, reader)
+        yield from provider_advice(facts)
         if delegation is Delegation.ABANDONED:
             yield abandoned_advice(facts.neighbour, zone.spec.domain_name)
     for text in annotation_problems("RecordSet", claim.metadata.annotations):

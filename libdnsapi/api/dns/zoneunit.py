@@ -6,7 +6,7 @@ from pydantic import ConfigDict, Field
 
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
-from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH, HeldDeletions
+from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, StatusWarning
 from libdnsapi.api.dns.references import FullRef, ProviderOutput, ProviderRef, ZoneDomain
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
@@ -111,6 +111,8 @@ class RecordSetItemStatus(WireModel):
     """Accepted and Programmed of this record set, as the provider sees it."""
     deletion_completed: bool | None = None
     """True: the external record set is gone, or was never ours; core may remove the item."""
+    warnings: tuple[StatusWarning, ...] | None = Field(default=None, max_length=MAX_WARNINGS)
+    """What only the provider controller can see, such as a DNAME above the name; core copies it to the RecordSet."""
 
     @property
     def key(self) -> ObjectKey:

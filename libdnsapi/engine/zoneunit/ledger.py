@@ -123,6 +123,7 @@ def item_facts(status: RecordSetItemStatus) -> ItemFacts:
         rejected=str(state.get("rejected") or ""),
         deletion_completed=bool(status.deletion_completed),
         data=status.provider.data if status.provider else None,
+        warnings=status.warnings or (),
     )
 
 

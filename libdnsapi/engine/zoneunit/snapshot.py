@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from libdnsapi.api.conditions import ConditionStatus, Verdict
 from libdnsapi.api.dns.identity import Identity
+from libdnsapi.api.dns.notices import StatusWarning
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import JsonObject, ObjectKey
@@ -71,6 +72,7 @@ class ItemFacts:
     deletion_completed: bool = False
     data: JsonObject | None = None
     """The record set's public data."""
+    warnings: tuple[StatusWarning, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

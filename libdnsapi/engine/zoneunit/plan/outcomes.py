@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from hashlib import sha256
 
 from libdnsapi.api.conditions import ConditionStatus
-from libdnsapi.api.dns.notices import HeldDeletions
+from libdnsapi.api.dns.notices import HeldDeletions, StatusWarning
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 from libdnsapi.api.reasons import Reason
@@ -56,6 +56,8 @@ class RecordOutcome:
     """True if the result only says that a change is in progress. This alone is no reason to write a slice."""
     data: JsonObject | None = None
     """The record set's public data."""
+    warnings: tuple[StatusWarning, ...] | None = None
+    """None: they do not change."""
 
 
 def held_message(held: HeldDeletions) -> str:
@@ -140,6 +142,7 @@ def says_nothing_new(item: Item, result: RecordOutcome) -> bool:
         and facts.mark == result.mark
         and facts.rejected == result.rejected
         and result.data in (None, facts.data)
+        and result.warnings in (None, facts.warnings)
         and facts.deletion_completed == result.deletion_completed
         and facts.observed_generation == item.generation
     )

@@ -88,6 +88,8 @@ def _item_status(
         output["state"] = state
     if output:
         entry["provider"] = output
+    if warnings := (before and before.warnings) if said.warnings is None else said.warnings:
+        entry["warnings"] = [warning.to_json() for warning in warnings]
     if said.deletion_completed:
         entry["deletionCompleted"] = True
     return entry

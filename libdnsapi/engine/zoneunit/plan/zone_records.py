@@ -9,6 +9,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit.attention import at_names
+from libdnsapi.engine.zoneunit.plan._neighbours import note_neighbours
 from libdnsapi.engine.zoneunit.plan._proofs import in_strangers_set, store_proofs
 from libdnsapi.engine.zoneunit.plan.actions import Notice, ReadAgain
 from libdnsapi.engine.zoneunit.plan.bulks import unreported
@@ -57,6 +58,7 @@ def work_on_records(
     _read_again(snapshot, plan, context, work)
     send(snapshot, observation, plan, work, exempt=exempt)
     store_proofs(items, context, work)
+    note_neighbours(snapshot, observation.records, items, work.items)
 
 
 def _open_names(

@@ -1,0 +1,89 @@
+"""Reports records of others that change what resolvers answer for ours. Core does not know these records.
+
+Only the names of the present decision are examined, each in time proportional to its depth. Every comparison with the
+provider decides about all names, so it finds a foreign record that has come or gone.
+"""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+
+from libdnsapi.api.dns.notices import StatusWarning
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.dns.visibility import ancestors
+from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.zoneunit.plan.names import blocked_by
+from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, says_programmed, unprogrammed
+from libdnsapi.engine.zoneunit.plan.refusals import shown
+from libdnsapi.engine.zoneunit.snapshot import Item, ZoneSnapshot
+
+Records = Mapping[str, tuple[RecordSet, ...]]
+
+
+def note_neighbours(
+    snapshot: ZoneSnapshot, records: Records, items: Iterable[Item], results: dict[ObjectKey, RecordOutcome]
+) -> None:
+    """Add warnings and conflicts to the results of these items. Call this after all other decisions."""
+    for item in items:
+        if item.leaving:
+            continue
+        warnings, rival = _warnings(item, snapshot, records), _rival(item, snapshot, records)
+        result = results.get(item.key)
+        if result is None and (rival or warnings != item.facts.warnings) and says_programmed(item):
+            result = outcome(item, item.facts.programmed, mark=item.facts.mark)
+        if result is None:
+            continue
+        if rival and result.programmed is not None and result.programmed.reason == Reason.PROGRAMMED:
+            result = replace(result, programmed=unprogrammed(item, Reason.PROVIDER_CONFLICT, rival))
+        results[item.key] = replace(result, warnings=warnings)
+
+
+def _rival(item: Item, snapshot: ZoneSnapshot, records: Records) -> str:
+    """Return a message if the provider has let a record that excludes ours join it, otherwise ""."""
+    seen, dialect = records.get(item.name, ()), snapshot.dialect
+    if item.desired is None or len(seen) <= 1:
+        return ""
+    other = blocked_by(item.desired, (each for each in seen if each.foreign), dialect)
+    if other is None:
+        return ""
+    return (
+        f"{dialect.words.subject} also has {shown(other, dialect)} at this name, so answers can come from both. "
+        "Remove it there, or delete this RecordSet."
+    )
+
+
+def _warnings(item: Item, snapshot: ZoneSnapshot, records: Records) -> tuple[StatusWarning, ...]:
+    cut = _cut_above(item, snapshot.unit.spec.zone.domain_name, records)
+    if cut is None or _is_in_ledger(cut, snapshot):
+        return ()
+    name, provider = cut.key.name, snapshot.dialect.words.provider
+    if cut.key.type == "NS":
+        why = f"is delegated to other name servers at {provider}. Create it there, or have the delegation removed"
+    else:
+        why = f"has a DNAME at {provider}, which redirects all names below it. Use another name, or have it removed"
+    message = f"Resolvers do not see {item.name} here: {name} {why}."
+    return (StatusWarning(reason=WarningReason.HIDDEN_BY_DELEGATION, message=message),)
+
+
+def _cut_above(item: Item, domain: str, records: Records) -> RecordSet | None:
+    """Return the delegation or DNAME nearest to the apex that hides an item (RFC 1034, 4.3.2; RFC 6672, 2.4)."""
+    for name in reversed((item.name, *ancestors(item.name))):
+        for found in records.get(name, ()):
+            if found.key.type == "DNAME" and name != item.name:
+                return found
+            if found.key.type == "NS" and name != domain and not _belongs_to(item, found):
+                return found
+    return None
+
+
+def _belongs_to(item: Item, delegation: RecordSet) -> bool:
+    """Return True if the item is the delegation itself, or the address of one of its name servers."""
+    if item.type == "NS":
+        return item.name == delegation.key.name
+    return item.type in {"A", "AAAA"} and any(value.rstrip(".").lower() == item.name for value in delegation.values)
+
+
+def _is_in_ledger(cut: RecordSet, snapshot: ZoneSnapshot) -> bool:
+    """Return True if a RecordSet of this Zone declares the delegation. Core warns then, and notices its end at once."""
+    there = (item for held in snapshot.objects.values() for item in held.by_name.get(cut.key.name, ()))
+    return any(item.type == cut.key.type for item in there)

@@ -1,0 +1,95 @@
+"""A name below somebody else's delegation or DNAME gets a warning, at any provider."""
+
+from datetime import timedelta
+
+import pytest
+
+from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine.adapter import Guard, RecordKey, RecordSet, Traits
+from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
+from libdnsapi.testing.items import DOMAIN, a, item, leaving, txt
+from libdnsapi.testing.memory import MemoryDialect, MemoryProvider
+
+DRIFT = timedelta(minutes=15)
+TRAITS = Traits(guard=Guard.CONTENT, atomic=True, grants_zones=True)
+
+
+def theirs(name: str, type_: str, target: str = "elsewhere.example.net.") -> RecordSet:
+    return RecordSet(RecordKey(f"{name}.{DOMAIN}".lstrip("."), type_), 300, (target,))
+
+
+async def zone_with(*record_sets: RecordSet) -> tuple[TestedZone, MemoryProvider]:
+    memory = MemoryProvider(TRAITS)
+    zone = memory.add_zone(DOMAIN)
+    for record_set in record_sets:
+        memory.put(zone.id, record_set)
+    return await TestedZone.open(ProviderSetup(MemoryDialect(TRAITS), memory)), memory
+
+
+def warned(world: TestedZone) -> dict[str, str]:
+    found = ((entry, warning) for entry in world.item_statuses() for warning in entry.warnings or ())
+    return {entry.record_set_name: f"{warning.reason}: {warning.message}" for entry, warning in found}
+
+
+@pytest.mark.parametrize(
+    ("cut", "ours", "hidden"),
+    [
+        (theirs("old", "DNAME"), a("a.b.old"), True),
+        (theirs("old", "DNAME"), a("old"), False),
+        (theirs("old", "DNAME"), a("bold"), False),
+        (theirs("", "DNAME"), a("www"), True),
+        (theirs("", "DNAME"), a("@"), False),
+        (theirs("", "NS"), a("www"), False),
+        (theirs("sub", "NS"), a("*.sub"), True),
+        (theirs("sub", "NS"), a("sub"), True),
+        (theirs("sub", "NS", f"NS.sub.{DOMAIN}."), a("ns.sub"), False),
+        (theirs("sub", "NS", f"ns.sub.{DOMAIN}."), txt("ns.sub"), True),
+    ],
+)
+async def test_only_names_that_resolvers_do_not_see_get_the_warning(
+    cut: RecordSet, ours: JsonObject, hidden: bool
+) -> None:
+    world, _ = await zone_with(cut)
+    await world.set_items(ours)
+    await world.run()
+    world.check_programmed(ours)
+    named = [
+        text.startswith("HiddenByDelegation: ") and f": {cut.key.name} " in text for text in warned(world).values()
+    ]
+    assert named == [True] * hidden
+
+
+async def test_the_warning_comes_and_goes_with_the_dname_and_costs_no_write_meanwhile() -> None:
+    world, memory = await zone_with()
+    await world.set_items(a("www.old"), a("www"))
+    await world.run()
+    memory.put(world.zone_id, theirs("old", "DNAME"))
+    await world.pass_time(DRIFT)
+    assert list(warned(world)) == ["www.old"]
+
+    world.forget_calls()
+    world.start()
+    await world.pass_time(DRIFT)
+    assert not world.kubernetes.writes()
+
+    edited = a("www.old", "192.0.2.2", generation=2)
+    await world.set_items(edited, a("www"))
+    await world.run()
+    assert list(warned(world)) == ["www.old"]
+
+    memory.remove(world.zone_id, theirs("old", "DNAME").key)
+    await world.pass_time(DRIFT)
+    assert warned(world) == {}
+    world.check_programmed(edited, a("www"))
+
+
+async def test_a_delegation_of_the_same_zone_is_left_to_core() -> None:
+    world, _ = await zone_with()
+    delegation = item("sub", "NS", content={"ttl": 300, "ns": {"nameServers": ["ns.example.net"]}})
+    await world.set_items(delegation, a("www.sub"))
+    await world.run()
+    await world.pass_time(DRIFT)
+    assert warned(world) == {}
+    await world.set_items(leaving(delegation), a("www.sub"))
+    await world.run()
+    assert warned(world) == {}
