@@ -75,6 +75,7 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
     (Zone, "status"): {"paused", "heldDeletions", "handledReconcileRequest", "warnings"},
     (RecordSet, "status"): {"fqdn", "delegation", "warnings"},
     (ZoneUnit, "status.zone"): {"heldDeletions", "handledReconcileRequest"},
+    (ZoneUnit, "status.recordSets[]"): {"warnings"},
 }
 """Optional fields of ours: for people who look at an object whose conditions are True."""
 
