@@ -23,6 +23,7 @@ from rfc2136_controller.network import Network
 
 ANSWER_SECONDS = 30.0
 _LENGTH = struct.Struct("!H")
+_LONGEST_MESSAGE = 65_535
 _HEADER_OCTETS = 12
 _RCODE_OCTET, _RCODE_BITS = 3, 0x0F
 
@@ -75,10 +76,10 @@ class ServerConnection:
 
 
 @asynccontextmanager
-async def connected(server: Server) -> AsyncIterator[ServerConnection]:
+async def connected(server: Server, ahead: int = _LONGEST_MESSAGE) -> AsyncIterator[ServerConnection]:
     """Connect to a server. Other identities and zones go on meanwhile. Raises as `Network.open` does."""
     async with stepped_aside(), server.network.limit((server.host, server.port, server.key.name)):
-        reader, writer = await server.network.open(server.host, server.port)
+        reader, writer = await server.network.open(server.host, server.port, ahead)
         try:
             yield ServerConnection(reader, writer)
         finally:

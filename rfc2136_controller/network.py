@@ -4,6 +4,7 @@ import asyncio
 import socket
 from collections.abc import Hashable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
 from weakref import WeakValueDictionary
@@ -32,11 +33,14 @@ class Network:
         """Return the semaphore that each connection of this server and key must hold."""
         return self._limits.setdefault(account, asyncio.Semaphore(self.connections))
 
-    async def open(self, host: str, port: int) -> Streams:
-        """Connect to a server. Raises ServiceError: UNAVAILABLE, or ACCESS_DENIED if it is not allowed."""
+    async def open(self, host: str, port: int, ahead: int) -> Streams:
+        """Connect to a server. Up to `ahead` octets are received before they are read.
+
+        Raises ServiceError: UNAVAILABLE, or ACCESS_DENIED if the server is not allowed.
+        """
         try:
             async with asyncio.timeout(CONNECT_SECONDS):
-                return await _first(await self._addresses(host, port), port)
+                return await _first(await self._addresses(host, port), port, ahead)
         except (OSError, UnicodeError) as error:  # TimeoutError is an OSError
             reason = "does not answer" if isinstance(error, TimeoutError) else "cannot be reached"
             raise ServiceError(Failure.UNAVAILABLE, f"the DNS server {reason}") from None
@@ -59,10 +63,9 @@ async def _look_up(host: str, port: int) -> list[str]:
     return [str(found[4][0]) for found in await asyncio.get_running_loop().run_in_executor(_LOOKUPS, look_up)]
 
 
-async def _first(addresses: list[str], port: int) -> Streams:
+async def _first(addresses: list[str], port: int, ahead: int) -> Streams:
+    connect = partial(asyncio.open_connection, port=port, limit=ahead // 2 + 1)  # a stream buffers twice its limit
     for address in addresses[:-1]:
-        try:
-            return await asyncio.open_connection(address, port)
-        except OSError:
-            continue
-    return await asyncio.open_connection(addresses[-1], port)
+        with suppress(OSError):
+            return await connect(address)
+    return await connect(addresses[-1])

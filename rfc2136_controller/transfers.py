@@ -78,9 +78,11 @@ class ZoneCopy:
             return content
 
     async def _transfer(self, server: Server, zone: dns.zone.Zone) -> ZoneContent:
-        async with connected(server) as connection:
+        # Parsing is slower than the network, and Knot DNS hangs up if it cannot send for half a second.
+        async with connected(server, ahead=self.limits.octets) as connection:
+            deadline = asyncio.timeout(self.limits.time.total_seconds())
             try:
-                async with asyncio.timeout(self.limits.time.total_seconds()) as deadline:
+                async with deadline:
                     await self._receive(connection, server.key, zone)
             except (OSError, EOFError):
                 if not deadline.expired():

@@ -1,9 +1,10 @@
-"""A zone transfer ends, whatever the server sends."""
+"""A zone transfer ends, whatever the server sends, and only signed answers count."""
 
 import asyncio
 from datetime import timedelta
 from itertools import count
 
+import dns.flags
 import dns.message
 import dns.rrset
 import dns.tsig
@@ -11,10 +12,10 @@ import pytest
 
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence, failure_message
-from rfc2136_controller.exchange import Server, ServerConnection
+from rfc2136_controller.exchange import Server, ServerConnection, connected
 from rfc2136_controller.transfers import TransferLimits, ZoneCopy
 from tests.rfc2136_controller.accounts import SECRET, accounts, identity, listening
-from tests.rfc2136_controller.records import DOMAIN
+from tests.rfc2136_controller.records import DOMAIN, create, record_set
 
 KEY = dns.tsig.Key("dnsapi", SECRET)
 SOA = dns.rrset.from_text(f"{DOMAIN}.", 300, "IN", "SOA", "ns. hostmaster. 1 1 1 1 1")
@@ -54,3 +55,37 @@ async def test_a_transfer_that_never_ends_is_stopped_at_its_time() -> None:
         with pytest.raises(ServiceError, match="took longer than 50ms"):
             await copy.refresh(Server("127.0.0.1", port, KEY))
     assert copy.zone is None
+
+
+async def test_a_server_can_send_a_large_zone_before_any_of_it_is_parsed() -> None:
+    sent, size = asyncio.Event(), TransferLimits().octets
+
+    async def hurried(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        writer.write(bytes(size))
+        await writer.drain()
+        sent.set()
+
+    async with listening(hurried) as (port, _), connected(Server("127.0.0.1", port, KEY), ahead=size):
+        assert await asyncio.wait_for(sent.wait(), 60)
+
+
+async def unsigned(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    """Answer every request with success and a whole zone, but without a signature."""
+    connection = ServerConnection(reader, writer)
+    answer = dns.message.make_response(dns.message.from_wire(await connection.receive(), keyring=KEY))
+    answer.tsig, answer.sections[1] = None, [SOA, dns.rrset.from_text(SOA.name, 300, "IN", "NS", "ns."), SOA]
+    answer.flags |= dns.flags.AA
+    await connection.send(answer.to_wire())
+    await reader.read()
+
+
+async def test_an_unsigned_answer_is_neither_data_nor_success() -> None:
+    async with listening(unsigned) as (port, _):
+        service = accounts().service(identity(f"127.0.0.1:{port}"))
+        zone = service.zone_id(DOMAIN)
+        with pytest.raises(ServiceError, match="not signed"):
+            await service.version(zone)
+        with pytest.raises(ServiceError, match="not signed"):
+            await service.submit(zone, [create(record_set("www", "A", "192.0.2.1"))])
+        with pytest.raises(ServiceError, match="broke a zone transfer off"):
+            await service.page(zone)
