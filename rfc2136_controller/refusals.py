@@ -14,7 +14,7 @@ from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 CHANGED = "the record has changed since it was read"
 NOT_AS_TRANSFERRED = (
     "its zone transfer does not show the record as the primary has it. Either a secondary lags behind, or PowerDNS "
-    "stores the record in another spelling: then enter it again with pdnsutil replace-rrset"
+    "stores the record in another spelling: then delete and add it with nsupdate"
 )
 _FORBIDDEN = frozenset({Rcode.REFUSED, Rcode.NOTAUTH, Rcode.NOTIMP})
 _HOSTS = frozenset({"A", "AAAA", "MX"})

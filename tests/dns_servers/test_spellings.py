@@ -106,8 +106,12 @@ async def test_what_a_stranger_writes_after_the_whole_transfer_stays(
 
 async def test_if_the_soa_is_no_prerequisite_either_the_message_says_how_to_go_on(tmp_path: Path) -> None:
     with running(PowerDns(tmp_path, metadata={"SOA-EDIT": "INCEPTION-INCREMENT"})) as server:
-        odd = await stored(server, "signed")
+        odd = await stored(server, "signed", "TXT", f'"{"A" * 400}"')
         with pytest.raises(ServiceError) as caught:
             await service(server).submit(zone_id(server), [replace(odd)])
-        assert "pdnsutil replace-rrset" in caught.value.refusals[0].message
+        assert "nsupdate" in caught.value.refusals[0].message
         assert await look(service(server), server, odd.key.name) == (odd,)
+
+        stranger(server, odd.key.name, "TXT", odd.values[0])
+        await service(server).submit(zone_id(server), [replace(odd)])
+        assert await look(service(server), server, odd.key.name) == ()
