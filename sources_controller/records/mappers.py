@@ -21,10 +21,10 @@ from sources_controller.pipelines.reconciler import TABLE
 from sources_controller.pipelines.tables import PipelineTables
 from sources_controller.records.indexes import host_of
 from sources_controller.records.outcomes import outcome_findings, still_stands
-from sources_controller.records.plan import is_live
 from sources_controller.records.published import contributors_of, is_ours, pipeline_key, settings_of
 from sources_controller.records.reconciler import BY_CONTRIBUTOR, BY_HOST
 from sources_controller.records.recordsets import HostKey
+from sources_controller.records.succession import progress
 
 STATUS_DELAY = timedelta(seconds=2)
 SEEN_DELAY = timedelta(seconds=1)
@@ -73,7 +73,7 @@ class PublicationMappers:
         old, new = change.old, change.new
         if old is not None and new is not None and same_but_status(old, new):
             self._tell_outcome(old, new, events)
-            self._moved(old, new)
+            self._progressed(old, new)
             return
         for one in (old, new):
             host = host_of(one) if one is not None else None
@@ -92,12 +92,10 @@ class PublicationMappers:
     def _still_stands(self, finding: SourceFinding, key: ObjectKey) -> bool:
         return still_stands(finding, self._record_sets.get(key))
 
-    def _moved(self, old: RecordSet, new: RecordSet) -> None:
-        """Plan a host again where one of several RecordSets became live: another may have waited for it to go."""
+    def _progressed(self, old: RecordSet, new: RecordSet) -> None:
+        """Plan a host again when core says something new about one of several RecordSets: another may wait for it."""
         host = host_of(new)
-        if host is None or is_live(old) or not is_live(new):
-            return
-        if self._record_sets.count(BY_HOST, str(host)) > 1:
+        if host is not None and self._record_sets.count(BY_HOST, str(host)) > 1 and progress(old) != progress(new):
             self._hosts.add(host)
 
     def pipeline_changed(self, change: Change[Any]) -> None:

@@ -6,16 +6,13 @@
 - A RecordSet stays for the grace time if an object still asks for it and somebody else's change withholds it.
 - Nothing is deleted before all sources are read, by a policy other than sync, for a deleted pipeline or one that no
   longer covers the name, or while the object's new record cannot be published.
-- Creations and updates come before deletions: when a type changes, both claims exist for a moment and core hands the
-  name over in one batch. If the new claim cannot exist yet, the old one stays; in a move between Zones until the new
-  one is live.
+- Creations and updates come before deletions, and a RecordSet stays until its successors are ready (`succession`).
 """
 
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 
-from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import (
@@ -28,9 +25,11 @@ from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceEndpoint, SourceKey
 from sources_controller.pipelines.model import Pipeline, PipelineTable
 from sources_controller.records.additions import with_additions
+from sources_controller.records.object_names import has_own_name
 from sources_controller.records.patches import replacing
 from sources_controller.records.published import contributors_of, pipeline_key
-from sources_controller.records.recordsets import Desired, DesiredRecordSet, HostKey, desired, name_as_made
+from sources_controller.records.recordsets import Desired, DesiredRecordSet, HostKey, desired
+from sources_controller.records.succession import Succession
 from sources_controller.records.withholding import Held, held_by, unpublished, why_gone
 
 HELD_SHOWN = 3
@@ -85,7 +84,7 @@ class Orphan:
 
 @dataclass(frozen=True, slots=True)
 class Delete:
-    """Delete a RecordSet of ours, of this very identity and version."""
+    """Delete a RecordSet of ours, of this very identity and version, if its `successors` still exist."""
 
     key: ObjectKey
     uid: str
@@ -95,6 +94,7 @@ class Delete:
     type: RecordType
     hostname: str = ""
     why: str = ""
+    successors: tuple[ObjectKey, ...] = ()
 
 
 Action = Create | Update | Orphan | Delete
@@ -121,42 +121,37 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
     plan.held = {one for some in held.values() for one in some}
     stay = {key: {*kept, *(str(source) for source, _ in some - snapshot.lapsed)} for key, some in held.items()}
     staying = {key: {*stay[key], *_lasting(found, wanted, pipeline_key(found))} for key, found in existing.items()}
-    pinned = [record_set for key, record_set in existing.items() if _is_pinned(record_set, staying[key])]
+    pinned = [one for key, one in existing.items() if not one.metadata.deleting and _is_pinned(one, staying[key])]
     for one in wanted.record_sets:
         in_the_way = [record_set for record_set in pinned if _excludes(record_set, one)]
         if in_the_way:
             plan.findings += _waiting(one, in_the_way, set().union(*(staying[held.key] for held in in_the_way)))
         else:
             _plan_wanted(plan, one, existing.get(one.key), stay.get(one.key, kept), wanted, ages)
-    present = _present(wanted, existing)
-    for key in existing.keys() - {one.key for one in wanted.record_sets}:
-        if present is None or _moves(existing[key], wanted, present):
-            continue
-        action = _unwanted(existing[key], snapshot, wanted, stay[key])
-        if action is not None:
-            plan.actions.append(action)
+    _plan_unwanted(plan, snapshot, wanted, stay)
     plan.actions.sort(key=_order)
     return plan
 
 
-def _present(wanted: Desired, existing: Mapping[ObjectKey, RecordSet]) -> dict[ObjectKey, RecordSet] | None:
-    """Return the wanted RecordSets that are there already; None while one of them is on its way out."""
-    there = {one.key: existing[one.key] for one in wanted.record_sets if one.key in existing}
-    return None if any(record_set.metadata.deleting for record_set in there.values()) else there
-
-
-def _moves(record_set: RecordSet, wanted: Desired, present: Mapping[ObjectKey, RecordSet]) -> bool:
-    """Whether a name moves from this RecordSet's Zone to another of the pipeline and is not live there yet."""
-    successors = [one for one in wanted.record_sets if one.pipeline.key == pipeline_key(record_set)]
-    if not successors or any(one.zone == record_set.zone_key for one in successors):
-        return False
-    return not all(one.key in present and is_live(present[one.key]) for one in successors)
-
-
-def is_live(record_set: RecordSet) -> bool:
-    """Whether the provider serves a RecordSet."""
-    found = find_condition(record_set.status.conditions, ConditionType.PROGRAMMED)
-    return found is not None and found.is_true
+def _plan_unwanted(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired, stay: Mapping[ObjectKey, set[str]]) -> None:
+    """Decide about the RecordSets that no object asks for; all stay while a wanted one is being deleted."""
+    keys = {one.key for one in wanted.record_sets}
+    if any(one.metadata.deleting and one.key in keys for one in snapshot.existing):
+        return
+    created = frozenset(action.desired.key for action in plan.actions if isinstance(action, Create))
+    succession = Succession(wanted.record_sets, {one.key: one for one in snapshot.existing}, created)
+    waiting = []
+    for old in (one for one in snapshot.existing if one.key not in keys):
+        match action := _unwanted(old, snapshot, wanted, stay[old.key]):
+            case Delete() if succession.may_go(old):
+                plan.actions.append(replace(action, successors=tuple(one.key for one in succession.successors(old))))
+            case Delete():
+                waiting.append(old)
+            case Orphan():
+                plan.actions.append(action)
+            case None:
+                pass
+    plan.findings += succession.findings(snapshot.host.hostname, waiting)
 
 
 def _plan_wanted(
@@ -234,7 +229,9 @@ def _changed(now: dict[str, str], wanted: dict[str, str], unwanted: Iterable[str
     return changed | {key: None for key in unwanted if key in now and key not in wanted}
 
 
-def _unwanted(record_set: RecordSet, snapshot: HostSnapshot, wanted: Desired, kept: Collection[str]) -> Action | None:
+def _unwanted(
+    record_set: RecordSet, snapshot: HostSnapshot, wanted: Desired, kept: Collection[str]
+) -> Delete | Orphan | None:
     """Decide about one of our RecordSets that no object asks for."""
     meta = record_set.metadata
     if meta.deleting or not _is_as_made(record_set):
@@ -266,7 +263,7 @@ def _is_as_made(record_set: RecordSet) -> bool:
     """Whether a RecordSet is no copy: a copy has another name, or contributors in another namespace."""
     named = CONTRIBUTORS_ANNOTATION in record_set.metadata.annotations
     is_elsewhere = named and not contributors_of(record_set)
-    return record_set.metadata.name == name_as_made(record_set) and not is_elsewhere
+    return has_own_name(record_set) and not is_elsewhere
 
 
 def _excludes(pinned: RecordSet, wanted: DesiredRecordSet) -> bool:

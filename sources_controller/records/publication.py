@@ -71,7 +71,8 @@ class Publication:
                 mark: JsonObject = {"metadata": {"labels": {ORPHANED_LABEL: "true"}}}
                 await self._patch(action.key, mark, action.resource_version)
             case Delete():
-                await self._delete(action)
+                if all([await self._exists(key) for key in action.successors]):
+                    await self._delete(action)
         return []
 
     async def _create(self, desired: DesiredRecordSet) -> Refusals:
@@ -112,6 +113,19 @@ class Publication:
         conditional["resourceVersion"] = resource_version
         raw = await self._client.merge_patch(RECORD_SETS, key, {**patch, "metadata": conditional})
         self._record_sets.observe(raw)
+
+    async def _exists(self, key: ObjectKey) -> bool:
+        """Ask the API server whether a RecordSet exists and is not being deleted; the cache may be behind.
+
+        If the cache is, it is corrected, and that has the name planned again.
+        """
+        try:
+            raw = await self._client.get(RECORD_SETS, key)
+        except NotFoundError:
+            self._record_sets.forget(key)
+            return False
+        self._record_sets.observe(raw)
+        return not RecordSet.model_validate_json(raw).metadata.deleting
 
     async def _delete(self, action: Delete) -> None:
         try:

@@ -1,5 +1,6 @@
-"""Reads our RecordSets: their objects, pipeline and values. Pure."""
+"""Reads our RecordSets: their objects, pipeline, values and state. Pure."""
 
+from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import (
@@ -10,12 +11,30 @@ from libdnsapi.api.externaldns.names import (
     SETTINGS_ANNOTATION,
 )
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.names import RECORDSET_FINALIZER
 from sources_controller.objects.endpoints import SourceKey
 
 
 def is_ours(record_set: RecordSet) -> bool:
     """Whether we made a RecordSet."""
     return record_set.metadata.labels.get(MANAGED_BY_LABEL) == MANAGED_BY
+
+
+def has_record(record_set: RecordSet) -> bool:
+    """Whether the provider may have the record of a RecordSet: core adds its finalizer before anything is sent."""
+    return RECORDSET_FINALIZER in record_set.metadata.finalizers
+
+
+def is_live(record_set: RecordSet) -> bool:
+    """Whether the provider serves a RecordSet."""
+    found = find_condition(record_set.status.conditions, ConditionType.PROGRAMMED)
+    return found is not None and found.is_true
+
+
+def competes(record_set: RecordSet, zone: ObjectKey, type_: RecordType) -> bool:
+    """Whether a RecordSet cannot be published beside another of its name: they have one type, or one is a CNAME."""
+    own = record_set.spec.type
+    return record_set.zone_key == zone and (own is type_ or RecordType.CNAME in (own, type_))
 
 
 def contributors_of(record_set: RecordSet) -> tuple[str, ...]:

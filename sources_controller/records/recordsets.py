@@ -1,18 +1,14 @@
 """The RecordSets that one name of one namespace shall have. Pure.
 
-A RecordSet lives in the namespace of its source objects. Its name is made of the host name, the type and a hash of
-owner id, Zone, Provider and identity, so that two writers collide instead of doubling, and another Zone or owner is
-another object.
+A RecordSet lives in the namespace of its source objects.
 """
 
-import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Self
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, ProviderRef
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
     HOSTNAME_ANNOTATION,
@@ -31,10 +27,9 @@ from sources_controller.objects.endpoints import SourceEndpoint, SourceKey, With
 from sources_controller.pipelines.model import Pipeline, PipelineTable, hashed
 from sources_controller.pipelines.routing import ZonePlacement, route
 from sources_controller.records.contents import Content, merge
+from sources_controller.records.object_names import RecordIdentity, object_name
 from sources_controller.records.precedence import rejoined
 from sources_controller.records.published import pipeline_key, settings_annotation
-
-_NOT_IN_NAMES = re.compile(r"[^a-z0-9.-]+")
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,6 +61,11 @@ class DesiredRecordSet:
     labels: dict[str, str]
     annotations: dict[str, str]
     spec: JsonObject
+
+    @property
+    def type(self) -> RecordType:
+        """The record type."""
+        return RecordType(str(self.spec["type"]))
 
     def body(self) -> JsonObject:
         """Return the object to create."""
@@ -102,7 +102,7 @@ def desired(
     host: HostKey,
     endpoints: Iterable[SourceEndpoint],
     table: PipelineTable,
-    existing: Iterable[RecordSet] = (),
+    existing: Sequence[RecordSet] = (),
     naming: str = "",
 ) -> Desired:
     """Route the endpoints of a name, merge them per pipeline and Zone, and return the RecordSets.
@@ -135,7 +135,7 @@ def desired(
         merged = merge(relative, placement, rejoined(same), _live(placement, existing))
         result.findings += merged.findings
         result.kept |= merged.refused
-        result.record_sets += [_record_set(host, relative, placement, content, naming) for content in merged.contents]
+        result.record_sets += [_record_set(host, placement, content, existing, naming) for content in merged.contents]
     return result
 
 
@@ -160,24 +160,22 @@ def relative_name(hostname: str, domain: str) -> str:
 
 
 def _record_set(
-    host: HostKey, relative: str, placement: ZonePlacement, content: Content, naming: str
+    host: HostKey, placement: ZonePlacement, content: Content, existing: Sequence[RecordSet], naming: str
 ) -> DesiredRecordSet:
     pipeline, zone = placement.pipeline, placement.zone
     spec: JsonObject = {
         "zoneRef": {"namespace": zone.key.namespace, "name": zone.key.name},
         "provider": {"name": zone.provider.name, "version": zone.provider.version},
         "type": content.type.value,
-        "name": relative,
+        "name": relative_name(host.hostname, zone.domain),
         **content.fields,
     }
     if pipeline.adopts and zone.adopts_by_name:
         spec["adoption"] = {"enabled": True, "whenMissing": "Create"}
     contributors = ",".join(map(str, content.contributors))
+    identity = RecordIdentity(host.hostname, content.type, pipeline.owner_id, zone.key, zone.provider)
     return DesiredRecordSet(
-        key=ObjectKey(
-            host.namespace,
-            _object_name(host.hostname, content.type, pipeline.owner_id, zone.key, zone.provider),
-        ),
+        key=ObjectKey(host.namespace, object_name(identity, existing)),
         pipeline=pipeline,
         zone=zone.key,
         contributors=content.contributors,
@@ -196,18 +194,3 @@ def _record_set(
         },
         spec=spec,
     )
-
-
-def name_as_made(record_set: RecordSet) -> str:
-    """Return the name that we gave a RecordSet; a copy has another."""
-    annotations, spec = record_set.metadata.annotations, record_set.spec
-    hostname, owner = annotations.get(HOSTNAME_ANNOTATION, ""), annotations.get(OWNER_ANNOTATION, "")
-    return _object_name(hostname, spec.type, owner, record_set.zone_key, spec.provider)
-
-
-def _object_name(hostname: str, type_: RecordType, owner: str, zone: ObjectKey, provider: ProviderRef) -> str:
-    """Return the deterministic name: readable first, then the hash that makes it unique."""
-    identity = f"{owner}|{zone}|{provider}|{hostname}|{type_}"
-    suffix = f"-{type_.value.lower()}-{hashed(identity)}"
-    readable = _NOT_IN_NAMES.sub("", hostname.replace("*", "any").replace("_", "")).strip(".-") or "record"
-    return readable[: OBJECT_NAME_MAX_LENGTH - len(suffix)].rstrip(".-") + suffix

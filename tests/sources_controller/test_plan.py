@@ -6,6 +6,7 @@ import pytest
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.names import RECORDSET_FINALIZER
 from sources_controller.objects.endpoints import SourceEndpoint, SourceKey
 from sources_controller.records.plan import Create, Delete, HostSnapshot, Orphan, Update, plan_host
 from sources_controller.records.recordsets import HostKey, desired
@@ -197,3 +198,35 @@ def test_names_of_objects_are_legal(host: str) -> None:
     assert set(record_set.key.name) <= set("abcdefghijklmnopqrstuvwxyz0123456789.-")
     assert ".." not in record_set.key.name
     assert "-." not in record_set.key.name
+
+
+HOLDING = {**GOING, "finalizers": [RECORDSET_FINALIZER]}
+
+
+def test_spare_names_are_used_up_one_by_one_and_then_the_successor_stays() -> None:
+    there = [existing(CNAME), existing(OLD, **HOLDING)]
+    for _ in range(3):
+        (action,) = plan(OLD, existing=tuple(there))
+        there.append(existing(OLD, name=action.desired.key.name, **HOLDING))
+
+    assert len({one.key for one in there}) == 5
+    assert plan(OLD, existing=tuple(there)) == []
+
+
+def test_without_a_successor_a_deleted_record_set_comes_back_under_its_usual_name() -> None:
+    assert plan(OLD, existing=(existing(OLD, **HOLDING),)) == []
+
+
+def test_of_two_record_sets_for_one_record_the_live_one_stays() -> None:
+    """A creation whose answer was lost can leave both."""
+    usual = existing(OLD)
+    (create,) = plan(OLD, existing=(existing(CNAME), existing(OLD, **HOLDING)))
+    spare = RecordSet.model_validate({**create.desired.body(), **programmed("True")})
+
+    (action,) = plan(OLD, existing=(usual, spare))
+
+    assert (type(action), action.key) == (Delete, usual.key)
+
+
+def test_the_usual_name_is_the_one_that_earlier_versions_gave() -> None:
+    assert existing(OLD).key.name == "www.example.com-a-a3cde078578f52d3"

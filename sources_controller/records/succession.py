@@ -1,0 +1,105 @@
+"""Decides when a RecordSet may be deleted in favour of its successors. Pure.
+
+In its own Zone a successor cannot be published beside the old record. So the old RecordSet is deleted when core has
+found nothing against the successor but that conflict; from then on core keeps the record until it can be replaced. A
+successor in another Zone must be live. RecordSets of other namespaces are never successors: anybody could make one, and
+keep a name pointing to an address that its owner has given up.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from libdnsapi.api.conditions import Condition, ConditionType, find_condition
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
+from sources_controller.objects.annotations import SourceFinding
+from sources_controller.objects.endpoints import SourceKey
+from sources_controller.records.outcomes import PASSING
+from sources_controller.records.published import comes_from, competes, has_record, is_live, pipeline_key
+from sources_controller.records.recordsets import DesiredRecordSet
+
+
+@dataclass(frozen=True, slots=True)
+class Succession:
+    """The wanted and the existing RecordSets of one name; `created` are those that this plan creates."""
+
+    wanted: Sequence[DesiredRecordSet]
+    existing: Mapping[ObjectKey, RecordSet]
+    created: frozenset[ObjectKey]
+
+    def successors(self, old: RecordSet) -> list[DesiredRecordSet]:
+        """Return the RecordSets that replace one that is no longer wanted."""
+        return self._in_its_zone(old) + self._in_other_zones(old)
+
+    def may_go(self, old: RecordSet) -> bool:
+        """Whether the successors of a RecordSet are far enough for its deletion."""
+        near = self._in_its_zone(old)
+        if not all(one.key in self.existing or one.key in self.created for one in near):
+            return False
+        # A Zone that refuses IPv6 or text holds up no IPv4 address.
+        needed = [one for one in near if one.type is RecordType.A] or near
+        if self._guards_a_record(old) and not all(_is_admitted(self.existing.get(one.key)) for one in needed):
+            return False
+        far = [self.existing.get(one.key) for one in self._in_other_zones(old)]
+        return all(one is not None and is_live(one) for one in far)
+
+    def findings(self, hostname: str, waiting: Sequence[RecordSet]) -> list[tuple[SourceKey, SourceFinding]]:
+        """Tell objects why their new record is not published; `waiting` are the RecordSets that may not go yet."""
+        replaced = [(old, self.successors(old)) for old in waiting]
+        replaced += [(old, self._in_its_zone(old)) for old in self.existing.values() if old.metadata.deleting]
+        findings = []
+        for one in self.wanted:
+            types = sorted({old.spec.type for old, successors in replaced if one in successors and has_record(old)})
+            if types and (cause := _obstacle(self.existing.get(one.key))) is not None:
+                note = (
+                    f"{one.type} {hostname} is not published, so the old {' and '.join(types)} record stays."
+                    f" RecordSet {one.key.name}: {cause.message}"
+                )
+                findings += [(source, SourceFinding(cause.reason, note, patient=True)) for source in one.contributors]
+        return findings
+
+    def _in_its_zone(self, old: RecordSet) -> list[DesiredRecordSet]:
+        return [one for one in self.wanted if one.key != old.key and competes(old, one.zone, one.type)]
+
+    def _in_other_zones(self, old: RecordSet) -> list[DesiredRecordSet]:
+        """Return the successors in another Zone of the same pipeline, or else of one that the object moved to."""
+        own = [one for one in self.wanted if one.pipeline.key == pipeline_key(old)]
+        if own:
+            return [] if any(one.zone == old.zone_key for one in own) else own
+        return [one for one in self.wanted if one.zone != old.zone_key and self._moved_to(one, old)]
+
+    def _moved_to(self, one: DesiredRecordSet, old: RecordSet) -> bool:
+        """Whether an object asked for a RecordSet later than for the old one. If not, it only leaves one of two."""
+        if not has_record(old) or not any(comes_from(old, source) for source in one.contributors):
+            return False
+        found = self.existing.get(one.key)
+        if found is None:
+            return True
+        before, after = old.metadata.creation_timestamp, found.metadata.creation_timestamp
+        return before is not None and after is not None and before < after
+
+    def _guards_a_record(self, old: RecordSet) -> bool:
+        """Whether deleting a RecordSet can remove a record: its own, or that of a deleted one which waits for it."""
+        return any(has_record(one) for one in self.existing.values() if one is old or one.metadata.deleting)
+
+
+def progress(record_set: RecordSet) -> tuple[object, ...]:
+    """Return all that `Succession` reads of what core writes; when it changes, the name must be planned again."""
+    cause = _obstacle(record_set)
+    said = cause and (cause.reason, cause.message)
+    return has_record(record_set), _is_admitted(record_set), is_live(record_set), said
+
+
+def _is_admitted(record_set: RecordSet | None) -> bool:
+    """Whether a RecordSet is accepted, or lacks only its name: core checks that last."""
+    accepted = find_condition(record_set.status.conditions, ConditionType.ACCEPTED) if record_set else None
+    return accepted is not None and (accepted.is_true or accepted.reason == Reason.RECORD_SET_CONFLICT)
+
+
+def _obstacle(record_set: RecordSet | None) -> Condition | None:
+    """Return the condition that says why a RecordSet is not published, unless that ends by itself."""
+    conditions = record_set.status.conditions if record_set else ()
+    both = (find_condition(conditions, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED))
+    return next((one for one in both if one is not None and not one.is_true and one.reason not in PASSING), None)
