@@ -25,6 +25,13 @@ _NO_NEW_ZONE = {
     1105: (Failure.LIMIT_EXCEEDED, "Cloudflare blocks this domain for three hours after too many attempts to add it"),
     1118: (Failure.LIMIT_EXCEEDED, "the account has too many zones that are pending, that is, not delegated yet"),
 }
+_ADVICE = {
+    **dict.fromkeys(_BAD_TOKEN, "write a valid API token into the identity's Secret"),
+    1061: "adopt that zone if it is a full zone, or delete it at Cloudflare",
+    1105: "this is tried again by itself",
+    1118: "delegate or delete some of them",
+}
+_CHECK_TOKEN = "check the token in Cloudflare's dashboard"  # noqa: S105 — a message
 _BAD_CONTENT = frozenset({9000, 9002, 9004, 9005, 9006, 9007, 9015, 9021, 9100})
 """Only an edit solves these. Codes that depend on the plan or on other records, such as 9300 for tags, are not here."""
 _WORKER = 81062
@@ -74,7 +81,7 @@ def call_error(status: int, problems: Sequence[ApiProblem], *, in_zone: bool) ->
     code = problems[0].code if problems else 0
     if not in_zone and code in _NO_NEW_ZONE:
         failure, text = _NO_NEW_ZONE[code]
-        return ServiceError(failure, f"{text} (error {code})", str(code))
+        return ServiceError(failure, f"{text} (error {code})", str(code), advice=_ADVICE[code])
     codes = {problem.code for problem in problems}
     unknown = in_zone and (codes & _ZONE_UNKNOWN or (status == HTTPStatus.NOT_FOUND and not codes))
     denied = codes & _DENIED or status in {HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN}
@@ -90,7 +97,9 @@ def call_error(status: int, problems: Sequence[ApiProblem], *, in_zone: bool) ->
         (denied, Failure.ACCESS_DENIED, _denied(code, in_zone=in_zone)),
         (True, Failure.INVALID_REQUEST, said(problems, status)),
     )
-    return next(ServiceError(failure, message, str(code)) for applies, failure, message in cases if applies)
+    failure, message = next((failure, message) for applies, failure, message in cases if applies)
+    advice = _ADVICE.get(code, _CHECK_TOKEN) if failure is Failure.ACCESS_DENIED else None
+    return ServiceError(failure, message, str(code), advice=advice)
 
 
 def _denied(code: int, *, in_zone: bool) -> str:

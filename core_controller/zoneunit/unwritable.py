@@ -1,7 +1,7 @@
 """Claims that cannot be let in: the API server refuses their finalizer or their item again and again.
 
-Core tries again in each pass over their name, but nobody waits for them: neither an owner that hands its name over, nor
-a younger claim. After a restart each is found anew.
+Core tries again in each pass over their name, but no younger claim waits for them.
+After a restart each is found anew.
 """
 
 from collections import OrderedDict

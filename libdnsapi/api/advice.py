@@ -65,7 +65,7 @@ ADVICE: dict[Reason, Advice] = {
     _R.INVALID_IDENTITY_REF: Advice(
         (
             "The identity of the ZoneClass is not accepted, its name is invalid, or it belongs to another account "
-            "than the hosted zone."
+            "or DNS server than the zone."
         ),
         (
             "Read the condition Accepted of the identity in `ZoneClass.spec.identityRef`. The Zone's message says "
@@ -147,8 +147,8 @@ ADVICE: dict[Reason, Advice] = {
         "Wait. Route 53 usually needs less than a minute. If the message says paused, remove the annotation.",
     ),
     _R.PROVIDER_CHANGE_DEFERRED: Advice(
-        "The change waits: for its turn, for a confirmation of many deletions, or because the Zone is paused.",
-        "Wait, or do what the Zone's message says.",
+        "The change waits: for its turn, for a confirmation of many deletions, for a successor, or in a paused Zone.",
+        "Wait, or do what this message or the Zone's says.",
     ),
     _R.PROVIDER_IDENTITY_NOT_READY: Advice(
         "The identity's credentials do not work.", "Read the condition Ready of the identity."
@@ -172,8 +172,8 @@ ADVICE: dict[Reason, Advice] = {
         "Delete it at the provider, or take it over with `spec.adoption`.",
     ),
     _R.PROVIDER_ACCESS_DENIED: Advice(
-        "The provider refused the call, because a permission is missing.",
-        "Give the identity the permission that the message names.",
+        "The provider refused the call: a permission is missing, or one of its own rules forbids it.",
+        "Check the causes that the message names.",
     ),
     _R.PROVIDER_INVALID_REQUEST: Advice(
         "The provider refused this change. Other changes continue.", "Correct the value that the message names."

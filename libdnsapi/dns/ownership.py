@@ -98,5 +98,13 @@ def displaced(claims: Iterable[C], rules: PairRules, is_published: Callable[[C],
     return found
 
 
+def waits_for_successor(successor: ObjectKey) -> str:
+    """Return the message for a deleted RecordSet whose record stays because its successor cannot be created."""
+    return (
+        f"The record stays until RecordSet {successor} can replace it; see that RecordSet's status. To delete the "
+        "record now, delete that RecordSet too."
+    )
+
+
 def _cname_excludes(one: NameClaim, other: NameClaim, rules: PairRules) -> bool:
     return RecordType.CNAME in {one.type, other.type} and not rules.coexist(one, other)

@@ -30,6 +30,8 @@ class ClaimDecision:
     """In a conflict: the claim that owns the name."""
     unseen: bool = False
     """The claim had an item, and its ledger object is missing: the Programmed condition stays as it is."""
+    programmed: Verdict | None = None
+    """Core's own word in place of the provider's: why a deletion does not reach the provider yet."""
 
     @property
     def awaits_finalizer(self) -> bool:

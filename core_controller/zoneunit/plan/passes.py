@@ -153,7 +153,7 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
     claim = decision.facts.claim
     if decision.verdict is None and decision.place is None:
         return None
-    projected = record_set_status(claim, decision.verdict, _result(decision), snapshot.now)
+    projected = record_set_status(claim, decision.verdict, _result(decision), snapshot.now, decision.programmed)
     status = with_notices(snapshot, decision.facts, projected)
     if status == claim.status:
         return None

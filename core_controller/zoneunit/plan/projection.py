@@ -86,12 +86,16 @@ def _is_older(said: Sequence[Condition], claim: RecordSet | Zone) -> bool:
 
 
 def record_set_status(
-    claim: RecordSet, verdict: Verdict | None, result: RecordSetItemStatus | ItemResult | None, now: datetime
+    claim: RecordSet,
+    verdict: Verdict | None,
+    result: RecordSetItemStatus | ItemResult | None,
+    now: datetime,
+    blocked: Verdict | None = None,
 ) -> RecordSetStatus:
     """Return the status that a claim should have.
 
     `verdict` is core's on acceptance; None leaves Accepted as it is. `result` is the item's status entry; None if the
-    provider has not written one. A claim without an item has no Programmed condition.
+    provider has not written one. A claim without an item has no Programmed condition. `blocked` replaces the result.
     """
     generation = claim.metadata.generation
     status = result if isinstance(result, RecordSetItemStatus) else None
@@ -102,7 +106,7 @@ def record_set_status(
         if composed is not None:
             conditions = with_verdict(conditions, composed, generation, now)
     if not isinstance(result, ItemResult):
-        wanted = _programmed_record_set(claim, status, conditions, verdict)
+        wanted = blocked or _programmed_record_set(claim, status, conditions, verdict)
         conditions = with_verdict(conditions, wanted, generation, now)
     elif result is ItemResult.NONE:
         conditions = tuple(c for c in conditions if c.type != ConditionType.PROGRAMMED)

@@ -14,7 +14,8 @@ from core_controller.zoneunit.plan.retention import Fate, fate
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.verdicts import undecided
+from libdnsapi.api.verdicts import unprogrammed
+from libdnsapi.dns.ownership import waits_for_successor
 
 
 def is_handing_over(
@@ -49,11 +50,8 @@ def wait_for_refused(
     refused = {d.facts.claim.key for d in entering if d.place is None and d.verdict is not None}
     if not successors or not successors <= refused:
         return None
-    told = (
-        f"The record stays until RecordSet {min(successors)} can replace it; see that RecordSet's status. To delete "
-        "the record now, delete that RecordSet too."
-    )
-    return ClaimDecision(facts, undecided(Reason.OWNER_STATE_NOT_RESOLVED, told), place)
+    waits = unprogrammed(Reason.PROVIDER_CHANGE_DEFERRED, waits_for_successor(min(successors)))
+    return ClaimDecision(facts, None, place, programmed=waits)
 
 
 def replaced_by(name: NameState, place: PlacedItem, item: RecordSetItem, group: NameGroup) -> str | None:

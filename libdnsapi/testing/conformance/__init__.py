@@ -13,6 +13,7 @@ The scenarios need pytest with pytest-asyncio in its mode `auto`. In between, ti
 budget that never waits.
 """
 
+from libdnsapi.testing.conformance._traits import TestTraits
 from libdnsapi.testing.conformance.adoption import TestAdoption
 from libdnsapi.testing.conformance.failures import TestFailures
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
@@ -26,6 +27,7 @@ __all__ = [
     "TestFailures",
     "TestRecordSets",
     "TestStrangers",
+    "TestTraits",
     "TestZones",
     "TestedZone",
 ]

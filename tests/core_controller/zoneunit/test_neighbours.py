@@ -46,7 +46,7 @@ async def test_a_record_stays_until_its_successor_can_be_let_in(served: World, e
     served.put(renamed(cname("www"), "broken"))
     await served.delete(RECORD_SETS, WWW)
     await rounds(served)
-    assert f"stays until RecordSet {BROKEN}" in message(served, WWW)
+    assert f"stays until RecordSet {BROKEN}" in message(served, WWW, "Programmed")
     assert served.provider.external
     served.api.faults.clear()
     await served.settle()

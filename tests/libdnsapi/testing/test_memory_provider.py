@@ -11,7 +11,13 @@ from libdnsapi.testing.items import DOMAIN
 from libdnsapi.testing.memory import MemoryDialect, MemoryProvider
 
 STRONG = Traits(
-    guard=Guard.CONTENT, atomic=True, propagates=True, batch_load=(100,), creates_zones=True, tags_zones=True
+    guard=Guard.CONTENT,
+    atomic=True,
+    propagates=True,
+    batch_load=(100,),
+    creates_zones=True,
+    tags_zones=True,
+    stores_tokens=True,
 )
 ATOMIC = Traits(atomic=True, batch_load=(100,))
 PROMISES = {

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from libdnsapi.api.reasons import Reason
+from libdnsapi.dns.ownership import waits_for_successor
 from libdnsapi.engine.zoneunit.plan.names import NameContext, NameDraft
 from libdnsapi.engine.zoneunit.plan.outcomes import unprogrammed
 from libdnsapi.engine.zoneunit.plan.refusals import refuse_blocked
@@ -15,10 +16,7 @@ def wait_for_successors(leaving: Sequence[Item], live: Sequence[Item], draft: Na
         missing = [other for other in live if _succeeds(other, item, context) and other.key not in draft.creates]
         if item.key in draft.affected and missing:
             draft.keep(item)
-            message = (
-                f"The record stays until RecordSet {missing[0].key} can replace it; see that RecordSet's status. "
-                "To delete the record now, delete that RecordSet too."
-            )
+            message = waits_for_successor(missing[0].key)
             draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message), item.facts.mark)
             refuse_blocked(live, draft, context.dialect)
 

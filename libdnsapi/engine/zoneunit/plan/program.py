@@ -177,7 +177,16 @@ def _zone_programmed(
         return zone_unprogrammed(snapshot, consequence(observation.tagging.error).reason, message)
     if observation.reading is not None:
         return zone_failed(snapshot, observation.reading)
-    return zone_programmed(snapshot, zone)
+    return _cannot_store(snapshot, observation) or zone_programmed(snapshot, zone)
+
+
+def _cannot_store(snapshot: ZoneSnapshot, observation: Observation) -> Fact | None:
+    """Return Programmed=False if the provider fails to store a record set. Its operator must act, not the author."""
+    for key, rejection in (observation.rejections or {}).items():
+        item = snapshot.items.get(key)
+        if item is not None and rejection.reason == Reason.PROVIDER_UNAVAILABLE and not item.calm:
+            return zone_unprogrammed(snapshot, rejection.reason, rejection.message)
+    return None
 
 
 def _is_there(change: PendingZoneChange, snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> bool:
