@@ -19,7 +19,7 @@ VENV := .venv/.synced
 LONG_TESTS := $(wildcard tests/route53_controller/zoneunit/test_budget.py \
   tests/route53_controller/zoneunit/test_faults.py tests/webhook/test_fuzz.py)
 # The unit tests run as two processes, for two cores: the Route 53 controller's, and all others.
-UNIT_FOLDERS := $(filter-out tests/apiserver tests/charts tests/dns_servers tests/e2e_stack tests/fakes tests/faults tests/upgrade,$(patsubst %/,%,$(sort $(wildcard tests/*/))))
+UNIT_FOLDERS := $(filter-out tests/apiserver tests/charts tests/dns_servers tests/e2e_stack tests/fakes tests/faults tests/simulation tests/upgrade,$(patsubst %/,%,$(sort $(wildcard tests/*/))))
 GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*.py 2>/dev/null | grep -v -e __init__ -e generated))
 
 COMMA := ,
@@ -75,10 +75,10 @@ binaries: $(VENV) ## find or get the control plane programs, helm, promtool and 
 # ---- checks ---------------------------------------------------------------------------------------------------------
 
 .PHONY: test check lint types contracts drift unit unit-route53 unit-others long served apiserver dns-servers charts e2e faults soak
-.PHONY: kubernetes-versions upgrade upgrade-first upgrade-later
-test: check ## everything: check, long tests, API server tests, chart tests, the end-to-end suite, a short bad day, an upgrade
+.PHONY: kubernetes-versions upgrade simulation simulate mutations upgrade-first upgrade-later
+test: check ## everything: check, long tests, the simulation, API server tests, chart tests, the end-to-end suite, a short bad day, an upgrade
 	@$(MAKE) --no-print-directory binaries
-	@$(MAKE) --no-print-directory -j2 --output-sync=target long served kubernetes-versions
+	@$(MAKE) --no-print-directory -j2 --output-sync=target served long simulation kubernetes-versions
 	@$(MAKE) --no-print-directory e2e
 	@$(MAKE) --no-print-directory faults
 	@$(MAKE) --no-print-directory upgrade
@@ -119,6 +119,20 @@ unit-others: $(VENV)
 long: $(VENV) ## unit tests that take long by their nature
 	$(call say,long tests)
 	@$(if $(LONG_TESTS),$(BIN)/pytest -q $(LONG_TESTS))
+
+# The order in which Python walks through a set decides some races, so a story repeats only with the same hashes.
+simulation simulate mutations: export PYTHONHASHSEED := 0
+simulation: $(VENV) ## the simulation with fixed seeds, and the stories that once broke a promise
+	$(call say,simulation)
+	@$(BIN)/pytest -q tests/simulation
+
+simulate: $(VENV) ## the simulation with new seeds: MINUTES=30; SEED=n and PROVIDER=name play a run again
+	$(call say,simulation for $(MINUTES) minutes)
+	@$(PY) -u -m tests.simulation.hunt --minutes $(MINUTES) $(if $(SEED),--seed $(SEED)) $(if $(PROVIDER),--provider $(PROVIDER))
+
+mutations: $(VENV) ## switch off one safety rule at a time; the simulation must notice each. RULE=word chooses some
+	$(call say,safety rules switched off)
+	@$(PY) -u -m tests.simulation.mutations $(if $(RULE),"$(RULE)")
 
 # Most of the time these wait for a server, so that something else can have the other processor.
 served: $(VENV)

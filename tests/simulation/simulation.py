@@ -50,7 +50,7 @@ class Simulation:
         self.owner.resume()
         self.owner.allow_retain(allowed=True)
         self.tenants.delete(*self.claims)
-        for _ in range(3):
-            world.wait(120 if self.claims else 0)
+        for _ in range(4):
             self.owner.confirm()
+            world.wait(120)
         judge.check_end()

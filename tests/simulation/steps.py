@@ -68,7 +68,7 @@ OWNER = one(
     *[step("owner.resume")] * 2,
     *[step("owner.confirm")] * 2,
     *[step("owner.ask_for_comparison")] * 2,
-    one(step("owner.delete_zone"), step("owner.create_zone")),
+    one(step("owner.delete_zone", with_ledger=YES_OR_NO), step("owner.create_zone")),
 )
 STRANGER = one(
     step("stranger.write", ACTION, *NEAR[1:], series=THEIR_SERIES, new_version=one(True, True, False)),
@@ -82,6 +82,7 @@ PROVIDER = one(
     *[step("provider.lose_answer")] * 2,
     step("provider.apply_late", one(2, 20, 20, 90)),
     *[step("provider.lag", one(2, 20, 200))] * 2,
+    step("provider.list_nothing", one(1, 3)),
     step("provider.propagate_in", one(1, 20, 90)),
 )
 MACHINE = one(

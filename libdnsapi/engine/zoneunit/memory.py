@@ -3,7 +3,7 @@
 Safety does not depend on it. After a restart, everything is read again.
 """
 
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 
 from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
@@ -11,9 +11,9 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import Mends, consequence
+from libdnsapi.engine.zoneunit._rereads import Rereads
 from libdnsapi.engine.zoneunit.attention import Attention
 from libdnsapi.engine.zoneunit.listing import RecordListing, Records
-from libdnsapi.engine.zoneunit.plan.actions import ReadAgain
 from libdnsapi.engine.zoneunit.snapshot import (
     Hold,
     LedgerObject,
@@ -153,25 +153,10 @@ class ZoneMemory:
     """The inputs of failed calls. When they change, these calls are tried again at once."""
     sent_at: datetime | None = None
     """When the last batch was sent."""
-    to_read: ReadAgain | None = None
-    """The names that the last plan wants to have read again."""
-    read_again: frozenset[str] = frozenset()
-    """Those of them that were due since."""
+    rereads: Rereads = field(default_factory=Rereads)
+    """Names that may have shown old or wrong data, and when to read them again."""
     retried: str | None = None
     """The last reconcile request for which refused record sets were released for another try."""
-
-    def read_later(self, wanted: ReadAgain | None) -> None:
-        """Store which names a plan wants to have read again. Further plans do not put that read off."""
-        known = self.to_read
-        is_known = wanted is not None and known is not None and wanted.names <= known.names
-        self.to_read = replace(wanted, at=min(wanted.at, known.at)) if wanted and known and is_known else wanted
-        self.read_again &= self.doubtful
-
-    def doubt_due_names(self, now: datetime) -> None:
-        """Have the names of `read_later` read if their time has come."""
-        if self.to_read is not None and now >= self.to_read.at:
-            self.doubtful |= self.to_read.names
-            self.read_again, self.to_read = self.read_again | self.to_read.names, None
 
     def note_request(self, snapshot: ZoneSnapshot) -> None:
         """After a new reconcile request, try everything again that the provider has refused."""
@@ -208,7 +193,7 @@ class ZoneMemory:
             return
         self.zone_id = zone_id
         self.tags, self.records, self.listing, self.refresh_at, self.version = None, None, None, None, ""
-        self.list_at, self.ask_at, self.to_read = None, None, None
+        self.list_at, self.ask_at, self.rereads = None, None, Rereads()
         self.attention.forget()
         for known in (self.doubtful, self.changed, self.settled, self.decided_at, self.rejections, self.repeats):
             known.clear()
@@ -304,7 +289,7 @@ class ZoneMemory:
             tagging=self.tagging.hold if self.tagging.rests(now) else None,
             sent_at=self.sent_at,
             next_read=self.next_read(now),
-            read_again=self.read_again,
+            read_again=self.rereads.checked,
         )
 
     def next_read(self, now: datetime) -> datetime | None:
@@ -315,5 +300,5 @@ class ZoneMemory:
             return self.look_again_at
         if self.doubtful or self.listing is not None:
             return now
-        times = [self.refresh_at, self.ask_at, self.to_read and self.to_read.at, *self.decided_at.values()]
+        times = [self.refresh_at, self.ask_at, self.rereads.due_at, *self.decided_at.values()]
         return min((time for time in times if time is not None), default=None)

@@ -58,7 +58,7 @@ class Observer:
         if not memory.within:
             return
         look = Look(lambda: self._is_outdated(snapshot, memory))
-        memory.doubt_due_names(snapshot.now)
+        memory.doubtful |= memory.rereads.take_due(snapshot.now)
         needs_reading = bool(memory.doubtful) or memory.records is None
         if not await see_changes(snapshot, memory, service, look.goes_on, self._random) and not needs_reading:
             return

@@ -28,7 +28,7 @@ from libdnsapi.engine.zoneunit.plan.actions import Plan
 from libdnsapi.engine.zoneunit.plan.cleanup import needs_provider
 from libdnsapi.engine.zoneunit.plan.program import make_plan
 from libdnsapi.engine.zoneunit.plan.sending import allowance, is_imminent, submit
-from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot, ZoneUnitSettings
+from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot, ZoneUnitSettings, earliest
 from libdnsapi.engine.zoneunit.stores import BY_UNIT, Stores
 from libdnsapi.engine.zoneunit.writes import LedgerWriter
 from libdnsapi.runtime.backoff import Random
@@ -125,7 +125,8 @@ class ZoneUnitReconciler:
         since = memory.imminent_since or snapshot.now
         memory.unplanned, memory.imminent_since = False, None
         memory.attention.note_decided(snapshot.objects, plan.open_names)
-        memory.read_later(plan.read_again)
+        memory.rereads.schedule(plan.read_again, snapshot.now, snapshot.settings.unconfirmed_wait)
+        plan = replace(plan, wake_at=earliest(plan.wake_at, memory.rereads.due_at))
         if plan.waiting is not None and service is not None:
             allowed = allowance(service.allowance, plan.waiting)
             if is_imminent(plan, allowed, snapshot.now - since):

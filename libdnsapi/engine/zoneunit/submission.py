@@ -235,7 +235,9 @@ class Submission:
         wait = doubled(self.settings.later_first, failures, self.settings.drift_interval)
         if offence.cause is Cause.UNPROVEN:
             wait /= 2  # earlier than the record sets with a proven cause, so that it is soon sent without them
-        retry_at = None if offence.cause is Cause.MALFORMED else self.now + wait
+        retry_at = (
+            None if offence.cause is Cause.MALFORMED and digest else self.now + wait
+        )  # nobody can edit a deletion
         return Rejection(digest, offence.reason, offence.message, retry_at, failures)
 
 

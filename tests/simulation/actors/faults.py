@@ -49,6 +49,15 @@ class FaultyProvider:
 
         self._network.accidents.append(Accident("write", 0, False, happen))
 
+    def list_nothing(self, seconds: float) -> None:
+        """From the next read on, answer with empty lists. Only a provider without a guard does that."""
+
+        async def happen(_: Request) -> None:
+            self._zone.empty_until = self._network.clock.monotonic() + seconds
+            self._network.out_of_order(seconds + 60)
+
+        self._network.accidents.append(Accident("read", 0, False, happen))
+
     def propagate_in(self, seconds: float) -> None:
         self._zone.propagation = seconds
 

@@ -1,6 +1,8 @@
 """What the Zone's owner does."""
 
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.world.world import ZONE, World
 from tests.simulation.world.zone import DOMAIN
@@ -24,8 +26,13 @@ class Owner:
         metadata = {"name": ZONE.name, "annotations": {"dns.appthrust.io/allow-retain": "true"}}
         world.run(world.api.create(ZONES, ZONE.namespace, {"metadata": metadata, "spec": spec}))
 
-    def delete_zone(self) -> None:
-        self._world.delete(ZONES, ZONE)
+    def delete_zone(self, *, with_ledger: bool = False) -> None:
+        """Delete the Zone. Admission then lets the ledger be deleted too, as a cascading deletion does."""
+        world = self._world
+        world.delete(ZONES, ZONE)
+        for resource in (ZONE_UNIT_SLICES, ZONE_UNITS) if with_ledger else ():
+            for key in world.api.keys(resource):
+                world.delete(resource, key)
 
     def allow(self, pattern: str) -> None:
         """Let other namespaces write these names."""

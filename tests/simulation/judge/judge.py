@@ -1,15 +1,18 @@
 """Checks the seven promises. It shares no code with the planners, and sees only objects and the provider's log."""
 
 from collections.abc import Collection, Iterable
+from dataclasses import replace
+from datetime import datetime
 from math import inf
 
+from libdnsapi.testing.clock import START
 from tests.simulation.judge import statuses
 from tests.simulation.judge.objects import Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.writes import Finding, KeyWrite
 from tests.simulation.world.network import Network
 from tests.simulation.world.providers import SimulatedProvider
-from tests.simulation.world.zone import Key, Records, Write, at
+from tests.simulation.world.zone import Records, Write, at
 
 LONGEST_CALL = 30
 """Seconds. No promise covers what a provider applies or shows later than this after a call without an answer."""
@@ -34,13 +37,13 @@ class Judge:
     def __init__(self, provider: SimulatedProvider, network: Network, *, deletes_zones: bool) -> None:
         self._provider, self._deletes_zones = provider, deletes_zones
         self.objects = Objects(network)
-        self.ownership = Ownership(self.objects, has_ids=provider.has_ids)
+        self.ownership = Ownership(self.objects, provider.dialect.traits.guard)
         self.last_write = 0.0
         """When we last wrote anything but a reminder."""
         self._findings: list[Finding] = []
-        self._written: dict[Key, list[float]] = {}
-        self._unanswered: dict[str, float] = {}
+        self._unanswered: list[float] = []
         self._unit: Document = {}
+        self._has_zone = False
 
     def broken(self, promise: str, what: str) -> None:
         self._findings.append((promise, f"at {self.objects.now:.2f} s, {what}"))
@@ -57,29 +60,36 @@ class Judge:
         self._found(statuses.unfinished(self.objects, self.ownership))
         self.check()
 
-    def zone_created(self, *, second: bool) -> None:
-        if second:
+    def zone_created(self) -> None:
+        if self._has_zone:
             self.broken("No orphan", "a second zone was created")
+        self._has_zone = True
+
+    def zone_deleted(self) -> None:
+        if not self._deletes_zones or self.objects.zone_deleted_at == inf:
+            self.broken("Every deletion was asked for", "nobody asked for the deletion of the zone")
+        self._has_zone = False
 
     def read(self, shown: Records, names: Collection[str] | None) -> None:
-        in_doubt = any(since <= self.objects.now - IN_DOUBT for since in self._unanswered.values())
+        in_doubt = any(since <= self.objects.now - IN_DOUBT for since in self._unanswered)
         self.ownership.read(shown, names, in_doubt=in_doubt)
         if in_doubt:
             hidden = (record for record in self.ownership.records.values() if shown.get(record.id) != record)
             for key in {record.key for record in hidden if record.id in self.ownership.ours}:
                 self.ownership.ours -= {record.id for record in at(self.ownership.records, key)}
-                self._written.pop(key, None)
+                self.ownership.written_at.pop(key, None)
 
     def written(self, write: Write) -> None:
+        """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
         keys = changed_keys(write) if write.ours else ()
         parts = [KeyWrite(write, key, self.objects, self.ownership, self._provider) for key in keys]
-        is_late = self.objects.now - write.sent_at > LONGEST_CALL
+        is_late = self.objects.now - write.sent_at > LONGEST_CALL or any(part.outlived_its_claim for part in parts)
         for part in () if is_late else parts:
             self._found(part.findings(guarded=not (self._deletes_zones and self.objects.zone_deleted_at < inf)))
-        self.ownership.note(Write(False, *(write.sent_at, write.before, write.after)) if is_late else write)
+        self.ownership.note(replace(write, ours=False) if is_late else write)
         for part in () if is_late else parts:
             self.last_write = self.objects.now
-            self._written.setdefault(part.key, []).append(self.objects.now)
+            self.ownership.written_at[part.key].append(self.objects.now)
             self.ownership.wrote(part.added, part.writers)
             if part.deletes and not self.ownership.ours_at(part.key):
                 self.ownership.give_up(part.key)
@@ -93,6 +103,8 @@ class Judge:
                 self._claim_changed(self.objects.claim_changed(document), gone=event == "DELETED")
             case "Zone":
                 self.objects.zone_changed(document, gone=event == "DELETED")
+                if event == "DELETED" and self._deletes_zones and self._has_zone:
+                    self.broken("No orphan", "the Zone is gone, and its zone at the provider is not")
             case "Namespace":
                 self.objects.namespace_changed(document)
             case "ZoneUnit":
@@ -104,7 +116,7 @@ class Judge:
     def _claim_changed(self, claim: Claim, *, gone: bool) -> None:
         if (said := claim.condition("Programmed"))["status"] == "True":
             asked_at = claim.versions[said["observedGeneration"]].since
-            since = max((time for time in self._written.get(claim.key, ()) if time < asked_at), default=-inf)
+            since = max((time for time in self.ownership.written_at[claim.key] if time < asked_at), default=-inf)
             self._found(statuses.false_claims(claim, self.ownership, since))
         self.ownership.claim_changed(claim)
         if gone:
@@ -126,14 +138,12 @@ class Judge:
     def _unit_changed(self, unit: Document) -> None:
         self._unit, status = unit, unit.get("status", {})
         changes = status.get("provider", {}).get("state", {}).get("pendingRecordSetChanges", ())
-        since = {"": self.objects.now, "partly": -inf}
-        unanswered = ((each["submittedAt"], since[each["id"]]) for each in changes if each["id"] in since)
-        self._unanswered = {sent: min(time, self._unanswered.get(sent, inf)) for sent, time in unanswered}
+        self._unanswered = [_sent_at(each) for each in changes if each["id"] in ("", "partly")]
         held = status.get("zone", {}).get("heldDeletions")
         for claim in self.objects.claims.values():
             if held and claim.deleting:
                 claim.tokens.add(held["token"])
-            if self._unanswered and claim.placed_at < inf and (self.ownership.ours_at(claim.key) or not claim.deleting):
+            if self._unanswered and claim.placed_at < inf and (self.ownership.ours_at(claim.key) or not claim.leaves):
                 self.ownership.unanswered[claim.key].update(each.content for each in claim.versions.values())
 
     def _ledger_changed(self, ledger: Document) -> None:
@@ -144,6 +154,7 @@ class Judge:
                 continue
             said = condition(entry, "Programmed")
             if item.get("deletionRequested"):
+                claim.leaves = claim.deleting
                 claim.was_held |= claim.deleting and statuses.is_held(said)
                 continue
             claim.placed_at = min(claim.placed_at, self.objects.now)
@@ -162,6 +173,11 @@ class Judge:
     def _found(self, findings: Iterable[Finding]) -> None:
         for finding in findings:
             self.broken(*finding)
+
+
+def _sent_at(change: Document) -> float:
+    """Return since when a stored change is in doubt. One that was refused and applied in part always is."""
+    return -inf if change["id"] else (datetime.fromisoformat(change["submittedAt"]) - START).total_seconds()
 
 
 def _claim_key(entry: Document) -> tuple[str, str]:

@@ -35,10 +35,13 @@ class Claim:
     placed_at: float = inf
     """When it entered the ledger."""
     deleted_at: float = inf
+    gone_at: float = inf
     retains_since: float = inf
     may_be_deleted: bool = False
     """It was being deleted without Retain at some time."""
     may_be_retained: bool = False
+    leaves: bool = False
+    """The ledger asks for its deletion."""
     was_programmed: bool = False
     was_held: bool = False
     tokens: set[str] = field(default_factory=set)
@@ -68,6 +71,7 @@ class Objects:
         self.former: list[Claim] = []
         self.zone: Document = {}
         self.zone_deleted_at = inf
+        self._permits_retain_since = inf
         self.policies: list[tuple[float, str]] = []
         """Since when other namespaces may write which names."""
         self.pauses: list[tuple[float, bool]] = []
@@ -97,6 +101,10 @@ class Objects:
         is_owners = claim.namespace == "dns"
         return [is_owners or bool(re.fullmatch(each, name)) for each in self.believable(self.policies, since)]
 
+    def retained_since(self, claim: Claim) -> float:
+        """Return since when a claim asks for Retain and may do so."""
+        return max(claim.retains_since, 0 if claim.namespace == "dns" else self._permits_retain_since)
+
     def claim_changed(self, document: Document) -> Claim:
         metadata, spec = document["metadata"], document["spec"]
         key = Key(f"{spec['name']}.{DOMAIN}", spec["type"])
@@ -117,6 +125,7 @@ class Objects:
         return claim
 
     def claim_gone(self, claim: Claim) -> None:
+        claim.gone_at = self.now
         self.former.append(self.claims.pop((claim.namespace, claim.name)))
 
     def zone_changed(self, document: Document, *, gone: bool) -> None:
@@ -128,6 +137,8 @@ class Objects:
         for history, value in ((self.policies, pattern), (self.pauses, _annotation(document, "paused") == "true")):
             if not history or history[-1][1] != value:
                 history.append((self.now, value))
+        permits = _annotation(document, "allow-retain") == "true"
+        self._permits_retain_since = min(self._permits_retain_since, self.now) if permits else inf
         self.requests.setdefault(_annotation(document, "reconcile-request"), self.now)
         self.confirmed.add(_annotation(document, "confirm-deletions"))
 

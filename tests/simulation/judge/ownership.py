@@ -4,8 +4,12 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable
 from math import inf
 
+from libdnsapi.engine.adapter import Guard
 from tests.simulation.judge.objects import Claim, Content, Objects
 from tests.simulation.world.zone import Key, Record, Records, Write, at
+
+RECENT = 15 * 60
+"""Seconds for which the ledger can remember a change."""
 
 
 def content(records: Iterable[Record]) -> Content:
@@ -19,13 +23,14 @@ def changed_keys(write: Write) -> list[Key]:
 class Ownership:
     """Rights and duties are kept apart: in a race, we may or may not have taken a record."""
 
-    def __init__(self, objects: Objects, *, has_ids: bool) -> None:
+    def __init__(self, objects: Objects, guard: Guard) -> None:
         self._objects = objects
-        self._has_ids = has_ids
+        self._has_ids, self._compares = guard is Guard.PRESENCE, guard is Guard.CONTENT
         self.records: Records = {}
         self.shown: Records = {}
         """The records as our last read of each name showed them."""
         self.history: dict[Key, list[tuple[float, Content]]] = defaultdict(list)
+        self.written_at: dict[Key, list[float]] = defaultdict(list)
         self.owners: dict[Key, set[Claim]] = defaultdict(set)
         """The RecordSets that may own a record set."""
         self.writable: set[str] = set()
@@ -37,6 +42,12 @@ class Ownership:
 
     def ours_at(self, key: Key) -> list[Record]:
         return [record for record in at(self.records, key) if record.id in self.ours]
+
+    def is_surely_of(self, record: Record, claim: Claim) -> bool:
+        """Return True for a claim's own record, and for drift after a write that was compared and answered."""
+        last = self.written_at[record.key][-1:]
+        is_proven = any(claim.placed_at < time and self._objects.network.worked(time - 1, time + 1) for time in last)
+        return self.owners[record.key] == {claim} and (record.id in self.ours or (self._compares and is_proven))
 
     def had(self, key: Key, wanted: Content, since: float) -> bool:
         """Return True if the provider had this content at any time since."""
@@ -77,6 +88,8 @@ class Ownership:
         """An owner may add a stranger's values to its RecordSet, and a successor may take over."""
         if claim in self.owners[claim.key] and self._is_equal(claim):
             self._grant(claim, at(self.shown, claim.key))
+        if any(self._is_back(claim, old) for old in self._objects.former):
+            self._grant(claim, at(self.records, claim.key))
         for heir in self._objects.at(claim.key.name):
             owners = self.owners[heir.key]
             if heir.placed_at < inf and any(old.may_be_deleted and old.namespace == heir.namespace for old in owners):
@@ -94,6 +107,12 @@ class Ownership:
             self._grant(claim, [each for each in seen if any((each.ttl, each.value) in sent for sent in contents)])
         elif content(seen) in contents:
             self._grant(claim, seen)
+
+    def _is_back(self, claim: Claim, old: Claim) -> bool:
+        """A RecordSet that is retained with a pending change, and created again soon, may get its own record back."""
+        is_same = (str(old), old.key) == (str(claim), claim.key)
+        is_recent = any(time > self._objects.now - RECENT for time in self.written_at[claim.key])
+        return is_same and old.retains_since < inf and is_recent
 
     def _is_equal(self, claim: Claim) -> bool:
         return content(at(self.shown, claim.key)) in self._objects.believable(

@@ -49,27 +49,17 @@ def unfinished(objects: Objects, ownership: Ownership) -> Iterator[Finding]:
 
 def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     accepted, programmed = claim.condition("Accepted"), claim.condition("Programmed")
-    if accepted.get("observedGeneration", 0) != max(claim.versions) and not claim.deleting:
+    if accepted.get("observedGeneration") != max(claim.versions) and not claim.deleting:
         return False
-    if accepted["reason"] == "ZoneNotResolved":
-        return not objects.zone
-    if programmed["status"] == "True":
-        return not claim.deleting
-    if "paused" in programmed["message"] and not is_held(programmed):
-        return objects.pauses[-1][1]
+    if "paused" in programmed["message"] or accepted["reason"] == "ZoneNotResolved":
+        return not objects.zone or objects.pauses[-1][1]
     if claim.deleting:
         return _may_wait(claim, objects)
     if programmed["reason"] == "ProviderConflict":
-        return any(
-            each.key.name == claim.key.name and _blocks(each.id, each.key, claim, ownership)
-            for each in ownership.records.values()
-        )
-    return accepted["status"] == "False" or programmed["reason"] in REFUSALS or _follows_a_deletion(claim, objects)
-
-
-def _blocks(id_: str, key: tuple[str, str], claim: Claim, ownership: Ownership) -> bool:
-    """A RecordSet never conflicts with its own record."""
-    return id_ not in ownership.ours or ownership.owners[key] != {claim}
+        at_name = (each for each in ownership.records.values() if each.key.name == claim.key.name)
+        return not all(ownership.is_surely_of(each, claim) for each in at_name)
+    is_refused = accepted["status"] == "False" or programmed["reason"] in REFUSALS
+    return programmed["status"] == "True" or is_refused or _follows_a_deletion(claim, objects)
 
 
 def _may_wait(claim: Claim, objects: Objects) -> bool:

@@ -28,6 +28,12 @@ class KeyWrite:
         self.writers = [claim for claim in objects.at(key.name) if claim.key == key and self._may_write(claim)]
         self.deletes = key not in write.creates and not self._only_drops_values()
 
+    @property
+    def outlived_its_claim(self) -> bool:
+        """True if the RecordSet went with Retain while this call was on its way."""
+        gone = (old for old in self.objects.former if old.key == self.key and old.gone_at > self.write.sent_at)
+        return not (self.added and self.writers) and any(old.retains_since < inf for old in gone)
+
     def findings(self, *, guarded: bool) -> Iterator[Finding]:
         """`guarded` is False while the whole zone is deleted with its Zone."""
         yield from self._strangers_are_safe()
@@ -73,7 +79,8 @@ class KeyWrite:
     def _was_asked_for(self) -> Iterator[Finding]:
         sent_at = self.write.sent_at
         if not any(
-            each.may_be_deleted and not self.objects.noticed(each.retains_since, sent_at) for each in self.owners
+            each.may_be_deleted and not self.objects.noticed(self.objects.retained_since(each), sent_at)
+            for each in self.owners
         ):
             yield "Every deletion was asked for", f"nobody asked for the deletion of {self.key}"
 
@@ -83,11 +90,10 @@ class KeyWrite:
             return
         if all(claim.was_held for claim in asking):
             yield "Every deletion was asked for", f"the held deletion of {asking[0]} went without a confirmation"
-        namespace = asking[0].namespace
-        going = [claim for claim in self.objects.claims.values() if claim.namespace == namespace and self._goes(claim)]
-        ended_at = self.objects.terminating.get(namespace, inf)
-        if len(going) > MOST_DELETIONS and self.objects.network.worked(ended_at, self.write.sent_at) and ended_at < inf:
-            if asking[0].deleted_at > ended_at:
+        ended_at = self.objects.terminating.get(asking[0].namespace, inf)
+        if asking[0].deleted_at > ended_at and self.objects.network.worked(ended_at, self.write.sent_at):
+            going = [each for each in self.objects.claims.values() if each.namespace == asking[0].namespace]
+            if sum(map(self._goes, going)) > MOST_DELETIONS:
                 yield "Every deletion was asked for", f"{asking[0]} went with its namespace before the guard acted"
 
     def _goes(self, claim: Claim) -> bool:

@@ -74,8 +74,10 @@ class PlainService(Service):
     def _read(self, names: Collection[str] | None, *, whole: bool = False) -> list[RecordSet]:
         if whole or not self._traits.versions or self._copy[0] != self._zone.visible_version:
             self._copy = self._zone.visible_version, self._zone.visible
-        self._zone.log.read(self._copy[1], names)
-        return record_sets(self._copy[1], ids=self._traits.guard is Guard.PRESENCE)
+        fails = self._traits.guard is Guard.NONE and self._zone.network.clock.monotonic() < self._zone.empty_until
+        shown = {} if fails else self._copy[1]
+        self._zone.log.read(shown, names)
+        return record_sets(shown, ids=self._traits.guard is Guard.PRESENCE)
 
     async def submit(self, _zone_id: str, batch: Sequence[NameChange]) -> str:
         def edit(records: Records) -> None:

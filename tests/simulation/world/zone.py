@@ -17,6 +17,9 @@ class Key(NamedTuple):
     name: str
     type: str
 
+    def __str__(self) -> str:
+        return f"{self.name} {self.type}"
+
 
 class Record(NamedTuple):
     """One value, without quotes or final dot. Only some providers show the id."""
@@ -25,6 +28,9 @@ class Record(NamedTuple):
     key: Key
     ttl: int
     value: str
+
+    def __repr__(self) -> str:
+        return f"{self.key} {self.ttl} {self.value}"
 
 
 Records = dict[str, Record]
@@ -47,7 +53,8 @@ class Log(Protocol):
 
     def written(self, write: Write) -> None: ...
     def read(self, shown: Records, names: Collection[str] | None) -> None: ...
-    def zone_created(self, *, second: bool) -> None: ...
+    def zone_created(self) -> None: ...
+    def zone_deleted(self) -> None: ...
 
 
 @dataclass
@@ -67,6 +74,8 @@ class Zone:
     """Seconds until the next change has reached all name servers."""
     refuses: dict[str, float] = field(default_factory=dict)
     """By name: until when new content is refused there."""
+    empty_until: float = 0
+    """Until when a provider without a guard lists nothing."""
     last_written: Key = Key(f"www.{DOMAIN}", "A")  # noqa: RUF009 — immutable
     """A record set that our last call tried to change."""
     _lag: tuple[float, Records, int] = (0, {}, 0)
@@ -76,13 +85,14 @@ class Zone:
         return self.id_form.format(next(self._numbers))
 
     def create(self, token: str = "") -> None:
-        self.log.zone_created(second=bool(self.id))
+        self.log.zone_created()
         self.id, self.token = self.new_id(), token
 
     def delete(self) -> None:
         """Delete the zone with all its records."""
         self.store(Write(True, self._now, self.records, {}))
         self.id, self._lag = "", (0, {}, 0)
+        self.log.zone_deleted()
 
     def lag(self, seconds: float) -> None:
         """Have reads show the present state for a while, whatever is written."""

@@ -41,12 +41,13 @@ def written(record_set: RecordSet, value: str, dialect: Dialect, *, value_only: 
 def is_before(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
     """Return True if a record set looks as if the change with these fingerprints had not been applied.
 
-    It still has what the change replaces or deletes. If records have ids, it is enough that a new one is missing.
+    It still has what the change replaces or deletes. Unless the provider compares contents, somebody may have written
+    right before us; then it is enough that a new value is missing.
     """
     if not prints.isdisjoint((replaced(dialect.digest(observed)), *map(deleted, observed.handles))):
         return True
     shown = {written(observed, value, dialect, value_only=True) for value in observed.values}
-    return has_ids(observed) and any(each.startswith(_VALUE) and each not in shown for each in prints)
+    return any(each.startswith(_VALUE) and each not in shown for each in prints)
 
 
 def with_fingerprints(group: ChangeGroup, dialect: Dialect) -> ChangeGroup:

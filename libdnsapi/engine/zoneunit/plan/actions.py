@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Literal
 
 from libdnsapi.api.dns.notices import HeldDeletions
@@ -119,10 +119,13 @@ class StatusPlan:
 
 @dataclass(frozen=True, slots=True)
 class ReadAgain:
-    """Names to read again at a later time, because the last read may have shown old or wrong data."""
+    """Names to read again after a pause, because the last read may have shown old or wrong data."""
 
-    names: frozenset[str]
-    at: datetime
+    lagging: frozenset[str] = frozenset()
+    """They do not show an accepted change yet."""
+    pause: timedelta = timedelta()
+    absent: frozenset[str] = frozenset()
+    """They lack a record set that we did not delete. They are read after `unconfirmed_wait`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,7 +144,7 @@ class Plan:
     """The batch that may be sent now."""
     open_names: frozenset[str] | None = None
     """The owner names that are not settled. None: there was no decision about records."""
-    read_again: ReadAgain | None = None
+    read_again: ReadAgain = ReadAgain()
 
     @property
     def writes_outside(self) -> bool:

@@ -7,6 +7,7 @@ proves to be ours is deleted. With Retain, the zone stays.
 from collections.abc import Iterator
 from datetime import datetime
 
+from libdnsapi.api.conditions import ConditionType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
@@ -24,7 +25,7 @@ from libdnsapi.engine.zoneunit.plan.provider_zone import (
     TakeZone,
     zone_step,
 )
-from libdnsapi.engine.zoneunit.plan.work import ZoneWork, paused, zone_notice
+from libdnsapi.engine.zoneunit.plan.work import ZoneWork, paused, zone_condition, zone_notice
 from libdnsapi.engine.zoneunit.plan.zone_records import work_on_records
 from libdnsapi.engine.zoneunit.snapshot import Fact, Observation, ZoneSnapshot
 from libdnsapi.engine.zoneunit.state import ZONE_CHANGE, named
@@ -145,6 +146,12 @@ def _clean_zone(
         return _waiting(snapshot, observation, acceptance, work, message)
     if not deletes:
         return _release(snapshot, observation, acceptance, work, _retained(snapshot))
+    return _delete_zone(snapshot, observation, acceptance, work, zone)
+
+
+def _delete_zone(
+    snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork, zone: ProviderZone
+) -> Plan:
     if paused(snapshot):
         return _waiting(snapshot, observation, acceptance, work, "The zone is paused: its deletion waits.")
     if observation.writing is not None:
@@ -153,7 +160,15 @@ def _clean_zone(
     change = work.state.pending_zone_change
     if change is None or change.operation != DELETE:
         work.actions.append(DeleteProviderZone(zone.id))
+    if work.actions and _was_refused(snapshot):
+        return assemble(snapshot, observation, _outcome(snapshot, acceptance, None), work)
     return _waiting(snapshot, observation, acceptance, work, f"{_named(snapshot, zone.id)} is being deleted.")
+
+
+def _was_refused(snapshot: ZoneSnapshot) -> bool:
+    """Return True if the status says that the zone is not empty. That stays true until another try succeeds."""
+    said = zone_condition(snapshot, ConditionType.PROGRAMMED)
+    return said is not None and said.reason == Reason.PROVIDER_CONFLICT
 
 
 def _ours(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:

@@ -320,7 +320,7 @@ def _says_of_present(item: Item, draft: NameDraft, context: NameContext) -> bool
 def _say_in_flight(item: Item, change: PendingChange, digest: str, draft: NameDraft, context: NameContext) -> None:
     if not change.id:
         draft.say(item, outcomes.unconfirmed(item), item.facts.mark)
-    elif not item.leaving and digest != item.digest:
+    elif digest != ("" if item.leaving else item.digest):
         draft.say(item, _overtaken(item), item.facts.mark)
     elif item.key in context.in_bulk:
         return

@@ -91,7 +91,7 @@ def _shows_earlier_state(
     observed = simple(each for each in (observation.records or {}).get(item.name, ()) if each.key.type == item.type)
     if observed is None:
         return bool(digest)
-    if item.key in (observation.repeats or ()):
+    if item.facts.mark is not None and item.key in (observation.repeats or ()):
         return False  # the provider showed other content after the last write too, so it alters what it gets
     is_result = not prints or snapshot.dialect.digest(observed) == digest
     return not is_result and fingerprints.is_before(observed, prints, snapshot.dialect)

@@ -1,6 +1,6 @@
 """Collects the parts of a plan while it is being made, and answers small questions about the unit."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from libdnsapi.api import names as api_names
@@ -35,7 +35,7 @@ class ZoneWork:
     """True if a record set that must be deleted still exists, or its deletion is pending."""
     in_bulk: frozenset[ObjectKey] = frozenset()
     """Pending items that get no status yet (see `bulks`)."""
-    read_again: ReadAgain | None = None
+    read_again: ReadAgain = field(default_factory=ReadAgain)
 
 
 def paused(snapshot: ZoneSnapshot) -> bool:

@@ -55,7 +55,7 @@ def work_on_records(
     _note_adoptions(snapshot, context, work)
     _note_deletions(snapshot, context, work)
     work.open_removals = _leaves_anything(snapshot, plan, leaving)
-    _read_again(snapshot, plan, context, work)
+    work.read_again = _read_again(snapshot, plan, context)
     send(snapshot, observation, plan, work, exempt=exempt)
     store_proofs(items, context, work)
     note_neighbours(snapshot, observation.records, items, work.items)
@@ -80,14 +80,11 @@ def _needs_changes(items: Collection[Item], plan: RecordPlan, context: NameConte
     return {*context.unseen, *unsure, *in_strangers_set(items, context)} - done
 
 
-def _read_again(snapshot: ZoneSnapshot, plan: RecordPlan, context: NameContext, work: ZoneWork) -> None:
-    """Ask for another read of names that may have shown old or wrong data. The pause grows with a change's age."""
+def _read_again(snapshot: ZoneSnapshot, plan: RecordPlan, context: NameContext) -> ReadAgain:
+    """Return the names that may have shown old or wrong data. The pause grows with the age of a change."""
     lagging = {snapshot.items[key].name: change for key, change in context.unseen.items() if key in context.in_flight}
-    pauses = [min(max((snapshot.now - each.submitted_at) / 2, FIRST_PAUSE), LONGEST_PAUSE) for each in lagging.values()]
-    if pauses or plan.unsure:
-        at = snapshot.now + min(pauses, default=snapshot.settings.unconfirmed_wait)
-        work.read_again = ReadAgain(frozenset({*lagging, *plan.unsure}), at)
-        work.wake_at = earliest(work.wake_at, at)
+    age = min((snapshot.now - change.submitted_at for change in lagging.values()), default=timedelta())
+    return ReadAgain(frozenset(lagging), min(max(age / 2, FIRST_PAUSE), LONGEST_PAUSE), frozenset(plan.unsure))
 
 
 def name_context(

@@ -1,0 +1,79 @@
+"""`make mutations`: switches off one safety rule at a time. The simulation must notice each."""
+
+import inspect
+import pkgutil
+import sys
+import textwrap
+from collections.abc import Iterator
+from concurrent.futures import ProcessPoolExecutor
+from contextlib import contextmanager
+from pathlib import Path
+from types import CodeType
+from typing import NamedTuple
+
+import yaml
+
+from tests.simulation.machine import search
+
+SEEDS, STORIES = 40, 40
+PACKAGES = {"engine": "libdnsapi.engine.zoneunit", "core": "core_controller.zoneunit"}
+
+
+class Mutation(NamedTuple):
+    """An edit of one function's source, and the provider at which the rule matters."""
+
+    rule: str
+    function: str
+    old: str
+    new: str
+    provider: str
+
+    @contextmanager
+    def applied(self) -> Iterator[None]:
+        """Replace the function's code, so that every module that has imported it runs the edit."""
+        package, _, path = self.function.partition(".")
+        function = pkgutil.resolve_name(f"{PACKAGES[package]}.{path}")
+        source, original = textwrap.dedent(inspect.getsource(function)), function.__code__
+        assert source.count(self.old) == 1, f"{self.function} must contain this once: {self.old}"
+        module = compile(source.replace(self.old, self.new), f"<{self.rule}>", "exec")
+        function.__code__ = next(
+            code for code in module.co_consts if isinstance(code, CodeType) and code.co_name == original.co_name
+        )
+        try:
+            yield
+        finally:
+            function.__code__ = original
+
+
+MUTATIONS = [Mutation(**row) for row in yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text())]
+
+
+def try_out(mutation: Mutation) -> tuple[bool, str]:
+    """Return whether the simulation noticed, and how. The story must pass with the rule in place."""
+    stories = 0
+    for seed in range(SEEDS):
+        with mutation.applied():
+            found = search(mutation.provider, seed, STORIES)
+        stories += found.counts["stories"]
+        if found.failure is not None:
+            story, error = found.failure
+            if "reconcile failed" in str(error) or story.play() is not None:
+                return False, f"the story fails for another reason: {error}\n{story}"
+            return True, f"story {stories} breaks: {error.promise}"
+    return False, f"not noticed in {stories} stories"
+
+
+def main(words: list[str]) -> int:
+    """Try all rules, or those whose names contain one of these words."""
+    chosen = [each for each in MUTATIONS if not words or any(word in each.rule for word in words)]
+    noticed = 0
+    with ProcessPoolExecutor() as pool:
+        for mutation, (is_noticed, how) in zip(chosen, pool.map(try_out, chosen), strict=True):
+            noticed += is_noticed
+            print(f"{'ok  ' if is_noticed else 'FAIL'} {mutation.rule} ({mutation.provider}): {how}")
+    print(f"{noticed} of {len(chosen)} rules were noticed.")
+    return 0 if noticed == len(chosen) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))

@@ -1,0 +1,212 @@
+# Safety rules, and the edit that switches each off. `function` begins with engine or core.
+
+# The stored intent
+- rule: The intent is stored before the call
+  function: engine.apply:Applier._store_and_send
+  old: await self._writer.write_unit(snapshot, held)
+  new: pass
+  provider: route53
+- rule: An intent stays after a call without an answer
+  function: engine.submission:Submission._failed
+  old: 'if batch and consequence(error).maybe_applied:'
+  new: 'if False:'
+  provider: rfc2136
+- rule: A call without an answer gets 30 seconds
+  function: engine.polling:_count_lost_answers
+  old: ' + snapshot.settings.unconfirmed_wait'
+  new: ''
+  provider: route53
+- rule: A finished change leaves its proof in the status
+  function: engine.plan._proofs:store_proofs
+  old: and not _is_final(said)
+  new: and False
+  provider: cloudflare
+- rule: An accepted change waits for a read that shows it
+  function: engine.plan.stored_changes:read_changes
+  old: if may_lag and
+  new: if False and
+  provider: rfc2136
+
+# Proofs of ownership
+- rule: Without a proof, a record is not ours
+  function: engine.plan._ownership:own_part
+  old: 'if is_marked(item, context):'
+  new: 'if True:'
+  provider: route53
+- rule: The mark is a proof
+  function: engine.plan._ownership:is_marked
+  old: return item.facts.mark == own_mark(item, context) and
+  new: return False and
+  provider: route53
+- rule: A mark stops counting with a deletion
+  function: engine.plan._ownership:is_marked
+  old: ' and item.key not in context.deleted'
+  new: ''
+  provider: rfc2136
+- rule: An accepted change that was compared is a proof
+  function: engine.plan._ownership:is_marked
+  old: if context.left.get(item.key) and
+  new: if False and
+  provider: route53
+- rule: The content of an intent is a proof
+  function: engine.plan._ownership:own_part
+  old: digest in intents or
+  new: ''
+  provider: rfc2136
+- rule: What an unanswered deletion names is still ours
+  function: engine.plan._ownership:own_part
+  old: ' or is_deleted_again'
+  new: ''
+  provider: route53
+- rule: The ids in the status tell our records from others
+  function: engine.plan._ownership:own_part
+  old: '*as_shown(item, observed, context), '
+  new: ''
+  provider: cloudflare
+- rule: The values of an intent tell our records from others
+  function: engine.plan._ownership:own_part
+  old: ', *ours_within(item, observed, context)'
+  new: ''
+  provider: cloudflare
+- rule: A zone with our token is ours
+  function: engine.plan.provider_zone:_is_ours
+  old: not zone.unfit and
+  new: False and
+  provider: route53
+
+# Comparisons
+- rule: The periodic comparison reads the whole zone
+  function: engine.observe:_needs_all
+  old: return is_time or
+  new: return
+  provider: rfc2136
+- rule: A reconcile request causes a comparison
+  function: engine.observe:_read_on
+  old: whole=_needs_all(snapshot, memory)
+  new: whole=not memory.list_at or snapshot.now >= memory.list_at
+  provider: rfc2136
+- rule: A name is read right before a write without a guard
+  function: engine.submission:Submission._as_read
+  old: 'if self.dialect.traits.guard is Guard.CONTENT:'
+  new: 'if True:'
+  provider: no-promises
+- rule: Only equal content is adopted
+  function: engine.plan.records:_decide_foreign
+  old: if same and meant and
+  new: if meant and
+  provider: rfc2136
+- rule: A name is read before it is adopted
+  function: engine.doubts:_meets_records
+  old: if item.desired is None or
+  new: if item.adopts or item.desired is None or
+  provider: route53
+- rule: Programmed needs equal content
+  function: engine.plan.names:_is_settled
+  old: ' or not context.dialect.matches(desired, record_sets[0])'
+  new: ''
+  provider: cloudflare
+- rule: One empty list does not complete a deletion
+  function: engine.plan.records:_absence_is_unproven
+  old: return may_exist and
+  new: return False and
+  provider: no-promises
+
+# The guard against mass deletion
+- rule: Many deletions are held
+  function: engine.plan.deletions:_too_many
+  old: return total >
+  new: return False and total >
+  provider: cloudflare
+- rule: A hold ends only by a confirmation
+  function: engine.plan.deletions:_still_held
+  old: 'if guard.held_since is None:'
+  new: 'if True:'
+  provider: route53
+- rule: A terminating namespace counts at once
+  function: engine.plan.deletions:judge
+  old: ' + coming'
+  new: ''
+  provider: rfc2136
+- rule: A paused Zone is not written
+  function: engine.plan.sending:send
+  old: 'if paused(snapshot):'
+  new: 'if False:'
+  provider: cloudflare
+
+# Successors
+- rule: The engine keeps a record for its successor
+  function: engine.plan._successors:wait_for_successors
+  old: 'if item.key in draft.affected and missing:'
+  new: 'if False:'
+  provider: route53
+- rule: Core keeps a record for a successor that it refuses
+  function: core.plan.successors:wait_for_refused
+  old: if not successors or
+  new: if True or
+  provider: rfc2136
+- rule: A successor enters the ledger first
+  function: core.plan.successors:is_handing_over
+  old: if not facts.claim.metadata.deleting or
+  new: if True or
+  provider: cloudflare
+
+# Live checks
+- rule: The live ledger is asked for a successor
+  function: engine.live_checks:LiveChecks._finds_successors
+  old: 'if not missing:'
+  new: 'if True:'
+  provider: rfc2136
+- rule: The live ledger is read before a deletion
+  function: engine.live_checks:LiveChecks._stands
+  old: return known ==
+  new: return True or known ==
+  provider: rfc2136
+- rule: The live ledger is read before a claim is released
+  function: core.apply:CoreApplier._unsafe_releases
+  old: and action.unplaced]
+  new: and False]
+  provider: rfc2136
+
+# Finalizers
+- rule: A RecordSet gets a finalizer
+  function: core.plan.decisions:with_finalizer
+  old: None if RECORDSET_FINALIZER in finalizers
+  new: None if True
+  provider: route53
+- rule: A RecordSet keeps its finalizer until its record is gone
+  function: core.plan.holders:_decide_deleted
+  old: is_whole and place.is_clean
+  new: is_whole
+  provider: cloudflare
+- rule: A Zone gets a finalizer
+  function: core.plan.passes:_zone_actions
+  old: 'if ZONE_FINALIZER not in zone.metadata.finalizers:'
+  new: 'if False:'
+  provider: route53
+- rule: The ledger gets core's finalizer
+  function: core.plan.unit:_unit_release
+  old: 'if zone is not None and snapshot.holders:'
+  new: 'if False:'
+  provider: rfc2136
+- rule: The ledger gets the engine's finalizer
+  function: engine.writes:LedgerWriter.hold
+  old: if held is None or
+  new: if True or
+  provider: cloudflare
+
+# Admission by core
+- rule: The Zone's policy is checked
+  function: core.plan.record_acceptance:_zone_allows
+  old: 'if zone is None:'
+  new: 'if True:'
+  provider: route53
+- rule: A name has one owner
+  function: core.plan.newcomers:decide_newcomer
+  old: 'if lost is None:'
+  new: 'if True:'
+  provider: rfc2136
+- rule: Retain keeps a record
+  function: core.plan.retention:fate
+  old: 'if asked == DELETE:'
+  new: 'if True:'
+  provider: cloudflare
