@@ -19,6 +19,7 @@ nav:
   - index.md
   - Quick start: quickstart.md
   - Concepts: concepts.md
+  - Reliability: reliability.md
   - Install:
       - Install: how-to/install.md
       - Upgrade: how-to/upgrade.md

@@ -14,6 +14,7 @@ from libdnsapi.contract.cel.syntax import scan
 from libdnsapi.contract.schema.structural import MAX_DEPTH
 from libdnsapi.dns import patterns
 from libdnsapi.runtime.conversion import ANSWER_LIMIT
+from rfc2136_controller.transfers import TransferLimits
 from route53_controller.aws.wire import sizes
 from route53_controller.aws.wire.values import TXT_VALUE_LIMIT
 from route53_controller.settings import Route53Settings
@@ -149,6 +150,15 @@ TABLES: dict[str, tuple[Limit, ...]] = {
             f"{_default(Route53Settings, 'max_delete_count')} and "
             f"{_default(Route53Settings, 'max_delete_percent'):g} % of it (`route53.settings.maxDeleteCount`)",
             "held until they are confirmed",
+        ),
+    ),
+    "DNS servers": (
+        Limit(
+            "one zone transfer",
+            f"{TransferLimits().time.total_seconds():g} seconds, {TransferLimits().records:,} records, "
+            f"{TransferLimits().octets >> 20} MiB (`rfc2136.settings.transferTimeout`, `maxTransferRecords`, "
+            "`maxTransferBytes`)",
+            "the zone is not changed, and its status names the limit",
         ),
     ),
     "Sources": (

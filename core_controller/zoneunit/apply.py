@@ -10,7 +10,7 @@ from typing import assert_never
 
 import structlog
 
-from core_controller.zoneunit.caches import CoreCaches
+from core_controller.zoneunit.caches import CoreCaches, observe_claim
 from core_controller.zoneunit.plan.actions import (
     Action,
     CreateUnit,
@@ -170,7 +170,11 @@ class CoreApplier:
         try:
             store.observe(await self._client.merge_patch(action.resource, action.key, patch))
         except ConflictError:
-            store.observe(await self._client.get(action.resource, action.key))
+            live = await self._client.get(action.resource, action.key)
+            if action.resource is ZONES:
+                store.observe(live)
+            else:
+                observe_claim(self._caches.record_sets, action.key, live)
             raise
         except DnsapiError as error:
             self._caches.unwritable.note(action.resource, action.key, error, action.uid)

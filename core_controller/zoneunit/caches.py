@@ -68,6 +68,16 @@ SLICE_INDEXES: Indexers[ZoneUnitSlice] = {
 }
 
 
+def observe_claim(claims: Store[RecordSet], key: ObjectKey, answer: bytes) -> None:
+    """Store an answer of the API server, unless it is the first news of a deletion.
+
+    That must come from the watch, which first shows a successor that was created before it.
+    """
+    known = claims.fitting(key) if b'"deletionTimestamp"' in answer else None
+    if known is None or known.metadata.deleting or not claims.parsed(key, answer).metadata.deleting:
+        claims.observe(answer)
+
+
 class PublishedNames:
     """The names of each Zone's published record sets, in DNS order; `neighbours` keeps them up to date."""
 

@@ -21,7 +21,7 @@ from typing import Protocol, TypeVar
 import structlog
 
 from core_controller.zoneunit.bulks import LULL, UNTOLD, Bulks
-from core_controller.zoneunit.caches import OwnStatuses
+from core_controller.zoneunit.caches import OwnStatuses, observe_claim
 from core_controller.zoneunit.plan.actions import EmitEvent, WriteRecordSetStatus
 from libdnsapi.api.conditions import Condition, stands
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
@@ -248,7 +248,8 @@ class ClaimStatuses:
             {"op": "test", "path": "/metadata/uid", "value": write.uid},
             {"op": "add", "path": "/status", "value": document},
         ]
-        self._claims.observe(await self._client.json_patch(RECORD_SETS, write.key, patch, subresource="status"))
+        answer = await self._client.json_patch(RECORD_SETS, write.key, patch, subresource="status")
+        observe_claim(self._claims, write.key, answer)
         emit(self._recorder, write.events, self._claims)
 
     def _with_seen_times(self, write: WriteRecordSetStatus) -> RecordSetStatus:

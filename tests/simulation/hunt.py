@@ -9,17 +9,17 @@ from collections import Counter
 from concurrent.futures import ProcessPoolExecutor
 from itertools import count, cycle
 
-from tests.simulation.machine import search
+from tests.simulation.search import search
 from tests.simulation.world.providers import PROVIDERS
 
-STORIES = 40
-"""For each seed."""
+STORIES = 25
+"""For each job."""
 
 
 def play(provider: str, seed: int) -> tuple[Counter[str], str]:
-    """Return what a seed's stories had in them, and the report if one broke a promise."""
-    found = search(provider, seed, STORIES)
-    return found.counts, f"SEED={seed} PROVIDER={provider}\n{found.report()}" if found.failure else ""
+    """Return what the stories from this seed on had in them, and the report if one broke a promise."""
+    found = search(provider, range(seed, seed + STORIES))
+    return found.counts, found.failure.report() if found.failure else ""
 
 
 def main() -> int:
@@ -28,7 +28,7 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=secrets.randbelow(10**9), help="the first seed; default: a new one")
     parser.add_argument("--provider", choices=PROVIDERS, help="default: all, in turn")
     options = parser.parse_args()
-    jobs = zip(cycle([options.provider] if options.provider else PROVIDERS), count(options.seed))
+    jobs = zip(cycle([options.provider] if options.provider else PROVIDERS), count(options.seed, STORIES))
     total, began, workers = Counter[str](), time.monotonic(), os.cpu_count() or 1
     with ProcessPoolExecutor(workers) as pool:
         running = [pool.submit(play, *next(jobs)) for _ in range(workers + 1)]

@@ -13,9 +13,9 @@ from typing import NamedTuple
 
 import yaml
 
-from tests.simulation.machine import search
+from tests.simulation.search import search
 
-SEEDS, STORIES = 40, 40
+STORIES = 1000
 PACKAGES = {"engine": "libdnsapi.engine.zoneunit", "core": "core_controller.zoneunit"}
 
 
@@ -50,17 +50,13 @@ MUTATIONS = [Mutation(**row) for row in yaml.safe_load(Path(__file__).with_suffi
 
 def try_out(mutation: Mutation) -> tuple[bool, str]:
     """Return whether the simulation noticed, and how. The story must pass with the rule in place."""
-    stories = 0
-    for seed in range(SEEDS):
-        with mutation.applied():
-            found = search(mutation.provider, seed, STORIES)
-        stories += found.counts["stories"]
-        if found.failure is not None:
-            story, error = found.failure
-            if "reconcile failed" in str(error) or story.play() is not None:
-                return False, f"the story fails for another reason: {error}\n{story}"
-            return True, f"story {stories} breaks: {error.promise}"
-    return False, f"not noticed in {stories} stories"
+    with mutation.applied():
+        failure = search(mutation.provider, range(STORIES)).failure
+    if failure is None:
+        return False, f"not noticed in {STORIES} stories"
+    if "reconcile failed" in str(failure.error) or failure.story.play() is not None:
+        return False, f"seed {failure.seed} fails for another reason: {failure.error}"
+    return True, f"story {failure.seed + 1} breaks: {failure.error.promise}"
 
 
 def main(words: list[str]) -> int:

@@ -210,3 +210,15 @@
   old: 'if asked == DELETE:'
   new: 'if True:'
   provider: cloudflare
+
+# Old caches
+- rule: The live ledger is read before a record is restored
+  function: engine.live_checks:_may_be_retained
+  old: return said is not None and
+  new: return False and
+  provider: rfc2136
+- rule: Only the watch tells core of a deletion
+  function: core.caches:observe_claim
+  old: if known is None or
+  new: if True or
+  provider: rfc2136

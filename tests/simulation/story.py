@@ -25,6 +25,10 @@ class Step:
         return f"{self.action}({', '.join(arguments)})".replace("'", '"')
 
 
+def step(action: str, *args: object, **kwargs: object) -> Step:
+    return Step(action, args, kwargs)
+
+
 @dataclass(frozen=True)
 class Story:
     """A world and what happens in it."""
@@ -39,8 +43,8 @@ class Story:
     def play(self) -> BrokenPromiseError | None:
         try:
             with self.begin() as simulation:
-                for step in self.steps:
-                    step.play(simulation)
+                for each in self.steps:
+                    each.play(simulation)
         except BrokenPromiseError as error:
             return error
         return None
@@ -48,7 +52,7 @@ class Story:
     def shortest(self, promise: str) -> "Story":
         """Leave out all steps without which the same promise breaks, first many at a time."""
         story = self
-        for size in (16, 8, 4, 2, 1, 1):
+        for size in (32, 16, 8, 4, 2, 1, 1):
             for end in range(len(story.steps), 0, -size):
                 shorter = replace(story, steps=[*story.steps[: max(0, end - size)], *story.steps[end:]])
                 if (error := shorter.play()) and error.promise == promise:
@@ -57,5 +61,5 @@ class Story:
 
     def __str__(self) -> str:
         option = ", deletes_zones=True" if self.deletes_zones else ""
-        lines = "".join(f"        s.{step}\n" for step in self.steps)
+        lines = "".join(f"        s.{each}\n" for each in self.steps)
         return f'def test_story() -> None:\n    with Simulation("{self.provider}"{option}) as s:\n{lines}'

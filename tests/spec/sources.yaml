@@ -284,7 +284,7 @@ sections:
     ROUTE-CO-010: A namespace's owner ids begin with its name
     ROUTE-CO-011: A RecordSet that a person wrote is never touched
     ROUTE-CO-017: A copy of a RecordSet of ours under another name is its writer's and is left alone
-    ROUTE-CO-012: The name of a RecordSet follows from owner, zone, name and type alone
+    ROUTE-CO-012: The name of a RecordSet follows from owner, zone, name and type alone, unless a blocked deletion has it
     ROUTE-CO-013: A namespaced pipeline uses only Zones of its namespace, or Zones that admit it
     ROUTE-CO-014: Labels that anybody may write make no Zone a managed one, and no RecordSet one that is told on others' objects
     ROUTE-CO-015: An object that cannot be read or evaluated holds its own records and waits for nobody's withdrawals
@@ -366,7 +366,7 @@ sections:
     SRC-EP-027: Addresses of several objects are united, with the smallest TTL
     SRC-EP-028: A name that the API would refuse is told on its source
     SRC-EP-029: One bad object is told on itself and stops no other
-    SRC-EP-030: A RecordSet on its way out is waited for
+    SRC-EP-030: A RecordSet on its way out is waited for, unless it waits for a successor itself
     SRC-EP-031: A changed value is a patch of nothing else
     SRC-EP-032: An A or AAAA entry of a DNSEndpoint that is an alias becomes an alias of that type alone
     SRC-EP-033: access says which addresses of nodes a NodePort Service is published with

@@ -5,7 +5,9 @@ progress. The ledger is the ZoneUnit and its slices. This controller reads their
 
 Guarantees, and the modules that keep them:
 - Before each write to the provider, its intent is stored in `status.provider.state` [apply, state].
-- Only records that the status or a stored intent proves to be ours are changed or deleted [plan.records].
+- Only records that the status or a stored intent proves to be ours are changed or deleted [plan._ownership].
+- An accepted change is over when a read shows it [plan.stored_changes].
+- A record stays until its successor can be created [plan._successors].
 - A failed or partial list proves nothing [observe, listing].
 - A zone is created once, even after a crash [plan.provider_zone].
 - A wrong record does not delay the others [plan.isolation].

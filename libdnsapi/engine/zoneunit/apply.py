@@ -222,7 +222,11 @@ class Applier:
                 memory.burned.setdefault(action.reference, snapshot.now)
             else:
                 memory.writing.note(error, snapshot.now, snapshot.settings)
-            return _without_reservation(state, error), []
+            # A refusal can mean that an earlier call without an answer has just created the zone.
+            is_open = (
+                memory.tried_at is not None and snapshot.now <= memory.tried_at + snapshot.settings.unconfirmed_wait
+            )
+            return state if is_open else _without_reservation(state, error), []
         memory.writing.clear()
         memory.take_created(created.zone, snapshot, self._random)
         memory.ask_at = snapshot.now + snapshot.settings.change_poll_first

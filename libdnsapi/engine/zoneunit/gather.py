@@ -174,7 +174,7 @@ class Gatherer:
 
     def _live_claims(self, items: dict[ObjectKey, Item]) -> frozenset[ObjectKey]:
         claims = ((key, self._stores.record_sets.digest(key)) for key in items)
-        return frozenset(key for key, claim in claims if claim is not None and not claim.leaving)
+        return frozenset(key for key, claim in claims if claim is not None and (claim.retains or not claim.leaving))
 
 
 def _verdict(problem: ParametersProblem) -> Verdict:

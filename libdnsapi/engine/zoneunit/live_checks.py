@@ -2,9 +2,9 @@
 
 The caches of ZoneUnits and slices may differ in age. They may show a slice of an earlier ZoneUnit, or an item that was
 removed and added again. So a slice that names another ZoneUnit is read before anything waits for it, and an item is
-read before its record is deleted at the provider. The same applies to the first change that this process sends for a
-ledger object, because the previous leader may have changed more than the caches show. All of this is rare, and costs
-less than the writes that follow.
+read before its record is deleted or restored at the provider. The same applies to the first change that this process
+sends for a ledger object, because the previous leader may have changed more than the caches show. All of this is rare,
+and costs less than the writes that follow.
 """
 
 import asyncio
@@ -12,9 +12,10 @@ from collections import defaultdict
 from collections.abc import Container, Iterable, Mapping
 
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.plan.actions import DeleteProviderZone, Plan, SubmitChanges
-from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot
+from libdnsapi.engine.zoneunit.snapshot import Item, ZoneSnapshot
 from libdnsapi.engine.zoneunit.stores import BY_UNIT, Stores
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.ledger.ledgers import ItemState, Ledgers
@@ -81,17 +82,24 @@ class LiveChecks:
 
 
 def _rests_on(snapshot: ZoneSnapshot, plan: Plan, checked: Container[ObjectKey]) -> Mapping[ObjectKey, set[ObjectKey]]:
-    """Return the items to check by ledger object: those to delete, and those in the first change of this process."""
+    """Return the items to check by ledger object: those to delete or at rest, and all in a process's first change."""
     places = defaultdict[ObjectKey, set[ObjectKey]](set)
     for action in plan.actions:
         match action:
             case SubmitChanges(batch=batch):
                 for affected in (affected for group in batch for affected in group.affected):
-                    for place in snapshot.items[affected.key].places:
-                        if not affected.digest or place not in checked:
+                    item = snapshot.items[affected.key]
+                    for place in item.places:
+                        if not affected.digest or place not in checked or _may_be_retained(item):
                             places[place].add(affected.key)
             case DeleteProviderZone():
                 places[snapshot.unit.key].update()
             case _:
                 pass
     return places
+
+
+def _may_be_retained(item: Item) -> bool:
+    """Return True if core may have removed the item: its status for this generation shows no pending change."""
+    said = item.facts.programmed
+    return said is not None and said.generation == item.generation and said.reason != Reason.PROVIDER_CHANGE_PENDING

@@ -83,7 +83,7 @@ class ZoneMemory:
     tried_at: datetime | None = None
     """When a zone may last have been created without our knowledge.
 
-    That is the time of a creation without an answer, or the start of this process.
+    That is the time of a creation without an answer, or the start of this process if it found a token.
     """
 
     tags: dict[str, str] | None = None

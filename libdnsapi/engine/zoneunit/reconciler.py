@@ -17,7 +17,7 @@ from libdnsapi.engine.zoneunit.apply import Applier
 from libdnsapi.engine.zoneunit.doubts import doubtful_claims
 from libdnsapi.engine.zoneunit.gather import Gatherer
 from libdnsapi.engine.zoneunit.inuse import UseKeeper
-from libdnsapi.engine.zoneunit.ledger import LedgerReader
+from libdnsapi.engine.zoneunit.ledger import LedgerReader, unit_state
 from libdnsapi.engine.zoneunit.live_checks import LiveChecks
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.metrics import ZoneMetrics
@@ -152,7 +152,8 @@ class ZoneUnitReconciler:
     def _memory(self, unit: ZoneUnit) -> ZoneMemory:
         known = self._memories.get(unit.key)
         if known is None or known.uid != unit.metadata.uid:
-            known = self._memories[unit.key] = ZoneMemory(unit.metadata.uid, tried_at=self._clock.now())
+            tried_at = self._clock.now() if unit_state(unit).zone_token else None
+            known = self._memories[unit.key] = ZoneMemory(unit.metadata.uid, tried_at=tried_at)
         return known
 
     def _service(self, snapshot: ZoneSnapshot, memory: ZoneMemory) -> Service | None:

@@ -257,7 +257,7 @@ class ZoneSnapshot:
     zone_deleting: bool = False
     """True if the Zone is being deleted. Its ledger may still exist normally."""
     live_claims: frozenset[ObjectKey] = frozenset()
-    """Items whose RecordSet exists and is not being deleted. Set only if the unit is being deleted."""
+    """Items whose RecordSet stays, or leaves its record behind. Set only if the unit is being deleted."""
     arrived_at: datetime | None = None
     """When the ledger's spec last changed."""
     open_names: frozenset[str] | None = None

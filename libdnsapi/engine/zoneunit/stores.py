@@ -49,14 +49,16 @@ class Claim:
     uid: str
     leaving: bool
     retains: bool = False
-    """True if it asks to keep its record when it is deleted."""
+    """True if its record does not simply go with it: core keeps it, or waits for a valid deletion policy."""
 
 
 def claim_of(key: ObjectKey, found: PartialObject) -> Claim:
     """Return the part of an object's metadata that is cached."""
     del key
     metadata = found.metadata
-    return Claim(metadata.uid, metadata.deleting, metadata.annotations.get(DELETION_POLICY_ANNOTATION) == "Retain")
+    return Claim(
+        metadata.uid, metadata.deleting, metadata.annotations.get(DELETION_POLICY_ANNOTATION, "Delete") != "Delete"
+    )
 
 
 Claims = Roster[PartialObject, Claim]

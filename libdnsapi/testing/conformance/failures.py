@@ -9,7 +9,7 @@ import pytest
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import CONSEQUENCES
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
-from libdnsapi.testing.conformance.strangers import Moment
+from libdnsapi.testing.conformance.strangers import THEIRS, Moment
 from libdnsapi.testing.faults import Fault
 from libdnsapi.testing.interceptor import nothing
 from libdnsapi.testing.items import a, cname, leaving
@@ -101,6 +101,28 @@ class TestFailures:
                 await world.check(*(() if item.get("deletionRequested") else (item,)))
             if survived:
                 break
+
+    async def test_what_a_stranger_creates_after_an_unanswered_deletion_stays(self, provider: ProviderSetup) -> None:
+        """The next process cannot know whether the deletion was made. It deletes only what that call named."""
+        world = await TestedZone.open(provider)
+        await world.set_items(a("www"))
+        await world.run()
+
+        async def die_after_submit(call: str) -> None:
+            if call == "submit":
+                raise KilledError
+
+        world.service.after = die_after_submit
+        await world.set_items(leaving(a("www")))
+        with pytest.raises(KilledError):
+            await world.run()
+        await world.stranger_puts(a("www", THEIRS))
+        world.service.after = nothing
+        world.sync()
+        world.start()
+        await world.run()
+        await world.check(a("www", THEIRS))
+        assert all(status.deletion_completed for status in world.item_statuses())
 
     async def test_a_new_process_that_cannot_read_yet_forgets_nothing(self, provider: ProviderSetup) -> None:
         """What its predecessor sent is still ours when the zone can be read again."""

@@ -9,7 +9,7 @@ import pytest
 from libdnsapi.engine.adapter import Guard
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
 from libdnsapi.testing.interceptor import nothing
-from libdnsapi.testing.items import a, cname, leaving
+from libdnsapi.testing.items import a, cname, item, leaving
 
 THEIRS = "198.51.100.9"
 DRIFT = timedelta(minutes=15)
@@ -76,6 +76,25 @@ class TestStrangers:
         await world.set_items(leaving(a("www")))
         await world.run()
         await world.check(cname("www", "elsewhere.example.net"))
+
+    async def test_a_record_stays_while_a_stranger_blocks_its_successor(self, provider: ProviderSetup) -> None:
+        """The change of type is made when the other record is gone."""
+        world = await TestedZone.open(provider)
+        old, new = a("www", claim="old"), cname("www", claim="new")
+        theirs = item("www", "AAAA", content={"ttl": 300, "aaaa": {"addresses": ["2001:db8::9"]}})
+        await world.set_items(old)
+        await world.run()
+        await world.stranger_puts(theirs)
+        await world.pass_time(DRIFT)
+        await world.set_items(leaving(old), new)
+        await world.run()
+        await world.check(old, theirs)
+        assert world.programmed("new") == "False ProviderConflict"
+        assert "app/new" in world.message("old")
+
+        await world.stranger_removes(theirs)
+        await world.pass_time(DRIFT)
+        await world.check(new)
 
     @pytest.mark.parametrize("change", ["created", "edited", "deleted"])
     async def test_a_stranger_writes_at_any_moment_of_a_change(self, provider: ProviderSetup, change: str) -> None:

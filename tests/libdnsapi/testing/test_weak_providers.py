@@ -7,8 +7,11 @@ import pytest
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import Guard, Traits
+from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.testing.conformance import TestedZone
+from libdnsapi.testing.interceptor import nothing
 from libdnsapi.testing.items import DOMAIN, a, leaving, txt, unit_document
 from libdnsapi.testing.memory import MemoryProvider
 from tests.libdnsapi.testing.test_memory_provider import setup_of
@@ -102,3 +105,62 @@ async def test_records_that_somebody_adds_beside_ours_are_theirs() -> None:
     status = world.item_status("www")
     assert status is not None
     assert status.deletion_completed
+
+
+@pytest.mark.parametrize(
+    ("stores_tokens", "unfit", "taken"), [(False, "", True), (False, "is private", False), (True, "", False)]
+)
+async def test_a_zone_without_a_token_is_ours_only_if_it_is_fit_and_none_has_one(
+    *, stores_tokens: bool, unfit: str, taken: bool
+) -> None:
+    world = await TestedZone.begin(setup_of(Traits(creates_zones=True, stores_tokens=stores_tokens)))
+
+    async def die(call: str) -> None:
+        if call == "create_zone":
+            raise KeyError(call)
+
+    world.service.before = die
+    with pytest.raises(KeyError):
+        await world.run()
+    theirs = memory_of(world).add_zone(DOMAIN)
+    memory_of(world).zones[theirs.id].zone = replace(theirs, unfit=unfit)
+    world.service.before = nothing
+    world.start()
+    await world.step()
+    assert (world.zone_id == theirs.id) == taken
+
+
+@pytest.mark.parametrize("restart", [False, True])
+async def test_a_reconcile_request_sends_refused_content_once_more(*, restart: bool) -> None:
+    world = await TestedZone.open(setup_of(Traits(guard=Guard.PRESENCE, atomic=True)))
+    memory_of(world).refuses = lambda _: True
+    await world.set_items(a("www"))
+    await world.run()
+    await world.annotate(reconcile_request="1")
+    await world.run()
+    world.start()
+    await world.pass_time(timedelta(hours=1))
+    assert (world.programmed("www"), world.service.calls["submit"]) == ("False ProviderInvalidRequest", 2)
+
+    memory_of(world).refuses = lambda _: False
+    if restart:
+        world.start()
+    await world.annotate(reconcile_request="2")
+    await world.run()
+    world.check_programmed(a("www"))
+
+
+async def test_a_zone_whose_provider_cannot_store_a_record_is_not_programmed() -> None:
+    world = await TestedZone.open(setup_of(Traits(guard=Guard.CONTENT, atomic=True)))
+
+    def fail(_: object) -> None:
+        raise ServiceError(Failure.ACCESS_DENIED, "disk full", forbidden=True, reason=Reason.PROVIDER_UNAVAILABLE)
+
+    world.service.check_batch = fail
+    await world.set_items(a("www"))
+    await world.step()
+    assert world.zone_condition() == "False ProviderUnavailable"
+
+    world.service.check_batch = lambda _: None
+    await world.pass_time(timedelta(minutes=2))
+    assert world.zone_condition() == "True Programmed"

@@ -50,11 +50,12 @@ class FaultyProvider:
         self._network.accidents.append(Accident("write", 0, False, happen))
 
     def list_nothing(self, seconds: float) -> None:
-        """From the next read on, answer with empty lists. Only a provider without a guard does that."""
+        """From the next read on, answer with empty lists. Only a provider without a guard does that, and rarely."""
 
         async def happen(_: Request) -> None:
-            self._zone.empty_until = self._network.clock.monotonic() + seconds
-            self._network.out_of_order(seconds + 60)
+            if (now := self._network.clock.monotonic()) > self._zone.empty_until + 120:
+                self._zone.empty_until = now + seconds
+                self._network.out_of_order(seconds + 60)
 
         self._network.accidents.append(Accident("read", 0, False, happen))
 

@@ -37,7 +37,6 @@ class Stranger:
         if not self._zone.id or self._zone.obstacle(before, key):
             return
         self._change(action, after, key, contents.values(key.type, series, 1)[0], at(before, key))
-        self._world.network.counts["strangers' writes"] += after != before
         self._zone.store(Write(False, self._world.clock.monotonic(), before, after), new_version=new_version)
 
     def _change(self, action: str, records: Records, key: Key, value: str, there: Sequence[Record]) -> None:

@@ -1,7 +1,6 @@
 """Checks the seven promises. It shares no code with the planners, and sees only objects and the provider's log."""
 
 from collections.abc import Collection, Iterable
-from dataclasses import replace
 from datetime import datetime
 from math import inf
 
@@ -81,13 +80,13 @@ class Judge:
 
     def written(self, write: Write) -> None:
         """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
-        keys = changed_keys(write) if write.ours else ()
-        parts = [KeyWrite(write, key, self.objects, self.ownership, self._provider) for key in keys]
-        is_late = self.objects.now - write.sent_at > LONGEST_CALL or any(part.outlived_its_claim for part in parts)
-        for part in () if is_late else parts:
+        in_time = write.ours and self.objects.now - write.sent_at <= LONGEST_CALL
+        parts = (KeyWrite(write, key, self.objects, self.ownership, self._provider) for key in changed_keys(write))
+        ours = [part for part in parts if not part.outlived_its_claim] if in_time else []
+        for part in ours:
             self._found(part.findings(guarded=not (self._deletes_zones and self.objects.zone_deleted_at < inf)))
-        self.ownership.note(replace(write, ours=False) if is_late else write)
-        for part in () if is_late else parts:
+        self.ownership.note(write, [part.key for part in ours])
+        for part in ours:
             self.last_write = self.objects.now
             self.ownership.written_at[part.key].append(self.objects.now)
             self.ownership.wrote(part.added, part.writers)

@@ -27,8 +27,7 @@ class Ownership:
         self._objects = objects
         self._has_ids, self._compares = guard is Guard.PRESENCE, guard is Guard.CONTENT
         self.records: Records = {}
-        self.shown: Records = {}
-        """The records as our last read of each name showed them."""
+        self._reads: list[tuple[float, Records]] = [(-inf, {})]
         self.history: dict[Key, list[tuple[float, Content]]] = defaultdict(list)
         self.written_at: dict[Key, list[float]] = defaultdict(list)
         self.owners: dict[Key, set[Claim]] = defaultdict(set)
@@ -39,6 +38,14 @@ class Ownership:
         """The ids of records that we wrote or adopted, and that no stranger has touched. We must clean them up."""
         self.unanswered: dict[Key, set[Content]] = defaultdict(set)
         """Contents that cannot be told from ours while a call has no answer."""
+
+    @property
+    def shown(self) -> Records:
+        """The records as our last read of each name showed them."""
+        return self._reads[-1][1]
+
+    def shown_at(self, time: float) -> Records:
+        return next(shown for read_at, shown in reversed(self._reads) if read_at <= time)
 
     def ours_at(self, key: Key) -> list[Record]:
         return [record for record in at(self.records, key) if record.id in self.ours]
@@ -55,11 +62,12 @@ class Ownership:
         ends = [*(time for time, _ in history[1:]), inf]
         return any(found == wanted and end >= since for (_, found), end in zip(history, ends, strict=False))
 
-    def note(self, write: Write) -> None:
+    def note(self, write: Write, ours: Collection[Key]) -> None:
+        """Follow a write. All record sets but `ours` count as written by a stranger."""
         self.records = write.after
         for key in changed_keys(write):
             self.history[key].append((self._objects.now, content(at(write.after, key))))
-            if not write.ours:
+            if key not in ours:
                 touched = set(at(write.before, key)) - (set(at(write.after, key)) if self._has_ids else set())
                 self.ours -= {record.id for record in touched}
                 self._note_drift(key)
@@ -79,7 +87,8 @@ class Ownership:
 
     def read(self, shown: Records, names: Collection[str] | None, *, in_doubt: bool) -> None:
         kept = {id_: each for id_, each in self.shown.items() if names is not None and each.key.name not in names}
-        self.shown = kept | {id_: each for id_, each in shown.items() if names is None or each.key.name in names}
+        new = {id_: each for id_, each in shown.items() if names is None or each.key.name in names}
+        self._reads.append((self._objects.now, kept | new))
         for claim in self._objects.claims.values():
             if claim.placed_at < inf and (names is None or claim.key.name in names):
                 self._offer(claim, in_doubt=in_doubt)

@@ -69,9 +69,9 @@ def _may_wait(claim: Claim, objects: Objects) -> bool:
         return "heldDeletions" in objects.zone["status"]
     if said[0]["reason"] == "NotAllowedByZone" and claim.retains_since < inf:
         return True
-    successors = (new for new in objects.at(claim.key.name) if new.namespace == claim.namespace and not new.deleting)
-    is_named = any(str(new) in each["message"] for new in successors for each in said)
-    return is_named and objects.zone_deleted_at == inf
+    others = [new for new in objects.at(claim.key.name) if new.namespace == claim.namespace and new is not claim]
+    is_named = any(f"{new} " in said[1]["message"] for new in others)
+    return is_named and not all(new.deleting for new in others) and objects.zone_deleted_at == inf
 
 
 def _follows_a_deletion(claim: Claim, objects: Objects) -> bool:

@@ -12,6 +12,8 @@ from tests.simulation.world.zone import Key, Write, at
 
 Finding = tuple[str, str]
 """The promise, and what happened."""
+PREPARATION = 2
+"""Seconds from the last look at the ledger to the call."""
 
 
 class KeyWrite:
@@ -31,7 +33,8 @@ class KeyWrite:
     @property
     def outlived_its_claim(self) -> bool:
         """True if the RecordSet went with Retain while this call was on its way."""
-        gone = (old for old in self.objects.former if old.key == self.key and old.gone_at > self.write.sent_at)
+        decided_at = self.write.sent_at - PREPARATION
+        gone = (old for old in self.objects.former if old.key == self.key and old.gone_at > decided_at)
         return not (self.added and self.writers) and any(old.retains_since < inf for old in gone)
 
     def findings(self, *, guarded: bool) -> Iterator[Finding]:
@@ -50,7 +53,7 @@ class KeyWrite:
     def _strangers_are_safe(self) -> Iterator[Finding]:
         unprotected = self.provider.dialect.traits.guard is Guard.NONE
         for record in self.removed:
-            came_after_the_read = self.ownership.shown.get(record.id) != record
+            came_after_the_read = self.ownership.shown_at(self.write.sent_at).get(record.id) != record
             if record.id not in self.ownership.writable and not (unprotected and came_after_the_read):
                 yield "Strangers are safe", f"a stranger's record was changed or deleted: {record}"
 

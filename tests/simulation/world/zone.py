@@ -3,6 +3,7 @@
 from collections.abc import Awaitable, Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import count
+from math import inf
 from typing import NamedTuple, Protocol, TypeVar
 
 from tests.simulation.world.network import Network
@@ -74,7 +75,7 @@ class Zone:
     """Seconds until the next change has reached all name servers."""
     refuses: dict[str, float] = field(default_factory=dict)
     """By name: until when new content is refused there."""
-    empty_until: float = 0
+    empty_until: float = -inf
     """Until when a provider without a guard lists nothing."""
     last_written: Key = Key(f"www.{DOMAIN}", "A")  # noqa: RUF009 — immutable
     """A record set that our last call tried to change."""
@@ -127,6 +128,7 @@ class Zone:
         if write.after != write.before:
             self.records = write.after
             self.version += new_version
+            self.network.counts["writes of ours" if write.ours else "strangers' writes"] += 1
             self.log.written(write)
 
     async def ask(self, answer: Callable[[], T]) -> T:

@@ -47,4 +47,4 @@ def _with_proof(item: Item, said: RecordOutcome, context: NameContext) -> Record
     if not owns(item, observed, context):
         return replace(said, mark=None) if item.key in context.deleted else said
     own = observed and own_part(item, observed, context)
-    return replace(said, mark=own_mark(item, context), data=own and context.dialect.record_set_data(own))
+    return replace(said, mark=own_mark(item, context), data=context.dialect.record_set_data(own) if own else None)

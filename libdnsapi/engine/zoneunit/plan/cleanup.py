@@ -37,7 +37,7 @@ _BY_HAND = (
 
 
 def waits_for_claims(snapshot: ZoneSnapshot) -> bool:
-    """Return True if an item's RecordSet still exists and is not being deleted. The unit then works as usual."""
+    """Return True if an item's record must stay for its RecordSet. The unit then works as usual."""
     return any(key in snapshot.live_claims and not item.leaving for key, item in snapshot.items.items())
 
 

@@ -65,7 +65,9 @@ def judge(
     free = [group for group in removals if _hashes(group) <= confirmed]
     wanted = [group for group in removals if not _hashes(group) <= confirmed]
     still_confirmed = confirmed & (_all_hashes(free) | case.leaving)
-    guard = _in_window(guard, case, settings).model_copy(update={"confirmed": tuple(sorted(still_confirmed))})
+    guard = guard.model_copy(update={"confirmed": tuple(sorted(still_confirmed))})
+    if removals:  # old counts alone are no reason to write
+        guard = _in_window(guard, case, settings)
     held = _still_held(guard, _all_hashes(wanted), case)
     coming = len(case.doomed - confirmed - _all_hashes(wanted))
     if case.exempt or not (held or (wanted and _too_many(_deletions(wanted) + coming, guard, case, settings))):

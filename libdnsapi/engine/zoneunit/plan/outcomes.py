@@ -19,8 +19,8 @@ UNCONFIRMED_MESSAGE = (
     "The provider did not confirm the change; what became of it is read again before anything more is sent."
 )
 LAGGING_MESSAGE = (
-    "The provider accepted the change but does not show it yet. Its reads lag, or somebody undid the change. It is read "
-    "again for up to ten minutes."
+    "The provider accepted the change but does not show it yet. Its reads lag, or somebody undid the change. It is "
+    "read again for up to ten minutes."
 )
 UNSEEN_PREFIX = "Whether the change has reached all name servers cannot be seen"
 DRIFT_MESSAGE = (

@@ -231,7 +231,7 @@ def test_beside_a_cname_all_wait_for_what_is_in_flight() -> None:
     [
         (False, True, "C1", "ProviderChangePending"),
         (False, False, "C1", "ProviderChangeDeferred"),
-        (True, False, "C1", "ProviderChangePending"),
+        (True, False, "C1", "ProviderChangeDeferred"),
         (False, True, "", "ProviderUnavailable"),
     ],
 )

@@ -1,0 +1,37 @@
+"""The same stories in every run of the tests. `make simulate` draws new ones."""
+
+import pytest
+
+from tests.simulation.mutations import MUTATIONS, Mutation
+from tests.simulation.search import search
+from tests.simulation.world.providers import PROVIDERS
+
+STORIES = 30
+
+
+@pytest.mark.parametrize(("seed", "provider"), [*enumerate(PROVIDERS)])
+def test_no_story_breaks_a_promise(seed: int, provider: str) -> None:
+    found = search(provider, range(seed * STORIES, (seed + 1) * STORIES))
+    assert found.failure is None, found.failure.report()
+    assert found.counts["stories"] == STORIES
+    assert found.counts["crashes"]
+    assert found.counts["strangers' writes"]
+
+
+@pytest.mark.parametrize("mutation", MUTATIONS, ids=lambda each: each.rule)
+def test_each_mutation_still_fits_the_source(mutation: Mutation) -> None:
+    with mutation.applied():
+        assert mutation.provider in PROVIDERS
+
+
+def test_a_broken_promise_is_printed_as_a_short_test_that_fails_too() -> None:
+    mutation = next(each for each in MUTATIONS if each.rule == "A RecordSet gets a finalizer")
+    with mutation.applied():
+        found = search(mutation.provider, range(STORIES))
+        source = found.failure.report().partition("\n\n")[2]
+        names: dict[str, object] = {}
+        exec(f"from tests.simulation.simulation import Simulation\n{source}", names)  # noqa: S102 — our own text
+        with pytest.raises(AssertionError, match=found.failure.error.promise):
+            names["test_story"]()
+    names["test_story"]()
+    assert len(source.splitlines()) < 8

@@ -1,0 +1,271 @@
+"""Stories that once broke a promise. The judge checks each; the assertions add what a user sees."""
+
+import pytest
+
+from tests.simulation.actors.contents import key
+from tests.simulation.simulation import Simulation
+from tests.simulation.world.providers import PROVIDERS
+from tests.simulation.world.zone import at
+
+WWW = "team-a/www-a"
+everywhere = pytest.mark.parametrize("provider", PROVIDERS)
+with_ids = pytest.mark.parametrize("provider", ["cloudflare", "ids-only"])
+
+
+def answers(s: Simulation, name: str = "www", type_: str = "A") -> list[str]:
+    return [record.value for record in at(s.world.zone.records, key(name, type_))]
+
+
+def status(s: Simulation, claim: str = WWW) -> str:
+    said = s.world.judge.objects.claims[tuple(claim.split("/"))].condition("Programmed")
+    return f"{said['reason']}: {said['message']}"
+
+
+def publish(s: Simulation, *names: str, size: int = 1) -> None:
+    for name in names:
+        s.tenants.create("team-a", name, "A", size=size)
+    s.time.wait(90)
+
+
+@everywhere
+def test_a_hold_outlasts_time_a_restart_and_the_rescue_of_most_records(provider: str) -> None:
+    with Simulation(provider) as s:
+        publish(s, "www", "api", "mail")
+        s.tenants.delete(*s.claims)
+        s.time.wait(800)
+        s.machine.kill("engine")
+        s.tenants.retain("team-a/api-a")
+        s.tenants.retain("team-a/mail-a")
+        s.time.wait(800)
+        assert (s.claims, answers(s)) == ([WWW], ["192.0.1.1"])
+        s.owner.confirm()
+        s.time.wait(90)
+        assert (s.claims, answers(s), answers(s, "api")) == ([], [], ["192.0.1.1"])
+
+
+@with_ids
+def test_a_held_deletion_stays_held_when_a_stranger_adds_a_record(provider: str) -> None:
+    with Simulation(provider) as s:
+        publish(s, "www", "api", "mail")
+        s.tenants.delete(*s.claims)
+        s.time.wait(10)
+        s.stranger.write("add", "www", "A")
+        s.time.wait(800)
+        assert answers(s) == ["192.0.1.1", "192.0.9.1"]
+
+
+@everywhere
+def test_no_record_of_a_deleted_namespace_goes_before_the_guard_acts(provider: str) -> None:
+    with Simulation(provider) as s:
+        publish(s, "www", "api", "mail")
+        s.tenants.delete_namespace("team-a", pace=20)
+        s.time.wait(120)
+        assert len(s.world.zone.records) == s.world.judge.objects.zone["status"]["heldDeletions"]["count"] == 3
+
+
+@everywhere
+def test_what_a_stranger_creates_after_our_unanswered_deletion_stays(provider: str) -> None:
+    with Simulation(provider) as s:
+        publish(s, "www")
+        s.machine.kill_at("write", after=True)
+        s.tenants.delete(WWW)
+        s.time.wait(5)
+        s.stranger.write("put", "www", "A")
+        s.time.wait(120)
+        assert (s.claims, answers(s)) == ([], ["192.0.9.1"])
+
+
+@everywhere
+@pytest.mark.parametrize("obstacle", ["a stranger's record", "another RecordSet", "a refusal"])
+def test_a_record_stays_while_its_successor_cannot_be_created(provider: str, obstacle: str) -> None:
+    with Simulation(provider) as s:
+        if obstacle == "another RecordSet":
+            s.tenants.create("team-b", "www", "AAAA")
+        publish(s, "www")
+        if obstacle == "a stranger's record":
+            s.stranger.write("put", "www", "AAAA")
+        if obstacle == "a refusal":
+            s.provider.refuse("www", 200)
+        s.owner.ask_for_comparison()
+        s.time.wait(5)
+        s.tenants.replace(WWW, "CNAME")
+        s.time.wait(20)
+        if obstacle != "a refusal" or s.world.provider.dialect.traits.atomic:
+            assert answers(s) == ["192.0.1.1"]
+            assert status(s).startswith("ProviderChangeDeferred: The record stays until RecordSet team-a/www-cname")
+        s.time.wait(200)
+        s.stranger.write("delete", "www", "AAAA")
+        s.tenants.delete("team-b/www-aaaa")
+        s.owner.ask_for_comparison()
+        s.time.wait(120)
+        assert (s.claims, answers(s, type_="CNAME")) == (["team-a/www-cname"], ["host-2-1.example.net"])
+
+
+@pytest.mark.parametrize("obstacle", ["a stranger's record", "another RecordSet"])
+@pytest.mark.parametrize("cause", ["the Zone refuses it", "it is deleted", "the Zone is deleted", "the namespace goes"])
+def test_nothing_waits_for_a_successor_that_does_not_count(obstacle: str, cause: str) -> None:
+    with Simulation("rfc2136") as s:
+        if obstacle == "another RecordSet":
+            s.tenants.create("dns", "www", "AAAA")
+        else:
+            s.stranger.write("put", "www", "AAAA")
+        publish(s, "www")
+        s.tenants.replace(WWW, "CNAME")
+        s.time.wait(20)
+        assert answers(s)
+        {
+            "the Zone refuses it": lambda: s.owner.allow("mail"),
+            "it is deleted": lambda: s.tenants.delete("team-a/www-cname"),
+            "the Zone is deleted": s.owner.delete_zone,
+            "the namespace goes": lambda: s.tenants.delete_namespace("team-a"),
+        }[cause]()
+        s.time.wait(20)
+        assert (WWW in s.claims, answers(s)) == (False, [])
+
+
+def test_a_successor_in_a_slice_that_the_engine_has_not_seen_leaves_no_gap() -> None:
+    with Simulation("rfc2136") as s:
+        publish(s, "www", "api")
+        s.machine.delay_watch("engine", "ZoneUnitSlice", 100)
+        s.tenants.replace(WWW, "CNAME")
+        s.time.wait(5)
+        assert answers(s, type_="CNAME")
+
+
+@pytest.mark.parametrize("wait", [5, 800], ids=["on request", "at the periodic comparison"])
+def test_an_edit_that_leaves_the_version_as_it_was_is_found(wait: float) -> None:
+    with Simulation("rfc2136") as s:
+        publish(s, "www")
+        s.time.wait(800)
+        s.stranger.write("edit", "www", "A", new_version=False)
+        if wait == 5:
+            s.owner.ask_for_comparison()
+        s.time.wait(wait)
+        assert answers(s) == ["192.0.1.1"]
+
+
+@everywhere
+def test_an_accepted_write_stays_ours_while_reads_lag(provider: str) -> None:
+    with Simulation(provider) as s:
+        s.time.wait(60)
+        s.provider.lag(200)
+        publish(s, "www")
+        assert status(s).startswith("ProviderChangePending: The provider accepted the change but does not show it")
+        s.machine.kill("engine")
+        s.tenants.delete(WWW)
+        s.time.wait(300)
+        assert (s.claims, answers(s)) == ([], [])
+
+
+@with_ids
+@pytest.mark.parametrize("size", [1, 12])
+def test_a_record_that_a_stranger_adds_survives_edit_handover_and_deletion(provider: str, size: int) -> None:
+    with Simulation(provider) as s:
+        publish(s, "www", size=size)
+        s.stranger.write("add", "www", "A")
+        s.time.wait(800)
+        assert status(s).startswith("ProviderConflict")
+        s.tenants.edit(WWW, series=2)
+        s.tenants.replace(WWW, "A", pause=5)
+        s.time.wait(60)
+        s.tenants.delete(*s.claims)
+        s.time.wait(60)
+        assert (s.claims, answers(s)) == ([], ["192.0.9.1"])
+
+
+@everywhere
+def test_a_record_that_has_changed_since_the_last_comparison_is_not_adopted(provider: str) -> None:
+    with Simulation(provider) as s:
+        s.time.wait(60)
+        s.stranger.write("put", "www", "A")
+        s.time.wait(800)
+        s.machine.delay_watch("core", "RecordSet", 1)
+        s.tenants.adopt("team-a", "www", "A")
+        s.stranger.write("edit", "www", "A", series=3)
+        s.time.wait(800)
+        assert (answers(s), status(s).partition(":")[0]) == (["192.0.3.1"], "ExternalResourceMismatch")
+
+
+def test_retain_rescues_a_record_whose_deletion_waits_for_an_earlier_change() -> None:
+    with Simulation("route53") as s:
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(5)
+        s.tenants.delete(WWW)
+        s.time.wait(5)
+        s.tenants.retain(WWW)
+        s.time.wait(90)
+        assert (s.claims, answers(s)) == ([], ["192.0.1.1"])
+
+
+def test_a_deletion_that_was_refused_with_another_change_of_its_name_is_tried_again() -> None:
+    with Simulation("route53") as s:
+        s.tenants.create("team-a", "www", "TXT")
+        publish(s, "api", "mail")
+        s.provider.refuse("www", 5)
+        s.tenants.replace("team-a/www-txt", "A", pause=0.02)
+        s.time.wait(200)
+        assert not answers(s, type_="TXT")
+
+
+def test_a_zone_that_cannot_be_deleted_is_silent() -> None:
+    with Simulation("route53", deletes_zones=True) as s:
+        s.time.wait(5)
+        s.stranger.write("put", "api", "CNAME")
+        s.owner.delete_zone()
+        s.time.wait(60)
+        before = s.world.judge.objects.zone
+        s.time.wait(3600)
+        assert s.world.judge.objects.zone is before
+
+
+def test_an_empty_list_completes_no_deletion() -> None:
+    with Simulation("no-promises") as s:
+        s.tenants.create("team-a", "www", "AAAA")
+        publish(s, "www")
+        s.provider.list_nothing(3)
+        s.tenants.delete(WWW)
+        s.time.wait(90)
+        assert (WWW in s.claims, answers(s)) == (False, [])
+
+
+@pytest.mark.parametrize("provider", ["route53", "cloudflare"])
+def test_a_retained_record_survives_the_deletion_of_zone_and_ledger_together(provider: str) -> None:
+    with Simulation(provider, deletes_zones=True) as s:
+        publish(s, "www")
+        s.tenants.retain(WWW)
+        s.owner.delete_zone(with_ledger=True)
+        s.machine.kill("core", down_for=40)
+        s.tenants.delete(WWW)
+        s.time.wait(200)
+        assert (s.claims, answers(s)) == ([], ["192.0.1.1"])
+
+
+def test_a_zone_that_is_created_late_is_ours_although_the_second_try_is_refused() -> None:
+    with Simulation("cloudflare") as s:
+        s.provider.apply_late(2)
+        publish(s, "www")
+        assert answers(s) == ["192.0.1.1"]
+
+
+def test_a_retained_record_is_not_restored_from_an_old_cache() -> None:
+    with Simulation("rfc2136") as s:
+        publish(s, "api", "mail")
+        publish(s, "www")
+        s.machine.delay_watch("engine", "ZoneUnitSlice", 100)
+        s.tenants.retain(WWW)
+        s.tenants.delete(WWW)
+        s.time.wait(1)
+        s.stranger.write("put", "www", "A")
+        s.time.wait(200)
+        assert answers(s) == ["192.0.9.1"]
+
+
+def test_core_does_not_act_on_a_deletion_before_its_watch_shows_the_successor() -> None:
+    with Simulation("rfc2136") as s:
+        publish(s, "www")
+        s.stranger.write("edit", "www", "A")
+        s.machine.delay_watch("core", "RecordSet", 100)
+        s.tenants.replace(WWW, "CNAME")
+        s.owner.ask_for_comparison()
+        s.time.wait(50)
+        assert answers(s)
