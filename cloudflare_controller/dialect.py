@@ -7,6 +7,7 @@ from dataclasses import replace
 from cloudflare_controller.records import AUTOMATIC, Attributes, Mixed, attributes, attributes_of
 from cloudflare_controller.values import READERS
 from cloudflare_controller.zones import CloudflareZone
+from libdnsapi.api.cloudflare._advice import proxy_advice
 from libdnsapi.api.cloudflare.payloads import (
     CloudflareRecordSetAdoption,
     CloudflareRecordSetOptions,
@@ -82,6 +83,12 @@ class CloudflareDialect(ZoneFileDialect):
     def excludes(self, one: str, other: str) -> bool:
         """Whether record sets of two different types cannot stand at one name."""
         return cloudflare_excludes(one, other)
+
+    def advice(self, record_set: RecordSet) -> Iterable[str]:
+        """Return warnings about a CNAME that needs the proxy or must not have it."""
+        if record_set.key.type != RecordType.CNAME:
+            return ()
+        return proxy_advice(record_set.key.name, record_set.values[0], proxied=attributes_of(record_set).proxied)
 
     def load(self, record_sets: Iterable[RecordSet]) -> tuple[int, ...]:
         """Return how many records change."""

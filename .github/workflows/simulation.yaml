@@ -19,4 +19,6 @@ jobs:
       - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
         with:
           python-version: "3.13"
-      - run: make ${{ matrix.target }}
+      - run: make $TARGET
+        env:
+          TARGET: ${{ matrix.target }}

@@ -8,7 +8,6 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._proxy_advice import proxy_advice
 from libdnsapi.dns.names import fqdn, is_subdomain
 from libdnsapi.dns.policy_texts import policy_text_advice
 
@@ -32,7 +31,6 @@ class Advice:
 def content_advice(spec: RecordSetSpec) -> Iterator[str]:
     """Yield warnings that depend only on the content."""
     yield from _tag_advice(spec)
-    yield from proxy_advice(spec)
     for path, value in _texts(spec):
         if value.startswith('"') and value.endswith('"'):
             yield f"spec.{path}: the quotes are published too; values are written without quotes"

@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, S
 from dataclasses import dataclass, field
 from datetime import timedelta
 from enum import IntEnum
-from typing import Protocol, TypeVar
+from typing import Protocol, TypeVar, runtime_checkable
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -245,6 +245,15 @@ class Dialect(Protocol):
 
     def record_set_data(self, record_set: RecordSet) -> JsonObject | None:
         """Return the data that `RecordSet.status.provider.data` shows for an existing record set, or None."""
+        ...
+
+
+@runtime_checkable
+class Advising(Protocol):
+    """A dialect that knows record sets which the provider stores but which cannot work."""
+
+    def advice(self, record_set: RecordSet) -> Iterable[str]:
+        """Return warnings for the status of a RecordSet with this content."""
         ...
 
 

@@ -244,6 +244,7 @@ def test_a_zone_that_is_created_late_is_ours_although_the_second_try_is_refused(
     with Simulation("cloudflare") as s:
         s.provider.apply_late(2)
         publish(s, "www")
+        s.time.wait(90)
         assert answers(s) == ["192.0.1.1"]
 
 
@@ -269,3 +270,15 @@ def test_core_does_not_act_on_a_deletion_before_its_watch_shows_the_successor() 
         s.owner.ask_for_comparison()
         s.time.wait(50)
         assert answers(s)
+
+
+def test_a_handover_that_is_refused_while_a_stranger_adds_a_record_leaves_no_orphan() -> None:
+    with Simulation("ids-only") as s:
+        publish(s, "www", size=2)
+        s.provider.refuse("www", 5)
+        s.stranger.write_at_call("add", "write", after=False)
+        s.tenants.replace(WWW, "A")
+        s.time.wait(60)
+        s.tenants.delete(*s.claims)
+        s.time.wait(60)
+        assert answers(s) == ["192.0.9.1"]

@@ -2,8 +2,10 @@
 
 from collections.abc import Iterator
 
+from libdnsapi.api.cloudflare._advice import proxy_advice
 from libdnsapi.api.dns.bodies import RecordContent
-from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
+from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 from libdnsapi.api.reasons import RECORD_SET_REASONS
 from libdnsapi.contract.record_sets import own_problems
 from libdnsapi.contract.targets import Target
@@ -37,7 +39,13 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         *_length_problems(review, record_set, snapshot),
         *payload.payload_problems(declared.version, Target.RECORD_SET, review.object, snapshot.deadline),
     )
-    return AdmissionAnswer(problems, (*declared.warnings, *content_advice(spec)))
+    return AdmissionAnswer(problems, (*declared.warnings, *content_advice(spec), *_proxy_advice(spec)))
+
+
+def _proxy_advice(spec: RecordSetSpec) -> Iterator[str]:
+    """Yield at once what Cloudflare's controller would write into the status."""
+    if spec.provider.name == CLOUDFLARE_PROVIDER and spec.cname is not None:
+        yield from proxy_advice(spec.name, spec.cname.target, proxied=(spec.options or {}).get("proxied") is True)
 
 
 def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:

@@ -76,8 +76,9 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
     (RecordSet, "status"): {"fqdn", "delegation", "warnings"},
     (ZoneUnit, "status.zone"): {"heldDeletions", "handledReconcileRequest"},
     (ZoneUnit, "status.recordSets[]"): {"warnings"},
+    (ZoneUnit, "spec.recordSets[]"): {"replacedBy"},
 }
-"""Optional fields of ours: for people who look at an object whose conditions are True."""
+"""Optional fields of ours: for people who look at an object whose conditions are True, and for handovers."""
 
 
 def schema_at(model: type[KubernetesObject], path: str) -> JsonObject:

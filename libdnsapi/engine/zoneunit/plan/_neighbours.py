@@ -11,7 +11,7 @@ from libdnsapi.api.dns.notices import StatusWarning
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.dns.visibility import ancestors
-from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.adapter import Advising, RecordSet
 from libdnsapi.engine.zoneunit.plan.names import blocked_by
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, says_programmed, unprogrammed
 from libdnsapi.engine.zoneunit.plan.refusals import shown
@@ -23,11 +23,14 @@ Records = Mapping[str, tuple[RecordSet, ...]]
 def note_neighbours(
     snapshot: ZoneSnapshot, records: Records, items: Iterable[Item], results: dict[ObjectKey, RecordOutcome]
 ) -> None:
-    """Add warnings and conflicts to the results of these items. Call this after all other decisions."""
+    """Add warnings, also the dialect's own, and conflicts to these items' results. Call this after all decisions."""
+    advice = snapshot.dialect.advice if isinstance(snapshot.dialect, Advising) else lambda _: ()
     for item in items:
         if item.leaving:
             continue
         warnings, rival = _warnings(item, snapshot, records), _rival(item, snapshot, records)
+        texts = advice(item.desired) if item.desired is not None else ()
+        warnings += tuple(StatusWarning(reason=WarningReason.LIKELY_MISTAKE, message=text) for text in texts)
         result = results.get(item.key)
         if result is None and (rival or warnings != item.facts.warnings) and says_programmed(item):
             result = outcome(item, item.facts.programmed, mark=item.facts.mark)

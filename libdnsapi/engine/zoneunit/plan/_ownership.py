@@ -32,7 +32,8 @@ def owns(item: Item, observed: RecordSet | None, context: NameContext) -> bool:
     if observed is None:
         return is_marked(item, context)
     own = own_part(item, observed, context)
-    return own is observed or (own is not None and is_marked(item, context))
+    was_marked = item.facts.mark == own_mark(item, context) or is_marked(item, context)
+    return own is observed or (own is not None and was_marked)
 
 
 def own_part(item: Item, observed: RecordSet, context: NameContext) -> RecordSet | None:

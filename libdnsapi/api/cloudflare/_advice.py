@@ -1,24 +1,19 @@
-"""Warnings about CNAMEs that need a proxy or must not have one. They follow from the content, at any provider."""
+"""Warnings about CNAMEs that need Cloudflare's proxy or must not have it."""
 
 from collections.abc import Iterator
-
-from libdnsapi.api.dns.recordset import RecordSetSpec
 
 TUNNELS = ".cfargotunnel.com"
 """Names below this domain have no public address. Only Cloudflare's proxy reaches them."""
 
 
-def proxy_advice(spec: RecordSetSpec) -> Iterator[str]:
+def proxy_advice(name: str, target: str, *, proxied: bool) -> Iterator[str]:
     """Yield a warning for a tunnel without proxy, and for a proxied name that clients ask for other data."""
-    if spec.cname is None:
-        return
-    proxied = (spec.options or {}).get("proxied") is True
-    if not proxied and spec.cname.target.endswith(TUNNELS):
+    if not proxied and target.endswith(TUNNELS):
         yield (
             "spec.cname.target is a Cloudflare Tunnel, which works only as a proxied record at Cloudflare; "
             "set spec.options.proxied to true and spec.options.ttl to Auto"
         )
-    if proxied and any(label.startswith("_") for label in spec.name.split(".")):
+    if proxied and any(label.startswith("_") for label in name.split(".")):
         yield (
             "spec.options.proxied hides the CNAME behind the proxy's addresses, so checks of this name fail, "
             "such as ACME and DKIM; remove spec.options.proxied"
