@@ -49,7 +49,7 @@ def arguments(value: object) -> str:
         or not (inspect.isclass(value) or inspect.isroutine(value))
     ):
         return ""
-    if isinstance(value, type) and value.__init__ is object.__init__ and any(map(is_protocol, value.__mro__)):  # type: ignore[misc]
+    if isinstance(value, type) and value.__init__ is object.__init__ and any(map(is_protocol, value.__mro__)):
         return "(*args, **kwargs)"  # as before its first instance, when `typing` replaces the constructor
     try:
         signature = inspect.signature(value)

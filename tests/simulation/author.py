@@ -1,6 +1,7 @@
 """Writes a story while it is played. One seed decides everything, and the next step depends on what there is."""
 
 from collections.abc import Callable, Iterator
+from itertools import product
 from random import Random
 from typing import TypeVar
 
@@ -8,12 +9,14 @@ from tests.simulation.actors.contents import NAMES, TYPES
 from tests.simulation.actors.stranger import ACTIONS, THEIRS
 from tests.simulation.judge.objects import Claim, Objects
 from tests.simulation.story import Step, step
+from tests.simulation.world.process import MOST_DELETIONS
 
 T = TypeVar("T")
 SCENES = 25
 NAMESPACES = ("team-a", "team-a", "team-a", "team-b", "dns")
 ROUTES = ("write", "write", "write", "engine", "engine", "read", "core")
-KINDS = ("ZoneUnit", "ZoneUnitSlice", "ZoneUnitSlice", "RecordSet", "Zone", "Namespace")
+LEDGER = ("ZoneUnit", "ZoneUnitSlice", "ZoneUnitSlice")
+WATCHES = (*product(("engine", "core"), LEDGER), *product(["core"], ("RecordSet", "RecordSet", "Zone", "Namespace")))
 PAUSES = (0, 0.03, 0.1, 0.3, 1, 1, 5, 5, 15, 40, 40, 90)
 JUMPS = (120, 660, 800, 800, 800, 7200)
 
@@ -26,6 +29,8 @@ class Author:
         self._namespace, self._name, self._type, self._claim = "team-a", "www", "A", "team-a/www-a"
         # A story has only some kinds of fault, so that these meet each other often.
         self._faults = self._random.sample(self._all_faults(), self.one(2, 3, 5, 8))
+        # In some stories one watch is behind most of the time.
+        self._slow_watch = self.one(None, None, None, self.one(*WATCHES))
         self.deletes_zones = self.one(False, True)
 
     def one(self, *values: T) -> T:
@@ -38,6 +43,8 @@ class Author:
         yield step("time.wait", self.one(0, 60, 60, 60))
         for _ in range(SCENES):
             self._choose_subject([*objects.claims.values()])
+            if self._slow_watch and self.one(False, True):
+                yield step("machine.delay_watch", *self._slow_watch, self.one(20, 100, 100, 800))
             yield from (self.one(*self._faults)() for _ in range(self.one(0, 0, 1, 1, 2)))
             for draw in (self._main_step, *[self._follow_up] * self.one(0, 1, 1, 2)):
                 yield draw(objects)
@@ -60,16 +67,21 @@ class Author:
         everything = [str(claim) for claim in objects.claims.values()]
         holds, is_paused = "heldDeletions" in objects.zone.get("status", {}), objects.pauses[-1][1]
         is_ending = not objects.zone or "deletionTimestamp" in objects.zone["metadata"]
+        is_crowded = sum(claim.was_programmed and claim.namespace == "team-a" for claim in live) > MOST_DELETIONS
         weighted = (
             (20 if len(live) < 4 else 5, self._creation(near=False)),
             (4, self._creation(near=True)),
             (8, self._edit()),
             (8, step("tenants.delete", self._claim)),
             (8, self._replacement()),
+            (3, step("tenants.abandon", self._claim)),
             (2, step("tenants.move", self._claim, one(*NAMESPACES))),
             (2, step("tenants.retain", one(self._claim, *everything), policy=one("Retain", "Retain", None))),
-            (40 if is_ending else 0.5, step("tenants.delete", *everything)),
-            (0.7, step("tenants.delete_namespace", one("team-a", "team-a", "team-b"), pace=one(0.1, 2))),
+            (0.5 + 40 * is_ending + 3 * is_crowded, step("tenants.delete", *everything)),
+            (
+                0.5 + 8 * is_crowded,
+                step("tenants.delete_namespace", one("team-a", "team-a", "team-b"), pace=one(0.1, 2)),
+            ),
             (3, self._strangers_write()),
             (1.5, step("owner.allow", one(".*", ".*", "www|api", "mail"))),
             (0.5, step("owner.allow_retain", allowed=one(False, True, True))),
@@ -146,5 +158,5 @@ class Author:
             lambda: step("machine.kill", one("engine", "core"), down_for=one(1, 1, 40, 700)),
             lambda: step("machine.replace_leader", one(*ROUTES), skip=skip(), frozen_for=one(16, 25, 90)),
             lambda: step("machine.fail_write", one("engine", "engine", "core"), applied=after(), skip=skip()),
-            lambda: step("machine.delay_watch", one("engine", "core"), one(*KINDS), one(1, 10, 100)),
+            lambda: step("machine.delay_watch", *one(*WATCHES), one(1, 10, 100)),
         ]

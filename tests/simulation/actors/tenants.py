@@ -49,6 +49,11 @@ class Tenants:
     def retain(self, claim: str, *, policy: str | None = "Retain") -> None:
         self._world.annotate(RECORD_SETS, _key(claim), "deletion-policy", policy)
 
+    def abandon(self, claim: str) -> None:
+        """Delete a RecordSet and keep its record."""
+        self.retain(claim)
+        self.delete(claim)
+
     def replace(self, claim: str, type_: str, *, series: int = 2, pause: float = 0) -> None:
         """Create a successor of any type in the same namespace, then delete the RecordSet."""
         if spec := self._spec(claim):

@@ -1,5 +1,6 @@
 """Checks the seven promises. It shares no code with the planners, and sees only objects and the provider's log."""
 
+from collections import deque
 from collections.abc import Collection, Iterable
 from datetime import datetime
 from math import inf
@@ -10,6 +11,7 @@ from tests.simulation.judge.objects import Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.writes import Finding, KeyWrite
 from tests.simulation.world.network import Network
+from tests.simulation.world.process import MOST_DELETIONS
 from tests.simulation.world.providers import SimulatedProvider
 from tests.simulation.world.zone import Records, Write, at
 
@@ -17,6 +19,7 @@ LONGEST_CALL = 30
 """Seconds. No promise covers what a provider applies or shows later than this after a call without an answer."""
 IN_DOUBT = 15
 """Seconds after which a stored change without an id has lost its answer."""
+MOST_CHANGES = 1000
 
 
 class BrokenPromiseError(AssertionError):
@@ -41,6 +44,7 @@ class Judge:
         """When we last wrote anything but a reminder."""
         self._findings: list[Finding] = []
         self._unanswered: list[float] = []
+        self._changed_at: deque[float] = deque()
         self._unit: Document = {}
         self._has_zone = False
 
@@ -83,8 +87,11 @@ class Judge:
         in_time = write.ours and self.objects.now - write.sent_at <= LONGEST_CALL
         parts = (KeyWrite(write, key, self.objects, self.ownership, self._provider) for key in changed_keys(write))
         ours = [part for part in parts if not part.outlived_its_claim] if in_time else []
+        guarded = not (self._deletes_zones and self.objects.zone_deleted_at < inf)
         for part in ours:
-            self._found(part.findings(guarded=not (self._deletes_zones and self.objects.zone_deleted_at < inf)))
+            self._found(part.findings(guarded=guarded))
+        if guarded and sum(part.is_unconfirmed_deletion for part in ours) > MOST_DELETIONS:
+            self.broken("Every deletion was asked for", "too many record sets went at once without a confirmation")
         self.ownership.note(write, [part.key for part in ours])
         for part in ours:
             self.last_write = self.objects.now
@@ -97,6 +104,9 @@ class Judge:
     def object_changed(self, kind: str, event: str, document: Document) -> None:
         if kind != "ZoneUnit" or _without_reminder(document) != _without_reminder(self._unit):
             self.last_write = self.objects.now
+        self._changed_at.append(self.objects.now)
+        if len(self._changed_at) > MOST_CHANGES and self._changed_at.popleft() > self.objects.now - 60:
+            self.broken("It ends", f"objects changed more than {MOST_CHANGES} times in a minute")
         match kind:
             case "RecordSet":
                 self._claim_changed(self.objects.claim_changed(document), gone=event == "DELETED")

@@ -37,6 +37,13 @@ class KeyWrite:
         gone = (old for old in self.objects.former if old.key == self.key and old.gone_at > decided_at)
         return not (self.added and self.writers) and any(old.retains_since < inf for old in gone)
 
+    @property
+    def is_unconfirmed_deletion(self) -> bool:
+        """True if a published record goes for good, and nobody confirmed that."""
+        asking = [claim for claim in self.owners if claim.may_be_deleted and claim.was_programmed]
+        is_confirmed = any(claim.tokens & self.objects.confirmed for claim in asking)
+        return self.deletes and not self.is_replaced and bool(asking) and not is_confirmed
+
     def findings(self, *, guarded: bool) -> Iterator[Finding]:
         """`guarded` is False while the whole zone is deleted with its Zone."""
         yield from self._strangers_are_safe()

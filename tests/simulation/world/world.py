@@ -23,6 +23,7 @@ from tests.simulation.world.providers import SimulatedProvider
 from tests.simulation.world.zone import Zone
 
 ZONE = ObjectKey("dns", "example-com")
+LONGEST_RUN = 200
 
 
 class World:
@@ -60,7 +61,10 @@ class World:
         self.judge.check()
 
     def wait(self, seconds: float) -> None:
-        self.run(asyncio.sleep(seconds))
+        """Wait in parts, so that controllers that never rest are caught before they have run for hours."""
+        for _ in range(int(seconds // LONGEST_RUN)):
+            self.run(asyncio.sleep(LONGEST_RUN))
+        self.run(asyncio.sleep(seconds % LONGEST_RUN))
 
     def patch(self, resource: ResourceType, key: ObjectKey, patch: JsonObject) -> None:
         """Change an object if it exists."""
