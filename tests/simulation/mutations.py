@@ -13,6 +13,8 @@ from typing import NamedTuple
 
 import yaml
 
+from tests.simulation import test_stories
+from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.search import search
 
 STORIES = 1000
@@ -27,6 +29,7 @@ class Mutation(NamedTuple):
     old: str
     new: str
     provider: str
+    story: str = ""
 
     @contextmanager
     def applied(self) -> Iterator[None]:
@@ -50,6 +53,8 @@ MUTATIONS = [Mutation(**row) for row in yaml.safe_load(Path(__file__).with_suffi
 
 def try_out(mutation: Mutation) -> tuple[bool, str]:
     """Return whether the simulation noticed, and how. The story must pass with the rule in place."""
+    if mutation.story:
+        return _try_kept_story(mutation)
     with mutation.applied():
         failure = search(mutation.provider, range(STORIES)).failure
     if failure is None:
@@ -57,6 +62,18 @@ def try_out(mutation: Mutation) -> tuple[bool, str]:
     if "reconcile failed" in str(failure.error) or failure.story.play() is not None:
         return False, f"seed {failure.seed} fails for another reason: {failure.error}"
     return True, f"story {failure.seed + 1} breaks: {failure.error.promise}"
+
+
+def _try_kept_story(mutation: Mutation) -> tuple[bool, str]:
+    """Only the judge counts, not an assertion of the test."""
+    play = getattr(test_stories, mutation.story)
+    play()
+    try:
+        with mutation.applied():
+            play()
+    except BrokenPromiseError as error:
+        return True, f"a kept story breaks: {error.promise}"
+    return False, "not noticed in its kept story"
 
 
 def main(words: list[str]) -> int:

@@ -1,4 +1,5 @@
 # Safety rules, and the edit that switches each off. `function` begins with engine or core.
+# `story` names a test in test_stories.py, for a race that too few random stories have.
 
 # The stored intent
 - rule: The intent is stored before the call
@@ -157,11 +158,13 @@
   new: 'if True:'
   provider: rfc2136
 - rule: The live ledger is read before a deletion
+  story: test_a_deletion_that_retain_has_ended_is_not_sent_from_an_old_cache
   function: engine.live_checks:LiveChecks._stands
   old: return known ==
   new: return True or known ==
-  provider: rfc2136
+  provider: route53
 - rule: The live ledger is read before a claim is released
+  story: test_a_record_set_is_not_released_while_core_does_not_know_that_it_is_in_the_ledger
   function: core.apply:CoreApplier._unsafe_releases
   old: and action.unplaced]
   new: and False]
@@ -213,11 +216,13 @@
 
 # Old caches
 - rule: The live ledger is read before a record is restored
+  story: test_a_retained_record_is_not_restored_from_an_old_cache
   function: engine.live_checks:_may_be_retained
   old: return said is not None and
   new: return False and
   provider: rfc2136
 - rule: Only the watch tells core of a deletion
+  story: test_core_does_not_act_on_a_deletion_before_its_watch_shows_the_successor
   function: core.caches:observe_claim
   old: if known is None or
   new: if True or

@@ -282,3 +282,27 @@ def test_a_handover_that_is_refused_while_a_stranger_adds_a_record_leaves_no_orp
         s.tenants.delete(*s.claims)
         s.time.wait(60)
         assert answers(s) == ["192.0.9.1"]
+
+
+def test_a_deletion_that_retain_has_ended_is_not_sent_from_an_old_cache() -> None:
+    with Simulation("route53") as s:
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(5)
+        s.tenants.delete(WWW)
+        s.time.wait(5)
+        s.machine.delay_watch("engine", "ZoneUnit", 200)
+        s.tenants.retain(WWW)
+        s.time.wait(300)
+        assert (s.claims, answers(s)) == ([], ["192.0.1.1"])
+
+
+def test_a_record_set_is_not_released_while_core_does_not_know_that_it_is_in_the_ledger() -> None:
+    with Simulation("rfc2136") as s:
+        publish(s, "api")
+        s.machine.delay_watch("core", "ZoneUnit", 100)
+        s.machine.fail_write("core", applied=True, skip=1)
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(0.03)
+        s.tenants.delete(WWW)
+        s.time.wait(200)
+        assert (WWW in s.claims, answers(s)) == (False, [])
