@@ -102,11 +102,7 @@ class Judge:
                 self.ownership.unanswered[part.key] = set() if self._provider.has_ids else {content(part.removed)}
 
     def object_changed(self, kind: str, event: str, document: Document) -> None:
-        if kind != "ZoneUnit" or _without_reminder(document) != _without_reminder(self._unit):
-            self.last_write = self.objects.now
-        self._changed_at.append(self.objects.now)
-        if len(self._changed_at) > MOST_CHANGES and self._changed_at.popleft() > self.objects.now - 60:
-            self.broken("It ends", f"objects changed more than {MOST_CHANGES} times in a minute")
+        self._count_change(kind, document)
         match kind:
             case "RecordSet":
                 self._claim_changed(self.objects.claim_changed(document), gone=event == "DELETED")
@@ -121,6 +117,13 @@ class Judge:
                 self._ledger_changed(document)
             case "ZoneUnitSlice":
                 self._ledger_changed(document)
+
+    def _count_change(self, kind: str, document: Document) -> None:
+        if kind != "ZoneUnit" or _without_reminder(document) != _without_reminder(self._unit):
+            self.last_write = self.objects.now
+        self._changed_at.append(self.objects.now)
+        if len(self._changed_at) > MOST_CHANGES and self._changed_at.popleft() > self.objects.now - 60:
+            self.broken("It ends", f"objects changed more than {MOST_CHANGES} times in a minute")
 
     def _claim_changed(self, claim: Claim, *, gone: bool) -> None:
         if (said := claim.condition("Programmed"))["status"] == "True":
