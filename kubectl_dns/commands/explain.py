@@ -155,11 +155,13 @@ def _print(one: "Explanation") -> None:
     record, stopped = one.record, one.stopped
     word = "" if record.summary.state is State.LIVE else f" ({record.summary.state})"
     state = "is live" if stopped is None else f"is not live{word}"
+    if record.summary.state is State.LEAVING:
+        state = "is being deleted, and may still answer"
     output.line(f"{record.name} {record.type} {state}. RecordSet {'/'.join(record.owner)} asks for it.")
     output.line()
     for step in one.steps:
         reason = f"{step.reason}: " if step.reason else ""
-        output.line("  ", output.Sign(f"{SIGNS[step.result]:<6}"), f"{step.id:<10}{reason}{step.message}")
+        output.line("  ", output.Sign(f"{SIGNS[step.result]:<6}"), f"{step.id:<9} {reason}{step.message}")
     for action in one.actions:
         output.line()
         output.line(f"  Who can act: {action.who}. {action.text}")

@@ -9,6 +9,7 @@ from kubectl_dns import claims
 from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
 from kubectl_dns.imports.found import seconds
 from kubectl_dns.plans.manifests import Key
+from libdnsapi.api.admission_warnings import BELONGS_TO
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 from libdnsapi.dns.exclusions import cloudflare_excludes, dns_excludes
@@ -94,7 +95,7 @@ def _record(key: Key, spec: Document, domains: Mapping[ZoneKey, str]) -> Claimed
 
 
 def together(changes: Sequence[PlannedChange]) -> list[PlannedChange]:
-    """Judge all changes together: names that two manifests want, and names that move to another namespace."""
+    """Judge all changes together: names that two manifests want, and names that a deletion makes free."""
     leaving = {change.place: change for change in changes if change.action is PlannedAction.DELETE}
     taken: dict[tuple[ZoneKey, str], dict[str, PlannedChange]] = {}
     result = []
@@ -106,8 +107,8 @@ def together(changes: Sequence[PlannedChange]) -> list[PlannedChange]:
                 judged = change.refused(f"RecordSet {'/'.join(rival.key[1:])} in these manifests already has this name")
             if place[2] in RecordType.__members__:
                 beside.setdefault(place[2], change)
-            if change.action is PlannedAction.CREATE and place in leaving and judged is change:
-                judged = _moved(change, leaving[place])
+            if change.action is PlannedAction.CREATE and judged is change:
+                judged = _after_deletions(change, (leaving.get((*place[:2], type_)) for type_ in RecordType))
         result.append(judged)
     return result
 
@@ -122,11 +123,27 @@ def _excludes(one: PlannedChange, other: PlannedChange) -> bool:
     return one.place[2] == other.place[2] or excludes(one.place[2], other.place[2])
 
 
+def _after_deletions(change: PlannedChange, at_its_name: Iterable[PlannedChange | None]) -> PlannedChange:
+    """Return a creation as it is judged once the same plan's deletions are done. Other reasons to refuse it stay."""
+    for old in at_its_name:
+        if old is None or not _excludes(old, change):
+            continue
+        if change.verdict is not PlanVerdict.REFUSED or _owner_in(change.notes[0]) == "/".join(old.key[1:]):
+            return _moved(change, old)
+    return change
+
+
+def _owner_in(reason: str) -> str:
+    """Return the RecordSet that has the name, if that is the reason. The webhook gives all other reasons before it."""
+    return reason.partition(BELONGS_TO)[2].partition(" ")[0].removesuffix(".")
+
+
 def _moved(change: PlannedChange, before: PlannedChange) -> PlannedChange:
     """Return a creation that waits only for a deletion of the same plan; in one namespace it follows without a gap."""
     if change.key[1] == before.key[1]:
         return replace(change, verdict=PlanVerdict.ACCEPTED, notes=())
-    note = f"The name moves here from {'/'.join(before.key[1:])}. DNS has no answer in between: use kubectl dns move"
+    note = f"The name moves here from {'/'.join(before.key[1:])}. DNS has no answer in between"
+    note += ": use kubectl dns move" if change.place == before.place else "."
     return replace(change, verdict=PlanVerdict.ACCEPTED, notes=(note,))
 
 

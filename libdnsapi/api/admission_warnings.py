@@ -1,7 +1,10 @@
-"""The beginnings by which `kubectl dns plan` recognises the webhook's admission warnings."""
+"""The texts by which `kubectl dns plan` recognises the webhook's admission warnings."""
 
 NOT_ACCEPTED_NOW = "This RecordSet will not be accepted now: "
 """The reason follows this text."""
+
+BELONGS_TO = "belongs to RecordSet "
+"""In a reason, the RecordSet that has the name follows this text."""
 
 REFUSALS = (NOT_ACCEPTED_NOW,)
 """The beginnings that any release of the webhook has used. Add a new one here, and never remove an old one."""

@@ -169,7 +169,7 @@ ADVICE: dict[Reason, Advice] = {
             "The provider already has a record or zone with this name that dnsapi does not own. dnsapi does not "
             "overwrite it."
         ),
-        "Delete it at the provider, or take it over with `spec.adoption`.",
+        "Delete it at the provider. If it has the same type, you can also take it over with `spec.adoption`.",
     ),
     _R.PROVIDER_ACCESS_DENIED: Advice(
         "The provider refused the call: a permission is missing, or one of its own rules forbids it.",

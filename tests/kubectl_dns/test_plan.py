@@ -108,6 +108,22 @@ def test_a_rename_within_a_namespace_has_no_gap() -> None:
     assert (judged.verdict, judged.notes) == (PlanVerdict.ACCEPTED, ())
 
 
+@pytest.mark.parametrize(
+    ("reason", "verdict"),
+    [
+        ("A www in Zone team-a/example-com belongs to RecordSet team-a/www.", PlanVerdict.ACCEPTED),
+        ("AAAA www in Zone team-a/example-com belongs to RecordSet team-a/www.v6.", PlanVerdict.REFUSED),
+        ("spec.ttl: must be at least 1", PlanVerdict.REFUSED),
+    ],
+)
+@pytest.mark.parametrize("type_", ["A", "CNAME"])
+def test_a_deletion_ends_only_the_refusal_that_it_causes(type_: str, reason: str, verdict: PlanVerdict) -> None:
+    successor = change(PlannedAction.CREATE, "successor", type=type_).refused(reason)
+    _, judged = changes.together([change(PlannedAction.DELETE), successor])
+
+    assert judged.verdict is verdict
+
+
 def test_many_deletions_may_have_to_be_confirmed() -> None:
     gone = [change(PlannedAction.DELETE, f"x{number}") for number in range(101)]
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from libdnsapi.api.admission_warnings import NOT_ACCEPTED_NOW
+from libdnsapi.api.admission_warnings import BELONGS_TO, NOT_ACCEPTED_NOW
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
@@ -94,7 +94,7 @@ def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot
     if lost is not None:
         owner = lost.owner
         advice = shared_set_advice(owner.type, owner.key) if owner.type is known.type else ""
-        found.append(f"{owner.type} {owner.name} in Zone {zone.key} belongs to RecordSet {owner.key}.{advice}")
+        found.append(f"{owner.type} {owner.name} in Zone {zone.key} {BELONGS_TO}{owner.key}.{advice}")
     return found
 
 

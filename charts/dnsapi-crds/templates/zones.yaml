@@ -263,8 +263,8 @@ spec:
                   alreadyDeleted:
                     minimum: 1
                     type: integer
-                    description: How many record sets were deleted in the ten minutes before the hold began. Absent
-                      if none were.
+                    description: How many record sets were deleted without a confirmation in the ten minutes before
+                      the hold. Absent if none.
                     format: int64
                 required:
                 - count

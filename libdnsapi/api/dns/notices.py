@@ -50,4 +50,4 @@ class HeldDeletions(WireModel):
     token: str = Field(min_length=1, max_length=253)
     """The value of the annotation dns.appthrust.io/confirm-deletions that lets exactly these go."""
     already_deleted: int | None = Field(default=None, ge=1)
-    """How many record sets were deleted in the ten minutes before the hold began. Absent if none were."""
+    """How many record sets were deleted without a confirmation in the ten minutes before the hold. Absent if none."""

@@ -102,7 +102,7 @@ def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect) -> 
             draft.keep(item)
             message = (
                 f"{dialect.words.subject} has {shown(other, dialect)} at this name, which excludes a record set of "
-                f"type {item.type}."
+                f"type {item.type}. Delete that record, or choose another name or type."
             )
             draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
 
