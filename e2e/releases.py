@@ -18,7 +18,7 @@ from e2e.kube import Document
 from e2e.stack import charts, installation
 from e2e.stack.bringup import await_service
 from e2e.stack.layout import ROOT, SYSTEM_NAMESPACE
-from e2e.stack.services import CORE, SERVICES, Service
+from e2e.stack.services import CORE, SERVICES, WEBHOOK, Service
 from e2e.stack.stack import Stack, StackError
 from e2e.toolchain import daemons
 from e2e.toolchain.ports import free_ports
@@ -85,12 +85,16 @@ def hand_over(stack: Stack) -> Stack:
 
     In the order of an upgrade: definitions, rights and the Providers, then the services. Core starts last: it then
     writes new fields and the providers' new messages together, so that the number of writes does not depend on timing.
+    As in an upgrade with Helm, it is the earlier webhook that admits today's Providers.
     """
     stop_services(stack)
     today = replace(stack, runner=replace(stack.runner, source=ROOT))
     with closing(stack.kube()) as kube:
         installation.definitions(kube, charts.custom_resource_definitions())
+        stack.runner.start(WEBHOOK)
+        await_service(stack.runner, WEBHOOK)
         rendered = _install(today, {})
+        stop_services(stack)
         start_services(today, but=CORE)
         start_services(today)
         installation.admission(kube, rendered.webhooks(f"127.0.0.1:{stack.runner.ports.webhook}"))
