@@ -42,8 +42,11 @@ def main() -> int:
     stack = up(directory, console.print)
     try:
         with _administrator(stack) as kube:
-            result = run(kube, start(stack, kube))
+            remote = start(stack, kube)
+            result = run(kube, remote)
         print_result(result, "Cloudflare")
+        if keep:
+            console.print(f"The emulator's API is at {remote.api}. Its token is {TOKEN}.")
     finally:
         if not (keep or ran_before):
             Stack.down(directory)
