@@ -158,7 +158,8 @@ def _decide_owned(
     elif added is not None:
         message = (
             f"{context.dialect.words.provider} has {shown(added, context.dialect)} beside this record "
-            "set, which no RecordSet owns. Remove it there, or add it to this RecordSet."
+            "set, which no RecordSet owns. Remove it there, or add it to this RecordSet, which then owns it. "
+            "Until then, edits wait."
         )
         draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
     elif not is_repeated(item, observed, draft, context):
