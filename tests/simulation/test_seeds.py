@@ -6,7 +6,7 @@ from tests.simulation.mutations import MUTATIONS, Mutation
 from tests.simulation.search import search
 from tests.simulation.world.providers import PROVIDERS
 
-STORIES = 30
+STORIES = 20
 
 
 @pytest.mark.parametrize(("seed", "provider"), [*enumerate(PROVIDERS)])

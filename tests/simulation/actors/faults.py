@@ -16,7 +16,7 @@ class FaultyProvider:
     """The provider on a bad day."""
 
     def __init__(self, world: World) -> None:
-        self._zone, self._network = world.zone, world.network
+        self._zone, self._network, self._ownership = world.zone, world.network, world.judge.ownership
 
     def refuse(self, name: str, seconds: float) -> None:
         """Refuse all new content at a name."""
@@ -50,10 +50,15 @@ class FaultyProvider:
         self._network.accidents.append(Accident("write", 0, False, happen))
 
     def list_nothing(self, seconds: float) -> None:
-        """From the next read on, answer with empty lists. Only a provider without a guard does that, and rarely."""
+        """From the next read on, answer with empty lists. Only a provider without a guard does that, and rarely.
+
+        No promise covers a record that two reads in a row leave out, so each record is shown between two such times.
+        """
 
         async def happen(_: Request) -> None:
-            if (now := self._network.clock.monotonic()) > self._zone.empty_until + 120:
+            now, last = self._network.clock.monotonic(), self._zone.empty_until
+            were_shown = last <= 0 or self._zone.records.keys() <= self._ownership.shown.keys()
+            if were_shown and now > last + 120:
                 self._zone.empty_until = now + seconds
                 self._network.out_of_order(seconds + 60)
 
