@@ -306,3 +306,20 @@ def test_a_record_set_is_not_released_while_core_does_not_know_that_it_is_in_the
         s.tenants.delete(WWW)
         s.time.wait(200)
         assert (WWW in s.claims, answers(s)) == (False, [])
+
+
+def test_a_change_of_an_earlier_record_set_with_the_same_name_spares_no_adoption_its_read() -> None:
+    with Simulation("no-promises") as s:
+        s.tenants.create("team-a", "mail", "AAAA", size=12)
+        s.tenants.create("dns", "shop", "CNAME", size=3)
+        s.tenants.create("team-a", "mail", "A", size=2)
+        s.machine.kill_at("write", after=False, skip=1, down_for=700)
+        s.time.wait(15)
+        s.stranger.write("put", "shop", "CNAME")
+        s.machine.kill_at("write", after=False, skip=0, down_for=40)
+        s.tenants.delete("dns/shop-cname")
+        s.machine.kill("engine", down_for=1)
+        s.time.wait(40)
+        s.tenants.adopt("dns", "shop", "CNAME")
+        s.time.wait(60)
+        assert status(s, "dns/shop-cname").startswith("Programmed")

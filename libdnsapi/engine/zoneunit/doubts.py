@@ -22,7 +22,8 @@ def doubtful_claims(snapshot: ZoneSnapshot, records: Records) -> set[str]:
     marks = (item.facts.mark for item in snapshot.restless.values())
     owned = {(mark.record_name, mark.record_type) for mark in marks if mark is not None}
     changing = snapshot.state.changing
-    undecided = (item for item in new if item.hash not in changing)
+    # A stored change may be that of an earlier RecordSet with the same name, so it spares no adoption its read.
+    undecided = (item for item in new if item.hash not in changing or (item.adopts and item.name in records))
     return {item.name for item in undecided if _meets_records(item, records, owned, snapshot.dialect)}
 
 
