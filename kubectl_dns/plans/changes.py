@@ -125,10 +125,9 @@ def _excludes(one: PlannedChange, other: PlannedChange) -> bool:
 
 def _after_deletions(change: PlannedChange, at_its_name: Iterable[PlannedChange | None]) -> PlannedChange:
     """Return a creation as it is judged once the same plan's deletions are done. Other reasons to refuse it stay."""
-    for old in at_its_name:
-        if old is None or not _excludes(old, change):
-            continue
-        if change.verdict is not PlanVerdict.REFUSED or _owner_in(change.notes[0]) == "/".join(old.key[1:]):
+    is_refused = change.verdict is PlanVerdict.REFUSED
+    for old in filter(None, at_its_name):
+        if (_owner_in(change.notes[0]) == "/".join(old.key[1:])) if is_refused else (old.place == change.place):
             return _moved(change, old)
     return change
 

@@ -124,6 +124,13 @@ def test_a_deletion_ends_only_the_refusal_that_it_causes(type_: str, reason: str
     assert judged.verdict is verdict
 
 
+@pytest.mark.parametrize("verdict", [PlanVerdict.ACCEPTED, PlanVerdict.UNKNOWN])
+def test_a_new_type_that_is_not_refused_keeps_its_verdict_and_notes(verdict: PlanVerdict) -> None:
+    successor = replace(change(PlannedAction.CREATE, "successor", type="CNAME"), verdict=verdict, notes=("a note",))
+
+    assert changes.together([change(PlannedAction.DELETE), successor])[1] == successor
+
+
 def test_many_deletions_may_have_to_be_confirmed() -> None:
     gone = [change(PlannedAction.DELETE, f"x{number}") for number in range(101)]
 

@@ -131,7 +131,7 @@ def _zone_advice(zone: Zone, status: ZoneStatus) -> Iterator[Advice]:
         given = zone.metadata.annotations.get(CONFIRM_DELETIONS_ANNOTATION)
         other = " Its present value confirms other deletions." if given not in {None, held.token} else ""
         told = f"{held.count} deletions wait for a confirmation. To confirm exactly these, set the annotation "
-        gone = f" {held.already_deleted} others went in the ten minutes before." if held.already_deleted else ""
+        gone = f" {held.already_deleted} others were deleted shortly before." if held.already_deleted else ""
         yield Advice(WarningReason.DELETIONS_HELD, f"{told}{CONFIRM_DELETIONS_ANNOTATION}={held.token}.{other}{gone}")
     for text in annotation_problems("Zone", zone.metadata.annotations):
         yield Advice(WarningReason.ANNOTATION_WITHOUT_EFFECT, text)

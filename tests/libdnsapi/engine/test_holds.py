@@ -38,7 +38,7 @@ async def test_a_hold_says_how_many_have_gone_and_outlasts_the_counting_period()
     world, left = await holding_15_of_110()
     held = world.held_deletions()
     assert (held.count, held.already_deleted) == (15, 95)
-    assert "95 others went in the ten minutes before" in world.zone_message()
+    assert "95 others were deleted shortly before" in world.zone_message()
 
     await world.pass_time(timedelta(minutes=13))
     world.start()

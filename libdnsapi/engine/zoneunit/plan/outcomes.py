@@ -62,7 +62,7 @@ class RecordOutcome:
 
 def held_message(held: HeldDeletions) -> str:
     """Return the message that tells the Zone's owner about held deletions and how to confirm them."""
-    gone = f" {held.already_deleted} others went in the ten minutes before." if held.already_deleted else ""
+    gone = f" {held.already_deleted} others were deleted shortly before." if held.already_deleted else ""
     return (
         f"{held.count} deletions in this zone are held, for they are unusually many. To let exactly these go, annotate "
         f"the Zone with {CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
