@@ -16,10 +16,12 @@ PY := $(BIN)/python
 VENV := .venv/.synced
 
 # Tests that take several seconds each by their nature (10,000 records, 20,000 requests): part of `test`, not of `check`.
-LONG_TESTS := $(wildcard tests/route53_controller/zoneunit/test_budget.py \
-  tests/route53_controller/zoneunit/test_faults.py tests/webhook/test_fuzz.py)
-# The unit tests run as two processes, for two cores: the Route 53 controller's, and all others.
-UNIT_FOLDERS := $(filter-out tests/apiserver tests/charts tests/dns_servers tests/e2e_stack tests/fakes tests/faults tests/simulation tests/upgrade,$(patsubst %/,%,$(sort $(wildcard tests/*/))))
+LONG_TESTS := tests/libdnsapi/engine/zoneunit/test_budget.py tests/libdnsapi/engine/zoneunit/test_faults.py \
+  tests/webhook/test_fuzz.py
+# These have targets of their own.
+OTHER_TESTS := tests/apiserver tests/charts tests/dns_servers tests/faults tests/harness/stack tests/simulation tests/upgrade
+# The unit tests run as two processes, for two cores: those of the engine and of Route 53, and all others.
+ENGINE_TESTS := tests/libdnsapi/engine tests/route53_controller
 GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*.py 2>/dev/null | grep -v -e __init__ -e generated))
 
 COMMA := ,
@@ -109,16 +111,16 @@ unit: $(VENV) ## tests that need no API server
 	@$(MAKE) --no-print-directory -j2 --output-sync=target unit-route53 unit-others
 
 unit-route53: $(VENV)
-	$(call say,unit tests: the Route 53 controller)
-	@$(BIN)/pytest -q $(addprefix --ignore=,$(LONG_TESTS)) tests/route53_controller
+	$(call say,unit tests: the engine and the Route 53 controller)
+	@$(BIN)/pytest -q $(addprefix --ignore=,$(LONG_TESTS)) $(ENGINE_TESTS)
 
 unit-others: $(VENV)
 	$(call say,unit tests: all others)
-	@$(BIN)/pytest -q $(addprefix --ignore=,$(LONG_TESTS)) $(filter-out tests/route53_controller,$(UNIT_FOLDERS))
+	@$(BIN)/pytest -q $(addprefix --ignore=,$(LONG_TESTS) $(OTHER_TESTS) $(ENGINE_TESTS)) tests
 
 long: $(VENV) ## unit tests that take long by their nature
 	$(call say,long tests)
-	@$(if $(LONG_TESTS),$(BIN)/pytest -q $(LONG_TESTS))
+	@$(BIN)/pytest -q $(LONG_TESTS)
 
 # The order in which Python walks through a set decides some races, so a story repeats only with the same hashes.
 simulation simulate mutations: export PYTHONHASHSEED := 0
@@ -162,7 +164,7 @@ e2e: $(VENV) ## the end-to-end suite on a fresh local stack of its own
 KUBERNETES ?= 1.31 1.32 1.33 1.34
 kubernetes-versions: $(VENV) ## the quickstart on each promised Kubernetes that has packages; KUBERNETES="1.36 1.37" for others
 	$(call say,quickstart on Kubernetes $(KUBERNETES))
-	@KUBERNETES="$(KUBERNETES)" $(BIN)/pytest -q tests/e2e_stack
+	@KUBERNETES="$(KUBERNETES)" $(BIN)/pytest -q tests/harness/stack
 
 faults: $(VENV) ## services, API server, etcd and AWS misbehave for a minute; then all must be as desired
 	$(call say,a short bad day)

@@ -18,8 +18,8 @@ from libdnsapi.engine.watches import IDENTITY_INDEXES, ZONE_CLASS_INDEXES, Share
 from libdnsapi.engine.zoneunit.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, claim_of
 from libdnsapi.runtime.informer import Informer, RosterInformer
 from libdnsapi.testing.kubernetes import FakeKubernetes
+from tests.libdnsapi.engine.zoneclass.builders import provider, zone_class
 from tests.route53_controller.identity.builders import identity
-from tests.route53_controller.zoneclass.builders import provider, zone_class
 
 if TYPE_CHECKING:
     from collections.abc import Callable

@@ -13,8 +13,8 @@ from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.parameters import Parameters, ParametersProblem
 from libdnsapi.engine.zoneclass.plan import ClassPlan, acceptance, plan
 from libdnsapi.engine.zoneclass.snapshot import ClassSnapshot
+from tests.libdnsapi.engine.zoneclass.builders import zone_class
 from tests.route53_controller.identity.builders import identity
-from tests.route53_controller.zoneclass.builders import zone_class
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 GOOD = ZonePolicy()
