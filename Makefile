@@ -69,8 +69,8 @@ status: $(VENV) ## what of the local stack runs
 binaries: $(VENV) ## find or get the control plane programs, helm, promtool and DNS servers, fetch the kinds of other projects
 	$(call say,control plane programs$(COMMA) helm$(COMMA) promtool and DNS servers)
 	@$(PY) -m e2e.controlplane binaries
-	@$(PY) -m e2e.helm
-	@$(PY) -m e2e.promtool
+	@$(PY) -m e2e.toolchain.helm
+	@$(PY) -m e2e.toolchain.promtool
 	@$(PY) -m e2e.foreign
 	@$(PY) -m e2e.nameservers
 

@@ -10,9 +10,9 @@ from shutil import which
 
 from benchmarks.rig import NAMESPACE
 from e2e.claims import DNS, is_true
+from e2e.emulators.route53.remote import Remote
 from e2e.kube import Kube
 from e2e.polling import eventually
-from e2e.route53.remote import Remote
 from libdnsapi.api.meta import JsonObject
 
 CREATORS = 8

@@ -28,8 +28,8 @@ from benchmarks.rig import (
 )
 from benchmarks.runs import summary
 from e2e.conditions import has_condition
+from e2e.emulators.route53.profiles import AWS, settings_of
 from e2e.kube import Kube
-from e2e.route53.profiles import AWS, settings_of
 from e2e.stack.stack import Stack
 from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.dns.recordset import RECORD_SETS

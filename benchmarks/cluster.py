@@ -33,7 +33,7 @@ from benchmarks.rig import (
 )
 from benchmarks.runs import growth
 from e2e.conditions import has_condition
-from e2e.route53.profiles import AWS
+from e2e.emulators.route53.profiles import AWS
 from e2e.stack.bringup import await_service
 from e2e.stack.services import CORE, ROUTE53
 from e2e.stack.stack import Stack

@@ -9,8 +9,8 @@ from aiobotocore.session import get_session
 
 from benchmarks.etcd import Etcd, Pair, key
 from benchmarks.rig import ACCOUNT, NAMESPACE
-from e2e.route53.edits import RecordDocument, RecordEdits
-from e2e.route53.remote import Remote
+from e2e.emulators.route53.edits import RecordDocument, RecordEdits
+from e2e.emulators.route53.remote import Remote
 from e2e.stack.layout import DUMMY_CREDENTIALS
 from e2e.stack.stack import Stack
 from libdnsapi.api.dns.recordset import RECORD_SETS

@@ -16,7 +16,7 @@ from benchmarks.arrivals import Arrivals, await_programmed, create_side_by_side
 from benchmarks.machine import facts
 from benchmarks.objects import platform, record, zone_of
 from benchmarks.rig import NAMESPACE, deadline, emit, progress, stack, with_defaults
-from e2e.route53.profiles import AWS
+from e2e.emulators.route53.profiles import AWS
 from e2e.stack.stack import Stack
 from e2e.toolchain.endings import make_orderly
 

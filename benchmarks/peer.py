@@ -19,15 +19,14 @@ from benchmarks.arrivals import Arrivals, create_side_by_side
 from benchmarks.machine import facts
 from benchmarks.objects import platform, record, zone_of
 from benchmarks.rig import NAMESPACE, deadline, emit, progress, stack, with_defaults
-from e2e import externaldns
 from e2e.conditions import has_condition
+from e2e.emulators.route53.profiles import AWS
 from e2e.polling import eventually
-from e2e.route53.profiles import AWS
 from e2e.stack import installation
 from e2e.stack.layout import DUMMY_CREDENTIALS
 from e2e.stack.services import SERVICES, http_ok
 from e2e.stack.stack import Stack, endpoints
-from e2e.toolchain import daemons
+from e2e.toolchain import daemons, externaldns
 from e2e.toolchain.endings import make_orderly
 from e2e.toolchain.ports import free_ports
 from libdnsapi.api.meta import JsonObject

@@ -17,8 +17,8 @@ from types import FrameType
 
 import orjson
 
+from e2e.emulators.route53.profiles import AWS, settings_of
 from e2e.kube import Kube
-from e2e.route53.profiles import AWS, settings_of
 from e2e.stack.bringup import await_service, up
 from e2e.stack.services import ROUTE53, SERVICES, Service
 from e2e.stack.stack import EMULATOR, Stack

@@ -32,11 +32,11 @@ from benchmarks.rig import (
     stack,
     usage,
 )
-from e2e.gateway import definition_files
 from e2e.kube import Document, load_documents
 from e2e.stack import CORE, ROUTE53, Stack, StackError, installation
 from e2e.stack.sources import NAME, Sources, sources
 from e2e.toolchain import daemons
+from e2e.toolchain.gateway import definition_files
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.runtime.client import KubernetesClient

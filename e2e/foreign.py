@@ -2,7 +2,7 @@
 
 import sys
 
-from e2e import gateway, istio
+from e2e.toolchain import gateway, istio
 from e2e.toolchain.gomodule import ModuleMissingError
 
 

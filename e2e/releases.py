@@ -13,7 +13,6 @@ from dataclasses import replace
 from pathlib import Path
 
 from e2e.controlplane import find_binaries
-from e2e.helm import find_helm
 from e2e.kube import Document
 from e2e.stack import charts, installation
 from e2e.stack.bringup import await_service
@@ -21,6 +20,7 @@ from e2e.stack.layout import ROOT, SYSTEM_NAMESPACE
 from e2e.stack.services import CORE, SERVICES, WEBHOOK, Service
 from e2e.stack.stack import Stack, StackError
 from e2e.toolchain import daemons
+from e2e.toolchain.helm import find_helm
 from e2e.toolchain.ports import free_ports
 
 FIRST = "65311bd1cc4a0df499a124597df850675374bcce"

@@ -47,7 +47,7 @@ jobs:
       - name: start the Route 53 emulator
         run: |
           sudo apt-get install --yes --quiet socat
-          .venv/bin/python -m e2e.route53 --port "$ROUTE53_PORT" --port-file route53.json \
+          .venv/bin/python -m e2e.emulators.route53 --port "$ROUTE53_PORT" --port-file route53.json \
             --account-id "$AWS_ACCOUNT_ID" > route53.log 2>&1 &
           gateway=$(docker network inspect kind --format '{{range .IPAM.Config}}{{.Gateway}} {{end}}' | tr ' ' '\n' | grep -m1 '\.')
           socat "TCP-LISTEN:$ROUTE53_PORT,bind=$gateway,fork,reuseaddr" "TCP:127.0.0.1:$ROUTE53_PORT" &

@@ -12,10 +12,10 @@ from e2e.cluster import images, network, node, release
 from e2e.cluster.layout import EMULATOR_PORT, Layout
 from e2e.cluster.programs import ClusterError, find
 from e2e.controlplane import BinariesMissingError
-from e2e.helm import HelmMissingError
 from e2e.polling import DeadlineError
 from e2e.stack.layout import ACCOUNT_ID, DUMMY_CREDENTIALS, ROOT
 from e2e.stack.stack import endpoints
+from e2e.toolchain.helm import HelmMissingError
 from e2e.toolchain.progress import ProgramError
 
 app = typer.Typer(add_completion=False, no_args_is_help=True, pretty_exceptions_enable=False, help=__doc__)

@@ -105,7 +105,7 @@ def _emulator(layout: Layout) -> None:
     """Start Route 53 on the loopback address of the namespace, and what lets pods reach it by the node's address."""
     options = ["--port", str(EMULATOR_PORT), "--dns-port", "0", "--account-id", ACCOUNT_ID]
     options += ["--port-file", str(layout.emulator_ports)]
-    _start(layout, EMULATOR, [sys.executable, "-m", "e2e.route53", *options])
+    _start(layout, EMULATOR, [sys.executable, "-m", "e2e.emulators.route53", *options])
     _start(layout, FORWARDER, [sys.executable, "-m", "e2e.cluster.forward", ADDRESS, str(EMULATOR_PORT)])
 
 

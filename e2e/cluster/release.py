@@ -8,9 +8,9 @@ from e2e.cluster import images, network
 from e2e.cluster.layout import ADDRESS, EMULATOR_PORT, SYSTEM, Layout
 from e2e.cluster.node import Say
 from e2e.cluster.programs import ClusterError
-from e2e.helm import find_helm
 from e2e.stack.layout import DUMMY_CREDENTIALS, ROOT
 from e2e.stack.stack import endpoints
+from e2e.toolchain.helm import find_helm
 
 RELEASE = "dnsapi"
 WAIT = ("--wait", "--timeout", "5m")

@@ -4,7 +4,7 @@ import random
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
-from e2e.route53.faults import Fault, FaultKind
+from e2e.emulators.route53.faults import Fault, FaultKind
 from e2e.soak import processes
 from e2e.soak.etcd import Etcd
 from e2e.soak.programs import Programs

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from e2e.claims import DNS, is_true, owner_name, summary, title, verdict
+from e2e.emulators.route53.remote import Remote
 from e2e.kube import Document, Kube
-from e2e.route53.remote import Remote
 from e2e.soak.claims import NAMESPACE, NAMESPACES
 from e2e.soak.coverage import CONFLICT
 

@@ -9,7 +9,6 @@ from typing import Annotated
 import typer
 
 from e2e.controlplane import BinariesMissingError, ControlPlaneError
-from e2e.helm import HelmMissingError
 from e2e.kube import KubeError
 from e2e.polling import DeadlineError
 from e2e.stack import SERVICES, Stack, StackError, demo, up
@@ -18,6 +17,7 @@ from e2e.stack.layout import ROOT, Layout
 from e2e.stack.services import log_tail
 from e2e.stack.tables import console, print_hints, print_result, print_status
 from e2e.toolchain import endings
+from e2e.toolchain.helm import HelmMissingError
 
 app = typer.Typer(add_completion=False, no_args_is_help=True, pretty_exceptions_enable=False, help=__doc__)
 

@@ -12,14 +12,14 @@ from pathlib import Path
 
 from e2e.controlplane import ControlPlane, ControlPlaneError, find_binaries
 from e2e.controlplane.authority import LOCAL_HOSTS, Authority
-from e2e.helm import find_helm
+from e2e.emulators.route53.remote import Remote
 from e2e.kube import Document, Kube
-from e2e.route53.remote import Remote
 from e2e.stack import charts, installation
 from e2e.stack.layout import ACCOUNT_ID, ROOT, SYSTEM_NAMESPACE, Layout
 from e2e.stack.services import READY_SECONDS, SERVICES, Ports, Runner, Service, log_tail
 from e2e.stack.stack import EMULATOR, Stack, StackError, endpoints
 from e2e.toolchain import daemons
+from e2e.toolchain.helm import find_helm
 
 Say = Callable[[str], None]
 
@@ -139,7 +139,7 @@ class _Bringup:
         options = ["--port", "0", "--dns-port", "0", "--port-file", str(self._layout.emulator_ports)]
         daemons.start(
             EMULATOR,
-            [sys.executable, "-m", "e2e.route53", *options, "--account-id", ACCOUNT_ID],
+            [sys.executable, "-m", "e2e.emulators.route53", *options, "--account-id", ACCOUNT_ID],
             self._layout.pids,
             log=self._layout.log(EMULATOR),
             cwd=ROOT,

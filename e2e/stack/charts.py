@@ -5,9 +5,9 @@ import subprocess
 from dataclasses import dataclass
 from pathlib import Path
 
-from e2e.helm import find_helm
 from e2e.kube import Document, load_documents
 from e2e.stack.layout import ROOT, SYSTEM_NAMESPACE
+from e2e.toolchain.helm import find_helm
 
 RELEASE = "dnsapi"
 _CRDS = ROOT / "charts" / "dnsapi-crds" / "templates"

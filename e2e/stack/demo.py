@@ -7,9 +7,9 @@ from functools import partial
 from pathlib import Path
 
 from e2e.claims import DNS, is_true, owner_name, summary
+from e2e.emulators.route53.remote import Remote
 from e2e.kube import Document, Kube, load_documents
 from e2e.polling import eventually
-from e2e.route53.remote import Remote
 from e2e.route53_records import Route53Reader
 from e2e.stack.layout import ROOT
 

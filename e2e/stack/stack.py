@@ -6,8 +6,8 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from e2e.controlplane import ControlPlane
+from e2e.emulators.route53.remote import Remote
 from e2e.kube import Kube
-from e2e.route53.remote import Remote
 from e2e.stack.layout import ACCOUNT_ID, DUMMY_CREDENTIALS, Layout
 from e2e.stack.services import SERVICES, Ports, Runner, Service
 from e2e.toolchain import daemons

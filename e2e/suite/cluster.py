@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from functools import partial
 
 from e2e.claims import DNS, is_true, owner_name, summary, title, verdict
+from e2e.emulators.route53.remote import Remote
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
-from e2e.route53.remote import Remote
 from e2e.route53_records import RecordSetAnswer, Route53Reader
 
 WITHIN = float(os.environ.get("E2E_WITHIN_SECONDS", "120"))

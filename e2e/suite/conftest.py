@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
+from e2e.emulators.route53.remote import Remote
 from e2e.kube import Kube
 from e2e.polling import eventually
-from e2e.route53.remote import Remote
 from e2e.route53_records import Route53Reader
 from e2e.stack import Stack
 from e2e.suite import manifests

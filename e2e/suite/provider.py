@@ -7,9 +7,9 @@ from dataclasses import dataclass
 
 from pydantic import JsonValue
 
+from e2e.emulators.route53.faults import Fault
+from e2e.emulators.route53.journal import CallDocument
 from e2e.polling import eventually
-from e2e.route53.faults import Fault
-from e2e.route53.journal import CallDocument
 from e2e.stack import ROUTE53, Stack, await_service
 from e2e.stack.layout import SYSTEM_NAMESPACE
 from e2e.suite import manifests

@@ -4,9 +4,9 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
 from e2e.claims import DNS, ROUTE53
+from e2e.emulators.route53.edits import RecordDocument
 from e2e.kube import Document, load_documents
 from e2e.polling import eventually
-from e2e.route53.edits import RecordDocument
 from e2e.stack.installation import definitions
 from e2e.stack.layout import ROOT
 from e2e.suite import manifests

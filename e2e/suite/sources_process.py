@@ -6,7 +6,6 @@ from pathlib import Path
 
 import pytest
 
-from e2e.gateway import definition_files
 from e2e.kube import Document, load_documents
 from e2e.leaks import leaks_in
 from e2e.stack import Stack
@@ -18,6 +17,7 @@ from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources import EXTERNAL_DNS, GRACE_SECONDS, document
 from e2e.suite.sources_examples import Applied
+from e2e.toolchain.gateway import definition_files
 from e2e.toolchain.gomodule import ModuleMissingError
 
 OPTIONS = (

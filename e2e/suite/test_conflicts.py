@@ -2,7 +2,7 @@
 
 import pytest
 
-from e2e.route53.edits import RecordDocument, RecordEdits, RecordKey
+from e2e.emulators.route53.edits import RecordDocument, RecordEdits, RecordKey
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 

@@ -7,8 +7,8 @@ import sys
 
 import pytest
 
+from e2e.emulators.route53.faults import Fault
 from e2e.kube import Document, KubeError
-from e2e.route53.faults import Fault
 from e2e.stack import CORE, ROUTE53, SERVICES, WEBHOOK, Service, Stack
 from e2e.stack.layout import ROOT
 from e2e.stack.services import replaced
@@ -71,7 +71,7 @@ def test_a_taken_port_ends_a_service_with_an_error_that_names_it(stack: Stack, s
 
 def test_the_emulator_says_which_port_is_taken(cluster: Cluster) -> None:
     port = cluster.emulator.http.rpartition(":")[2]
-    answer = _ended(["e2e.route53", "--port", port], dict(os.environ))
+    answer = _ended(["e2e.emulators.route53", "--port", port], dict(os.environ))
     assert answer.returncode == 1
     assert port in answer.stderr
 

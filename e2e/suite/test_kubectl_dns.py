@@ -9,8 +9,8 @@ from collections.abc import Iterator
 import pytest
 
 from e2e.claims import DNS
+from e2e.emulators.route53.edits import RecordDocument, RecordEdits, RecordKey
 from e2e.kube import Document
-from e2e.route53.edits import RecordDocument, RecordEdits, RecordKey
 from e2e.suite import manifests
 from e2e.suite.cluster import WITHIN, Cluster
 

@@ -4,10 +4,10 @@
 import json
 
 from e2e.claims import DNS, ROUTE53
+from e2e.emulators.route53.faults import Fault
 from e2e.leaks import leaks, leaks_in
 from e2e.lines import unfit
 from e2e.polling import eventually
-from e2e.route53.faults import Fault
 from e2e.stack import Stack
 from e2e.stack.layout import ACCOUNT_ID
 from e2e.suite import manifests

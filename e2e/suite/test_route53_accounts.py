@@ -6,9 +6,9 @@ from collections.abc import Iterator
 import pytest
 
 from e2e.claims import condition, verdict
+from e2e.emulators.route53.faults import Fault
 from e2e.kube import Document
 from e2e.polling import eventually
-from e2e.route53.faults import Fault
 from e2e.stack.layout import DUMMY_CREDENTIALS
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster

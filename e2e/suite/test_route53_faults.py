@@ -11,10 +11,10 @@ from dataclasses import dataclass, field
 
 import pytest
 
+from e2e.emulators.route53.edits import RecordDocument, RecordEdits
+from e2e.emulators.route53.faults import Fault
 from e2e.kube import Document
 from e2e.polling import eventually
-from e2e.route53.edits import RecordDocument, RecordEdits
-from e2e.route53.faults import Fault
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from e2e.suite.history import History, history

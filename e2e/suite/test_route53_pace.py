@@ -6,8 +6,8 @@ from collections.abc import Iterator
 import pytest
 
 from e2e.claims import DNS
+from e2e.emulators.route53.profiles import AWS
 from e2e.polling import eventually
-from e2e.route53.profiles import AWS
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from e2e.suite.provider import changes, hosted_zones_removed, namespace

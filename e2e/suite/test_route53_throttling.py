@@ -9,11 +9,11 @@ import botocore.session
 import pytest
 
 from e2e.claims import DNS
+from e2e.emulators.route53.edits import RecordEdits, RecordKey
+from e2e.emulators.route53.faults import Fault
+from e2e.emulators.route53.journal import DONE, CallDocument
 from e2e.kube import Document
 from e2e.polling import eventually
-from e2e.route53.edits import RecordEdits, RecordKey
-from e2e.route53.faults import Fault
-from e2e.route53.journal import DONE, CallDocument
 from e2e.stack.layout import DUMMY_CREDENTIALS
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 import pytest
 
 from e2e.claims import DNS
+from e2e.emulators.route53.edits import RecordDocument, RecordEdits
 from e2e.kube import Document
 from e2e.polling import eventually
-from e2e.route53.edits import RecordDocument, RecordEdits
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources import EXTERNAL_DNS, GATEWAY, Implementer, document, hosted_zone

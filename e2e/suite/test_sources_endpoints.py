@@ -3,13 +3,13 @@
 
 import pytest
 
-from e2e.externaldns import definitions
 from e2e.kube import Document
 from e2e.polling import eventually
 from e2e.stack import installation
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources import EXTERNAL_DNS, document
 from e2e.suite.sources_examples import Applied, Records, await_records
+from e2e.toolchain.externaldns import definitions
 from e2e.toolchain.gomodule import ModuleMissingError
 
 pytest_plugins = ("e2e.suite.sources_process",)

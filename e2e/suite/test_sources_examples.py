@@ -12,9 +12,9 @@ import dns.rcode
 import pytest
 
 from e2e.claims import DNS
+from e2e.emulators.route53.edits import BatchDocument
 from e2e.kube import Document
 from e2e.polling import eventually
-from e2e.route53.edits import BatchDocument
 from e2e.stack import ROUTE53 as ROUTE53_SERVICE
 from e2e.stack import Stack
 from e2e.stack.layout import DUMMY_CREDENTIALS

@@ -3,13 +3,13 @@
 
 import pytest
 
-from e2e.istio import definitions
 from e2e.kube import Document
 from e2e.stack import installation
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources import Implementer, balanced, document
 from e2e.suite.sources_examples import Applied, Records, await_records
 from e2e.toolchain.gomodule import ModuleMissingError
+from e2e.toolchain.istio import definitions
 
 pytest_plugins = ("e2e.suite.sources_process",)
 pytestmark = pytest.mark.usefixtures("sources")

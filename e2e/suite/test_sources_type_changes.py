@@ -5,9 +5,9 @@ from collections.abc import Iterator
 import pytest
 
 from e2e.claims import DNS
+from e2e.emulators.route53.edits import AliasDocument, RecordDocument, RecordEdits, RecordKey
 from e2e.kube import Document
 from e2e.polling import eventually
-from e2e.route53.edits import AliasDocument, RecordDocument, RecordEdits, RecordKey
 from e2e.suite.cluster import Cluster
 from e2e.suite.provider import REQUEST, last_batch
 from e2e.suite.sources import Implementer, document

@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from e2e.helm import find_helm
 from e2e.kube import Document, Kube, load_documents
 from e2e.polling import eventually
 from e2e.stack import installation
+from e2e.toolchain.helm import find_helm
 from tests.apiserver.definitions import install
 from tests.charts.values import VALUES
 

@@ -12,8 +12,8 @@ from pathlib import Path
 
 import pytest
 
-from e2e.cloudflare.remote import Remote, emulator
 from e2e.conditions import conditions_of
+from e2e.emulators.cloudflare.remote import Remote, emulator
 from e2e.kube import Kube, load_documents
 from e2e.polling import eventually
 from tests.apiserver import definitions

@@ -11,9 +11,9 @@ import pytest
 import yaml
 
 from e2e.controlplane import ControlPlane, find_binaries
-from e2e.helm import find_helm
 from e2e.kube import Kube
 from e2e.pages import commands, inline
+from e2e.toolchain.helm import find_helm
 from tests.apiserver.documented import runs_on_an_api_server
 
 ROOT = Path(__file__).parents[2]

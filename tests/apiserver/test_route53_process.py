@@ -14,10 +14,10 @@ from pathlib import Path
 import pytest
 
 from e2e.conditions import conditions_of
+from e2e.emulators.route53.launch import emulator
+from e2e.emulators.route53.remote import Remote
 from e2e.kube import Kube, load_documents
 from e2e.polling import eventually
-from e2e.route53.launch import emulator
-from e2e.route53.remote import Remote
 from tests.apiserver import definitions
 from tests.apiserver.manifests import Document
 

@@ -11,10 +11,10 @@ from typing import Any
 import pytest
 
 from e2e.controlplane import ControlPlane
-from e2e.gateway import definition_files
 from e2e.kube import Kube, load_documents
 from e2e.polling import eventually
 from e2e.stack import charts, installation
+from e2e.toolchain.gateway import definition_files
 from tests.apiserver import definitions
 from tests.apiserver.manifests import API, Document
 

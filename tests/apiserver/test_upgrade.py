@@ -16,10 +16,10 @@ import pytest
 import yaml
 
 from e2e.controlplane import ControlPlane, find_binaries
-from e2e.helm import find_helm
 from e2e.kube import MERGE, Document, Kube, KubeError
 from e2e.pages import commands, words
 from e2e.polling import eventually
+from e2e.toolchain.helm import find_helm
 from tests.apiserver.manifests import API, NAMESPACE, RECORD_SET, ZONE, changed
 
 ROOT = Path(__file__).parents[2]

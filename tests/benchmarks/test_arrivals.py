@@ -1,7 +1,7 @@
 from dataclasses import dataclass, field
 
 from benchmarks.arrivals import Arrivals
-from e2e.route53.edits import BatchDocument, ChangeDocument, RecordDocument
+from e2e.emulators.route53.edits import BatchDocument, ChangeDocument, RecordDocument
 
 
 @dataclass

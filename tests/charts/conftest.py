@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from e2e.helm import find_helm
 from e2e.kube import Document, load_documents
+from e2e.toolchain.helm import find_helm
 from tests.charts.values import OPTIONAL
 
 CHART = Path(__file__).parents[2] / "charts" / "dnsapi"

@@ -10,7 +10,7 @@ import yaml
 
 from e2e.kube import load_documents
 from e2e.pages import commands, words
-from e2e.promtool import find_promtool
+from e2e.toolchain.promtool import find_promtool
 from tests.charts.alerts import ABSENT, CASES, HERE, Case, Series, of_component, others_of
 from tests.charts.conftest import ALERTS_ON, CHART, Render, rules_file
 

@@ -11,10 +11,10 @@ from prometheus_client import CollectorRegistry
 
 from cloudflare_controller.dialect import CloudflareDialect
 from cloudflare_controller.service import CloudflareService
-from e2e.cloudflare.api import Request, answer
-from e2e.cloudflare.app import serving
-from e2e.cloudflare.records import Record
-from e2e.cloudflare.world import PLANS, World, Zone
+from e2e.emulators.cloudflare.api import Request, answer
+from e2e.emulators.cloudflare.app import serving
+from e2e.emulators.cloudflare.records import Record
+from e2e.emulators.cloudflare.world import PLANS, World, Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.engine.adapter import NameChange, RecordSet
 from libdnsapi.engine.budget.bucket import Limits

@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator
 
 import pytest
 
-from e2e.cloudflare.world import PLANS
+from e2e.emulators.cloudflare.world import PLANS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.testing.conformance import *  # noqa: F403

@@ -12,8 +12,8 @@ from pydantic import ValidationError
 
 from cloudflare_controller.identity import CloudflareIdentities
 from cloudflare_controller.settings import API_URL, CloudflareSettings
-from e2e.cloudflare.app import serving
-from e2e.cloudflare.world import World
+from e2e.emulators.cloudflare.app import serving
+from e2e.emulators.cloudflare.world import World
 from libdnsapi.api.cloudflare.identity import CloudflareIdentity, CloudflareIdentityStatus
 from libdnsapi.api.meta import SECRETS, ObjectKey
 from libdnsapi.engine.context import AdapterContext

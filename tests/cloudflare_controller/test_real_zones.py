@@ -5,9 +5,9 @@ from datetime import timedelta
 
 import pytest
 
-from e2e.cloudflare.errors import CloudflareError
-from e2e.cloudflare.records import Record
-from e2e.cloudflare.world import PLANS
+from e2e.emulators.cloudflare.errors import CloudflareError
+from e2e.emulators.cloudflare.records import Record
+from e2e.emulators.cloudflare.world import PLANS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone
 from libdnsapi.testing.items import a, cname, item, leaving, txt

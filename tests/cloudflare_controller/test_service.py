@@ -9,7 +9,7 @@ import aiohttp
 import pytest
 
 from cloudflare_controller.zones import CloudflareZone
-from e2e.cloudflare.errors import CloudflareError
+from e2e.emulators.cloudflare.errors import CloudflareError
 from libdnsapi.engine.adapter import Allowance, Priority
 from libdnsapi.engine.errors import Cause, Failure, ServiceError
 from tests.cloudflare_controller.builders import (

@@ -14,7 +14,7 @@ import yaml
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
-from e2e.route53.rdata import check_value, to_decimal_escapes
+from e2e.emulators.route53.rdata import check_value, to_decimal_escapes
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.contract.cel.interpreter import InterpretingEngine

@@ -12,11 +12,11 @@ from tests.docs.test_links import ROOT
 PAGE = (ROOT / "docs" / "reference" / "support.md").read_text()
 MODULES = {
     "Kubernetes": ("e2e/controlplane/kubernetes/go.mod", r"k8s\.io/kubernetes v([\d.]+)"),
-    "Helm": ("e2e/helm/go.mod", r"helm\.sh/helm/v4 v([\d.]+)"),
-    "Gateway API": ("e2e/gateway/go.mod", r"sigs\.k8s\.io/gateway-api v([\d.]+)"),
-    "Istio": ("e2e/istio/go.mod", r"istio\.io/api v([\d.]+)"),
-    "ExternalDNS": ("e2e/externaldns/go.mod", r"sigs\.k8s\.io/external-dns v([\d.]+)"),
-    "Prometheus": ("e2e/promtool/go.mod", r"github\.com/prometheus/prometheus v([\d.]+)"),
+    "Helm": ("e2e/toolchain/helm/go.mod", r"helm\.sh/helm/v4 v([\d.]+)"),
+    "Gateway API": ("e2e/toolchain/gateway/go.mod", r"sigs\.k8s\.io/gateway-api v([\d.]+)"),
+    "Istio": ("e2e/toolchain/istio/go.mod", r"istio\.io/api v([\d.]+)"),
+    "ExternalDNS": ("e2e/toolchain/externaldns/go.mod", r"sigs\.k8s\.io/external-dns v([\d.]+)"),
+    "Prometheus": ("e2e/toolchain/promtool/go.mod", r"github\.com/prometheus/prometheus v([\d.]+)"),
 }
 
 

@@ -9,9 +9,9 @@ from dataclasses import dataclass, replace
 import pytest
 
 from e2e.claims import DNS, is_true
+from e2e.emulators.route53.faults import Fault
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
-from e2e.route53.faults import Fault
 from e2e.soak.replicas import REPLICAS, Replicas, replicas_of
 from e2e.stack import ROUTE53, Stack, up
 from e2e.suite import manifests

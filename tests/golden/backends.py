@@ -14,11 +14,11 @@ import dns.update
 import dns.zone
 
 from e2e import releases
-from e2e.cloudflare.remote import emulator
+from e2e.emulators.cloudflare.remote import emulator
+from e2e.emulators.route53.edits import RecordDocument, RecordEdits
 from e2e.kube import Document
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.server import HOST, running
-from e2e.route53.edits import RecordDocument, RecordEdits
 from e2e.stack import services
 from e2e.stack.layout import ACCOUNT_ID
 from e2e.stack.stack import Stack, endpoints

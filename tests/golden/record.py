@@ -14,10 +14,10 @@ from pathlib import Path
 
 from e2e import releases
 from e2e.claims import DNS, ROUTE53, verdict
+from e2e.emulators.route53.edits import RecordDocument, RecordEdits
+from e2e.emulators.route53.faults import Fault
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
-from e2e.route53.edits import RecordDocument, RecordEdits
-from e2e.route53.faults import Fault
 from e2e.stack import services
 from e2e.stack.layout import ACCOUNT_ID
 from e2e.stack.stack import Stack

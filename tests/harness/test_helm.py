@@ -2,10 +2,10 @@ from pathlib import Path
 
 import pytest
 
-from e2e.helm import HelmMissingError, binary, find_helm
 from e2e.toolchain.archives import Archive
 from e2e.toolchain.conda import CondaPackage
 from e2e.toolchain.gobuild import GoBuild
+from e2e.toolchain.helm import HelmMissingError, binary, find_helm
 
 
 @pytest.fixture

@@ -3,9 +3,9 @@
 import pytest
 from pydantic import JsonValue
 
-from e2e.cloudflare.batch import Records, apply
-from e2e.cloudflare.errors import CloudflareError
-from e2e.cloudflare.records import PLANS, Plan, Record, normal
+from e2e.emulators.cloudflare.batch import Records, apply
+from e2e.emulators.cloudflare.errors import CloudflareError
+from e2e.emulators.cloudflare.records import PLANS, Plan, Record, normal
 
 DOMAIN = "example.com"
 DS: JsonValue = {"key_tag": 2371, "algorithm": 13, "digest_type": 2, "digest": "AB" * 32}

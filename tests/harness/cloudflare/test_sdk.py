@@ -10,10 +10,10 @@ import httpx
 import pytest
 from cloudflare.types.shared import ResponseInfo
 
-from e2e.cloudflare.app import serving
-from e2e.cloudflare.endpoints import ROUTES
-from e2e.cloudflare.errors import CloudflareError
-from e2e.cloudflare.world import World, Zone
+from e2e.emulators.cloudflare.app import serving
+from e2e.emulators.cloudflare.endpoints import ROUTES
+from e2e.emulators.cloudflare.errors import CloudflareError
+from e2e.emulators.cloudflare.world import World, Zone
 from tests.cloudflare_controller.builders import ACCOUNT, DOMAIN, TOKEN
 
 WWW = f"www.{DOMAIN}"

@@ -23,7 +23,9 @@ def test_a_secret_is_found_and_not_repeated(secret: str) -> None:
     assert secret not in found
 
 
-@pytest.mark.parametrize("text", ["hosted zone Z0123456789ABC", "1234567890123", "serial 2026112901", "e2e/route53"])
+@pytest.mark.parametrize(
+    "text", ["hosted zone Z0123456789ABC", "1234567890123", "serial 2026112901", "e2e/emulators/route53"]
+)
 def test_ordinary_words_are_no_secrets(text: str) -> None:
     assert leaks_in(text) == []
 

@@ -8,8 +8,8 @@ import pytest
 from aiobotocore.config import AioConfig
 from aiobotocore.session import AioSession, get_session
 
-from e2e.route53.launch import emulator
-from e2e.route53.remote import Remote
+from e2e.emulators.route53.launch import emulator
+from e2e.emulators.route53.remote import Remote
 
 if TYPE_CHECKING:
     from types_aiobotocore_route53.client import Route53Client

@@ -4,10 +4,10 @@ from typing import Literal
 
 import pytest
 
-from e2e.route53.changes import Batch, decide
-from e2e.route53.errors import InvalidChangeBatchError
-from e2e.route53.model import AliasTarget, Change, RecordSet, RoutingPolicy
-from e2e.route53.zone import HostedZone
+from e2e.emulators.route53.changes import Batch, decide
+from e2e.emulators.route53.errors import InvalidChangeBatchError
+from e2e.emulators.route53.model import AliasTarget, Change, RecordSet, RoutingPolicy
+from e2e.emulators.route53.zone import HostedZone
 
 WWW, APEX = "www.example.com.", "example.com."
 

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from botocore.exceptions import ClientError
 
-from e2e.route53.edits import RecordDocument, RecordEdits, RecordKey
-from e2e.route53.remote import Remote
+from e2e.emulators.route53.edits import RecordDocument, RecordEdits, RecordKey
+from e2e.emulators.route53.remote import Remote
 
 if TYPE_CHECKING:
     from types_aiobotocore_route53.client import Route53Client

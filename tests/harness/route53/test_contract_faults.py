@@ -12,10 +12,10 @@ from botocore.exceptions import (
     ReadTimeoutError,
 )
 
+from e2e.emulators.route53.edits import RecordDocument, RecordEdits
+from e2e.emulators.route53.faults import Fault, FaultKind
+from e2e.emulators.route53.remote import ControlError, Remote
 from e2e.polling import eventually
-from e2e.route53.edits import RecordDocument, RecordEdits
-from e2e.route53.faults import Fault, FaultKind
-from e2e.route53.remote import ControlError, Remote
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 import pytest
 from botocore.exceptions import ClientError
 
-from e2e.route53.remote import Remote
+from e2e.emulators.route53.remote import Remote
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable

@@ -3,8 +3,8 @@ from typing import Any
 
 from fastapi.routing import APIRoute
 
-from e2e.route53.control import control_router
-from e2e.route53.world import World
+from e2e.emulators.route53.control import control_router
+from e2e.emulators.route53.world import World
 
 
 def test_control_requests_run_where_calls_do_so_that_nothing_changes_while_it_is_read() -> None:

@@ -7,7 +7,7 @@ import boto3
 import pytest
 from moto import mock_aws
 
-from e2e.route53.remote import Remote
+from e2e.emulators.route53.remote import Remote
 
 Client = Any  # boto3 has no static types
 

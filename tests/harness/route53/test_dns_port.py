@@ -7,8 +7,8 @@ import dns.query
 import dns.rcode
 import pytest
 
-from e2e.route53.edits import RecordDocument, RecordEdits
-from e2e.route53.remote import Remote
+from e2e.emulators.route53.edits import RecordDocument, RecordEdits
+from e2e.emulators.route53.remote import Remote
 
 RECORDS = (
     RecordDocument(name="www.example.com", type="A", ttl=60, values=("192.0.2.1",)),

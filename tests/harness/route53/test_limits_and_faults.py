@@ -1,8 +1,8 @@
 import pytest
 
-from e2e.route53.faults import Fault, FaultPlan
-from e2e.route53.limits import TokenBucket
-from e2e.route53.settings import RateLimit
+from e2e.emulators.route53.faults import Fault, FaultPlan
+from e2e.emulators.route53.limits import TokenBucket
+from e2e.emulators.route53.settings import RateLimit
 
 
 def struck(plan: FaultPlan, calls: int, action: str = "GetChange", at: float = 0.0) -> list[bool]:

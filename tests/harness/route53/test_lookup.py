@@ -1,8 +1,8 @@
 import pytest
 
-from e2e.route53.lookup import find, zone_for
-from e2e.route53.model import AliasTarget, RecordSet, RoutingPolicy
-from e2e.route53.zone import HostedZone, Vpc
+from e2e.emulators.route53.lookup import find, zone_for
+from e2e.emulators.route53.model import AliasTarget, RecordSet, RoutingPolicy
+from e2e.emulators.route53.zone import HostedZone, Vpc
 
 
 def zone(name: str = "example.com.", *records: RecordSet, id_: str = "ZONE") -> HostedZone:

@@ -1,7 +1,7 @@
 import pytest
 
-from e2e.route53.errors import SyntaxProblemError
-from e2e.route53.names import canonical, labels, order, parents, within
+from e2e.emulators.route53.errors import SyntaxProblemError
+from e2e.emulators.route53.names import canonical, labels, order, parents, within
 
 
 @pytest.mark.parametrize(

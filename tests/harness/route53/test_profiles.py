@@ -5,11 +5,11 @@ from typing import TYPE_CHECKING
 import pytest
 from botocore.exceptions import ClientError
 
-from e2e.route53.__main__ import options
-from e2e.route53.errors import AwsError
-from e2e.route53.profiles import ACTION_LIMITS, AWS, PROFILES
-from e2e.route53.remote import Remote
-from e2e.route53.state import State
+from e2e.emulators.route53.__main__ import options
+from e2e.emulators.route53.errors import AwsError
+from e2e.emulators.route53.profiles import ACTION_LIMITS, AWS, PROFILES
+from e2e.emulators.route53.remote import Remote
+from e2e.emulators.route53.state import State
 
 if TYPE_CHECKING:
     from types_aiobotocore_route53.client import Route53Client

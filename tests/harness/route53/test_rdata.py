@@ -1,7 +1,7 @@
 import pytest
 
-from e2e.route53.errors import SyntaxProblemError
-from e2e.route53.rdata import check_value, to_decimal_escapes
+from e2e.emulators.route53.errors import SyntaxProblemError
+from e2e.emulators.route53.rdata import check_value, to_decimal_escapes
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from e2e.route53.launch import LaunchError, emulator
+from e2e.emulators.route53.launch import LaunchError, emulator
 
 
 def test_the_port_file_appears_whole_once_both_ports_serve(tmp_path: Path) -> None:
@@ -28,5 +28,7 @@ def test_a_taken_port_is_a_clear_error(tmp_path: Path) -> None:
 
 
 def test_the_command_explains_itself() -> None:
-    shown = subprocess.run([sys.executable, "-m", "e2e.route53", "--help"], check=True, capture_output=True, text=True)
+    shown = subprocess.run(
+        [sys.executable, "-m", "e2e.emulators.route53", "--help"], check=True, capture_output=True, text=True
+    )
     assert "--dns-port" in shown.stdout

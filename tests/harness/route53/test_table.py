@@ -1,8 +1,8 @@
 import zlib
 
-from e2e.route53.model import RecordSet
-from e2e.route53.names import order
-from e2e.route53.table import RecordTable
+from e2e.emulators.route53.model import RecordSet
+from e2e.emulators.route53.names import order
+from e2e.emulators.route53.table import RecordTable
 
 
 def put(table: RecordTable, *records: RecordSet) -> None:

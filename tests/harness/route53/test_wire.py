@@ -2,10 +2,10 @@
 
 import pytest
 
-from e2e.route53.errors import AwsError, InvalidChangeBatchError
-from e2e.route53.model import AliasTarget, Change, RecordSet, RoutingPolicy
-from e2e.route53.wire import read_batch, render_record_set
-from e2e.route53.xml import Reader
+from e2e.emulators.route53.errors import AwsError, InvalidChangeBatchError
+from e2e.emulators.route53.model import AliasTarget, Change, RecordSet, RoutingPolicy
+from e2e.emulators.route53.wire import read_batch, render_record_set
+from e2e.emulators.route53.xml import Reader
 
 NAMESPACE = 'xmlns="https://route53.amazonaws.com/doc/2013-04-01/"'
 

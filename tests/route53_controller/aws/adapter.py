@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from e2e.route53.remote import Remote
+from e2e.emulators.route53.remote import Remote
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.budget.account import AccountLimits, Budgets

@@ -4,8 +4,8 @@ from collections.abc import AsyncIterator, Iterator
 
 import pytest
 
-from e2e.route53.launch import emulator
-from e2e.route53.remote import Remote
+from e2e.emulators.route53.launch import emulator
+from e2e.emulators.route53.remote import Remote
 from tests.route53_controller.aws.adapter import Adapter
 
 

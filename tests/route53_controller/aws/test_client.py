@@ -2,8 +2,8 @@
 
 import pytest
 
-from e2e.route53.edits import RecordDocument, RecordEdits
-from e2e.route53.faults import Fault
+from e2e.emulators.route53.edits import RecordDocument, RecordEdits
+from e2e.emulators.route53.faults import Fault
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
 from route53_controller.aws.api import HostedZone

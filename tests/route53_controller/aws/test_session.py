@@ -8,7 +8,7 @@ from functools import partial
 
 import pytest
 
-from e2e.route53.faults import Fault
+from e2e.emulators.route53.faults import Fault
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.errors import Failure
 from route53_controller.aws.credentials import RoleStep, StaticKeys, session_name
