@@ -32,9 +32,9 @@ from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.webhook.objects import creation, envelope, record_set
 from tests.webhook.running import running, until
 from webhook.dispatch import Dispatcher
-from webhook.entries import AdmissionEntry
-from webhook.measures import Measures
+from webhook.metrics import Measures
 from webhook.review import Review
+from webhook.routes import AdmissionEntry
 from webhook.validators.snapshot import Snapshot
 
 PROVIDER_FILE = Path(__file__).parents[1] / "charts" / "dnsapi" / "charts" / "route53" / "files" / "provider.yaml"

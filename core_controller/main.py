@@ -17,7 +17,7 @@ from core_controller.zoneunit.caches import (
 )
 from core_controller.zoneunit.gather import CoreGatherer
 from core_controller.zoneunit.reconciler import CoreReconciler, DirtyNames
-from core_controller.zoneunit.renewal import Renewal
+from core_controller.zoneunit.status_backfill import Renewal
 from core_controller.zoneunit.statuses import ClaimStatuses
 from core_controller.zoneunit.unwritable import UnwritableClaims
 from libdnsapi.api.dns.provider import PROVIDERS, Provider

@@ -42,7 +42,7 @@ def _help(arguments: list[str]) -> str:
 
         if find_spec("click") is None:  # the package alone has fewer commands, and says how to get the others
             return ""
-    from kubectl_dns.helps import HELPS  # noqa: PLC0415 — a long text that only help needs
+    from kubectl_dns.generated.helps import HELPS  # noqa: PLC0415 — a long text that only help needs
 
     return HELPS.get("".join(words), "").replace("kubectl dns", called(), 1)
 

@@ -5,8 +5,8 @@ It imports next to nothing, since it runs whenever somebody presses the tabulato
 
 import sys
 
+from kubectl_dns.generated.completions import WORDS
 from kubectl_dns.program import COMMANDS, HANDED_OVER, PRINTING
-from kubectl_dns.words import WORDS
 
 SECONDS = 0.3
 """How long the cluster has to answer."""

@@ -22,12 +22,30 @@ MOVED: Mapping[str, str] = {
         for name in ("as_shown", "ours_within", "owns", "picked", "without")
     },
     "libdnsapi.runtime.ledgers": "libdnsapi.ledger.ledgers",
+    "libdnsapi.engine.zoneunit.attention": "libdnsapi.engine.zoneunit.dirty_names",
+    "libdnsapi.engine.zoneunit.doubts": "libdnsapi.engine.zoneunit.stale_reads",
+    "libdnsapi.engine.zoneunit.plan.program": "libdnsapi.engine.zoneunit.plan.planner",
+    "libdnsapi.runtime.parts": "libdnsapi.runtime.tasks",
+    "libdnsapi.runtime.roster": "libdnsapi.runtime.summary_store",
+    "libdnsapi.runtime.shelf": "libdnsapi.runtime.indexer",
+    "libdnsapi.runtime.unfit": "libdnsapi.runtime.undecodable",
+    "libdnsapi.engine.failures.Mends": "libdnsapi.engine.failures.Recovery",
+    "libdnsapi.engine.words.Words": "libdnsapi.engine.words.Terms",
+    "libdnsapi.engine.adapter.Words": "libdnsapi.engine.adapter.Terms",
+    "libdnsapi.engine.zoneunit.memory.Trouble": "libdnsapi.engine.zoneunit.memory.RetryState",
+    "libdnsapi.engine.zoneunit.reconciler.Means": "libdnsapi.engine.zoneunit.reconciler.Dependencies",
+    "libdnsapi.engine.zoneunit.snapshot.Fact": "libdnsapi.engine.zoneunit.snapshot.ConditionValue",
+    "libdnsapi.engine.zoneunit.snapshot.Hold": "libdnsapi.engine.zoneunit.snapshot.RetryAfter",
+    "libdnsapi.runtime.informer.RosterInformer": "libdnsapi.runtime.informer.SummaryInformer",
+    "libdnsapi.runtime.summary_store.Roster": "libdnsapi.runtime.summary_store.SummaryStore",
+    "libdnsapi.runtime.indexer.Shelf": "libdnsapi.runtime.indexer.Indexer",
 }
 """Old names and new ones, such as `libdnsapi.a.old`: `libdnsapi.b.new`.
 
 An entry is a module or package with all below it, or a single class, function or constant. `make generate` writes stubs
 for moved modules, so that mypy knows them. For a single name that left a module, add to that module:
-`if TYPE_CHECKING: from libdnsapi.b.new import Name as Name`.
+`if TYPE_CHECKING: from libdnsapi.b.new import Name as Name`. For one that was renamed in its module:
+`if TYPE_CHECKING: Old = New`.
 """
 
 

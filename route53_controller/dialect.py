@@ -13,8 +13,8 @@ from libdnsapi.engine.adapter import (
     InvalidPayloadError,
     ProviderZone,
     RecordSet,
+    Terms,
     Traits,
-    Words,
     ZonePolicy,
 )
 from libdnsapi.engine.dialect import ZoneFileDialect, parsed
@@ -25,7 +25,7 @@ from route53_controller.aws.api import alias_of
 class Route53Dialect(ZoneFileDialect):
     """Route 53's way to write DNS."""
 
-    words = Words(provider="Route 53", zone="hosted zone", event="Route53", change="ChangeResourceRecordSets")
+    words = Terms(provider="Route 53", zone="hosted zone", event="Route53", change="ChangeResourceRecordSets")
     traits = Traits(
         guard=Guard.CONTENT,
         atomic=True,

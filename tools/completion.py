@@ -13,7 +13,8 @@ from kubectl_dns.options import Named
 from kubectl_dns.program import COMMANDS
 from tools.generated import ROOT, run
 
-FILE, HELPS = ROOT / "kubectl_dns" / "words.py", ROOT / "kubectl_dns" / "helps.py"
+FOLDER = ROOT / "kubectl_dns" / "generated"
+FILE, HELPS = FOLDER / "completions.py", FOLDER / "helps.py"
 WIDTH = 78
 """That of help on a terminal with 80 columns."""
 HEAD = '''"""What may follow each command: an argument's position or an option, its values, and its help.

@@ -15,10 +15,10 @@ PACKAGES = {
     "libdnsapi/engine": "providers",
     "libdnsapi": "every process",
     "core_controller": "core",
-    "rfc2136_controller": "DNS servers",
+    "providers/rfc2136_controller": "DNS servers",
     "route53_controller": "Route 53",
     "sources_controller": "sources",
-    "cloudflare_controller": "Cloudflare",
+    "providers/cloudflare_controller": "Cloudflare",
     "webhook": "webhook",
 }
 """Where is looked, inner folders first, and which process a line of it is found in."""

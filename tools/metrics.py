@@ -20,7 +20,7 @@ from route53_controller.aws.metrics import AwsMetrics
 from sources_controller.metrics import SourcesMetrics
 from tools.generated import ROOT, run
 from tools.log_lines import log_lines
-from webhook.measures import Measures as WebhookMeasures
+from webhook.metrics import Measures as WebhookMeasures
 
 PAGE = ROOT / "docs" / "reference" / "metrics.md"
 

@@ -19,7 +19,7 @@ from webhook.conditions import (
     conditions_for_object,
     conditions_for_warning,
 )
-from webhook.entries import ENTRIES, AdmissionEntry
+from webhook.routes import ENTRIES, AdmissionEntry
 
 NAME = "dnsapi-webhook"
 TIMEOUT_SECONDS = 10

@@ -13,9 +13,9 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.runtime.errors import frames
 from libdnsapi.runtime.rest import fields, text
 from webhook.answer import ALLOWED, AdmissionAnswer, AdmissionRefusal, failed, review_answer
-from webhook.entries import BY_PATH, AdmissionEntry
-from webhook.measures import Measures
+from webhook.metrics import Measures
 from webhook.review import MalformedReviewError, Review, parse_review
+from webhook.routes import BY_PATH, AdmissionEntry
 from webhook.validators.snapshot import Snapshot
 
 log = structlog.get_logger(__name__)

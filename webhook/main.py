@@ -16,7 +16,7 @@ from webhook.dispatch import Dispatcher
 from webhook.lookup.caches import Caches, caches
 from webhook.lookup.contracts import Contracts
 from webhook.lookup.gather import ClusterLookup
-from webhook.measures import Measures
+from webhook.metrics import Measures
 from webhook.server import HttpsServer, application, listening_socket
 from webhook.settings import WebhookSettings
 from webhook.tls.files import FileSource

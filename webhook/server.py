@@ -18,7 +18,7 @@ from fastapi import FastAPI, Request, Response
 from libdnsapi.runtime.errors import cannot_listen
 from webhook.conversion.review import MalformedConversionError, converted
 from webhook.dispatch import Dispatcher
-from webhook.entries import BY_PATH
+from webhook.routes import BY_PATH
 
 MAX_BODY = 1024 * 1024
 """The maximum size of a request body in bytes. A longer one is refused without being read."""

@@ -4,8 +4,8 @@ from collections import OrderedDict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from core_controller.zoneunit.rooms import Rooms
 from core_controller.zoneunit.unwritable import UnwritableClaims
+from core_controller.zoneunit.usage import Rooms
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone
@@ -14,7 +14,7 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import Namespace, ObjectKey
 from libdnsapi.dns.name_order import NameOrder
-from libdnsapi.runtime.shelf import Indexers
+from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.store import Store
 
 BY_ZONE = "zone"

@@ -144,7 +144,7 @@ class NameGroup:
 
 
 @dataclass(frozen=True, slots=True)
-class Room:
+class ObjectUsage:
     """How full one ledger object is, and the metadata that finalizers and deletion need."""
 
     ref: LedgerRef
@@ -196,7 +196,7 @@ class UnitSnapshot:
     """The compiled Provider that the Zone (or, without it, the ZoneUnit) names."""
     zone_conversion: ConversionOutcome | None = None
     unit: ZoneUnit | None = None
-    rooms: tuple[Room, ...] = ()
+    rooms: tuple[ObjectUsage, ...] = ()
     """Every ledger object of the unit, the ZoneUnit first."""
     groups: tuple[NameGroup, ...] = ()
     """The owner names that this pass decides about."""
@@ -217,6 +217,6 @@ class UnitSnapshot:
     """The same as `unwritable` for the Zone's finalizer; empty if it could be written."""
 
     @property
-    def slices(self) -> tuple[Room, ...]:
+    def slices(self) -> tuple[ObjectUsage, ...]:
         """The unit's slices."""
         return tuple(room for room in self.rooms if room.ref.is_slice)

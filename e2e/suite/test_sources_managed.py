@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from e2e.claims import DNS
-from e2e.emulators.cloudflare import demo as cloudflare
+from e2e.cloudflare import demo as cloudflare
 from e2e.emulators.cloudflare.remote import Remote
 from e2e.kube import Document
 from e2e.nameservers.bind import Bind

@@ -29,8 +29,8 @@ from libdnsapi.engine.adapter import (
     RecordKey,
     RecordSet,
     Service,
+    Terms,
     Traits,
-    Words,
     ZonePolicy,
 )
 from libdnsapi.engine.assembly import run
@@ -76,7 +76,7 @@ ZONE_FOLDERS = IdentityKind(ResourceType(GROUP, "v1alpha1", "ZoneFolder", "zonef
 class ZoneFilesDialect(ZoneFileDialect):
     """Zone files, which are compared and replaced as a whole."""
 
-    words = Words(provider="The zone file", zone="zone file", event="ZoneFiles")
+    words = Terms(provider="The zone file", zone="zone file", event="ZoneFiles")
     traits = Traits(guard=Guard.CONTENT, atomic=True, creates_zones=True, versions=True)
 
     def policy(self, parameters: JsonObject) -> ZonePolicy:

@@ -14,8 +14,8 @@ from kubectl_dns.options import output as output_option
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
+    from kubectl_dns.check.findings import Finding
     from kubectl_dns.cluster import Cluster
-    from kubectl_dns.findings import Finding
 
 PAUSE_SECONDS = 2.0
 SIGNS = {"ok": "ok", "wait": "warn", "fail": "FAIL", "info": "info", "unknown": "?"}
@@ -55,7 +55,7 @@ def command(connection: ConnectionOptions, *, wait: str, pre: bool, ask: bool, s
 
 
 def _looked(cluster: "Cluster", namespace: str, *, pre: bool, ask: bool) -> "Iterator[Finding]":
-    from kubectl_dns import findings, pods, requirements  # noqa: PLC0415 — slow imports that help does not need
+    from kubectl_dns.check import findings, pods, requirements  # noqa: PLC0415 — slow imports that help does not need
 
     if pre:
         yield from requirements.findings(cluster)
@@ -63,6 +63,6 @@ def _looked(cluster: "Cluster", namespace: str, *, pre: bool, ask: bool) -> "Ite
     yield from findings.findings(cluster, namespace)
     yield from pods.findings(cluster)
     if ask:
-        from kubectl_dns import delegations  # noqa: PLC0415 — slow imports that --no-dns does not need
+        from kubectl_dns.check import delegations  # noqa: PLC0415 — slow imports that --no-dns does not need
 
         yield from delegations.findings(cluster)

@@ -14,9 +14,9 @@ from kubectl_dns.options import output as output_option
 from libdnsapi.api.states import State
 
 if TYPE_CHECKING:
-    from kubectl_dns.answers import DnsAnswer
     from kubectl_dns.cluster import Cluster
-    from kubectl_dns.explanation import Explanation
+    from kubectl_dns.dns_queries import DnsAnswer
+    from kubectl_dns.explain.explanation import Explanation
 
 SIGNS = {"ok": "ok", "wait": "wait", "fail": "FAIL", "info": "info", "unknown": "?"}
 PREFIX = "recordset/"
@@ -44,7 +44,7 @@ def command(  # noqa: PLR0913 — one argument an option
 
     NAME is a full name such as www.example.com, or recordset/OBJECT. Exit status: 0 live, 1 not live, 2 unknown.
     """
-    from kubectl_dns import offers  # noqa: PLC0415 — help does not need it
+    from kubectl_dns.explain import availability  # noqa: PLC0415 — help does not need it
 
     namespace = namespace_of(connection)
     with connection.open() as cluster:
@@ -54,9 +54,9 @@ def command(  # noqa: PLR0913 — one argument an option
         pairs = [(one, claims.record(one, domains)) for one in listed]
         wanted, kind = _wanted(name, namespace, pairs), (type_ or "").upper()
         found = [pair for pair in pairs if _is(pair[1], wanted) and kind in ("", pair[1].type)]
-        known = list(offers.places(zones, listed))
-        place = offers.place_of(wanted, known)
-        offered = offers.offer(cluster, wanted, kind or "A", namespace, place) if place and not found else ""
+        known = list(availability.places(zones, listed))
+        place = availability.place_of(wanted, known)
+        offered = availability.offer(cluster, wanted, kind or "A", namespace, place) if place and not found else ""
     explained = [_explain(group, zones, ask=ask, servers=servers) for group in _by_type(found)]
     if shape == "json":
         records = [_json(*one) for one in explained]
@@ -67,8 +67,8 @@ def command(  # noqa: PLR0913 — one argument an option
             _print(one)
     if not explained:
         where = "in all namespaces" if whole else f"in {namespace}; you may not read the others"
-        output.say(offers.nobody(wanted, [record for _, record in pairs], where))
-        output.say(offered if place else offers.nowhere(known))
+        output.say(availability.nobody(wanted, [record for _, record in pairs], where))
+        output.say(offered if place else availability.nowhere(known))
         return ExitCode.NO if whole and place else ExitCode.UNKNOWN
     return ExitCode.NO if any(one.stopped for one, _ in explained) else ExitCode.DONE
 
@@ -123,16 +123,16 @@ def _explain(
     ask: bool,
     servers: tuple[str, ...],
 ) -> tuple["Explanation", list["DnsAnswer"]]:
-    from kubectl_dns.explanation import Explanation, steps  # noqa: PLC0415 — help does not need it
+    from kubectl_dns.explain.explanation import Explanation, steps  # noqa: PLC0415 — help does not need it
 
     (claim, record), *others = group
     zone = next((one for one in zones if claims.key_of(one) == record.zone), None)
     told = list(steps(claim, record, zone))
     heard: list[DnsAnswer] = []
     if ask:
-        from kubectl_dns import answers  # noqa: PLC0415 — slow imports that --no-dns does not need
+        from kubectl_dns import dns_queries  # noqa: PLC0415 — slow imports that --no-dns does not need
 
-        more, heard = answers.follow(record, zone, servers, live=not any(step.stops for step in told))
+        more, heard = dns_queries.follow(record, zone, servers, live=not any(step.stops for step in told))
         told += more
     return Explanation(record, told, [other for _, other in others]), heard
 

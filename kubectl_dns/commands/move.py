@@ -48,7 +48,7 @@ def command(connection: ConnectionOptions, *, recordset: str, target: str, timeo
             if after is not None and not _same(before, after):
                 raise CommandError(f"there is another RecordSet {'/'.join(new)} already")
             if dry_run:
-                from kubectl_dns.steps import moving  # noqa: PLC0415 — slow imports that help does not need
+                from kubectl_dns.move_script import moving  # noqa: PLC0415 — slow imports that help does not need
 
                 click.echo("\n".join(moving(None if after else _copy(before, new), old, new, connection.flags)))
                 output.say(f"RecordSet {'/'.join(old)} may move to {target}. Nothing was changed.")
@@ -76,7 +76,7 @@ def _same(before: Document, after: Document) -> bool:
 
 def _permitted(cluster: "Cluster", before: Document, new: ZoneKey) -> None:
     """Refuse what would lose the name on the way: nothing is touched until the Zone's rules allow both ends."""
-    from kubectl_dns.checks import new_value_problem  # noqa: PLC0415 — a slow import that help does not need
+    from kubectl_dns.validation import new_value_problem  # noqa: PLC0415 — a slow import that help does not need
     from libdnsapi.api.dns.annotations import is_true  # noqa: PLC0415 — a slow import that help does not need
 
     if not before["metadata"].get("deletionTimestamp") and summarise(before).state is not State.LIVE:

@@ -90,20 +90,20 @@ def _offline(new: "Manifests", old: "Manifests") -> "tuple[Sequence[PlannedChang
 def _online(
     connection: ConnectionOptions, new: "Manifests", old: "Manifests", prune: str, *, ask: bool
 ) -> "tuple[Sequence[PlannedChange], dict[ZoneKey, str]]":
-    from kubectl_dns.plans import trials  # noqa: PLC0415 — slow imports that help does not need
+    from kubectl_dns.plans import dry_run  # noqa: PLC0415 — slow imports that help does not need
 
     gone: list[Key] = [key for key in old.objects if key not in new.objects]
     with connection.open() as cluster:
         zones = claims.readable(cluster, "zones", [""])
         if prune:
-            gone += [key for key in trials.labelled(cluster, prune) if key not in new.objects and key not in gone]
-        tried = trials.online(cluster, new, gone)
+            gone += [key for key in dry_run.labelled(cluster, prune) if key not in new.objects and key not in gone]
+        tried = dry_run.online(cluster, new, gone)
     domains = claims.domains(zones) | _domains(old) | _domains(new)
     if ask:
-        from kubectl_dns.plans import strangers  # noqa: PLC0415 — slow imports that other plans do not need
+        from kubectl_dns.plans import existing_records  # noqa: PLC0415 — slow imports that other plans do not need
 
         servers = {claims.key_of(one): (one.get("status") or {}).get("nameServers") or () for one in zones}
-        tried = strangers.noted(tried, domains, servers)
+        tried = existing_records.noted(tried, domains, servers)
     return tried, domains
 
 

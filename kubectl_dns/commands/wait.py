@@ -114,12 +114,12 @@ def _state(one: Document | None, goal: str, cluster: "Cluster", servers: tuple[s
     told = f"{summary.reason}: {summary.message}" if summary.reason else "not decided yet"
     if goal != "resolvable" or summary.state is not State.LIVE:
         return summary.state, "" if summary.state is State.LIVE else told
-    from kubectl_dns import answers  # noqa: PLC0415 — slow imports that the other goals do not need
-    from kubectl_dns.explanation import ExplanationResult  # noqa: PLC0415
+    from kubectl_dns import dns_queries  # noqa: PLC0415 — slow imports that the other goals do not need
+    from kubectl_dns.explain.explanation import ExplanationResult  # noqa: PLC0415
 
     zone, name = record.zone
     named = servers or tuple((cluster.get("zones", name, zone).get("status") or {}).get("nameServers") or ())
-    step = answers.step(record, [answers.ask(server, record) for server in named])
+    step = dns_queries.step(record, [dns_queries.ask(server, record) for server in named])
     return (State.LIVE, "") if step.result is ExplanationResult.OK else (State.PENDING, step.message)
 
 

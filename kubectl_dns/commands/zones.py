@@ -46,7 +46,7 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
 
 
 def _delegated(zones: Sequence[Document]) -> dict[ZoneKey, bool | None]:
-    from kubectl_dns.delegations import DELEGATED, asked  # noqa: PLC0415 — slow imports that only --dns needs
+    from kubectl_dns.check.delegations import DELEGATED, asked  # noqa: PLC0415 — slow imports that only --dns needs
 
     return {claims.key_of(zone): DELEGATED.get(step.result) for zone, step in zip(zones, asked(zones), strict=True)}
 

@@ -5,11 +5,11 @@ from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from typing import Any
 
-from kubectl_dns.checks import checked, new_value_problem
 from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.found import Found
 from kubectl_dns.imports.object_names import object_names
 from kubectl_dns.output import count
+from kubectl_dns.validation import checked, new_value_problem
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.names import GROUP, VERSION
 from libdnsapi.dns.names import APEX, fqdn_problem, is_subdomain, target_name_problem

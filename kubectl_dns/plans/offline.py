@@ -4,9 +4,9 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from kubectl_dns.checks import checked, misread, modelled, new_value_problem
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.manifests import Key, Manifests
+from kubectl_dns.validation import checked, misread, modelled, new_value_problem
 from libdnsapi.api.dns.zone import ZoneSpec
 
 _OBJECT_NAME = re.compile(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*")

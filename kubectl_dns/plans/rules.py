@@ -3,12 +3,12 @@
 from collections.abc import Mapping
 from dataclasses import replace
 
-from kubectl_dns.checks import checked
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, RequestError
 from kubectl_dns.plans.changes import PlannedChange, PlanVerdict
 from kubectl_dns.plans.manifests import Manifests
+from kubectl_dns.validation import checked
 from libdnsapi.api.dns.zone import ZoneSpec
 from libdnsapi.dns.policy import policy_refusal
 

@@ -11,13 +11,13 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, S
 from dataclasses import dataclass, field
 from datetime import timedelta
 from enum import IntEnum
-from typing import Protocol, TypeVar, runtime_checkable
+from typing import TYPE_CHECKING, Protocol, TypeVar, runtime_checkable
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.words import Words as Words  # noqa: PLC0414 — adapters import the whole interface from here
+from libdnsapi.engine.words import Terms as Terms  # noqa: PLC0414 — adapters import the whole interface from here
 
 IdentityT_contra = TypeVar("IdentityT_contra", bound=Identity, contravariant=True)
 
@@ -187,7 +187,7 @@ class Dialect(Protocol):
     """How a provider writes DNS records. Pure: no I/O, clock or random numbers."""
 
     @property
-    def words(self) -> Words:
+    def words(self) -> Terms:
         """The provider's terms in messages and Events."""
         ...
 
@@ -401,3 +401,7 @@ class ServiceSource(Protocol[IdentityT_contra]):
         enough. `IdentitySecrets` keeps them.
         """
         ...
+
+
+if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time
+    Words = Terms

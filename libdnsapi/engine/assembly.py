@@ -36,10 +36,10 @@ from libdnsapi.engine.zoneclass.gather import ClassGatherer
 from libdnsapi.engine.zoneclass.reconciler import ZoneClassReconciler
 from libdnsapi.engine.zoneunit.inuse import InUseReconciler, UseKeeper, UseKey
 from libdnsapi.engine.zoneunit.metrics import ZoneMetrics
-from libdnsapi.engine.zoneunit.reconciler import Means, ZoneUnitReconciler
+from libdnsapi.engine.zoneunit.reconciler import Dependencies, ZoneUnitReconciler
 from libdnsapi.engine.zoneunit.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, claim_of
 from libdnsapi.runtime.conversion import HttpConversionClient
-from libdnsapi.runtime.informer import Informer, RosterInformer
+from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.runtime.launch import launch
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.workqueue import WorkQueue
@@ -173,7 +173,7 @@ def add_zone_units(
     caches = unit_caches(manager, shared)
     stores = caches.stores
     queue = manager.queue(ZONE_UNIT_CONTROLLER)
-    means = Means(
+    means = Dependencies(
         dialect,
         names,
         kind,
@@ -217,6 +217,6 @@ def unit_caches(manager: Manager, shared: SharedCaches) -> UnitCaches:
     )
 
 
-def claims_informer(manager: Manager, resource: ResourceType) -> RosterInformer[PartialObject, Claim]:
+def claims_informer(manager: Manager, resource: ResourceType) -> SummaryInformer[PartialObject, Claim]:
     """Create the cache for Zones or RecordSets. It keeps only a small part of their metadata."""
     return manager.roster(resource, PartialObject, claim_of, metadata_only=True)

@@ -4,12 +4,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
 from types import MappingProxyType
+from typing import TYPE_CHECKING
 
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.errors import Failure, ServiceError
 
 
-class Mends(StrEnum):
+class Recovery(StrEnum):
     """What can solve a failure. This decides when to try again."""
 
     SOON = "Soon"
@@ -28,61 +29,67 @@ class Consequence:
     """The effect of one kind of failure. `maybe_applied`: the provider may have applied the change anyway."""
 
     reason: Reason
-    mends: Mends
+    mends: Recovery
     advice: str
     maybe_applied: bool = False
 
     @property
     def retryable(self) -> bool:
         """True if a second try can succeed without an edit."""
-        return self.mends is not Mends.EDIT
+        return self.mends is not Recovery.EDIT
 
 
 CONSEQUENCES: Mapping[Failure, Consequence] = MappingProxyType(
     {
         Failure.THROTTLED: Consequence(
-            Reason.PROVIDER_UNAVAILABLE, Mends.SOON, "the provider is asked too often; this is tried again by itself"
+            Reason.PROVIDER_UNAVAILABLE, Recovery.SOON, "the provider is asked too often; this is tried again by itself"
         ),
         Failure.PRIOR_REQUEST_NOT_COMPLETE: Consequence(
-            Reason.PROVIDER_CHANGE_PENDING, Mends.SOON, "this is tried again by itself"
+            Reason.PROVIDER_CHANGE_PENDING, Recovery.SOON, "this is tried again by itself"
         ),
         Failure.UNAVAILABLE: Consequence(
-            Reason.PROVIDER_UNAVAILABLE, Mends.SOON, "this is tried again by itself", maybe_applied=True
+            Reason.PROVIDER_UNAVAILABLE, Recovery.SOON, "this is tried again by itself", maybe_applied=True
         ),
         Failure.UNKNOWN_OUTCOME: Consequence(
             Reason.PROVIDER_UNAVAILABLE,
-            Mends.SOON,
+            Recovery.SOON,
             "what became of it is read before anything is sent again",
             maybe_applied=True,
         ),
         Failure.ACCESS_DENIED: Consequence(
-            Reason.PROVIDER_ACCESS_DENIED, Mends.LATER, "grant it to the credentials of the identity"
+            Reason.PROVIDER_ACCESS_DENIED, Recovery.LATER, "grant it to the credentials of the identity"
         ),
         Failure.NO_SUCH_ZONE: Consequence(
-            Reason.EXTERNAL_RESOURCE_NOT_FOUND, Mends.LATER, "it is never created again silently"
+            Reason.EXTERNAL_RESOURCE_NOT_FOUND, Recovery.LATER, "it is never created again silently"
         ),
         Failure.NO_SUCH_CHANGE: Consequence(
-            Reason.PROVIDER_CHANGE_PENDING, Mends.SOON, "the record sets are read again instead"
+            Reason.PROVIDER_CHANGE_PENDING, Recovery.SOON, "the record sets are read again instead"
         ),
-        Failure.ZONE_TOKEN_USED: Consequence(Reason.PROVIDER_CONFLICT, Mends.SOON, "another caller reference is tried"),
+        Failure.ZONE_TOKEN_USED: Consequence(
+            Reason.PROVIDER_CONFLICT, Recovery.SOON, "another caller reference is tried"
+        ),
         Failure.ZONE_NOT_EMPTY: Consequence(
-            Reason.PROVIDER_CONFLICT, Mends.LATER, "remove them at the provider, or have the ZoneClass keep its zones"
+            Reason.PROVIDER_CONFLICT,
+            Recovery.LATER,
+            "remove them at the provider, or have the ZoneClass keep its zones",
         ),
-        Failure.BATCH_REFUSED: Consequence(Reason.PROVIDER_INVALID_REQUEST, Mends.EDIT, ""),
+        Failure.BATCH_REFUSED: Consequence(Reason.PROVIDER_INVALID_REQUEST, Recovery.EDIT, ""),
         Failure.LIMIT_EXCEEDED: Consequence(
             Reason.PROVIDER_INVALID_REQUEST,
-            Mends.LATER,
+            Recovery.LATER,
             "ask for a higher quota or remove what is not needed",
         ),
-        Failure.INVALID_REQUEST: Consequence(Reason.PROVIDER_INVALID_REQUEST, Mends.EDIT, ""),
+        Failure.INVALID_REQUEST: Consequence(Reason.PROVIDER_INVALID_REQUEST, Recovery.EDIT, ""),
         Failure.CREDENTIALS_UNAVAILABLE: Consequence(
-            Reason.PROVIDER_IDENTITY_NOT_READY, Mends.LATER, "see the status of the identity"
+            Reason.PROVIDER_IDENTITY_NOT_READY, Recovery.LATER, "see the status of the identity"
         ),
         Failure.CONFLICT: Consequence(
-            Reason.PROVIDER_CONFLICT, Mends.LATER, "another zone of this or a related name is in the way"
+            Reason.PROVIDER_CONFLICT, Recovery.LATER, "another zone of this or a related name is in the way"
         ),
         Failure.LEDGER_FULL: Consequence(
-            Reason.PROVIDER_CHANGE_DEFERRED, Mends.LATER, "move record sets to another Zone, or ask for fewer at once"
+            Reason.PROVIDER_CHANGE_DEFERRED,
+            Recovery.LATER,
+            "move record sets to another Zone, or ask for fewer at once",
         ),
     }
 )
@@ -99,3 +106,7 @@ def failure_message(error: ServiceError) -> str:
     advice = consequence(error).advice if error.advice is None else error.advice
     said = error.message[:1].upper() + error.message[1:]
     return f"{said}; {advice}" if advice else said
+
+
+if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time
+    Mends = Recovery

@@ -26,9 +26,9 @@ from libdnsapi.engine.zoneunit.stores import (
     Claim,
     Stores,
 )
-from libdnsapi.runtime.informer import Informer, RosterInformer
-from libdnsapi.runtime.roster import News
+from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.runtime.store import Change
+from libdnsapi.runtime.summary_store import News
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,8 +39,8 @@ class UnitCaches:
     units: Informer[ZoneUnit]
     slices: Informer[ZoneUnitSlice]
     namespaces: Informer[Namespace]
-    zones: RosterInformer[PartialObject, Claim]
-    record_sets: RosterInformer[PartialObject, Claim]
+    zones: SummaryInformer[PartialObject, Claim]
+    record_sets: SummaryInformer[PartialObject, Claim]
 
     @property
     def stores(self) -> Stores:

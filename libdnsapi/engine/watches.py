@@ -10,8 +10,8 @@ from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.secrets import CredentialSecret
 from libdnsapi.engine.zoneunit.stores import BY_IDENTITY
+from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.informer import Informer
-from libdnsapi.runtime.shelf import Indexers
 from libdnsapi.runtime.store import Change
 
 Add = Callable[[ObjectKey], None]

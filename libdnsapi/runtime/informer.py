@@ -4,19 +4,19 @@ import asyncio
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
-from typing import Generic, Protocol, TypeVar
+from typing import TYPE_CHECKING, Generic, Protocol, TypeVar
 
 import structlog
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType
 from libdnsapi.runtime.clock import Clock, SystemClock
+from libdnsapi.runtime.indexer import Indexers, Trim
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.runtime.reflector import PAGE, Pace, Reflector, Selection
 from libdnsapi.runtime.rest import RawObject
-from libdnsapi.runtime.roster import Digest, News, Roster
-from libdnsapi.runtime.shelf import Indexers, Trim
 from libdnsapi.runtime.store import PARSED_OBJECTS, Listener, Store
+from libdnsapi.runtime.summary_store import Digest, News, SummaryStore
 
 log = structlog.get_logger(__name__)
 
@@ -49,7 +49,7 @@ class CacheView:
 
 
 class Fed(Protocol):
-    """The cache behind an informer: a Store or a Roster."""
+    """The cache behind an informer: a Store or a SummaryStore."""
 
     def __len__(self) -> int:
         """Return the number of objects."""
@@ -208,7 +208,7 @@ class Informer(Follower[Store[T]], Generic[T]):
         self.store.add_listener(listener)
 
 
-class RosterInformer(Follower[Roster[T, D]], Generic[T, D]):
+class SummaryInformer(Follower[SummaryStore[T, D]], Generic[T, D]):
     """A cache that stores only the result of `digest` for each object."""
 
     def __init__(  # noqa: PLR0913 — independent options by keyword, each with a default
@@ -230,8 +230,8 @@ class RosterInformer(Follower[Roster[T, D]], Generic[T, D]):
         metrics = metrics or Metrics()
         selection = Selection(resource, metadata_only=metadata_only)
         unfit = metrics.undecodable.labels(selection.name)
-        roster = Roster(model, digest, indexers=indexers, trim=trim, undecodable=unfit)
-        super().__init__(client, selection, roster, optional=optional, clock=clock, pace=pace, metrics=metrics)
+        store = SummaryStore(model, digest, indexers=indexers, trim=trim, undecodable=unfit)
+        super().__init__(client, selection, store, optional=optional, clock=clock, pace=pace, metrics=metrics)
 
     def add_listener(self, listener: Callable[[News[D]], None]) -> None:
         """Call this function for every change from now on. To get all objects, add it before `run`."""
@@ -262,3 +262,7 @@ class _Feed(Generic[S]):
 
     def missing(self) -> None:
         self._informer.note_missing()
+
+
+if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time
+    RosterInformer = SummaryInformer

@@ -25,17 +25,17 @@ from libdnsapi.runtime.clock import Clock, SystemClock, bounded
 from libdnsapi.runtime.controller import Controller
 from libdnsapi.runtime.events import EventRecorder, Reporter
 from libdnsapi.runtime.health import HealthServer, write_ports
-from libdnsapi.runtime.informer import CacheView, Informer, RosterInformer
+from libdnsapi.runtime.indexer import Indexers, Trim
+from libdnsapi.runtime.informer import CacheView, Informer, SummaryInformer
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.leader import Candidate, LeaderElector, LeadershipLostError, LeaseView
 from libdnsapi.runtime.metrics import Metrics
-from libdnsapi.runtime.parts import Part, PartDiedError, Parts, begin, cancel
 from libdnsapi.runtime.reconciler import Reconciler
 from libdnsapi.runtime.reflector import PAGE
-from libdnsapi.runtime.roster import Digest
 from libdnsapi.runtime.settings import RuntimeSettings
-from libdnsapi.runtime.shelf import Indexers, Trim
 from libdnsapi.runtime.store import PARSED_OBJECTS
+from libdnsapi.runtime.summary_store import Digest
+from libdnsapi.runtime.tasks import Part, PartDiedError, Parts, begin, cancel
 from libdnsapi.runtime.workqueue import QueueView, WorkQueue
 
 K = TypeVar("K", bound=Hashable)
@@ -153,9 +153,9 @@ class Manager:
         metadata_only: bool = False,
         trim: Trim | None = None,
         optional: bool = False,
-    ) -> RosterInformer[T, D]:
-        """Add a cache that stores only digests. RosterInformer describes the options."""
-        informer = RosterInformer(
+    ) -> SummaryInformer[T, D]:
+        """Add a cache that stores only digests. SummaryInformer describes the options."""
+        informer = SummaryInformer(
             self.client,
             resource,
             model,

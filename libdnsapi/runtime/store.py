@@ -1,7 +1,8 @@
 """A cache of whole objects. It stores JSON bytes and parses them when needed.
 
-Versions, indexes and listeners work as in `shelf`. With two indexes, an object needs its bytes and about 600 bytes
-more. The client delivers compact JSON, and `trim` makes it smaller. If only changes of a kind matter, use a `Roster`.
+Versions, indexes and listeners work as in `indexer`. With two indexes, an object needs its bytes and about 600 bytes
+more. The client delivers compact JSON, and `trim` makes it smaller. If only changes of a kind matter, use a
+`SummaryStore`.
 """
 
 import contextlib
@@ -16,7 +17,7 @@ from pydantic import ValidationError
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, PartialObject
 from libdnsapi.runtime.errors import UndecodableError
-from libdnsapi.runtime.shelf import Entry, Indexers, Shelf, Trim
+from libdnsapi.runtime.indexer import Entry, Indexer, Indexers, Trim
 
 T = TypeVar("T", bound=KubernetesObject)
 T_co = TypeVar("T_co", bound=KubernetesObject, covariant=True)
@@ -93,7 +94,7 @@ class Change(Generic[T]):
 Listener = Callable[[Change[T]], None]
 
 
-class Store(Shelf[T, RawEntry, Change[T]], Generic[T]):
+class Store(Indexer[T, RawEntry, Change[T]], Generic[T]):
     """Objects of one kind by key, with indexes. Use it from one event loop."""
 
     def __init__(

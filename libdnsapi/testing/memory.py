@@ -17,8 +17,8 @@ from libdnsapi.engine.adapter import (
     RecordKey,
     RecordSet,
     Service,
+    Terms,
     Traits,
-    Words,
     ZonePolicy,
 )
 from libdnsapi.engine.dialect import ZoneFileDialect
@@ -31,7 +31,7 @@ PAGE = 50
 class MemoryDialect(ZoneFileDialect):
     """Values as zone files write them; the traits are given."""
 
-    words = Words(provider="The memory", zone="zone", event="Memory")
+    words = Terms(provider="The memory", zone="zone", event="Memory")
 
     def __init__(self, traits: Traits) -> None:
         """Promise this."""

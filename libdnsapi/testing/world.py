@@ -27,12 +27,12 @@ from libdnsapi.engine.names import ControllerNames
 from libdnsapi.engine.parameters import Parameters
 from libdnsapi.engine.watches import ZONE_CLASS_INDEXES
 from libdnsapi.engine.zoneunit.metrics import ZoneMetrics
-from libdnsapi.engine.zoneunit.reconciler import Means, ZoneUnitReconciler
+from libdnsapi.engine.zoneunit.reconciler import Dependencies, ZoneUnitReconciler
 from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
 from libdnsapi.engine.zoneunit.stores import SLICE_INDEXES, UNIT_INDEXES, Stores, claim_of
 from libdnsapi.runtime.events import Event
-from libdnsapi.runtime.roster import Roster
 from libdnsapi.runtime.store import Store
+from libdnsapi.runtime.summary_store import SummaryStore
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.items import CLASS, DOMAIN, UNIT, unit_document
 from libdnsapi.testing.kubernetes import FakeKubernetes
@@ -68,7 +68,7 @@ ACCOUNTS = IdentityKind(
 
 
 class Cache(Protocol):
-    """A store or a roster of any kind."""
+    """A store or a summary store of any kind."""
 
     def observe(self, raw: bytes) -> bool:
         """Take an object in."""
@@ -140,7 +140,7 @@ class ZoneWorld(ZoneResults):
 
     def start(self) -> None:
         """Start the controller, or start it again without its memory."""
-        means = Means(
+        means = Dependencies(
             self.dialect,
             self.names,
             self.identities,
@@ -303,6 +303,6 @@ def new_stores(identities: IdentityKind[Any]) -> Stores:
         identities=Store(identities.model),
         namespaces=Store(Namespace),
         providers=Store(Provider),
-        zones=Roster(PartialObject, claim_of),
-        record_sets=Roster(PartialObject, claim_of),
+        zones=SummaryStore(PartialObject, claim_of),
+        record_sets=SummaryStore(PartialObject, claim_of),
     )

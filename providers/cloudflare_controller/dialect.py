@@ -27,9 +27,9 @@ from libdnsapi.engine.adapter import (
     ProviderZone,
     RecordKey,
     RecordSet,
+    Terms,
     Traits,
     UnwritableError,
-    Words,
     ZonePolicy,
 )
 from libdnsapi.engine.dialect import ZoneFileDialect, compact_digest, parsed
@@ -45,7 +45,7 @@ PROXIED_TYPES = frozenset({RecordType.A, RecordType.AAAA, RecordType.CNAME})
 class CloudflareDialect(ZoneFileDialect):
     """Cloudflare's way to write DNS."""
 
-    words = Words(provider="Cloudflare", zone="zone", event="Cloudflare")
+    words = Terms(provider="Cloudflare", zone="zone", event="Cloudflare")
     traits = Traits(guard=Guard.PRESENCE, atomic=True, batch_load=(LARGEST_BATCH,), creates_zones=True)
 
     def desired(self, item: RecordSetItem, domain: str) -> RecordSet:

@@ -9,9 +9,9 @@ from libdnsapi.engine.adapter import (
     Adoption,
     Guard,
     RecordSet,
+    Terms,
     Traits,
     UnwritableError,
-    Words,
     ZonePolicy,
 )
 from libdnsapi.engine.dialect import ZoneFileDialect, compact_digest, parsed
@@ -22,7 +22,7 @@ from rfc2136_controller.sizes import MAX_MESSAGE, MAX_OWN, guarded_octets, octet
 class Rfc2136Dialect(ZoneFileDialect):
     """DNS as DNS servers themselves write it."""
 
-    words = Words(
+    words = Terms(
         provider="the DNS server", zone="zone", event="Rfc2136", change="UpdateZone", account="server or key name"
     )
     traits = Traits(guard=Guard.CONTENT, atomic=True, batch_load=(MAX_MESSAGE,), grants_zones=True, versions=True)

@@ -11,9 +11,9 @@ from dataclasses import dataclass, field
 from typing import Any, Generic, TypeVar
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType
+from libdnsapi.runtime.indexer import Indexers, Trim
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.manager import Manager
-from libdnsapi.runtime.shelf import Indexers, Trim
 from libdnsapi.runtime.store import Change, Store
 from sources_controller.objects.installed import KindTable
 

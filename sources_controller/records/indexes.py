@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, PIPELINE_LABEL
-from libdnsapi.runtime.shelf import Indexers
+from libdnsapi.runtime.indexer import Indexers
 from sources_controller.records.published import contributors_of, is_ours
 from sources_controller.records.reconciler import BY_CONTRIBUTOR, BY_HOST, BY_PIPELINE
 from sources_controller.records.recordsets import HostKey

@@ -25,7 +25,7 @@ def recipe(component: str) -> str:
 
 @pytest.mark.parametrize("component", ["cloudflare", "rfc2136", "route53", "webhook"])
 def test_they_differ_in_names_alone(component: str) -> None:
-    assert recipe(component) == recipe("core").replace(SOURCES, "", 1)
+    assert recipe(component).replace("COPY providers/", "COPY ") == recipe("core").replace(SOURCES, "", 1)
 
 
 @pytest.mark.parametrize("component", STARTS)

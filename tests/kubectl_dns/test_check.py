@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING, cast
 import dns.resolver
 import pytest
 
-from kubectl_dns import delegations, pods
+from kubectl_dns.check import delegations, pods
+from kubectl_dns.check.findings import Finding
 from kubectl_dns.claims import Document
 from kubectl_dns.errors import FORBIDDEN, RequestError
-from kubectl_dns.findings import Finding
 from libdnsapi import __version__
 from tests.kubectl_dns.name_server import serving
 from tests.kubectl_dns.test_explain import resolver_at
@@ -113,7 +113,7 @@ def test_where_dns_is_blocked_delegations_are_unknown(monkeypatch: pytest.Monkey
     with serving({}) as server:
         closed = resolver_at(server)
     monkeypatch.setattr(dns.resolver, "default_resolver", closed)
-    monkeypatch.setattr("kubectl_dns.answers.SECONDS", 0.1)
+    monkeypatch.setattr("kubectl_dns.dns_queries.SECONDS", 0.1)
     (found,) = delegations.findings(cast("Cluster", Listed({"zones": [zone]})))
 
     assert found.result == "unknown"

@@ -3,14 +3,14 @@
 import dns.resolver
 import pytest
 
-from kubectl_dns import answers, claims
+from kubectl_dns import claims, dns_queries
 from kubectl_dns.claims import Document
 from kubectl_dns.commands import reconcile
 from kubectl_dns.commands.wait import verdict
 from kubectl_dns.errors import CommandError, ExitCode
-from kubectl_dns.explanation import Explanation, steps
-from kubectl_dns.explanation import ExplanationResult as Result
-from kubectl_dns.offers import nobody, nowhere, place_of, places
+from kubectl_dns.explain.availability import nobody, nowhere, place_of, places
+from kubectl_dns.explain.explanation import Explanation, steps
+from kubectl_dns.explain.explanation import ExplanationResult as Result
 from kubectl_dns.options import seconds
 from libdnsapi.api.states import State
 from tests.apiserver.program import condition
@@ -117,7 +117,7 @@ def test_a_zone_that_is_refused_stops_all_names_in_it() -> None:
 def test_name_servers_are_asked_for_the_values(spec: Document, served: list[str], result: Result) -> None:
     record = claims.record(record_set(fqdn="www.shop.example", **spec), {})
     with serving({("www.shop.example", record.type): served}) as server:
-        step = answers.step(record, [answers.ask(server, record)])
+        step = dns_queries.step(record, [dns_queries.ask(server, record)])
 
     assert step.result is result
 
@@ -165,7 +165,7 @@ def test_a_name_belongs_to_the_closest_zone_or_the_zones_are_named() -> None:
 )
 def test_a_zone_has_to_be_delegated_to_its_name_servers(served: list[str], result: Result) -> None:
     with serving({("shop.example", "NS"): served}) as server:
-        step = answers.delegation("shop.example", ["ns2.zone.example"], resolver_at(server))
+        step = dns_queries.delegation("shop.example", ["ns2.zone.example"], resolver_at(server))
 
     assert step.result is result
 
@@ -194,7 +194,7 @@ def test_a_resolver_may_repeat_an_old_answer_for_a_while(
 ) -> None:
     record = claims.record(record_set(a={"addresses": ["192.0.2.1"]}, fqdn="www.shop.example"), {})
     with serving({("www.shop.example", type_): values for type_, values in served.items()}) as server:
-        step = answers.caches(record, resolver_at(server))
+        step = dns_queries.caches(record, resolver_at(server))
 
     assert (step.result, step.message) == (result, message)
 
@@ -205,7 +205,7 @@ def test_a_resolver_that_does_not_answer_is_no_fault(nameservers: list[str]) -> 
     with serving({}) as server:
         resolver = resolver_at(server)
     resolver.nameservers = nameservers  # its port is closed by now
-    step = answers.caches(record, resolver)
+    step = dns_queries.caches(record, resolver)
 
     assert (step.result, step.stops) == (Result.UNKNOWN, False)
 
@@ -226,7 +226,7 @@ def test_the_resolver_is_asked_last_and_only_if_it_learns_nothing_wrong(
     record = claims.record(record_set(a={"addresses": ["192.0.2.1"]}, fqdn=fqdn), {})
     with serving({("www.shop.example", "A"): ["192.0.2.1"]}) as server:
         monkeypatch.setattr(dns.resolver, "default_resolver", resolver_at(server))
-        found, heard = answers.follow(record, None, [server] if servers else [], live=live)
+        found, heard = dns_queries.follow(record, None, [server] if servers else [], live=live)
 
     assert [step.id for step in found] == steps
     assert len(heard) == servers

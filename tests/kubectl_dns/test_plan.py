@@ -8,7 +8,7 @@ import yaml
 
 from kubectl_dns.claims import Document
 from kubectl_dns.errors import CommandError
-from kubectl_dns.plans import changes, manifests, markdown, offline, strangers, texts
+from kubectl_dns.plans import changes, existing_records, manifests, markdown, offline, texts
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from libdnsapi.api.admission_warnings import refusal
 from tests.apiserver.manifests import PROVIDER, RECORD_SET, ZONE, changed
@@ -160,7 +160,7 @@ def test_a_new_name_that_has_an_answer_already_is_noted() -> None:
     new, free = change(PlannedAction.CREATE), change(PlannedAction.CREATE, "free", name="free")
     adopted = change(PlannedAction.CREATE, "old", adoption={"enabled": True})
     with serving({("www.example.com", "A"): ["203.0.113.9"]}) as server:
-        found = strangers.noted([new, free, adopted], DOMAINS, {ZONE_KEY: [server]})
+        found = existing_records.noted([new, free, adopted], DOMAINS, {ZONE_KEY: [server]})
 
     assert "already answers 203.0.113.9" in found[0].notes[0]
     assert [one.notes for one in found[1:]] == [(), ()]

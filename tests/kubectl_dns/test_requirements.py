@@ -4,7 +4,7 @@ from pathlib import Path
 
 import yaml
 
-from kubectl_dns.requirements import GROUPS, OLDEST, SHORT_NAMES
+from kubectl_dns.check.requirements import GROUPS, OLDEST, SHORT_NAMES
 
 CHARTS = Path(__file__).parents[2] / "charts"
 

@@ -8,7 +8,7 @@ import pytest
 import yaml
 from hypothesis import example, given
 
-from kubectl_dns import steps
+from kubectl_dns import move_script
 from tests.apiserver.manifests import RECORD_SET, changed
 from tests.kubectl_dns.calls import PIECES, TEXTS, called
 from tests.kubectl_dns.test_import import ZONE_RESOURCE, resource, terraform_state
@@ -49,7 +49,7 @@ def test_what_kubectl_would_take_for_a_number_or_a_truth_value_is_in_quotes(text
 
 def test_the_script_of_a_move_hands_every_text_to_kubectl_as_it_is() -> None:
     copy = changed(RECORD_SET, spec__txt={"values": [ALL, "x\nEND\necho no", "a\x85b"]})
-    script = "\n".join(steps.moving(copy, ("a", "$(echo x)"), ("b", "`echo y`"), ["--context=it's; mine"]))
+    script = "\n".join(move_script.moving(copy, ("a", "$(echo x)"), ("b", "`echo y`"), ["--context=it's; mine"]))
     kubectl = 'kubectl() { if [ "$1" = create ]; then cat; else echo "$3 $6" >&2; fi; }\n'
     done = subprocess.run(["/bin/sh", "-c", kubectl + script], capture_output=True, text=True, check=True)  # noqa: S603 — ours
 

@@ -97,7 +97,7 @@
   new: if meant and
   provider: rfc2136
 - rule: A name is read before it is adopted
-  function: engine.doubts:_meets_records
+  function: engine.stale_reads:_meets_records
   old: if item.desired is None or
   new: if item.adopts or item.desired is None or
   provider: route53

@@ -12,10 +12,10 @@ from libdnsapi.runtime.metrics import Metrics
 from tests.webhook.objects import PROVIDER, provider
 from tests.yardstick import ATTEMPTS, Stopwatch
 from webhook.dispatch import Dispatcher, Reply
-from webhook.entries import AdmissionEntry
 from webhook.lookup.gather import cpu_deadline
-from webhook.measures import Measures
+from webhook.metrics import Measures
 from webhook.review import Review
+from webhook.routes import AdmissionEntry
 from webhook.validators.snapshot import KnownPipeline, Snapshot
 
 CPU_LIMIT = 0.1

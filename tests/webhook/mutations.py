@@ -10,8 +10,8 @@ from pydantic import JsonValue
 from libdnsapi.api.meta import JsonObject
 from tests.webhook import objects
 from tests.webhook.generation import generated
-from webhook.entries import BY_PATH
 from webhook.review import Review
+from webhook.routes import BY_PATH
 
 BUILDERS: dict[str, Callable[[], JsonObject]] = {
     "Provider": objects.provider,

@@ -12,7 +12,7 @@ from libdnsapi.api.meta import JsonObject
 from tests.webhook.generation import MODELS
 from tests.webhook.judging import CPU_LIMIT, dispatcher, is_clear, timed
 from tests.webhook.mutations import bodies
-from webhook.entries import BY_PATH
+from webhook.routes import BY_PATH
 from webhook.server import MAX_BODY
 
 

@@ -7,7 +7,7 @@ import yaml
 
 from libdnsapi.api.meta import JsonObject
 from webhook.configuration import configuration, main, service_client, to_yaml, url_client
-from webhook.entries import BY_PATH
+from webhook.routes import BY_PATH
 
 CORE = "system:serviceaccount:dns-system:core"
 

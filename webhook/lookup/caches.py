@@ -17,10 +17,10 @@ from libdnsapi.api.externaldns.dnsprovider import (
     DNSProvider,
 )
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey
-from libdnsapi.runtime.informer import Informer, RosterInformer
+from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.runtime.manager import Manager
-from libdnsapi.runtime.roster import News
 from libdnsapi.runtime.store import Change, Store
+from libdnsapi.runtime.summary_store import News
 from webhook.lookup import trims
 from webhook.lookup.neighbours import BY_DOMAIN, by_domain
 from webhook.lookup.tallies import KnownRecordSets, Tally, known_record_set, provider_version
@@ -119,7 +119,7 @@ def _users(informer: Informer[User]) -> Tally[tuple[str, str]]:
     return tally
 
 
-def _counted(informer: RosterInformer[Counted, D], version: Callable[[D], tuple[str, str]]) -> Tally[tuple[str, str]]:
+def _counted(informer: SummaryInformer[Counted, D], version: Callable[[D], tuple[str, str]]) -> Tally[tuple[str, str]]:
     tally: Tally[tuple[str, str]] = Tally()
 
     def note(news: News[D]) -> None:

@@ -19,11 +19,11 @@ from libdnsapi.dns.visibility import Visibility, visibility
 from libdnsapi.runtime.errors import KubernetesError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from webhook.documents import object_at, text_at
-from webhook.entries import AdmissionEntry
 from webhook.lookup.caches import Caches
 from webhook.lookup.contracts import Contracts
 from webhook.lookup.neighbours import CachedZone, delegations, near_zones, reviewed
 from webhook.review import Operation, Review
+from webhook.routes import AdmissionEntry
 from webhook.validators.snapshot import Snapshot
 
 RULES_LIMIT = 0.05

@@ -7,7 +7,7 @@ import structlog
 
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import KubernetesError, describe
-from webhook.measures import Measures
+from webhook.metrics import Measures
 from webhook.tls.pair import Pair, PairSource, install, server_context
 
 INTERVAL = timedelta(seconds=10)

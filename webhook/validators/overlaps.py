@@ -12,7 +12,7 @@ from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.documents import value_at
 from webhook.review import Operation, Review
 from webhook.validators import shape
-from webhook.validators.contests import contested
+from webhook.validators.pipeline_conflicts import contested
 from webhook.validators.pipelines import SELECTING, PipelineObject, known_pipeline
 from webhook.validators.snapshot import KnownPipeline, Snapshot
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider, DomainFilter
 from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.problems import Problem
-from webhook.validators.contests import selected
+from webhook.validators.pipeline_conflicts import selected
 from webhook.validators.snapshot import KnownPipeline
 
 PipelineObject = DNSProvider | ClusterDNSProvider

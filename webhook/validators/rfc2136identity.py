@@ -16,8 +16,8 @@ from libdnsapi.dns.problems import Problem
 from webhook.answer import AdmissionAnswer
 from webhook.documents import object_at, text_at, value_at
 from webhook.review import Review
+from webhook.validators.annotations import Rule
 from webhook.validators.identity import IdentityRules
-from webhook.validators.markings import Rule
 from webhook.validators.snapshot import Snapshot
 
 RULES = IdentityRules(

@@ -12,7 +12,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey, PartialObject
 from libdnsapi.contract.cel.engine import Deadline, unlimited
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.visibility import Visibility
-from webhook.validators.contests import Selected
+from webhook.validators.pipeline_conflicts import Selected
 
 
 @dataclass(frozen=True, slots=True)

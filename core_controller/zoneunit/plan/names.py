@@ -3,8 +3,8 @@
 from collections import Counter
 
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
-from core_controller.zoneunit.plan.holders import decide_evicted, decide_holder
-from core_controller.zoneunit.plan.newcomers import decide_newcomer
+from core_controller.zoneunit.plan.existing_claims import decide_evicted, decide_holder
+from core_controller.zoneunit.plan.new_claims import decide_newcomer
 from core_controller.zoneunit.plan.ownership import age, displaced_items, leaving, name_owners, newest_places
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts

@@ -31,7 +31,7 @@ TOLD_ELSEWHERE = frozenset({WarningReason.PAUSED, WarningReason.DELETIONS_HELD})
 def with_notices(snapshot: UnitSnapshot, facts: ClaimFacts, status: RecordSetStatus) -> RecordSetStatus:
     """Return a RecordSet's status with its full name and warnings.
 
-    A settled status of a release that knew neither stays as it is until something else in it changes or `renewal`
+    A settled status of a release that knew neither stays as it is until something else in it changes or the backfill
     reaches it.
     """
     claim = facts.claim

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from core_controller.zoneunit.plan.retention import Fate, fate
+from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS, RecordType
@@ -113,7 +113,7 @@ def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[Obj
 
 def _goes(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
     """Return whether a claim is being deleted and its record set with it."""
-    return facts.claim.metadata.deleting and fate(snapshot, facts.claim) is Fate.GOES
+    return facts.claim.metadata.deleting and fate(snapshot, facts.claim) is DeletionDecision.GOES
 
 
 def displaced_items(snapshot: UnitSnapshot, group: NameGroup) -> list[PlacedItem]:

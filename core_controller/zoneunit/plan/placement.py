@@ -6,7 +6,7 @@ once the provider has reported on the copy.
 
 from dataclasses import dataclass, field, replace
 
-from core_controller.zoneunit.snapshot import LedgerLimits, PlacedItem, Room
+from core_controller.zoneunit.snapshot import LedgerLimits, ObjectUsage, PlacedItem
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.ledger.edits import EditLedger, LedgerRef, RemainingCopy, slice_name
@@ -34,7 +34,7 @@ class ItemPlacement:
 
     unit: ObjectKey
     limits: LedgerLimits
-    rooms: dict[LedgerRef, Room]
+    rooms: dict[LedgerRef, ObjectUsage]
     edits: dict[LedgerRef, _Edits] = field(default_factory=dict)
 
     def place(self, item: RecordSetItem) -> LedgerRef | None:
@@ -127,5 +127,5 @@ class ItemPlacement:
         taken = {ref.key.name for ref in self.rooms}
         index = next(i for i in range(len(taken) + 1) if slice_name(self.unit.name, i) not in taken)
         ref = LedgerRef(ObjectKey(self.unit.namespace, slice_name(self.unit.name, index)), is_slice=True)
-        self.rooms[ref] = Room(ref, 0, 0, SLICE_OVERHEAD_BYTES)
+        self.rooms[ref] = ObjectUsage(ref, 0, 0, SLICE_OVERHEAD_BYTES)
         return ref

@@ -19,30 +19,30 @@ RETAIN = "Retain"
 PERMITTED = "true"
 
 
-class Fate(Enum):
+class DeletionDecision(Enum):
     """What happens to the external record set of a deleted claim."""
 
     GOES = "goes"
     STAYS = "stays"
 
 
-def fate(snapshot: UnitSnapshot, claim: RecordSet) -> Fate | Verdict:
+def fate(snapshot: UnitSnapshot, claim: RecordSet) -> DeletionDecision | Verdict:
     """Return what happens to a deleted claim's record set, or why that is undecided: then it stays published."""
     asked = claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION, DELETE)
     if asked == DELETE:
-        return Fate.GOES
+        return DeletionDecision.GOES
     if asked != RETAIN:
         told = f"The annotation {DELETION_POLICY_ANNOTATION} must be {DELETE} or {RETAIN}. Correct or remove it."
         return refused(Reason.DENIED_BY_POLICY, told)
-    return Fate.STAYS if claim.metadata.namespace == snapshot.key.namespace else _permission(snapshot)
+    return DeletionDecision.STAYS if claim.metadata.namespace == snapshot.key.namespace else _permission(snapshot)
 
 
-def _permission(snapshot: UnitSnapshot) -> Fate | Verdict:
+def _permission(snapshot: UnitSnapshot) -> DeletionDecision | Verdict:
     """Return whether the Zone's owner lets claims of other namespaces retain their record sets."""
     if snapshot.zone is None:
         return undecided(Reason.ZONE_NOT_RESOLVED, f"Zone {snapshot.key}, which must permit {RETAIN}, does not exist.")
     if is_true(snapshot.zone.metadata.annotations.get(ALLOW_RETAIN_ANNOTATION)):
-        return Fate.STAYS
+        return DeletionDecision.STAYS
     return refused(
         Reason.NOT_ALLOWED_BY_ZONE,
         f"Zone {snapshot.key} does not let RecordSets of other namespaces retain their records. Remove the annotation "

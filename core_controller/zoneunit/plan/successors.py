@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
 from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item, name_conflict
 from core_controller.zoneunit.plan.record_acceptance import zone_admits
-from core_controller.zoneunit.plan.retention import Fate, fate
+from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
@@ -69,7 +69,7 @@ def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem) -> bool:
     snapshot = name.snapshot
     if facts.namespace_deleting or snapshot.zone is None or snapshot.zone.metadata.deleting:
         return False
-    return place.may_have_record and fate(snapshot, facts.claim) is Fate.GOES
+    return place.may_have_record and fate(snapshot, facts.claim) is DeletionDecision.GOES
 
 
 def _succeeds(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:

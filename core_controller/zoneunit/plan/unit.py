@@ -9,7 +9,7 @@ from collections import defaultdict
 from core_controller.zoneunit.plan.actions import Action, CreateUnit, DeleteLedger, SetFinalizers
 from core_controller.zoneunit.plan.ownership import leaving
 from core_controller.zoneunit.plan.zone_acceptance import keeps, zone_target
-from core_controller.zoneunit.snapshot import Room, UnitSnapshot
+from core_controller.zoneunit.snapshot import ObjectUsage, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import canonical
 from libdnsapi.api.dns.references import ProviderRef
@@ -174,7 +174,7 @@ def _unit_release(snapshot: UnitSnapshot) -> tuple[Action, ...]:
     return (EditLedger(LedgerRef(snapshot.key), remove_finalizer=True),)
 
 
-def _slice_release(room: Room) -> tuple[Action, ...]:
+def _slice_release(room: ObjectUsage) -> tuple[Action, ...]:
     if _provider_holds(room.finalizers):
         return ()
     if not room.deleting:

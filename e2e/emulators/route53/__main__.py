@@ -1,4 +1,4 @@
-"""`python -m e2e.emulators.route53 --port N --dns-port N --port-file PATH --account-id ID --profile aws`: run it on loopback."""
+"""`python -m e2e.emulators.route53` runs the emulator on loopback; `--help` lists its options."""
 
 import argparse
 import asyncio

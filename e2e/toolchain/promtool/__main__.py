@@ -1,4 +1,4 @@
-"""`python -m e2e.toolchain.promtool` prints the path of a promtool binary; progress and its version go to standard error."""
+"""`python -m e2e.toolchain.promtool` prints the path of promtool; progress and its version go to standard error."""
 
 import sys
 

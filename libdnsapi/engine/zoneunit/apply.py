@@ -7,7 +7,7 @@ from dataclasses import replace
 from libdnsapi.api.conditions import ConditionType
 from libdnsapi.engine.adapter import Service
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import Mends, consequence
+from libdnsapi.engine.failures import Recovery, consequence
 from libdnsapi.engine.zoneunit.inuse import UseKeeper
 from libdnsapi.engine.zoneunit.live_checks import LiveChecks
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
@@ -238,7 +238,7 @@ class Applier:
 def _without_reservation(state: UnitState, error: ServiceError) -> UnitState:
     """Return the state after a failed creation. If no zone can exist, the state no longer names an account."""
     means = consequence(error)
-    if means.maybe_applied or means.mends is Mends.SOON:
+    if means.maybe_applied or means.mends is Recovery.SOON:
         return state
     return state.model_copy(update={"account": ""})
 

@@ -18,7 +18,7 @@ from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.names import APEX, fqdn
 from libdnsapi.engine.adapter import Adoption, Dialect, InvalidPayloadError, RecordSet, UnwritableError
-from libdnsapi.engine.zoneunit.snapshot import Fact, Item, ItemFacts, LedgerObject, Mark
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, ItemFacts, LedgerObject, Mark
 from libdnsapi.engine.zoneunit.state import UnitState
 
 Seen = Mapping[str, tuple[RecordSet, ...]]
@@ -127,7 +127,7 @@ def item_facts(status: RecordSetItemStatus) -> ItemFacts:
     )
 
 
-def fact(conditions: Sequence[Condition], type_: ConditionType) -> Fact | None:
+def fact(conditions: Sequence[Condition], type_: ConditionType) -> ConditionValue | None:
     """Return one of these conditions in short form."""
     found = find_condition(conditions, type_)
     if found is None:
@@ -136,8 +136,8 @@ def fact(conditions: Sequence[Condition], type_: ConditionType) -> Fact | None:
 
 
 @lru_cache(maxsize=256)
-def _shared_fact(status: str, reason: str, message: str, generation: int) -> Fact:
-    return Fact(status, reason, message, generation)
+def _shared_fact(status: str, reason: str, message: str, generation: int) -> ConditionValue:
+    return ConditionValue(status, reason, message, generation)
 
 
 def _mark(state: JsonObject) -> Mark | None:

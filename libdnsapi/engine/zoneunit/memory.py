@@ -5,21 +5,22 @@ Safety does not depend on it. After a restart, everything is read again.
 
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
+from typing import TYPE_CHECKING
 
 from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.failures import Mends, consequence
+from libdnsapi.engine.failures import Recovery, consequence
 from libdnsapi.engine.zoneunit._rereads import Rereads
-from libdnsapi.engine.zoneunit.attention import Attention
+from libdnsapi.engine.zoneunit.dirty_names import Attention
 from libdnsapi.engine.zoneunit.listing import RecordListing, Records
 from libdnsapi.engine.zoneunit.snapshot import (
-    Hold,
     LedgerObject,
     Observation,
     Rejection,
     Repeat,
+    RetryAfter,
     ZoneSight,
     ZoneSnapshot,
     ZoneUnitSettings,
@@ -32,10 +33,10 @@ AT_ONCE = datetime.min.replace(tzinfo=UTC)
 
 
 @dataclass(slots=True)
-class Trouble:
+class RetryState:
     """Failures of one kind of call: how many in a row, and when to try again."""
 
-    hold: Hold | None = None
+    hold: RetryAfter | None = None
     failures: int = 0
 
     def note(self, error: ServiceError, now: datetime, settings: ZoneUnitSettings) -> None:
@@ -44,11 +45,11 @@ class Trouble:
         The wait doubles, from some seconds if the failure may pass soon, otherwise from a minute.
         """
         self.failures += 1
-        soon = consequence(error).mends is Mends.SOON
+        soon = consequence(error).mends is Recovery.SOON
         first, limit = (
             (settings.retry_first, settings.retry_limit) if soon else (settings.later_first, settings.drift_interval)
         )
-        self.hold = Hold(error, now + doubled(first, self.failures, limit))
+        self.hold = RetryAfter(error, now + doubled(first, self.failures, limit))
 
     def clear(self) -> None:
         """Reset after a success."""
@@ -119,11 +120,11 @@ class ZoneMemory:
     """Contents that the provider accepted more than once, because they did not appear or disappeared again."""
     stale: dict[ObjectKey, int] = field(default_factory=dict)
     """How often in a row a write failed because the record had changed since it was read."""
-    reading: Trouble = field(default_factory=Trouble)
+    reading: RetryState = field(default_factory=RetryState)
     """Failures of reads, and of getting credentials."""
-    writing: Trouble = field(default_factory=Trouble)
+    writing: RetryState = field(default_factory=RetryState)
     """Failures of creating or deleting the zone, and of batches of records."""
-    tagging: Trouble = field(default_factory=Trouble)
+    tagging: RetryState = field(default_factory=RetryState)
     """Failures of changing tags."""
 
     refresh_at: datetime | None = None
@@ -302,3 +303,7 @@ class ZoneMemory:
             return now
         times = [self.refresh_at, self.ask_at, self.rereads.due_at, *self.decided_at.values()]
         return min((time for time in times if time is not None), default=None)
+
+
+if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time
+    Trouble = RetryState

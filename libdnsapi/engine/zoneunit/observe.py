@@ -11,7 +11,7 @@ from collections.abc import Callable
 
 from libdnsapi.engine.adapter import Priority, Service
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.zoneunit.attention import at_names
+from libdnsapi.engine.zoneunit.dirty_names import at_names
 from libdnsapi.engine.zoneunit.ledger import share
 from libdnsapi.engine.zoneunit.listing import RecordListing
 from libdnsapi.engine.zoneunit.memory import ZoneMemory

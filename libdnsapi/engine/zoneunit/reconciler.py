@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.identity import IdentityKind
@@ -14,7 +14,6 @@ from libdnsapi.engine.names import ControllerNames
 from libdnsapi.engine.parameters import ParametersSource
 from libdnsapi.engine.status import Recorder
 from libdnsapi.engine.zoneunit.apply import Applier
-from libdnsapi.engine.zoneunit.doubts import doubtful_claims
 from libdnsapi.engine.zoneunit.gather import Gatherer
 from libdnsapi.engine.zoneunit.inuse import UseKeeper
 from libdnsapi.engine.zoneunit.ledger import LedgerReader, unit_state
@@ -26,9 +25,10 @@ from libdnsapi.engine.zoneunit.observe import Observer
 from libdnsapi.engine.zoneunit.plan.acceptance import Extent, accept, in_scope
 from libdnsapi.engine.zoneunit.plan.actions import Plan
 from libdnsapi.engine.zoneunit.plan.cleanup import needs_provider
-from libdnsapi.engine.zoneunit.plan.program import make_plan
+from libdnsapi.engine.zoneunit.plan.planner import make_plan
 from libdnsapi.engine.zoneunit.plan.sending import allowance, is_imminent, submit
 from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot, ZoneUnitSettings, earliest
+from libdnsapi.engine.zoneunit.stale_reads import doubtful_claims
 from libdnsapi.engine.zoneunit.stores import BY_UNIT, Stores
 from libdnsapi.engine.zoneunit.writes import LedgerWriter
 from libdnsapi.runtime.backoff import Random
@@ -43,7 +43,7 @@ LEAST_WAIT = timedelta(milliseconds=50)
 
 
 @dataclass(frozen=True, slots=True)
-class Means:
+class Dependencies:
     """The parts that the reconciler uses."""
 
     dialect: Dialect
@@ -66,7 +66,7 @@ class ZoneUnitReconciler:
     its namespace, and after the deletion of one of its RecordSets.
     """
 
-    def __init__(self, means: Means, settings: ZoneUnitSettings) -> None:
+    def __init__(self, means: Dependencies, settings: ZoneUnitSettings) -> None:
         """Start without memory of any zone."""
         self._stores = means.stores
         self._services = means.services
@@ -221,3 +221,7 @@ def _basis(snapshot: ZoneSnapshot) -> tuple[object, ...]:
 
 def _wait(wake_at: datetime | None, now: datetime) -> timedelta | None:
     return None if wake_at is None else max(wake_at - now, LEAST_WAIT)
+
+
+if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time
+    Means = Dependencies

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import cached_property
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from libdnsapi.api.conditions import ConditionStatus, Verdict
 from libdnsapi.api.dns.identity import Identity
@@ -28,7 +28,7 @@ def earliest(*times: datetime | None) -> datetime | None:
     return min((time for time in times if time is not None), default=None)
 
 
-class Fact(NamedTuple):
+class ConditionValue(NamedTuple):
     """A condition without its time. If the facts are equal, the condition need not be written."""
 
     status: str
@@ -36,7 +36,7 @@ class Fact(NamedTuple):
     message: str
     generation: int
 
-    def says(self, other: "Fact | None") -> bool:
+    def says(self, other: "ConditionValue | None") -> bool:
         """Return True if `other` need not be written over this fact.
 
         A condition that stays True is not written again only because its message is different.
@@ -64,8 +64,8 @@ class ItemFacts:
     """The content of an item's status."""
 
     observed_generation: int = 0
-    accepted: Fact | None = None
-    programmed: Fact | None = None
+    accepted: ConditionValue | None = None
+    programmed: ConditionValue | None = None
     mark: Mark | None = None
     rejected: str = ""
     """The digest of content that the provider will never accept."""
@@ -197,11 +197,11 @@ class ZoneUnitSettings:
     propagation: timedelta = timedelta(seconds=60)
     """The maximum time until a new zone reaches all name servers, if the provider cannot be asked about it."""
     retry_first: timedelta = timedelta(seconds=2)
-    """The first wait after a failure that may pass soon (`Mends.SOON`). It doubles with each further failure."""
+    """The first wait after a failure that may pass soon (`Recovery.SOON`). It doubles with each further failure."""
     retry_limit: timedelta = timedelta(minutes=1)
     """The longest wait after such failures."""
     later_first: timedelta = timedelta(minutes=1)
-    """The first wait after other failures (`Mends.LATER`). It doubles up to `drift_interval`."""
+    """The first wait after other failures (`Recovery.LATER`). It doubles up to `drift_interval`."""
     deletion_window: timedelta = timedelta(minutes=10)
     """The period in which the guard against mass deletion counts."""
     max_delete_count: int = 100
@@ -333,7 +333,7 @@ class Repeat:
 
 
 @dataclass(frozen=True, slots=True)
-class Hold:
+class RetryAfter:
     """A failed call, and when calls of this kind may be tried again."""
 
     error: ServiceError
@@ -358,13 +358,18 @@ class Observation:
     settled: frozenset[str] = frozenset()
     rejections: Mapping[ObjectKey, Rejection] | None = None
     repeats: Mapping[ObjectKey, Repeat] | None = None
-    reading: Hold | None = None
+    reading: RetryAfter | None = None
     """The error that stopped reading."""
-    writing: Hold | None = None
+    writing: RetryAfter | None = None
     """The error because of which nothing is written now."""
-    tagging: Hold | None = None
+    tagging: RetryAfter | None = None
     sent_at: datetime | None = None
     """When the last batch was sent."""
     next_read: datetime | None = None
     read_again: frozenset[str] = frozenset()
     """Names that a plan asked to have read again later, and that were read then."""
+
+
+if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time
+    Fact = ConditionValue
+    Hold = RetryAfter

@@ -10,9 +10,9 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import Namespace, ObjectKey, PartialObject
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
-from libdnsapi.runtime.roster import Roster
-from libdnsapi.runtime.shelf import Indexers
+from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.store import Store
+from libdnsapi.runtime.summary_store import SummaryStore
 
 BY_UNIT = "unit"
 BY_CLASS = "class"
@@ -61,7 +61,7 @@ def claim_of(key: ObjectKey, found: PartialObject) -> Claim:
     )
 
 
-Claims = Roster[PartialObject, Claim]
+Claims = SummaryStore[PartialObject, Claim]
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,7 +3,7 @@
 import pytest
 
 from core_controller.zoneunit.plan.placement import ItemPlacement
-from core_controller.zoneunit.snapshot import LedgerLimits, Room
+from core_controller.zoneunit.snapshot import LedgerLimits, ObjectUsage
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItem
@@ -237,9 +237,11 @@ def test_slice_names_and_labels_are_deterministic_and_legal() -> None:
 )
 def test_the_fullest_slice_that_has_room_is_found_by_what_it_holds(counts: tuple[int, ...], expected: int) -> None:
     refs = [LedgerRef(ObjectKey(ZONE.namespace, slice_name(ZONE.name, number)), is_slice=True) for number in range(3)]
-    rooms = {ref: Room(ref, count, count, 0) for ref, count in zip(refs, counts, strict=False)}
+    rooms = {ref: ObjectUsage(ref, count, count, 0) for ref, count in zip(refs, counts, strict=False)}
     inline = LedgerRef(ZONE)
-    placement = ItemPlacement(ZONE, LedgerLimits(inline=1, per_slice=3), {inline: Room(inline, 1, 1, 0), **rooms})
+    placement = ItemPlacement(
+        ZONE, LedgerLimits(inline=1, per_slice=3), {inline: ObjectUsage(inline, 1, 1, 0), **rooms}
+    )
     assert placement.place(RecordSetItem.model_validate(item("www"))) == refs[expected]
 
 

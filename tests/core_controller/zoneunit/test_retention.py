@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from core_controller.zoneunit.plan.retention import Fate, fate
+from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.snapshot import LedgerLimits, UnitSnapshot
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -417,4 +417,4 @@ def test_what_becomes_of_a_record_set_follows_from_claim_and_zone(
 ) -> None:
     decided = fate(snapshot, claim)
 
-    assert (decided.value if isinstance(decided, Fate) else decided.reason) == expected
+    assert (decided.value if isinstance(decided, DeletionDecision) else decided.reason) == expected

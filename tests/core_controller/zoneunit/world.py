@@ -18,8 +18,8 @@ from core_controller.watches import Mappers
 from core_controller.zoneunit.apply import CoreApplier
 from core_controller.zoneunit.gather import CoreGatherer
 from core_controller.zoneunit.reconciler import CoreReconciler, DirtyNames
-from core_controller.zoneunit.renewal import PAUSE, Renewal
 from core_controller.zoneunit.snapshot import LedgerLimits
+from core_controller.zoneunit.status_backfill import PAUSE, Renewal
 from core_controller.zoneunit.statuses import ClaimStatuses
 from libdnsapi.api.conditions import Condition, find_condition
 from libdnsapi.api.dns.conversion import ConversionCall

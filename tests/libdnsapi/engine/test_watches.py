@@ -16,7 +16,7 @@ from libdnsapi.engine.unit_watches import UnitCaches, UnitMappers
 from libdnsapi.engine.use_watches import UseMappers
 from libdnsapi.engine.watches import IDENTITY_INDEXES, ZONE_CLASS_INDEXES, SharedCaches
 from libdnsapi.engine.zoneunit.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, claim_of
-from libdnsapi.runtime.informer import Informer, RosterInformer
+from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.libdnsapi.engine.zoneclass.builders import provider, zone_class
 from tests.route53_controller.identity.builders import identity
@@ -85,8 +85,8 @@ class World:
             units=Informer(client, ZONE_UNITS, ZoneUnit, indexers=UNIT_INDEXES),
             slices=Informer(client, ZONE_UNIT_SLICES, ZoneUnitSlice, indexers=SLICE_INDEXES),
             namespaces=Informer(client, NAMESPACES, Namespace),
-            zones=RosterInformer(client, ZONES, PartialObject, claim_of),
-            record_sets=RosterInformer(client, RECORD_SETS, PartialObject, claim_of),
+            zones=SummaryInformer(client, ZONES, PartialObject, claim_of),
+            record_sets=SummaryInformer(client, RECORD_SETS, PartialObject, claim_of),
         )
         self.asked: list[ObjectKey] = []
         self.uses: list[UseKey] = []

@@ -3,9 +3,9 @@
 import asyncio
 
 from libdnsapi.api.meta import KubernetesObject, ResourceType
+from libdnsapi.runtime.indexer import TOMBSTONES
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.kubernetes import ListPage
-from libdnsapi.runtime.shelf import TOMBSTONES
 from libdnsapi.testing.clock import FakeClock, settle
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.libdnsapi.runtime.scene import PACE, WIDGETS, Scene, widget

@@ -1,7 +1,7 @@
 import pytest
 
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.failures import CONSEQUENCES, Mends, consequence, failure_message
+from libdnsapi.engine.failures import CONSEQUENCES, Recovery, consequence, failure_message
 from route53_controller.aws.codes import error_from_response, sanitised, split_messages
 
 
@@ -185,17 +185,17 @@ def test_every_failure_has_a_consequence() -> None:
 @pytest.mark.parametrize(
     ("code", "reason", "mends"),
     [
-        ("AccessDenied", "ProviderAccessDenied", Mends.LATER),
-        ("Throttling", "ProviderUnavailable", Mends.SOON),
-        ("NoSuchHostedZone", "ExternalResourceNotFound", Mends.LATER),
-        ("HostedZoneNotEmpty", "ProviderConflict", Mends.LATER),
-        ("ConflictingDomainExists", "ProviderConflict", Mends.LATER),
-        ("TooManyHostedZones", "ProviderInvalidRequest", Mends.LATER),
-        ("InvalidDomainName", "ProviderInvalidRequest", Mends.EDIT),
-        ("InternalFailure", "ProviderUnavailable", Mends.SOON),
+        ("AccessDenied", "ProviderAccessDenied", Recovery.LATER),
+        ("Throttling", "ProviderUnavailable", Recovery.SOON),
+        ("NoSuchHostedZone", "ExternalResourceNotFound", Recovery.LATER),
+        ("HostedZoneNotEmpty", "ProviderConflict", Recovery.LATER),
+        ("ConflictingDomainExists", "ProviderConflict", Recovery.LATER),
+        ("TooManyHostedZones", "ProviderInvalidRequest", Recovery.LATER),
+        ("InvalidDomainName", "ProviderInvalidRequest", Recovery.EDIT),
+        ("InternalFailure", "ProviderUnavailable", Recovery.SOON),
     ],
 )
-def test_an_error_code_ends_as_the_reason_that_the_user_reads(code: str, reason: str, mends: Mends) -> None:
+def test_an_error_code_ends_as_the_reason_that_the_user_reads(code: str, reason: str, mends: Recovery) -> None:
     error = error_from_response(answer(code, "the domain name is bad"), "route53:CreateHostedZone")
     assert (consequence(error).reason, consequence(error).mends) == (reason, mends)
     assert failure_message(error)[0].isupper()

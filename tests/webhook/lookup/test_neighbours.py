@@ -18,11 +18,11 @@ from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.manifests import document
 from tests.webhook.objects import allowed_rule, changed, condition, creation, deletion, record_set, zone
 from tests.yardstick import Stopwatch
-from webhook.entries import BY_PATH
 from webhook.lookup.caches import caches
 from webhook.lookup.contracts import Contracts
 from webhook.lookup.gather import ClusterLookup
 from webhook.review import Review
+from webhook.routes import BY_PATH
 from webhook.settings import WebhookSettings
 from webhook.validators.snapshot import KnownRecordSet
 

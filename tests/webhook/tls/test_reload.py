@@ -18,7 +18,7 @@ from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.webhook.objects import creation, record_set
 from tests.webhook.running import Running, fresh_pair, running, until
-from webhook.measures import Measures
+from webhook.metrics import Measures
 from webhook.tls.authority import LEAF_LIFE, new_authority, new_leaf
 from webhook.tls.files import FileSource
 from webhook.tls.keeper import Keeper

@@ -21,7 +21,7 @@ from tests.webhook.objects import (
     zone_class,
 )
 from webhook.answer import AdmissionRefusal, message
-from webhook.entries import Rule
+from webhook.routes import Rule
 from webhook.validators import provider as rules
 from webhook.validators import recordset
 from webhook.validators import zone as zone_rules

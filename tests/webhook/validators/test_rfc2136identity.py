@@ -6,8 +6,8 @@ from pydantic import JsonValue
 from libdnsapi.api.meta import JsonObject
 from tests.webhook.objects import changed, creation, dns_provider, update
 from webhook.answer import AdmissionAnswer, message
-from webhook.entries import ENTRIES
 from webhook.review import Review
+from webhook.routes import ENTRIES
 from webhook.validators.snapshot import Snapshot
 
 IDENTITY: JsonObject = {

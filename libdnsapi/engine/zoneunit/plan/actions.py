@@ -9,7 +9,7 @@ from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome
-from libdnsapi.engine.zoneunit.snapshot import Fact
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue
 from libdnsapi.engine.zoneunit.state import UnitState
 
 
@@ -89,8 +89,8 @@ class Notice:
 class ZoneOutcome:
     """The new status of the zone. None leaves a part unchanged."""
 
-    accepted: Fact
-    programmed: Fact | None = None
+    accepted: ConditionValue
+    programmed: ConditionValue | None = None
     name_servers: tuple[str, ...] | None = None
     data: JsonObject | None = None
     """The zone's public data."""
@@ -108,7 +108,7 @@ class StatusPlan:
     state: UnitState
     zone: ZoneOutcome
     items: Mapping[ObjectKey, RecordOutcome]
-    aggregate: Fact
+    aggregate: ConditionValue
     held: HeldDeletions | None = None
     """Deletions that wait for a confirmation, if this plan checked them."""
     request: str | None = None

@@ -10,24 +10,24 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import ZONE_UNIT_REASONS, Reason, is_known
 from libdnsapi.engine.zoneunit.plan.actions import ZoneOutcome
 from libdnsapi.engine.zoneunit.plan.outcomes import PENDING_MESSAGE, RecordOutcome
-from libdnsapi.engine.zoneunit.snapshot import Fact, Item
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item
 
 _TRUE = ConditionStatus.TRUE.value
 _ZONE = ObjectKey("", "")
 """The key for the zone itself. It sorts before all record sets."""
-_OPEN = Fact(ConditionStatus.UNKNOWN, Reason.RECONCILING, "not known yet.", 0)
-_PENDING = Fact(ConditionStatus.FALSE, Reason.PROVIDER_CHANGE_PENDING, PENDING_MESSAGE, 0)
+_OPEN = ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, "not known yet.", 0)
+_PENDING = ConditionValue(ConditionStatus.FALSE, Reason.PROVIDER_CHANGE_PENDING, PENDING_MESSAGE, 0)
 ALL_MESSAGE = "The zone and all its record sets are live as desired."
 
 
 def aggregate(
     zone: ZoneOutcome,
-    zone_programmed: Fact | None,
+    zone_programmed: ConditionValue | None,
     items: Mapping[ObjectKey, Item],
     outcomes: Mapping[ObjectKey, RecordOutcome],
     generation: int,
     in_bulk: frozenset[ObjectKey] = frozenset(),
-) -> Fact:
+) -> ConditionValue:
     """Return the unit's Programmed condition.
 
     `zone_programmed` and `outcomes` are the new conditions of the zone and of changed items. `items` needs to contain
@@ -40,14 +40,14 @@ def aggregate(
         if failing := [key for key, fact in targets.items() if fact.status == wanted]:
             key = min(failing)
             return _summary(key, targets[key], len(failing) - 1, generation)
-    return Fact(ConditionStatus.TRUE, Reason.PROGRAMMED, ALL_MESSAGE, generation)
+    return ConditionValue(ConditionStatus.TRUE, Reason.PROGRAMMED, ALL_MESSAGE, generation)
 
 
-def _zone_fact(zone: ZoneOutcome, programmed: Fact | None) -> Fact:
+def _zone_fact(zone: ZoneOutcome, programmed: ConditionValue | None) -> ConditionValue:
     if zone.accepted.status == ConditionStatus.FALSE:
         message = f"not accepted: {zone.accepted.message}"
-        return Fact(ConditionStatus.FALSE, Reason.PROVIDER_INVALID_REQUEST, message, zone.accepted.generation)
-    unknown = Fact(ConditionStatus.UNKNOWN, Reason.RECONCILING, "not known yet.", zone.accepted.generation)
+        return ConditionValue(ConditionStatus.FALSE, Reason.PROVIDER_INVALID_REQUEST, message, zone.accepted.generation)
+    unknown = ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, "not known yet.", zone.accepted.generation)
     if zone.accepted.status == ConditionStatus.UNKNOWN:
         return unknown
     return programmed or unknown
@@ -55,7 +55,7 @@ def _zone_fact(zone: ZoneOutcome, programmed: Fact | None) -> Fact:
 
 def _record_targets(
     items: Mapping[ObjectKey, Item], outcomes: Mapping[ObjectKey, RecordOutcome]
-) -> Iterator[tuple[ObjectKey, Fact]]:
+) -> Iterator[tuple[ObjectKey, ConditionValue]]:
     for key, item in items.items():
         said, facts = outcomes.get(key), item.facts
         fact = said.programmed if said is not None and said.programmed is not None else facts.programmed
@@ -67,9 +67,9 @@ def _record_targets(
         yield key, fact or _OPEN
 
 
-def _summary(key: ObjectKey, fact: Fact, others: int, generation: int) -> Fact:
+def _summary(key: ObjectKey, fact: ConditionValue, others: int, generation: int) -> ConditionValue:
     name = "the zone" if key == _ZONE else f"RecordSet {key}"
     known = is_known(ZONE_UNIT_REASONS, ConditionType.PROGRAMMED, fact.status, fact.reason)
     reason = fact.reason if known else Reason.PROVIDER_INVALID_REQUEST
     more = f" ({others} more are not programmed.)" if others else ""
-    return Fact(fact.status, reason, f"{name}: {fact.message}{more}", generation)
+    return ConditionValue(fact.status, reason, f"{name}: {fact.message}{more}", generation)

@@ -12,20 +12,20 @@ from libdnsapi.engine.zoneunit.plan.actions import Plan, StatusPlan, ZoneOutcome
 from libdnsapi.engine.zoneunit.plan.aggregate import aggregate
 from libdnsapi.engine.zoneunit.plan.unmanaged import keeps_programmed
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork, zone_condition
-from libdnsapi.engine.zoneunit.snapshot import Fact, Hold, Observation, ZoneSnapshot, earliest
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Observation, RetryAfter, ZoneSnapshot, earliest
 
 
-def zone_fact(snapshot: ZoneSnapshot, verdict: Verdict) -> Fact:
+def zone_fact(snapshot: ZoneSnapshot, verdict: Verdict) -> ConditionValue:
     """Return a verdict about the zone as a condition at the Zone's generation."""
-    return Fact(verdict.status, verdict.reason, verdict.message, snapshot.zone_generation)
+    return ConditionValue(verdict.status, verdict.reason, verdict.message, snapshot.zone_generation)
 
 
-def zone_unprogrammed(snapshot: ZoneSnapshot, reason: Reason | str, message: str) -> Fact:
+def zone_unprogrammed(snapshot: ZoneSnapshot, reason: Reason | str, message: str) -> ConditionValue:
     """Return Programmed=False for the zone."""
-    return Fact(ConditionStatus.FALSE, reason, message, snapshot.zone_generation)
+    return ConditionValue(ConditionStatus.FALSE, reason, message, snapshot.zone_generation)
 
 
-def zone_failed(snapshot: ZoneSnapshot, hold: Hold) -> Fact | None:
+def zone_failed(snapshot: ZoneSnapshot, hold: RetryAfter) -> ConditionValue | None:
     """Return the zone's Programmed condition after a failed call. None: it does not change."""
     said = zone_condition(snapshot, ConditionType.PROGRAMMED)
     if keeps_programmed(said, hold, snapshot.zone_generation):
@@ -33,13 +33,13 @@ def zone_failed(snapshot: ZoneSnapshot, hold: Hold) -> Fact | None:
     return zone_unprogrammed(snapshot, consequence(hold.error).reason, failure_message(hold.error))
 
 
-def zone_programmed(snapshot: ZoneSnapshot, zone: ProviderZone) -> Fact:
+def zone_programmed(snapshot: ZoneSnapshot, zone: ProviderZone) -> ConditionValue:
     """Return Programmed=True for the zone."""
     message = f"{snapshot.dialect.words.zone.capitalize()} {zone.id} serves {snapshot.unit.spec.zone.domain_name}."
-    return Fact(ConditionStatus.TRUE, Reason.PROGRAMMED, message, snapshot.zone_generation)
+    return ConditionValue(ConditionStatus.TRUE, Reason.PROGRAMMED, message, snapshot.zone_generation)
 
 
-def with_held(said: Fact, held: HeldDeletions | None) -> Fact:
+def with_held(said: ConditionValue, held: HeldDeletions | None) -> ConditionValue:
     """Return the zone's Programmed condition with a message about held deletions, if there are any."""
     return said if held is None else said._replace(message=f"{said.message} {outcomes.held_message(held)}".lstrip())
 

@@ -27,7 +27,7 @@ from libdnsapi.engine.zoneunit.plan.provider_zone import (
 )
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork, paused, zone_condition, zone_notice
 from libdnsapi.engine.zoneunit.plan.zone_records import work_on_records
-from libdnsapi.engine.zoneunit.snapshot import Fact, Observation, ZoneSnapshot
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Observation, ZoneSnapshot
 from libdnsapi.engine.zoneunit.state import ZONE_CHANGE, named
 
 DELETE = "DELETE"
@@ -221,7 +221,7 @@ def _release(
     return assemble(snapshot, observation, _outcome(snapshot, acceptance, None), work)
 
 
-def _outcome(snapshot: ZoneSnapshot, acceptance: Acceptance, programmed: Fact | None) -> ZoneOutcome:
+def _outcome(snapshot: ZoneSnapshot, acceptance: Acceptance, programmed: ConditionValue | None) -> ZoneOutcome:
     return ZoneOutcome(zone_fact(snapshot, acceptance.accepted), programmed)
 
 

@@ -15,7 +15,7 @@ from libdnsapi.engine.adapter import Dialect, NameChange, RecordKey, RecordSet
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, unprogrammed
-from libdnsapi.engine.zoneunit.snapshot import Fact, Item, Mark, Rejection, Repeat, earliest
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, Mark, Rejection, Repeat, earliest
 from libdnsapi.engine.zoneunit.state import NOTHING, PendingChange, item_hash
 
 if TYPE_CHECKING:
@@ -200,7 +200,7 @@ class NameDraft:
         """Return the observed record sets of a type."""
         return tuple(record_set for record_set in self.seen if record_set.key.type == type_)
 
-    def say(self, item: Item, fact: Fact | None, mark: Mark | None = None) -> None:
+    def say(self, item: Item, fact: ConditionValue | None, mark: Mark | None = None) -> None:
         """Store the result for an item."""
         self.outcomes[item.key] = outcome(item, fact, mark=mark)
 
@@ -333,11 +333,11 @@ def _say_in_flight(item: Item, change: PendingChange, digest: str, draft: NameDr
         draft.say(item, outcomes.pending(item), item.facts.mark)
 
 
-def _overtaken(item: Item) -> Fact:
+def _overtaken(item: Item) -> ConditionValue:
     return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.OVERTAKEN_MESSAGE)
 
 
-def _unread(item: Item, context: NameContext) -> Fact:
+def _unread(item: Item, context: NameContext) -> ConditionValue:
     if context.denied is not None:
         return outcomes.failed(item, context.denied)
     return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.UNREAD_MESSAGE)

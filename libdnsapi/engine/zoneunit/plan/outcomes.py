@@ -10,7 +10,7 @@ from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence, failure_message
-from libdnsapi.engine.zoneunit.snapshot import Fact, Item, Mark
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, Mark
 
 ACCEPTED_MESSAGE = "The provider's controller accepts this record set."
 PROGRAMMED_MESSAGE = "The record set is live as it is written here."
@@ -47,8 +47,8 @@ _TRUE = ConditionStatus.TRUE.value
 class RecordOutcome:
     """The new status of an item. If `programmed` is None, that condition does not change."""
 
-    accepted: Fact
-    programmed: Fact | None
+    accepted: ConditionValue
+    programmed: ConditionValue | None
     mark: Mark | None
     rejected: str = ""
     deletion_completed: bool = False
@@ -69,22 +69,22 @@ def held_message(held: HeldDeletions) -> str:
     )
 
 
-def programmed(item: Item) -> Fact:
+def programmed(item: Item) -> ConditionValue:
     """Return Programmed=True at the item's generation."""
-    return Fact(ConditionStatus.TRUE, Reason.PROGRAMMED, PROGRAMMED_MESSAGE, item.generation)
+    return ConditionValue(ConditionStatus.TRUE, Reason.PROGRAMMED, PROGRAMMED_MESSAGE, item.generation)
 
 
-def unprogrammed(item: Item, reason: Reason | str, message: str) -> Fact:
+def unprogrammed(item: Item, reason: Reason | str, message: str) -> ConditionValue:
     """Return Programmed=False at the item's generation."""
-    return Fact(ConditionStatus.FALSE, reason, message, item.generation)
+    return ConditionValue(ConditionStatus.FALSE, reason, message, item.generation)
 
 
-def failed(item: Item, error: ServiceError) -> Fact:
+def failed(item: Item, error: ServiceError) -> ConditionValue:
     """Return Programmed=False after a failed call."""
     return unprogrammed(item, consequence(error).reason, failure_message(error))
 
 
-def pending(item: Item) -> Fact:
+def pending(item: Item) -> ConditionValue:
     """Return Programmed=False while a change of the item is pending."""
     return unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, LEAVING_MESSAGE if item.leaving else PENDING_MESSAGE)
 
@@ -98,24 +98,24 @@ def under_way(item: Item) -> RecordOutcome:
     return outcome(item, pending(item), mark=item.facts.mark, minor=not corrects)
 
 
-def unseen(item: Item, error: ServiceError) -> Fact:
+def unseen(item: Item, error: ServiceError) -> ConditionValue:
     """Return Programmed=False if the state of a pending change cannot be read."""
     return unprogrammed(item, consequence(error).reason, f"{UNSEEN_PREFIX}: {failure_message(error)}")
 
 
-def unconfirmed(item: Item) -> Fact:
+def unconfirmed(item: Item) -> ConditionValue:
     """Return Programmed=False while it is unknown whether a change was applied."""
     return unprogrammed(item, Reason.PROVIDER_UNAVAILABLE, UNCONFIRMED_MESSAGE)
 
 
-def reconciling(item: Item) -> Fact:
+def reconciling(item: Item) -> ConditionValue:
     """Return Programmed=Unknown for an item that was not compared with the provider yet."""
-    return Fact(ConditionStatus.UNKNOWN, Reason.RECONCILING, UNREAD_MESSAGE, item.generation)
+    return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, UNREAD_MESSAGE, item.generation)
 
 
 def outcome(  # noqa: PLR0913 — what an outcome may say, by keyword
     item: Item,
-    programmed_fact: Fact | None,
+    programmed_fact: ConditionValue | None,
     *,
     mark: Mark | None = None,
     rejected: str = "",
@@ -124,7 +124,7 @@ def outcome(  # noqa: PLR0913 — what an outcome may say, by keyword
     data: JsonObject | None = None,
 ) -> RecordOutcome:
     """Return the result for an accepted item."""
-    accepted = Fact(ConditionStatus.TRUE, Reason.ACCEPTED, ACCEPTED_MESSAGE, item.generation)
+    accepted = ConditionValue(ConditionStatus.TRUE, Reason.ACCEPTED, ACCEPTED_MESSAGE, item.generation)
     return RecordOutcome(accepted, programmed_fact, mark, rejected, completed, minor, data)
 
 

@@ -9,7 +9,7 @@ from libdnsapi.engine.zoneunit.plan.batches import fits
 from libdnsapi.engine.zoneunit.plan.isolation import refused
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup, NameContext, NameDraft, blocked_by
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, unprogrammed
-from libdnsapi.engine.zoneunit.snapshot import Fact, Item, Rejection, earliest
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, Rejection, earliest
 
 SHOWN = 60
 """The maximum length of the values that a message shows."""
@@ -24,7 +24,7 @@ def leaves(item: Item, context: NameContext) -> bool:
 def refuse_content(item: Item, draft: NameDraft, dialect: Dialect) -> None:
     """Report why the provider cannot store this content, or why the adoption is invalid."""
     if item.invalid_adoption:
-        fact = Fact("False", Reason.INVALID_ADOPTION, item.invalid_adoption, item.generation)
+        fact = ConditionValue("False", Reason.INVALID_ADOPTION, item.invalid_adoption, item.generation)
         draft.outcomes[item.key] = RecordOutcome(fact, item.facts.programmed, item.facts.mark)
         return
     message = f"{dialect.words.subject} cannot hold this record set: {item.problem}."
@@ -48,7 +48,7 @@ def is_rejected(item: Item, draft: NameDraft, context: NameContext) -> bool:
     return False
 
 
-def _refused_before(item: Item, dialect: Dialect) -> Fact:
+def _refused_before(item: Item, dialect: Dialect) -> ConditionValue:
     """Return the earlier message about the refusal. If the status has another message now, return a general one."""
     said = item.facts.programmed
     if said is not None and said.reason in (Reason.PROVIDER_INVALID_REQUEST, Reason.PROVIDER_CONFLICT):

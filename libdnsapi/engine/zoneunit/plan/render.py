@@ -17,7 +17,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine.zoneunit.ledger import fact, mark_state
 from libdnsapi.engine.zoneunit.plan.actions import StatusPlan
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome
-from libdnsapi.engine.zoneunit.snapshot import Fact
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue
 
 Outcomes = Mapping[ObjectKey, RecordOutcome]
 
@@ -123,7 +123,12 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
 
 
 def _with_fact(
-    conditions: tuple[Condition, ...], type_: ConditionType, said: Fact, now: datetime, *, always: bool = False
+    conditions: tuple[Condition, ...],
+    type_: ConditionType,
+    said: ConditionValue,
+    now: datetime,
+    *,
+    always: bool = False,
 ) -> tuple[Condition, ...]:
     """Return the conditions with this result.
 

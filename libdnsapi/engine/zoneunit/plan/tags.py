@@ -10,7 +10,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.zoneunit.plan.actions import ChangeTags, Notice
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork, paused
-from libdnsapi.engine.zoneunit.snapshot import Fact, Observation, ZoneSnapshot
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Observation, ZoneSnapshot
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,7 +21,7 @@ class TagChange:
     remove: tuple[str, ...]
 
 
-def work_on_tags(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> Fact | None:
+def work_on_tags(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> ConditionValue | None:
     """Plan the change of the tags. Return why the zone is not programmed, if the tags are the reason."""
     parameters, observed = snapshot.parameters, observation.zone.tags
     if observed is None or not isinstance(parameters, ZonePolicy) or not snapshot.dialect.traits.tags_zones:
@@ -35,7 +35,7 @@ def work_on_tags(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWor
         return None
     if paused(snapshot):
         message = "The zone is paused: its tags differ and are not written."
-        return Fact(ConditionStatus.FALSE, Reason.PROVIDER_CHANGE_PENDING, message, snapshot.zone_generation)
+        return ConditionValue(ConditionStatus.FALSE, Reason.PROVIDER_CHANGE_PENDING, message, snapshot.zone_generation)
     if observation.tagging is not None:
         return None
     other = former_owner(observed, zone.ref.key)

@@ -7,7 +7,7 @@ from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan.acceptance import Acceptance
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, unprogrammed
-from libdnsapi.engine.zoneunit.snapshot import Fact, Hold, Item, Mark, ZoneSnapshot
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, Mark, RetryAfter, ZoneSnapshot
 
 
 def without_service(snapshot: ZoneSnapshot, acceptance: Acceptance) -> dict[ObjectKey, RecordOutcome]:
@@ -28,9 +28,11 @@ def without_service(snapshot: ZoneSnapshot, acceptance: Acceptance) -> dict[Obje
 def not_accepted(item: Item, zone: Verdict) -> RecordOutcome:
     """Return the result for an item whose zone is not accepted, or not checked yet."""
     if zone.status is ConditionStatus.FALSE:
-        fact = Fact(ConditionStatus.FALSE, Reason.ZONE_NOT_ACCEPTED, f"The zone: {zone.message}", item.generation)
+        fact = ConditionValue(
+            ConditionStatus.FALSE, Reason.ZONE_NOT_ACCEPTED, f"The zone: {zone.message}", item.generation
+        )
     else:
-        fact = Fact(ConditionStatus.UNKNOWN, zone.reason, f"The zone: {zone.message}", item.generation)
+        fact = ConditionValue(ConditionStatus.UNKNOWN, zone.reason, f"The zone: {zone.message}", item.generation)
     return RecordOutcome(
         fact, item.facts.programmed, item.facts.mark, item.facts.rejected, item.facts.deletion_completed
     )
@@ -53,7 +55,7 @@ def without_zone(snapshot: ZoneSnapshot, refusal: Verdict, *, nothing_there: boo
     return results
 
 
-def unread(snapshot: ZoneSnapshot, hold: Hold | None) -> dict[ObjectKey, RecordOutcome]:
+def unread(snapshot: ZoneSnapshot, hold: RetryAfter | None) -> dict[ObjectKey, RecordOutcome]:
     """Return the results before the first complete list. A status about the present content does not change."""
     results, external = {}, external_keys(snapshot)
     for key, item in snapshot.items.items():
@@ -88,7 +90,7 @@ def _completed(item: Item) -> RecordOutcome:
     return outcome(item, outcomes.pending(item), completed=True)
 
 
-def keeps_programmed(said: Fact | None, hold: Hold, generation: int) -> bool:
+def keeps_programmed(said: ConditionValue | None, hold: RetryAfter, generation: int) -> bool:
     """Return True if Programmed stays True after a failed read. A temporary failure changes nothing at the provider."""
     transient = consequence(hold.error).reason in (Reason.PROVIDER_UNAVAILABLE, Reason.PROVIDER_CHANGE_PENDING)
     return said is not None and said.status == ConditionStatus.TRUE and said.generation == generation and transient

@@ -10,7 +10,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.zoneunit.ledger import fact
 from libdnsapi.engine.zoneunit.plan.actions import Action, Notice, ReadAgain, Waiting
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome
-from libdnsapi.engine.zoneunit.snapshot import Fact, ZoneSnapshot
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, ZoneSnapshot
 from libdnsapi.engine.zoneunit.state import UnitState
 
 
@@ -56,7 +56,7 @@ def override_live(snapshot: ZoneSnapshot, work: ZoneWork, said: dict[ObjectKey, 
             work.items[key] = other if mine is None else replace(other, mark=mine.mark)
 
 
-def zone_condition(snapshot: ZoneSnapshot, type_: ConditionType) -> Fact | None:
+def zone_condition(snapshot: ZoneSnapshot, type_: ConditionType) -> ConditionValue | None:
     """Return a condition from the zone's present status."""
     status = snapshot.unit.status.zone
     return fact(status.conditions, type_) if status is not None else None

@@ -8,7 +8,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence
-from libdnsapi.engine.zoneunit.attention import at_names
+from libdnsapi.engine.zoneunit.dirty_names import at_names
 from libdnsapi.engine.zoneunit.plan._neighbours import note_neighbours
 from libdnsapi.engine.zoneunit.plan._proofs import in_strangers_set, store_proofs
 from libdnsapi.engine.zoneunit.plan.actions import Notice, ReadAgain
@@ -20,7 +20,7 @@ from libdnsapi.engine.zoneunit.plan.sending import send
 from libdnsapi.engine.zoneunit.plan.stored_changes import drop_settled, read_changes
 from libdnsapi.engine.zoneunit.plan.unmanaged import unread
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork
-from libdnsapi.engine.zoneunit.snapshot import Hold, Item, Observation, ZoneSnapshot, earliest
+from libdnsapi.engine.zoneunit.snapshot import Item, Observation, RetryAfter, ZoneSnapshot, earliest
 from libdnsapi.engine.zoneunit.state import Restore, UnitState
 
 FIRST_PAUSE = timedelta(seconds=0.5)
@@ -125,7 +125,7 @@ def name_context(
     )
 
 
-def _denied(reading: Hold | None) -> ServiceError | None:
+def _denied(reading: RetryAfter | None) -> ServiceError | None:
     """Return the error if the credentials do not allow reading. It ends only when somebody grants the permission."""
     if reading is None or consequence(reading.error).reason != Reason.PROVIDER_ACCESS_DENIED:
         return None

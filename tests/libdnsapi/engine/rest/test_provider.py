@@ -19,8 +19,8 @@ from libdnsapi.engine.adapter import (
     ProviderZone,
     RecordKey,
     RecordSet,
+    Terms,
     Traits,
-    Words,
 )
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.dialect import ZoneFileDialect
@@ -39,7 +39,7 @@ METHODS = {RecordOperation.DELETE: "DELETE", RecordOperation.UPDATE: "PUT", Reco
 
 
 class ShopDialect(ZoneFileDialect):
-    words = Words(provider="Shop", zone="zone", event="Shop")
+    words = Terms(provider="Shop", zone="zone", event="Shop")
     traits = Traits(guard=Guard.PRESENCE, grants_zones=True)
 
     def record_set_data(self, record_set: RecordSet) -> dict:

@@ -6,7 +6,7 @@ import pytest
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.zoneunit import reconciler
-from libdnsapi.engine.zoneunit.plan import program
+from libdnsapi.engine.zoneunit.plan import planner
 from libdnsapi.engine.zoneunit.plan.actions import Plan
 from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot
 
@@ -14,8 +14,8 @@ from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot
 @pytest.fixture(autouse=True)
 def plans_are_those_made_from_all_names(monkeypatch: pytest.MonkeyPatch) -> None:
     def checked(snapshot: ZoneSnapshot, observation: Observation) -> Plan:
-        plan = program.make_plan(snapshot, observation)
-        assert plan == program.make_plan(_without_short_cuts(snapshot), replace(observation, fresh=None))
+        plan = planner.make_plan(snapshot, observation)
+        assert plan == planner.make_plan(_without_short_cuts(snapshot), replace(observation, fresh=None))
         return plan
 
     monkeypatch.setattr(reconciler, "make_plan", checked)

@@ -20,7 +20,14 @@ from libdnsapi.engine.zoneunit.plan.records import RecordPlan
 from libdnsapi.engine.zoneunit.plan.sending import allowance, send, submit
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork
 from libdnsapi.engine.zoneunit.polling import pause_after
-from libdnsapi.engine.zoneunit.snapshot import Fact, Item, ItemFacts, Observation, ZoneSnapshot, ZoneUnitSettings
+from libdnsapi.engine.zoneunit.snapshot import (
+    ConditionValue,
+    Item,
+    ItemFacts,
+    Observation,
+    ZoneSnapshot,
+    ZoneUnitSettings,
+)
 from libdnsapi.engine.zoneunit.state import Stage, UnitState
 from libdnsapi.testing.clock import FakeClock
 from route53_controller.aws.metrics import AwsMetrics
@@ -31,7 +38,7 @@ from tests.libdnsapi.engine.zoneunit.world import unit_document
 
 SETTINGS = ZoneUnitSettings(ROUTE53_CONTROLLER, ROUTE53_PROVIDER)
 UNIT = ZoneUnit.model_validate(unit_document())
-FACT = Fact("True", "Programmed", "", 1)
+FACT = ConditionValue("True", "Programmed", "", 1)
 LIMIT = 1200.0
 
 

@@ -7,16 +7,16 @@ import pytest
 from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan.actions import ZoneOutcome
 from libdnsapi.engine.zoneunit.plan.aggregate import aggregate
-from libdnsapi.engine.zoneunit.snapshot import Fact, Item, ItemFacts
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, ItemFacts
 from tests.libdnsapi.engine.zoneunit.plan.builders import item
 
-YES, NO = Fact("True", "Accepted", "", 1), Fact("False", "DeniedByPolicy", "no", 1)
-OPEN = Fact("Unknown", "Reconciling", "open", 1)
-DONE = Fact("True", "Programmed", "", 1)
-CONFLICT, FROZEN = Fact("False", "ProviderConflict", "taken", 1), Fact("False", "Frozen", "cold", 1)
+YES, NO = ConditionValue("True", "Accepted", "", 1), ConditionValue("False", "DeniedByPolicy", "no", 1)
+OPEN = ConditionValue("Unknown", "Reconciling", "open", 1)
+DONE = ConditionValue("True", "Programmed", "", 1)
+CONFLICT, FROZEN = ConditionValue("False", "ProviderConflict", "taken", 1), ConditionValue("False", "Frozen", "cold", 1)
 
 
-def told(name: str, programmed: Fact | None, accepted: Fact | None = YES, **more: object) -> Item:
+def told(name: str, programmed: ConditionValue | None, accepted: ConditionValue | None = YES, **more: object) -> Item:
     return replace(item(name, **more), facts=ItemFacts(1, accepted=accepted, programmed=programmed))
 
 
@@ -60,7 +60,7 @@ def told(name: str, programmed: Fact | None, accepted: Fact | None = YES, **more
     ],
 )
 def test_false_goes_before_unknown_and_the_zone_before_its_record_sets(
-    accepted: Fact, zone: Fact | None, items: list[Item], expected: tuple[str, str, str]
+    accepted: ConditionValue, zone: ConditionValue | None, items: list[Item], expected: tuple[str, str, str]
 ) -> None:
     found = aggregate(ZoneOutcome(accepted), zone, {each.key: each for each in items}, {}, 7)
     status, reason, message = expected

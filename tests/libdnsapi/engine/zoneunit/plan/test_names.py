@@ -12,7 +12,7 @@ from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan.names import NameContext
 from libdnsapi.engine.zoneunit.plan.outcomes import short_hash
 from libdnsapi.engine.zoneunit.plan.records import RecordPlan, decide_records
-from libdnsapi.engine.zoneunit.snapshot import Fact, Item, ItemFacts, Mark, Rejection
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, ItemFacts, Mark, Rejection
 from libdnsapi.engine.zoneunit.state import PendingChange
 from route53_controller.aws import wire
 from tests.libdnsapi.engine.zoneunit.plan.builders import DOMAIN, NOW, changes, context, item, record_set
@@ -127,7 +127,7 @@ def test_a_refused_content_is_not_sent_again_before_its_time() -> None:
 @pytest.mark.spec("R53-IB-004")
 def test_a_refusal_for_good_survives_the_process() -> None:
     wanted = item("www")
-    said = Fact("False", "ProviderInvalidRequest", "Route 53 refused this record set: no", 1)
+    said = ConditionValue("False", "ProviderInvalidRequest", "Route 53 refused this record set: no", 1)
     known = replace(wanted, generation=2, facts=ItemFacts(rejected=wanted.digest, programmed=said))
     plan = decided(known, given=context())
     assert actions(plan) == []
@@ -138,7 +138,7 @@ def test_a_refusal_for_good_survives_the_process() -> None:
 @pytest.mark.parametrize("reason", ["ProviderIdentityNotReady", "ProviderChangeDeferred"])
 def test_a_refusal_for_good_is_said_again_after_other_trouble(reason: str) -> None:
     wanted = item("www")
-    said = Fact("False", reason, "waiting for something that is over", 1)
+    said = ConditionValue("False", reason, "waiting for something that is over", 1)
     plan = decided(replace(wanted, facts=ItemFacts(rejected=wanted.digest, programmed=said)), given=context())
     assert actions(plan) == []
     told = plan.outcomes[wanted.key].programmed

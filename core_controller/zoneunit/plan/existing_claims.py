@@ -12,7 +12,7 @@ from core_controller.zoneunit.plan.decisions import (
 )
 from core_controller.zoneunit.plan.ownership import desired_item, leaving, name_conflict
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict, zone_refuses
-from core_controller.zoneunit.plan.retention import Fate, fate
+from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.plan.successors import replaced_by
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
@@ -80,8 +80,8 @@ def _decide_deleted(
     A record set that is retained keeps no mark: its item is removed, so the provider deletes nothing.
     """
     own = _own_places(facts)
-    wish = fate(name.snapshot, facts.claim) if own and not place.is_clean else Fate.GOES
-    if wish is Fate.STAYS:
+    wish = fate(name.snapshot, facts.claim) if own and not place.is_clean else DeletionDecision.GOES
+    if wish is DeletionDecision.STAYS:
         if not _is_at_rest(place):
             return ClaimDecision(facts, _fate_is_known(facts), place)
         for one in own:  # the finalizer goes in a later pass: an item without its claim would keep the name for ever

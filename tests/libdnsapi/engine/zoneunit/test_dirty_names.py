@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import RecordSet
-from libdnsapi.engine.zoneunit.attention import Attention, at_names
+from libdnsapi.engine.zoneunit.dirty_names import Attention, at_names
 from libdnsapi.engine.zoneunit.ledger import merge
 from libdnsapi.engine.zoneunit.plan.names import NameContext
 from libdnsapi.engine.zoneunit.plan.outcomes import outcome, programmed

@@ -4,11 +4,11 @@ from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 from typing import TYPE_CHECKING
 
-from kubectl_dns.answers import delegation
+from kubectl_dns.check.findings import Finding
 from kubectl_dns.claims import Document
+from kubectl_dns.dns_queries import delegation
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, RequestError
-from kubectl_dns.explanation import ExplanationResult, Step
-from kubectl_dns.findings import Finding
+from kubectl_dns.explain.explanation import ExplanationResult, Step
 
 if TYPE_CHECKING:
     from kubectl_dns.cluster import Cluster

@@ -35,7 +35,7 @@ from libdnsapi.engine.zoneunit.plan.provider_zone import (
 from libdnsapi.engine.zoneunit.plan.tags import work_on_tags
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork, override_live, paused, zone_notice
 from libdnsapi.engine.zoneunit.plan.zone_records import work_on_records
-from libdnsapi.engine.zoneunit.snapshot import Fact, Observation, ZoneSnapshot, earliest
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Observation, ZoneSnapshot, earliest
 from libdnsapi.engine.zoneunit.state import ZONE_CHANGE, PendingZoneChange, named
 
 
@@ -73,7 +73,7 @@ def _with_zone(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acc
 
 
 def _refused(
-    snapshot: ZoneSnapshot, observation: Observation, accepted: Fact, work: ZoneWork, refused: Refused
+    snapshot: ZoneSnapshot, observation: Observation, accepted: ConditionValue, work: ZoneWork, refused: Refused
 ) -> Plan:
     nothing_there = refused.vanished or not snapshot.state.zone_id
     work.items.update(unmanaged.without_zone(snapshot, refused.verdict, nothing_there=nothing_there))
@@ -84,7 +84,7 @@ def _refused(
 
 
 def _towards_zone(
-    snapshot: ZoneSnapshot, observation: Observation, accepted: Fact, work: ZoneWork, write: Write
+    snapshot: ZoneSnapshot, observation: Observation, accepted: ConditionValue, work: ZoneWork, write: Write
 ) -> Plan:
     """Plan the next step to get a zone. Record sets wait until the zone exists."""
     if observation.writing is not None or (paused(snapshot) and not isinstance(write, TakeZone)):
@@ -111,11 +111,11 @@ def _towards_zone(
     return assemble(snapshot, observation, outcome, work, again=not work.actions)
 
 
-def _held_up(snapshot: ZoneSnapshot, observation: Observation, accepted: Fact, work: ZoneWork) -> Plan:
+def _held_up(snapshot: ZoneSnapshot, observation: Observation, accepted: ConditionValue, work: ZoneWork) -> Plan:
     hold = observation.writing
     work.items.update(unmanaged.unread(snapshot, hold))
     if hold is not None:
-        programmed: Fact | None = zone_failed(snapshot, hold)
+        programmed: ConditionValue | None = zone_failed(snapshot, hold)
     else:
         message = f"The zone is paused: no {snapshot.dialect.words.zone} is created."
         programmed = zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
@@ -127,9 +127,9 @@ def _adopted(snapshot: ZoneSnapshot, zone: ProviderZone) -> Notice:
     return zone_notice(snapshot, "ExternalResourceAdopted", note, "Adopt")
 
 
-def _known_or_unknown(snapshot: ZoneSnapshot) -> Fact:
+def _known_or_unknown(snapshot: ZoneSnapshot) -> ConditionValue:
     message = f"The {snapshot.dialect.words.zone} is being looked up or created."
-    return Fact(ConditionStatus.UNKNOWN, Reason.RECONCILING, message, snapshot.zone_generation)
+    return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, message, snapshot.zone_generation)
 
 
 def _in_zone(
@@ -156,8 +156,12 @@ def _in_zone(
 
 
 def _zone_programmed(
-    snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, zone: ProviderZone, untagged: Fact | None
-) -> Fact | None:
+    snapshot: ZoneSnapshot,
+    observation: Observation,
+    work: ZoneWork,
+    zone: ProviderZone,
+    untagged: ConditionValue | None,
+) -> ConditionValue | None:
     if snapshot.unit.metadata.deleting:
         message = "Deletion waits until the RecordSets of this zone are deleted."
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
@@ -180,7 +184,7 @@ def _zone_programmed(
     return _cannot_store(snapshot, observation) or zone_programmed(snapshot, zone)
 
 
-def _cannot_store(snapshot: ZoneSnapshot, observation: Observation) -> Fact | None:
+def _cannot_store(snapshot: ZoneSnapshot, observation: Observation) -> ConditionValue | None:
     """Return Programmed=False if the provider fails to store a record set. Its operator must act, not the author."""
     for key, rejection in (observation.rejections or {}).items():
         item = snapshot.items.get(key)

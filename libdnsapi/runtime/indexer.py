@@ -7,8 +7,8 @@
 - A broken object does not stop the cache. If it does not fit its model, or if an indexer or digest fails, it is stored
   as unfit and reported.
 
-Subclasses decide what is stored: `Store` keeps the bytes, `Roster` a digest. Resource versions are compared as numbers,
-as KEP-5504 allows.
+Subclasses decide what is stored: `Store` keeps the bytes, `SummaryStore` a digest. Resource versions are compared as
+numbers, as KEP-5504 allows.
 """
 
 import sys
@@ -16,7 +16,7 @@ from abc import ABC, abstractmethod
 from collections import OrderedDict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import Generic, Protocol, TypeVar
+from typing import TYPE_CHECKING, Generic, Protocol, TypeVar
 
 from prometheus_client import Counter
 from pydantic import ValidationError
@@ -27,7 +27,7 @@ from libdnsapi.runtime.clock import in_batches
 from libdnsapi.runtime.errors import frames
 from libdnsapi.runtime.postings import Postings, Values, compact_values
 from libdnsapi.runtime.rest import RawObject
-from libdnsapi.runtime.unfit import UnfitReports
+from libdnsapi.runtime.undecodable import UnfitReports
 
 TOMBSTONES = 4096
 
@@ -68,7 +68,7 @@ Its name, namespace and resource version must stay.
 """
 
 
-class Shelf(ABC, Generic[T, E, C]):
+class Indexer(ABC, Generic[T, E, C]):
     """Objects of one kind (T) by key, with indexes. Use it from one event loop.
 
     Subclasses choose the type of the entries (E) and of the reported changes (C).
@@ -347,3 +347,7 @@ def _is_last(document: JsonObject) -> bool:
         return False
     grace = metadata.get("deletionGracePeriodSeconds")
     return bool(metadata.get("deletionTimestamp")) and not metadata.get("finalizers") and not grace
+
+
+if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time
+    Shelf = Indexer

@@ -1,18 +1,18 @@
 """A cache that stores only a digest of each object: the few fields that a given function returns.
 
-Versions, indexes and listeners work as in `shelf`. Whole objects are not stored, so there is no `get` and no `raw`, and
-changes contain digests. An object needs about 300 bytes, plus its digest and index values.
+Versions, indexes and listeners work as in `indexer`. Whole objects are not stored, so there is no `get` and no `raw`,
+and changes contain digests. An object needs about 300 bytes, plus its digest and index values.
 """
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Generic, TypeVar
+from typing import TYPE_CHECKING, Generic, TypeVar
 
 from prometheus_client import Counter
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.runtime.errors import UndecodableError
-from libdnsapi.runtime.shelf import Entry, Indexers, Shelf, Trim
+from libdnsapi.runtime.indexer import Entry, Indexer, Indexers, Trim
 
 T = TypeVar("T", bound=KubernetesObject)
 D = TypeVar("D")
@@ -48,7 +48,7 @@ class DigestEntry(Entry, Generic[D]):
         self.digest = digest
 
 
-class Roster(Shelf[T, DigestEntry[D], News[D]], Generic[T, D]):
+class SummaryStore(Indexer[T, DigestEntry[D], News[D]], Generic[T, D]):
     """Digests (D) of objects of one kind (T) by key, with indexes. Use it from one event loop."""
 
     def __init__(
@@ -86,3 +86,7 @@ class Roster(Shelf[T, DigestEntry[D], News[D]], Generic[T, D]):
     ) -> News[D]:
         del new
         return News(key, None if before is None else before.digest, None if after is None else after.digest)
+
+
+if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time
+    Roster = SummaryStore

@@ -17,8 +17,8 @@ from tests.webhook.objects import (
     zone,
     zone_unit,
 )
-from webhook.entries import BY_PATH, ENTRIES, AdmissionEntry
 from webhook.review import Review
+from webhook.routes import BY_PATH, ENTRIES, AdmissionEntry
 from webhook.validators.snapshot import Snapshot
 
 VALIDATE = "/validate-dns-appthrust-io-v1alpha1"

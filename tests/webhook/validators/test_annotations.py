@@ -14,7 +14,7 @@ from tests.webhook.objects import (
     zone,
     zone_class,
 )
-from webhook.entries import BY_PATH, ENTRIES
+from webhook.routes import BY_PATH, ENTRIES
 from webhook.validators.snapshot import Snapshot
 
 PAUSED = "dns.appthrust.io/paused"

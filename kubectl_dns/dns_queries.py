@@ -14,7 +14,7 @@ from dns.rdata import Rdata
 from dns.rdtypes.txtbase import TXTBase
 
 from kubectl_dns.claims import ClaimedRecord, Document
-from kubectl_dns.explanation import ExplanationResult, Step
+from kubectl_dns.explain.explanation import ExplanationResult, Step
 
 SECONDS = 2.0
 """How long one server has to answer."""

@@ -1,4 +1,4 @@
-"""A roster answers and tells what a store does, as far as digests can, whatever comes and in whichever order."""
+"""A summary store answers and tells what a store does, as far as digests can, whatever comes and in whichever order."""
 
 import asyncio
 from collections.abc import Sequence
@@ -12,10 +12,10 @@ from hypothesis import strategies as st
 
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey
 from libdnsapi.runtime.errors import UndecodableError
+from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.rest import RawObject, fields, raw_object
-from libdnsapi.runtime.roster import News, Roster
-from libdnsapi.runtime.shelf import Indexers
 from libdnsapi.runtime.store import Change, Store
+from libdnsapi.runtime.summary_store import News, SummaryStore
 
 KEY = ObjectKey("ns", "a")
 NAMES = ("a", "b", "c")
@@ -61,7 +61,7 @@ class Step:
     states: Sequence[State]
     version: int
 
-    def befall(self, cache: Store[Widget] | Roster[Widget, Digest]) -> bool | None:
+    def befall(self, cache: Store[Widget] | SummaryStore[Widget, Digest]) -> bool | None:
         first = self.states[0]
         match self.kind:
             case "update":
@@ -101,13 +101,15 @@ class Pair:
     """The same in full and as digests, with what both told."""
 
     store: Store[Widget] = field(default_factory=lambda: Store(Widget, indexers=INDEXERS))
-    roster: Roster[Widget, Digest] = field(default_factory=lambda: Roster(Widget, digest, indexers=INDEXERS))
+    summaries: SummaryStore[Widget, Digest] = field(
+        default_factory=lambda: SummaryStore(Widget, digest, indexers=INDEXERS)
+    )
     changes: list[tuple[ObjectKey, Digest | None, Digest | None]] = field(default_factory=list)
     news: list[News[Digest]] = field(default_factory=list)
 
     def __post_init__(self) -> None:
         self.store.add_listener(self._note)
-        self.roster.add_listener(self.news.append)
+        self.summaries.add_listener(self.news.append)
 
     def _note(self, change: Change[Widget]) -> None:
         old, new = (None if each is None else digest(change.key, each) for each in (change.old, change.new))
@@ -115,20 +117,20 @@ class Pair:
 
     def agree(self) -> None:
         """Fail where the two answer differently."""
-        assert sorted(self.roster.keys()) == sorted(self.store.keys())
-        assert len(self.roster) == len(self.store)
+        assert sorted(self.summaries.keys()) == sorted(self.store.keys())
+        assert len(self.summaries) == len(self.store)
         for name in NAMES:
             key = ObjectKey("ns", name)
-            assert (key in self.roster) == (key in self.store)
-            assert self.roster.version(key) == self.store.version(key)
-            assert read(self.roster, key) == read(self.store, key)
+            assert (key in self.summaries) == (key in self.store)
+            assert self.summaries.version(key) == self.store.version(key)
+            assert read(self.summaries, key) == read(self.store, key)
         for index in INDEXES:
             found = self._indexed(index)
-            assert sorted(self.roster.index_values(index)) == sorted(self.store.index_values(index)) == sorted(found)
+            assert sorted(self.summaries.index_values(index)) == sorted(self.store.index_values(index)) == sorted(found)
             for value in (*ZONES, "0", "1", "2"):
                 keys = sorted(found.get(value, ()))
-                assert self.roster.by_index(index, value) == self.store.by_index(index, value) == keys
-                assert self.roster.count(index, value) == self.store.count(index, value) == len(keys)
+                assert self.summaries.by_index(index, value) == self.store.by_index(index, value) == keys
+                assert self.summaries.count(index, value) == self.store.count(index, value) == len(keys)
 
     def _indexed(self, index: str) -> dict[str, set[ObjectKey]]:
         """Return what an index should say of what the store shows."""
@@ -140,9 +142,9 @@ class Pair:
         return found
 
 
-def read(cache: Store[Widget] | Roster[Widget, Digest], key: ObjectKey) -> Digest | str | None:
+def read(cache: Store[Widget] | SummaryStore[Widget, Digest], key: ObjectKey) -> Digest | str | None:
     try:
-        if isinstance(cache, Roster):
+        if isinstance(cache, SummaryStore):
             return cache.digest(key)
         found = cache.get(key)
         return None if found is None else digest(key, found)
@@ -151,10 +153,10 @@ def read(cache: Store[Widget] | Roster[Widget, Digest], key: ObjectKey) -> Diges
 
 
 @given(st.lists(STEPS, max_size=20))
-def test_a_roster_answers_and_tells_as_a_store_does(steps: list[Step]) -> None:
+def test_a_summary_store_answers_and_tells_as_a_store_does(steps: list[Step]) -> None:
     pair = Pair()
     for step in steps:
-        assert step.befall(pair.roster) == step.befall(pair.store)
+        assert step.befall(pair.summaries) == step.befall(pair.store)
         pair.agree()
     assert [(each.key, each.after) for each in pair.news] == [(key, after) for key, _, after in pair.changes]
     told: dict[ObjectKey, Digest | None] = {}
@@ -162,50 +164,50 @@ def test_a_roster_answers_and_tells_as_a_store_does(steps: list[Step]) -> None:
         assert news.before == told.get(news.key)
         assert old in (None, news.before)
         told[news.key] = news.after
-    shown = {key for key in pair.roster.keys() if isinstance(read(pair.roster, key), tuple)}  # noqa: SIM118
+    shown = {key for key in pair.summaries.keys() if isinstance(read(pair.summaries, key), tuple)}  # noqa: SIM118
     assert shown <= {key for key, after in told.items() if after is not None}
 
 
 def test_an_index_lets_go_of_values_whose_object_is_not_kept() -> None:
-    roster = Roster(Widget, lambda _, widget: widget.size, indexers=INDEXERS)
-    roster.update(State("a", 1, zones=("x", "y")).seen)
-    roster.update(State("b", 2, zones=("x",)).seen)
-    roster.update(State("a", 3, zones=("y", "z")).seen)
-    assert roster.by_index("zone", "x") == [ObjectKey("ns", "b")]
-    roster.remove(ObjectKey("ns", "b"), 4)
-    assert sorted(roster.index_values("zone")) == ["y", "z"]
-    roster.update(State("a", 5, size="many").seen)
-    assert roster.index_values("zone") == []
+    summaries = SummaryStore(Widget, lambda _, widget: widget.size, indexers=INDEXERS)
+    summaries.update(State("a", 1, zones=("x", "y")).seen)
+    summaries.update(State("b", 2, zones=("x",)).seen)
+    summaries.update(State("a", 3, zones=("y", "z")).seen)
+    assert summaries.by_index("zone", "x") == [ObjectKey("ns", "b")]
+    summaries.remove(ObjectKey("ns", "b"), 4)
+    assert sorted(summaries.index_values("zone")) == ["y", "z"]
+    summaries.update(State("a", 5, size="many").seen)
+    assert summaries.index_values("zone") == []
 
 
 def test_a_state_that_fits_no_model_is_an_error_and_what_was_told_before_it_stays_told() -> None:
     pair = Pair()
-    pair.roster.update(State("a", 1, size=1).seen)
-    pair.roster.update(State("a", 2, size="many").seen)
+    pair.summaries.update(State("a", 1, size=1).seen)
+    pair.summaries.update(State("a", 2, size="many").seen)
     with pytest.raises(UndecodableError):
-        pair.roster.digest(KEY)
-    pair.roster.update(State("a", 3, size=3).seen)
+        pair.summaries.digest(KEY)
+    pair.summaries.update(State("a", 3, size=3).seen)
     first, last = (KEY, 1, ()), (KEY, 3, ())
     assert [(each.before, each.after) for each in pair.news] == [(None, first), (first, last)]
-    assert pair.roster.digest(KEY) == last
+    assert pair.summaries.digest(KEY) == last
 
 
 def test_an_object_that_never_fitted_goes_with_nothing_on_either_side() -> None:
     pair = Pair()
-    pair.roster.update(State("a", 1, size="many").seen)
+    pair.summaries.update(State("a", 1, size="many").seen)
     assert pair.news == []
-    assert KEY in pair.roster
-    assert pair.roster.remove(KEY, 2)
+    assert KEY in pair.summaries
+    assert pair.summaries.remove(KEY, 2)
     assert pair.news == [News(KEY, None, None)]
 
 
 def test_nothing_of_an_object_is_kept_beside_its_digest() -> None:
-    roster = Roster(Widget, lambda _, widget: widget.size)
-    roster.update(State("a", 1, size=7, zones=("x",)).seen)
-    assert roster.size_bytes() == 0
-    assert not hasattr(roster, "get")
-    assert not hasattr(roster, "raw")
-    assert roster.digest(KEY) == 7
+    summaries = SummaryStore(Widget, lambda _, widget: widget.size)
+    summaries.update(State("a", 1, size=7, zones=("x",)).seen)
+    assert summaries.size_bytes() == 0
+    assert not hasattr(summaries, "get")
+    assert not hasattr(summaries, "raw")
+    assert summaries.digest(KEY) == 7
 
 
 def drop_size(document: JsonObject) -> None:
@@ -213,16 +215,16 @@ def drop_size(document: JsonObject) -> None:
 
 
 def test_a_field_that_is_trimmed_cannot_make_an_object_unfit() -> None:
-    roster = Roster(Widget, lambda _, widget: widget.zones, trim=drop_size)
-    roster.update(State("a", 1, size="many", zones=("x",)).seen)
-    assert roster.digest(KEY) == ("x",)
+    summaries = SummaryStore(Widget, lambda _, widget: widget.zones, trim=drop_size)
+    summaries.update(State("a", 1, size="many", zones=("x",)).seen)
+    assert summaries.digest(KEY) == ("x",)
 
 
 def test_all_digests_of_an_object_share_one_key() -> None:
     pair = Pair()
-    pair.roster.update(State("a", 1, size=1).seen)
-    pair.roster.update(State("a", 2, size=2).seen)
+    pair.summaries.update(State("a", 1, size=1).seen)
+    pair.summaries.update(State("a", 2, size=2).seen)
     first, second = (each.after for each in pair.news)
     assert first is not None
     assert second is not None
-    assert first[0] is second[0] is pair.roster.keys()[0]
+    assert first[0] is second[0] is pair.summaries.keys()[0]

@@ -2,7 +2,7 @@
 
 import orjson
 
-from core_controller.zoneunit.snapshot import Room
+from core_controller.zoneunit.snapshot import ObjectUsage
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
@@ -15,9 +15,9 @@ class Rooms:
 
     def __init__(self) -> None:
         """Start empty."""
-        self._units: dict[ObjectKey, dict[LedgerRef, Room]] = {}
+        self._units: dict[ObjectKey, dict[LedgerRef, ObjectUsage]] = {}
 
-    def of(self, unit: ObjectKey) -> tuple[Room, ...]:
+    def of(self, unit: ObjectKey) -> tuple[ObjectUsage, ...]:
         """Return a unit's rooms, the ZoneUnit first, slices by name."""
         rooms = self._units.get(unit, {})
         return tuple(rooms[ref] for ref in sorted(rooms, key=lambda ref: (ref.is_slice, ref.key)))
@@ -45,7 +45,7 @@ class Rooms:
         if known is not None:
             self._set(known.unit_key, ref, _room(ref, change))
 
-    def _set(self, unit: ObjectKey, ref: LedgerRef, room: Room | None) -> None:
+    def _set(self, unit: ObjectKey, ref: LedgerRef, room: ObjectUsage | None) -> None:
         rooms = self._units.setdefault(unit, {})
         if room is not None:
             rooms[ref] = room
@@ -55,7 +55,7 @@ class Rooms:
             del self._units[unit]
 
 
-def _room(ref: LedgerRef, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> Room | None:
+def _room(ref: LedgerRef, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> ObjectUsage | None:
     """Return how full a ledger object is, None if it is gone."""
     ledger = change.new
     if ledger is None or change.after is None:
@@ -63,7 +63,7 @@ def _room(ref: LedgerRef, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> R
     items = {item.key for item in ledger.spec.record_sets}
     entries = items | {status.key for status in ledger.status.record_sets}
     meta = ledger.metadata
-    return Room(
+    return ObjectUsage(
         ref,
         len(items),
         len(entries),

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from kubectl_dns import claims
 from kubectl_dns.claims import Document
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, RequestError
-from kubectl_dns.explanation import ExplanationResult
+from kubectl_dns.explain.explanation import ExplanationResult
 from libdnsapi.api.names import API_VERSION, ROUTE53_GROUP, VERSION
 from libdnsapi.api.states import CONDITIONS, State, summarise
 

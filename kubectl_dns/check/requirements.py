@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from kubectl_dns.check.findings import Finding
 from kubectl_dns.errors import FORBIDDEN, RequestError
-from kubectl_dns.explanation import ExplanationResult
-from kubectl_dns.findings import Finding
+from kubectl_dns.explain.explanation import ExplanationResult
 
 if TYPE_CHECKING:
     from kubectl_dns.cluster import Cluster

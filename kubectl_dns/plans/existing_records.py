@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
-from kubectl_dns import answers
+from kubectl_dns import dns_queries
 from kubectl_dns.claims import ZoneKey
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict, record
 
@@ -28,7 +28,7 @@ def _noted(
     _, after = record(change, domains)
     if not named or after is None or change.place[0] not in domains or "adoption" in (change.after or {}):
         return change
-    answer = answers.ask(named[0], after)
+    answer = dns_queries.ask(named[0], after)
     if not answer.values:
         return change
     told = (

@@ -35,8 +35,8 @@ from webhook.validators import (
     zoneunit,
     zoneunitslice,
 )
+from webhook.validators.annotations import preview_annotations
 from webhook.validators.identity import IdentityRules
-from webhook.validators.markings import preview_annotations
 from webhook.validators.rfc2136identity import identity_account, pipeline_account, warn_of_move
 from webhook.validators.snapshot import Snapshot
 

@@ -12,10 +12,10 @@ from structlog.testing import capture_logs
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType
 from libdnsapi.runtime.clock import BATCH
 from libdnsapi.runtime.errors import UndecodableError
-from libdnsapi.runtime.informer import UNFIT_SHOWN, Informer, RosterInformer
+from libdnsapi.runtime.informer import UNFIT_SHOWN, Informer, SummaryInformer
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.runtime.reflector import Pace
-from libdnsapi.runtime.unfit import UNFIT_LOGGED
+from libdnsapi.runtime.undecodable import UNFIT_LOGGED
 from libdnsapi.testing.clock import FakeClock, settle
 from libdnsapi.testing.kubernetes import FakeKubernetes
 
@@ -23,7 +23,7 @@ WIDGETS = ResourceType("example.org", "v1", "Widget", "widgets")
 GOOD, BAD = ObjectKey("ns", "good"), ObjectKey("ns", "bad")
 PACE = Pace(random=lambda: 0.0)
 SECRET = "hunter2"  # noqa: S105 — what must be in no log
-Cache = Informer["Widget"] | RosterInformer["Widget", int]
+Cache = Informer["Widget"] | SummaryInformer["Widget", int]
 
 
 class Widget(KubernetesObject):
@@ -82,7 +82,7 @@ def indexed(server: FakeKubernetes, metrics: Metrics) -> Cache:
 
 
 def digested(server: FakeKubernetes, metrics: Metrics) -> Cache:
-    return RosterInformer(server, WIDGETS, Widget, digest, clock=FakeClock(), pace=PACE, metrics=metrics)
+    return SummaryInformer(server, WIDGETS, Widget, digest, clock=FakeClock(), pace=PACE, metrics=metrics)
 
 
 @pytest.mark.parametrize("size", [13, 14])

@@ -7,10 +7,10 @@ import time
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
+from kubectl_dns.check.findings import Finding
 from kubectl_dns.claims import Document
 from kubectl_dns.errors import FORBIDDEN, RequestError
-from kubectl_dns.explanation import ExplanationResult
-from kubectl_dns.findings import Finding
+from kubectl_dns.explain.explanation import ExplanationResult
 from libdnsapi import __version__
 from libdnsapi.api.names import GROUP
 

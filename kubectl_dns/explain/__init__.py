@@ -1,0 +1,1 @@
+"""What `kubectl dns explain` says about a name."""
