@@ -1,8 +1,8 @@
 """Decides which RecordSet owns a name: the present owner, otherwise the oldest RecordSet that asks for it.
 
-Two RecordSets conflict only at the same owner name: if they have the same type, if one is a CNAME, or if a rule of the
-Provider forbids the pair. The decision therefore needs only the RecordSets of one name, however large the zone is. Core
-decides with these functions, and admission predicts the result with them.
+Two RecordSets conflict only at the same owner name: if they are the same record set, if one is a CNAME, or if a rule of
+the Provider forbids the pair. The decision therefore needs only the RecordSets of one name, however large the zone is.
+Core decides with these functions, and admission predicts the result with them.
 """
 
 from collections.abc import Callable, Iterable
@@ -12,6 +12,7 @@ from typing import Generic, Protocol, TypeVar
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.dns._record_set_key import RecordSetKey
 
 
 class NameClaim(Protocol):
@@ -71,10 +72,11 @@ def conflict(claim: NameClaim, owners: Iterable[C], rules: PairRules) -> NameCon
     An owner that is being deleted does not block a successor in its own namespace. The provider then replaces one
     record set by the other in a single change.
     """
+    wanted = _record_set_key(claim)
     for owner in owners:
         if owner.leaving and owner.key.namespace == claim.key.namespace:
             continue
-        if owner.type is claim.type or _cname_excludes(claim, owner, rules):
+        if _record_set_key(owner) == wanted or _cname_excludes(claim, owner, rules):
             return NameConflict(owner)
         if problem := rules.problem(claim, owner):
             return NameConflict(owner, problem)
@@ -90,8 +92,9 @@ def displaced(claims: Iterable[C], rules: PairRules, is_published: Callable[[C],
     kept: list[C] = []
     found: list[C] = []
     for claim in claims:
+        wanted = _record_set_key(claim)
         gives_way = any(
-            other.type is claim.type or (not is_published(claim) and _cname_excludes(claim, other, rules))
+            _record_set_key(other) == wanted or (not is_published(claim) and _cname_excludes(claim, other, rules))
             for other in kept
         )
         (found if gives_way else kept).append(claim)
@@ -106,5 +109,9 @@ def waits_for_successor(successor: ObjectKey) -> str:
     )
 
 
+def _record_set_key(claim: NameClaim) -> RecordSetKey:
+    return RecordSetKey(claim.type)
+
+
 def _cname_excludes(one: NameClaim, other: NameClaim, rules: PairRules) -> bool:
-    return RecordType.CNAME in {one.type, other.type} and not rules.coexist(one, other)
+    return _record_set_key(one).cname_excludes(_record_set_key(other)) and not rules.coexist(one, other)
