@@ -101,6 +101,12 @@
   old: if item.desired is None or
   new: if item.adopts or item.desired is None or
   provider: route53
+- rule: A stored change spares no adoption its read
+  story: test_a_change_of_an_earlier_record_set_with_the_same_name_spares_no_adoption_its_read
+  function: engine.stale_reads:doubtful_claims
+  old: ' or (item.adopts and item.name in records)'
+  new: ''
+  provider: no-promises
 - rule: Programmed needs equal content
   function: engine.plan.names:_is_settled
   old: ' or not context.dialect.matches(desired, record_sets[0])'
@@ -177,7 +183,7 @@
   new: None if True
   provider: route53
 - rule: A RecordSet keeps its finalizer until its record is gone
-  function: core.plan.holders:_decide_deleted
+  function: core.plan.existing_claims:_decide_deleted
   old: is_whole and place.is_clean
   new: is_whole
   provider: cloudflare
@@ -204,7 +210,7 @@
   new: 'if True:'
   provider: route53
 - rule: A name has one owner
-  function: core.plan.newcomers:decide_newcomer
+  function: core.plan.new_claims:decide_newcomer
   old: 'if lost is None:'
   new: 'if True:'
   provider: rfc2136

@@ -323,3 +323,13 @@ def test_a_change_of_an_earlier_record_set_with_the_same_name_spares_no_adoption
         s.tenants.adopt("dns", "shop", "CNAME")
         s.time.wait(60)
         assert status(s, "dns/shop-cname").startswith("Programmed")
+
+
+@pytest.mark.parametrize("provider", ["route53", "cloudflare"])
+def test_a_zone_is_not_deleted_with_a_record_that_came_after_the_last_comparison(provider: str) -> None:
+    with Simulation(provider, deletes_zones=True) as s:
+        s.time.wait(90)
+        s.stranger.write("put", "shop", "A")
+        s.owner.delete_zone(with_ledger=False)
+        s.time.wait(90)
+        assert len(answers(s, "shop")) == 1

@@ -47,6 +47,9 @@ class Ownership:
     def shown_at(self, time: float) -> Records:
         return next(shown for read_at, shown in reversed(self._reads) if read_at <= time)
 
+    def was_read(self, since: float, until: float) -> bool:
+        return any(since <= read_at <= until for read_at, _ in self._reads)
+
     def ours_at(self, key: Key) -> list[Record]:
         return [record for record in at(self.records, key) if record.id in self.ours]
 

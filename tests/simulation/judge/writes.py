@@ -59,9 +59,12 @@ class KeyWrite:
             yield "One owner", f"{self.key} was written while the Zone was paused"
 
     def _strangers_are_safe(self) -> Iterator[Finding]:
-        unprotected = self.provider.dialect.traits.guard is Guard.NONE
+        sent_at = self.write.sent_at
+        # A provider that deletes a zone with its records leaves us only one precaution: to look right before.
+        has_looked = self.write.deletes_zone and self.ownership.was_read(sent_at - PREPARATION, sent_at)
+        unprotected = has_looked or self.provider.dialect.traits.guard is Guard.NONE
         for record in self.removed:
-            came_after_the_read = self.ownership.shown_at(self.write.sent_at).get(record.id) != record
+            came_after_the_read = self.ownership.shown_at(sent_at).get(record.id) != record
             if record.id not in self.ownership.writable and not (unprotected and came_after_the_read):
                 yield "Strangers are safe", f"a stranger's record was changed or deleted: {record}"
 

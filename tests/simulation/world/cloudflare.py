@@ -42,7 +42,7 @@ class SimulatedCloudflare:
             case "CreateZone":
                 return await zone.tell(self._create)
             case "DeleteZone":
-                return await zone.tell(partial(self._delete, request.zone))
+                return await zone.tell(partial(self._delete, request.zone, zone.now))
             case "ListRecords":
                 return await zone.ask(partial(self._list, request.zone, name))
         written = [_key(body) for part in ("patches", "posts") for body in request.body.get(part, ())]
@@ -62,10 +62,10 @@ class SimulatedCloudflare:
         self._zone.create()
         return self._shown(self._zone.id)
 
-    def _delete(self, zone_id: str) -> dict[str, object]:
+    def _delete(self, zone_id: str, sent_at: float) -> dict[str, object]:
         """Delete the zone with everything in it."""
         shown = self._shown(zone_id)
-        self._zone.delete()
+        self._zone.delete(sent_at)
         return shown
 
     def _list(self, zone_id: str, name: str | None) -> list[dict[str, object]]:

@@ -47,6 +47,7 @@ class Write:
     after: Records
     creates: frozenset[Key] = frozenset()
     """The record sets that the call tried to create or edit."""
+    deletes_zone: bool = False
 
 
 class Log(Protocol):
@@ -89,21 +90,21 @@ class Zone:
         self.log.zone_created()
         self.id, self.token = self.new_id(), token
 
-    def delete(self) -> None:
+    def delete(self, sent_at: float | None = None) -> None:
         """Delete the zone with all its records."""
-        self.store(Write(True, self._now, self.records, {}))
+        self.store(Write(True, self.now if sent_at is None else sent_at, self.records, {}, deletes_zone=True))
         self.id, self._lag = "", (0, {}, 0)
         self.log.zone_deleted()
 
     def lag(self, seconds: float) -> None:
         """Have reads show the present state for a while, whatever is written."""
         if not self.lags:
-            self._lag = self._now + seconds, self.records, self.version
+            self._lag = self.now + seconds, self.records, self.version
             self.network.out_of_order(seconds)
 
     @property
     def lags(self) -> bool:
-        return self._now < self._lag[0]
+        return self.now < self._lag[0]
 
     @property
     def visible(self) -> Records:
@@ -114,7 +115,7 @@ class Zone:
         return self._lag[2] if self.lags else self.version
 
     def is_refused(self, name: str) -> bool:
-        return self._now < self.refuses.get(name, 0)
+        return self.now < self.refuses.get(name, 0)
 
     def obstacle(self, records: Records, key: Key) -> Record | None:
         """Return a record whose type excludes a record set."""
@@ -143,7 +144,7 @@ class Zone:
         self, edit: Callable[[Records], T], deletes: Sequence[Key], creates: Sequence[Key], *, atomic: bool = True
     ) -> T:
         """Make a call that edits a copy of the records. If `edit` raises, an atomic call changes nothing."""
-        sent = Write(True, self._now, {}, {}, frozenset(creates))
+        sent = Write(True, self.now, {}, {}, frozenset(creates))
         self.last_written = (*creates, *deletes, self.last_written)[0]
 
         def act() -> T:
@@ -160,7 +161,7 @@ class Zone:
         return await self.tell(act)
 
     @property
-    def _now(self) -> float:
+    def now(self) -> float:
         return self.network.clock.monotonic()
 
 
