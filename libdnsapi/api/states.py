@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
+from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.reasons import Reason
 
@@ -59,9 +60,7 @@ CONDITIONS: Mapping[str, Sequence[str]] = {
     "Zone": (ConditionType.ACCEPTED, ConditionType.PROGRAMMED),
     "RecordSet": (ConditionType.ACCEPTED, ConditionType.PROGRAMMED),
     "ZoneClass": (ConditionType.ACCEPTED,),
-    "Route53Identity": (ConditionType.ACCEPTED, ConditionType.READY),
-    "CloudflareIdentity": (ConditionType.ACCEPTED, ConditionType.READY),
-    "Rfc2136Identity": (ConditionType.ACCEPTED, ConditionType.READY),
+    **{row.identity_kind: (ConditionType.ACCEPTED, ConditionType.READY) for row in BUILT_IN},
     "DNSProvider": (ConditionType.READY,),
     "ClusterDNSProvider": (ConditionType.READY,),
 }

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from difflib import get_close_matches
 
 from libdnsapi.api import names
+from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
     HOSTNAME_ANNOTATION,
@@ -17,7 +18,7 @@ from libdnsapi.api.externaldns.names import (
     SOURCES_GROUP,
 )
 
-PREFIXES = (f"{names.GROUP}/", f"{names.ROUTE53_GROUP}/", f"{names.RFC2136_GROUP}/", f"{SOURCES_GROUP}/")
+PREFIXES = (f"{names.GROUP}/", *(f"{row.group}/" for row in BUILT_IN), f"{SOURCES_GROUP}/")
 SHOWN = 64
 """The maximum length of a value that a warning quotes."""
 _BOOLEAN = ("true", "false")

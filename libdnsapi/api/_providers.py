@@ -1,0 +1,85 @@
+"""The built-in providers, one row for each. CRDs, charts, rights, alerts and webhook entries are derived from it.
+
+The rows are plain data and this module imports no models, so that command line tools start quickly. Where a cluster is
+at hand, ask its Provider objects instead: they include the providers of other projects.
+"""
+
+from dataclasses import dataclass
+
+from libdnsapi.api.names import GROUP, VERSION
+
+
+@dataclass(frozen=True, slots=True)
+class Right:
+    """A rule of a ClusterRole."""
+
+    group: str
+    resources: tuple[str, ...]
+    verbs: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class ProviderRow:
+    """The facts about one provider that code outside of its folder needs."""
+
+    name: str
+    """The component's name, in lower-case letters and digits. Chart, image, extra and metrics are named after it."""
+    title: str
+    """The name for people."""
+    identity_kind: str
+    pipeline_type: str = ""
+    """The `spec.type` of a DNSProvider that uses only this provider's Zones. Empty: only `dns-api` reaches them."""
+    extra_rights: tuple[Right, ...] = ()
+    """What its controller needs in addition to the rights of every provider's controller."""
+    domain: str = GROUP
+    """The domain that its API group is below."""
+    parent_folder: str = "providers"
+    """The folder of the repository that holds its package."""
+
+    @property
+    def group(self) -> str:
+        """The API group of its identities. This is also the name of its Provider object."""
+        return f"{self.name}.{self.domain}"
+
+    @property
+    def api_version(self) -> str:
+        """The `apiVersion` of its identities."""
+        return f"{self.group}/{VERSION}"
+
+    @property
+    def identity_plural(self) -> str:
+        """The resource name of its identities, such as route53identities."""
+        singular = self.identity_kind.lower()
+        return f"{singular[:-1]}ies" if singular.endswith("y") else f"{singular}s"
+
+    @property
+    def controller_name(self) -> str:
+        """The default `controllerName` of its ZoneClasses."""
+        return f"{self.group}/controller"
+
+    @property
+    def process(self) -> str:
+        """The name of its lease, image and script, such as dnsapi-route53."""
+        return f"dnsapi-{self.name}"
+
+    @property
+    def package(self) -> str:
+        """The Python package of its controller."""
+        return f"{self.name}_controller"
+
+    @property
+    def folder(self) -> str:
+        """The path of that package in the repository."""
+        return f"{self.parent_folder}/{self.package}" if self.parent_folder else self.package
+
+    @property
+    def alert_prefix(self) -> str:
+        """The start of the names of its alerts, such as DnsapiRoute53."""
+        return f"Dnsapi{self.name.capitalize()}"
+
+
+BUILT_IN = (
+    ProviderRow("route53", "Route 53", "Route53Identity", pipeline_type="aws", parent_folder=""),
+    ProviderRow("cloudflare", "Cloudflare", "CloudflareIdentity", pipeline_type="cloudflare"),
+    ProviderRow("rfc2136", "DNS servers", "Rfc2136Identity", pipeline_type="rfc2136"),
+)
