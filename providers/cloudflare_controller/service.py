@@ -128,7 +128,7 @@ class CloudflareService(RestService):
 
     async def delete_zone(self, zone_id: str) -> str:
         """Delete a zone that has no records any more; raises ZONE_NOT_EMPTY, for Cloudflare would delete them too."""
-        if False:
+        if await self._list(zone_id, Priority.USER):
             raise ServiceError(Failure.ZONE_NOT_EMPTY, "the zone still holds records that are not managed here")
         request = ApiRequest("DeleteZone", "DELETE", f"/zones/{zone_id}", zone=zone_id)
         await call(self.api, request, msgspec.Raw)
