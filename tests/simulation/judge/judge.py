@@ -86,7 +86,7 @@ class Judge:
         """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
         in_time = write.ours and self.objects.now - write.sent_at <= LONGEST_CALL
         parts = (KeyWrite(write, key, self.objects, self.ownership, self._provider) for key in changed_keys(write))
-        ours = [part for part in parts if not part.outlived_its_claim] if in_time else []
+        ours = [part for part in parts if in_time and not (part.outlived_its_claim or part.came_after_the_last_list)]
         guarded = not (self._deletes_zones and self.objects.zone_deleted_at < inf)
         for part in ours:
             self._found(part.findings(guarded=guarded))

@@ -39,6 +39,16 @@ class KeyWrite:
         return not is_of_another and any(old.retains_since < inf for old in gone)
 
     @property
+    def came_after_the_last_list(self) -> bool:
+        """True if a stranger's record set goes with the zone, and the list right before the call did not show it."""
+        sent_at, ownership = self.write.sent_at, self.ownership
+        if not self.write.deletes_zone or not ownership.was_read(sent_at - PREPARATION, sent_at):
+            return False
+        return not any(
+            record.id in ownership.shown_at(sent_at) or record.id in ownership.ours for record in self.removed
+        )
+
+    @property
     def is_unconfirmed_deletion(self) -> bool:
         """True if a published record goes for good, and nobody confirmed that."""
         asking = [claim for claim in self.owners if claim.may_be_deleted and claim.was_programmed]
@@ -59,12 +69,9 @@ class KeyWrite:
             yield "One owner", f"{self.key} was written while the Zone was paused"
 
     def _strangers_are_safe(self) -> Iterator[Finding]:
-        sent_at = self.write.sent_at
-        # A provider that deletes a zone with its records leaves us only one precaution: to look right before.
-        has_looked = self.write.deletes_zone and self.ownership.was_read(sent_at - PREPARATION, sent_at)
-        unprotected = has_looked or self.provider.dialect.traits.guard is Guard.NONE
+        unprotected = self.provider.dialect.traits.guard is Guard.NONE
         for record in self.removed:
-            came_after_the_read = self.ownership.shown_at(sent_at).get(record.id) != record
+            came_after_the_read = self.ownership.shown_at(self.write.sent_at).get(record.id) != record
             if record.id not in self.ownership.writable and not (unprotected and came_after_the_read):
                 yield "Strangers are safe", f"a stranger's record was changed or deleted: {record}"
 
