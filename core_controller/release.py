@@ -9,13 +9,10 @@ import os
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Annotated, TypeVar
+from typing import TypeVar
 
-import typer
+import click
 from pydantic import ValidationError
-from rich.console import Console
-from rich.table import Table
-from rich.text import Text
 
 from libdnsapi.api.cloudflare.identity import CLOUDFLARE_IDENTITIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
@@ -195,27 +192,33 @@ async def _ledgers(client: Kubernetes, namespace: str) -> tuple[list[RawObject],
     return units, await listed(client, ZONE_UNIT_SLICES, namespace, metadata_only=False)
 
 
-def command(
-    namespace: Annotated[str, typer.Option(help="The namespace to release.")] = "",
-    all_namespaces: Annotated[bool, typer.Option(help="Release every namespace.")] = False,
-    yes: Annotated[bool, typer.Option(help="Do not ask before releasing.")] = False,
-    kubeconfig: Annotated[
-        str, typer.Option(envvar="KUBECONFIG", help="Path of a kubeconfig file; without one, as kubectl.")
-    ] = "",
-) -> None:
+@click.command
+@click.option("--namespace", default="", help="The namespace to release.")
+@click.option("--all-namespaces/--no-all-namespaces", help="Release every namespace.")
+@click.option("--yes/--no-yes", help="Do not ask before releasing.")
+@click.option(
+    "--kubeconfig",
+    default="",
+    envvar="KUBECONFIG",
+    show_envvar=True,
+    help="Path of a kubeconfig file. Default: the one that kubectl uses.",
+)
+def command(*, namespace: str, all_namespaces: bool, yes: bool, kubeconfig: str) -> None:
     """Remove the finalizers of dnsapi from all its objects in a namespace, when no controller runs.
 
     Nothing at the DNS provider is touched: zones and records stay there, and nobody owns them any more.
     """
     if bool(namespace) == all_namespaces:
-        raise typer.BadParameter("give either --namespace or --all-namespaces")
-    console = Console(markup=False)  # what stands in brackets in a message is no style
+        raise click.BadParameter("give either --namespace or --all-namespaces")
     try:
         path = kubeconfig or usual_kubeconfig(Path.home(), os.environ)
-        raise typer.Exit(asyncio.run(_run(console, namespace, path, ask=not yes)))
+        status = asyncio.run(_run(namespace, path, ask=not yes))
     except DnsapiError as error:
-        Console(markup=False, stderr=True).print(f"error: {describe(error)}", style="red", soft_wrap=True)
-        raise typer.Exit(1) from error
+        click.secho(f"error: {printable(describe(error))}", fg=None if os.environ.get("NO_COLOR") else "red", err=True)
+        status = 1
+    except KeyboardInterrupt:  # click would exit with 1, which means "failed"
+        status = 130
+    raise click.exceptions.Exit(status)
 
 
 def usual_kubeconfig(home: Path, environment: Mapping[str, str]) -> str:
@@ -224,42 +227,40 @@ def usual_kubeconfig(home: Path, environment: Mapping[str, str]) -> str:
     return str(path) if "KUBERNETES_SERVICE_HOST" not in environment and path.is_file() else ""
 
 
-async def _run(console: Console, namespace: str, kubeconfig: str, *, ask: bool) -> int:
+async def _run(namespace: str, kubeconfig: str, *, ask: bool) -> int:
     connection = await connect(kubeconfig)
-    console.print(f"Cluster: {connection.endpoint.url}")
+    click.echo(f"Cluster: {connection.endpoint.url}")
     client = KubernetesClient(connection, field_manager="dnsapi-release")
     try:
         held, left = await survey(client, namespace)
-        console.print(table_of(left))
+        click.echo(table_of(left))
         if not held:
-            console.print("Nothing is held by dnsapi here.")
+            click.echo("Nothing is held by dnsapi here.")
             return 0
-        if ask and not typer.confirm(f"Remove our finalizers from {len(held)} objects?"):
+        if ask and not click.confirm(f"Remove our finalizers from {len(held)} objects?"):
             return 2
-        console.print(f"Released {await release(client, held)} objects.")
+        click.echo(f"Released {await release(client, held)} objects.")
         return 0
     finally:
         await client.close()
 
 
-def table_of(left: Sequence[Remainder]) -> Table:
-    """Return what stays as a table that shortens nothing."""
-    table = Table(title="What stays at the provider", title_justify="left")
-    for title in ("ZONE", "DOMAIN", "AT THE PROVIDER", "RECORD SETS"):
-        table.add_column(title, overflow="fold")  # in a narrow window too, nobody can look after a shortened id
+def table_of(left: Sequence[Remainder]) -> str:
+    """Return what stays as a table. No cell is cut or folded, so that an id can be copied."""
+    rows = [["ZONE", "DOMAIN", "AT THE PROVIDER", "RECORD SETS"]]
     for each in left:
         data = ", ".join(f"{name}={value}" for name, value in each.data.items())
         cells = (str(each.unit), each.domain, data or "nothing known", str(each.record_sets))
-        table.add_row(*(Text(printable(cell)) for cell in cells))
-    return table
+        rows.append([printable(cell) for cell in cells])
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    lines = ("   ".join(map(str.ljust, row, widths)).rstrip() for row in rows)
+    return "\n".join(("What stays at the provider", *lines))
 
 
 def main(arguments: Sequence[str]) -> int:
     """Run the command and return its exit status: 0 done, 1 failed, 2 refused or misused."""
-    application = typer.Typer(add_completion=False)
-    application.command()(command)
     try:
-        application(args=list(arguments), prog_name=f"{called_as('python -m core_controller')} release")
+        command.main(list(arguments), prog_name=f"{called_as('python -m core_controller')} release")
     except SystemExit as end:
         return end.code if isinstance(end.code, int) else 1
     return 0

@@ -1,10 +1,13 @@
 """The release command: what it says, what it lets go of, and what it leaves alone."""
 
 import io
+import subprocess
+import sys
 from pathlib import Path
+from types import SimpleNamespace
+from unittest.mock import AsyncMock
 
 import pytest
-from rich.console import Console
 
 from core_controller import release
 from libdnsapi.api.dns.recordset import RECORD_SETS
@@ -178,29 +181,61 @@ def test_a_namespace_or_all_of_them_must_be_named(arguments: list[str], capsys: 
     assert "either --namespace or --all-namespaces" in capsys.readouterr().err
 
 
+@pytest.fixture
+def connected(api: FakeKubernetes, monkeypatch: pytest.MonkeyPatch) -> FakeKubernetes:
+    """Let the command talk to the API server in memory."""
+    connection = SimpleNamespace(endpoint=SimpleNamespace(url="https://cluster.example"))
+    monkeypatch.setattr(release, "connect", AsyncMock(return_value=connection))
+    monkeypatch.setattr(release, "KubernetesClient", lambda *_, **__: api)
+    monkeypatch.setattr(api, "close", AsyncMock(), raising=False)
+    return api
+
+
+@pytest.mark.parametrize(
+    ("flags", "typed", "status"),
+    [(["--yes"], "", 0), ([], "y\n", 0), ([], "\n", 2), (["--no-yes", "--no-all-namespaces"], "n\n", 2), ([], "", 1)],
+)
+def test_finalizers_are_removed_only_after_a_yes(
+    connected: FakeKubernetes, monkeypatch: pytest.MonkeyPatch, flags: list[str], typed: str, status: int
+) -> None:
+    monkeypatch.setattr(sys, "stdin", io.StringIO(typed))
+
+    assert release.main(["--namespace", "team", *flags]) == status
+    assert (finalizers(connected, "team") == {FOREIGN}) is (status == 0)
+
+
+def test_an_interrupt_ends_it_with_130(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(release, "connect", AsyncMock(side_effect=KeyboardInterrupt))
+
+    assert release.main(["--all-namespaces"]) == 130
+
+
+def test_it_needs_neither_typer_nor_rich() -> None:
+    code = "import sys; sys.modules.update(typer=None, rich=None); from core_controller.__main__ import run; run()"
+    done = subprocess.run([sys.executable, "-c", code, "release", "--help"], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python
+
+    assert "--all-namespaces" in done.stdout
+
+
 def test_an_unreadable_kubeconfig_is_an_error_in_words(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert release.main(["--namespace", "team", "--kubeconfig", str(tmp_path / "none")]) == 1
     assert "error:" in capsys.readouterr().err
 
 
-def test_what_stays_is_told_in_full_in_a_narrow_window() -> None:
-    console = Console(width=60, file=io.StringIO())
+def test_what_stays_is_told_in_full_in_a_narrow_window(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("COLUMNS", "60")
     left = [
         release.Remainder(ObjectKey("platform", "a" * 30), "long.name.example.com", {"hostedZoneID": "Z" + "0" * 30}, 7)
     ]
-    console.print(release.table_of(left))
-    assert isinstance(console.file, io.StringIO)
-    told = console.file.getvalue()
-    assert "\u2026" not in told
-    assert told.count("0") == 30
+    _, head, row = release.table_of(left).splitlines()
+    assert row.split() == [f"platform/{'a' * 30}", "long.name.example.com", f"hostedZoneID=Z{'0' * 30}", "7"]
+    assert head.index("AT THE PROVIDER") == row.index("hostedZoneID")
 
 
 def test_what_a_provider_wrote_is_shown_as_it_is_and_moves_no_terminal() -> None:
-    console = Console(width=200, file=io.StringIO())
     data: JsonObject = {"note": "[/end] [bold]x[/bold] \x1b[2J"}
-    console.print(release.table_of([release.Remainder(ObjectKey("platform", "zone"), "example.com", data, 7)]))
-    assert isinstance(console.file, io.StringIO)
-    assert "note=[/end] [bold]x[/bold] \\x1b[2J" in console.file.getvalue()
+    table = release.table_of([release.Remainder(ObjectKey("platform", "zone"), "example.com", data, 7)])
+    assert "note=[/end] [bold]x[/bold] \\x1b[2J" in table
 
 
 def test_without_a_kubeconfig_the_usual_file_is_taken_but_never_in_a_pod(tmp_path: Path) -> None:
