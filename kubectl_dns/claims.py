@@ -1,12 +1,13 @@
 """Zones and RecordSets as people see them: full names, values in one line, owners and states."""
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from kubectl_dns.errors import FORBIDDEN, RequestError
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.states import CONDITIONS, Summary, summarise
+from libdnsapi.dns import _quoting, _rdata
 
 if TYPE_CHECKING:
     from kubectl_dns.cluster import Cluster
@@ -15,6 +16,7 @@ Document = dict[str, Any]
 ZoneKey = tuple[str, str]
 ALIAS = "ALIAS "
 """How the value of an alias begins."""
+_WRITER = _rdata.writer(string=_quoting.display, strings=_quoting.display)
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,8 +97,8 @@ def values(spec: Mapping[str, Any]) -> tuple[str, ...]:
     if isinstance(alias, dict) and "dnsName" in alias:
         return (f"{ALIAS}{str(alias['dnsName']).rstrip('.')}",)
     type_ = str(spec.get("type", ""))
-    body = spec.get(type_.lower())
-    return tuple(_WRITTEN[type_](body)) if body and type_ in _WRITTEN else ()
+    row, body = _rdata.TYPES.get(type_), spec.get(_rdata.body_field(type_))
+    return row.texts(body, _WRITER) if row and body else ()
 
 
 def key_of(obj: Document) -> ZoneKey:
@@ -145,27 +147,6 @@ def _full(name: str, domain: str | None, zone: ZoneKey) -> str:
     if domain is None:
         return f"{name}.[{'/'.join(zone)}]"
     return domain if name == "@" else f"{name}.{domain}"
-
-
-_WRITTEN: Mapping[str, Callable[[Mapping[str, Any]], Iterable[str]]] = {
-    "A": lambda body: _listed(body["addresses"]),
-    "AAAA": lambda body: _listed(body["addresses"]),
-    "NS": lambda body: _listed(body["nameServers"]),
-    "CNAME": lambda body: (body["target"],),
-    "TXT": lambda body: map(_quoted, _listed(body["values"])),
-    "MX": lambda body: (f"{one['preference']} {one['exchange']}" for one in body["records"]),
-    "CAA": lambda body: (f"{one['flags']} {one['tag']} {_quoted(one['value'])}" for one in body["records"]),
-}
-
-
-def _listed(found: str | Iterable[str]) -> Iterable[str]:
-    """Keep a text whole that a manifest has in place of a list."""
-    return (found,) if isinstance(found, str) else found
-
-
-def _quoted(text: str) -> str:
-    escaped = text.replace("\\", "\\\\").replace('"', '\\"')
-    return f'"{escaped}"'
 
 
 def _reference(key: ZoneKey) -> Document:

@@ -6,6 +6,7 @@ from typing import Any
 from kubectl_dns.claims import ClaimedRecord
 from kubectl_dns.exports import values
 from libdnsapi.api.printable import printable
+from libdnsapi.dns import _rdata
 
 HEAD = (
     "{domain}: the records of RecordSets, without what others hold in the zone.",
@@ -39,9 +40,8 @@ def octodns(records: Sequence[ClaimedRecord], domain: str) -> Iterator[str]:
             why = "an alias of the provider, left out" if one.alias else INVALID
             yield from (_comment("#", f"{one.name} {one.type} {value} ({why})") for value in one.values)
         else:
-            name, listed = one.name.removesuffix(domain).rstrip("."), _octodns(one)
-            content = {"value": listed[0]} if one.type == "CNAME" else {"values": listed}
-            zone.setdefault(name, []).append({"type": one.type, "ttl": one.ttl, **content})
+            name = one.name.removesuffix(domain).rstrip(".")
+            zone.setdefault(name, []).append({"type": one.type, "ttl": one.ttl, **_octodns(one)})
     yield yaml_output.text(zone, sort_keys=True, width=1000).rstrip()
 
 
@@ -67,13 +67,10 @@ def _octodns_text(text: str) -> str:
     return (f'"{text}"' if text.startswith('"') else text).replace(";", "\\;")
 
 
-def _octodns(one: ClaimedRecord) -> list[Any]:
-    if one.type == "TXT":
-        return [_octodns_text(values.plain(value)) for value in one.values]
-    if one.type == "MX":
-        pairs = (values.rdata("MX", value).split(" ", 1) for value in one.values)
-        return [{"preference": int(preference), "exchange": exchange} for preference, exchange in pairs]
-    if one.type == "CAA":
-        parts = map(values.authorisation, one.values)
-        return [{"flags": flags, "tag": tag, "value": value} for flags, tag, value in parts]
-    return [values.rdata(one.type, value) for value in one.values]
+def _octodns(one: ClaimedRecord) -> Mapping[str, Any]:
+    """Return the values of a record set. The members of a value have the same names in octoDNS as in a body."""
+    row = _rdata.TYPES[one.type]
+    listed = [values.parsed(one.type, text) for text in one.values]
+    if row.fields is _rdata.Field.STRINGS:
+        listed = [_octodns_text(str(text)) for text in listed]
+    return {"value": listed[0]} if row.single else {"values": listed}

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from kubectl_dns.imports.found import Found, Read, each, listed, quoted, record_set
+from kubectl_dns.imports.found import Found, Read, each, listed, record_set
 
 DEFAULT_TTL = 300
 
@@ -27,4 +27,4 @@ def _found(one: Mapping[str, Any]) -> Found:
     if not left and specific:
         left = f"it has options of a provider: {', '.join(sorted(specific))}"
     ttl, targets = one.get("recordTTL") or DEFAULT_TTL, listed(one.get("targets"), "targets")
-    return record_set(one["dnsName"], one["recordType"], targets, ttl=ttl, text=quoted, left=left)
+    return record_set(one["dnsName"], one["recordType"], targets, ttl=ttl, left=left)

@@ -11,6 +11,7 @@ from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import FORMATS, dnsendpoint, octodns, recordsets, route53, terraform
 from kubectl_dns.imports.documents import JSON, documents
 from kubectl_dns.imports.found import Read, canonical
+from libdnsapi.dns._rdata import TYPES
 
 _MARKS = (
     (codecs.BOM_UTF8, "utf-8"),
@@ -25,7 +26,7 @@ _QUOTED = re.compile(r'"(?>.*?"").*"')
 _TABLE = re.compile(r"[^\s,;:{]+([,;])[^,;]*\1")
 _ZONE_FILE = re.compile(
     r"^(?:\$(?:ORIGIN|TTL|GENERATE|INCLUDE)\b|[^\s:#]*[ \t]+(?:\d\w*[ \t]+)?(?:(?:IN|CH|HS)[ \t]+)?(?:\d\w*[ \t]+)?"
-    r"(?:SOA|A|AAAA|NS|MX|TXT|CNAME|CAA|SRV|PTR)[ \t]+\S)",
+    rf"(?:SOA|SRV|PTR|{'|'.join(TYPES)})[ \t]+\S)",
     re.MULTILINE | re.IGNORECASE,
 )
 

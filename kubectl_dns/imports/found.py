@@ -5,10 +5,10 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, TypeVar
 
-Body = dict[str, Any]
+from libdnsapi.dns import _quoting, _rdata
+from libdnsapi.dns._rdata import Body
+
 T = TypeVar("T")
-_TEXT = re.compile(r'"((?:[^"\\]|\\.)*+)"', re.DOTALL)
-_TEXTS = re.compile(rf"\s*+(?:{_TEXT.pattern}\s*+)++", re.DOTALL)
 LONGEST_NAME = 1024
 """No spelling of a name is longer. Converting a longer text to Punycode would take very long."""
 
@@ -90,56 +90,13 @@ def canonical(name: str) -> str:
         raise ValueError(name) from error
 
 
-def body(type_: str, values: Iterable[str], text: Callable[[str], str] = str) -> Body | None:
-    """Return the body of a record set from its values, written as in a zone file; `text` reads those of TXT and CAA.
+def body(type_: str, values: Iterable[str], text: Callable[[str], str]) -> Body | None:
+    """Return the body of a record set from its values, written as in a zone file; `text` reads the strings in them.
 
     None for a type that this API does not have. Raises ValueError for a value that cannot be read.
     """
-    make = _BODIES.get(type_)
-    return None if make is None else make(list(values), text)
-
-
-def quoted(value: str) -> str:
-    """Join quoted strings such as `"one" "two"` into one text. Return a text without quotes unchanged.
-
-    Raises ValueError if a quote is not closed, or if there is text between the strings.
-    """
-    if not value.lstrip().startswith('"'):
-        return value
-    if not _TEXTS.fullmatch(value):
-        raise ValueError(value)
-    return re.sub(r"\\(\d{3}|.)", _unescaped, "".join(_TEXT.findall(value)), flags=re.DOTALL)
-
-
-def _unescaped(found: re.Match[str]) -> str:
-    return chr(int(found[1])) if len(found[1]) > 1 else found[1]
-
-
-def _mail(value: str) -> Body:
-    preference, exchange = value.split()
-    return {"preference": int(preference), "exchange": canonical(exchange) or "."}
-
-
-def _authorisation(value: str, text: Callable[[str], str]) -> Body:
-    flags, tag, rest = value.strip().split(maxsplit=2)
-    return {"flags": int(flags), "tag": tag.lower(), "value": text(rest)}
-
-
-def _target(values: list[str]) -> str:
-    (target,) = values
-    return canonical(target)
-
-
-_BODIES: Mapping[str, Callable[[list[str], Callable[[str], str]], Body]] = {
-    "A": lambda values, _: {"addresses": values},
-    "AAAA": lambda values, _: {"addresses": values},
-    "CNAME": lambda values, _: {"target": _target(values)},
-    "NS": lambda values, _: {"nameServers": [canonical(value) for value in values]},
-    "TXT": lambda values, text: {"values": [text(value) for value in values]},
-    "MX": lambda values, _: {"records": [_mail(value) for value in values]},
-    "CAA": lambda values, text: {"records": [_authorisation(value, text) for value in values]},
-}
-TYPES = frozenset(_BODIES)
+    row, reader = _rdata.TYPES.get(type_), _rdata.reader(name=canonical, unquote=text)
+    return None if row is None else row.body(row.read(value, reader) for value in values)
 
 
 def record_set(  # noqa: PLR0913 — one keyword a field
@@ -148,7 +105,7 @@ def record_set(  # noqa: PLR0913 — one keyword a field
     values: Iterable[str],
     *,
     ttl: object,
-    text: Callable[[str], str] = quoted,
+    text: Callable[[str], str] = _quoting.from_zone,
     left: str = "",
     where: str = "",
 ) -> Found:

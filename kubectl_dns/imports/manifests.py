@@ -12,6 +12,7 @@ from kubectl_dns.output import count
 from kubectl_dns.validation import checked, new_value_problem
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.names import GROUP, VERSION
+from libdnsapi.dns._rdata import body_field
 from libdnsapi.dns.names import APEX, fqdn_problem, is_subdomain, target_name_problem
 
 OWNERSHIP = "heritage=external-dns"
@@ -87,7 +88,7 @@ def _spec(one: Found, target: ImportTarget) -> dict[str, Any]:
         "type": one.type,
         "name": _relative(one.name, target.domain),
         "ttl": one.ttl,
-        one.type.lower(): one.body,
+        body_field(one.type): one.body,
         "options": one.options,
         "adoption": {"enabled": True} if target.adopt else None,
     }

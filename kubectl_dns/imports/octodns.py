@@ -5,10 +5,14 @@ from functools import partial
 from typing import Any
 
 from kubectl_dns.errors import CommandError
-from kubectl_dns.imports.found import TYPES, FieldError, Found, Read, each, record_set
+from kubectl_dns.imports.found import FieldError, Found, Read, each, record_set
+from libdnsapi.dns._rdata import TYPES, Field
 
 DEFAULT_TTL = 3600
 """octoDNS's own, unless the provider is configured otherwise."""
+_OLD_NAMES = {"preference": "priority", "exchange": "value"}
+"""The members of a value have the same names in octoDNS as in a body. Older files have these."""
+_DEFAULTS = {"flags": 0}
 
 
 def read(document: Mapping[str, Any], domain: str) -> Read:
@@ -34,13 +38,11 @@ def _found(name: str, one: Mapping[str, Any]) -> Found:
 
 def _value(type_: str, value: object) -> str:
     """Write a value as a zone file has it."""
-    if isinstance(value, Mapping) and type_ == "MX":
-        preference = value["priority" if "priority" in value and "preference" not in value else "preference"]
-        exchange = value["value" if "value" in value and "exchange" not in value else "exchange"]
-        return f"{_single(preference)} {_single(exchange)}"
-    if isinstance(value, Mapping) and type_ == "CAA":
-        return " ".join(map(_single, (value.get("flags", 0), value["tag"], value["value"])))
-    return _single(value)
+    fields = TYPES[type_].fields
+    if isinstance(fields, Field) or not isinstance(value, Mapping):
+        return _single(value)
+    members = _DEFAULTS | {name: value[old] for name, old in _OLD_NAMES.items() if old in value} | dict(value)
+    return " ".join(map(_single, [members[name] for name in fields]))
 
 
 def _single(value: object) -> str:

@@ -6,6 +6,7 @@ from typing import Any
 from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.found import FieldError, Found, Read, each, seconds
 from libdnsapi.api.names import GROUP
+from libdnsapi.dns._rdata import body_field
 
 Document = Mapping[str, Any]
 KINDS = {"Zone", "RecordSet"}
@@ -44,5 +45,5 @@ def _found(one: Document, domain: str) -> Found:
         raise FieldError("a `spec.name` that is not a text: write numbers and words such as `no` in quotes")
     name = domain if spec["name"] == "@" else f"{spec['name']}.{domain}"
     own = {field: metadata[field] for field in METADATA if metadata.get(field)} if metadata.get("namespace") else None
-    body, options = spec.get(spec["type"].lower()), spec.get("options")
+    body, options = spec.get(body_field(spec["type"])), spec.get("options")
     return Found(name, spec["type"], seconds(spec.get("ttl")), body, options, metadata=own)

@@ -4,7 +4,8 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from kubectl_dns.imports.found import Found, Read, aliased, canonical, each, listed, quoted, record_set
+from kubectl_dns.imports.found import Found, Read, aliased, canonical, each, listed, record_set
+from libdnsapi.dns import _quoting
 
 _OCTAL = re.compile(r"\\([0-3][0-7]{2})")
 _REASONS = (
@@ -37,13 +38,13 @@ def _found(one: Mapping[str, Any]) -> Found:
     target = one.get("AliasTarget")
     if left or target is None:
         values = listed([record["Value"] for record in one.get("ResourceRecords", ())], "ResourceRecords")
-        return record_set(name, type_, values, ttl=one.get("TTL"), text=lambda text: quoted(_decimal(text)), left=left)
+        return record_set(name, type_, values, ttl=one.get("TTL"), text=_text, left=left)
     if type_ not in {"A", "AAAA"}:
         return record_set(name, type_, (), ttl=None, left="it is an alias of another type than A and AAAA")
     zone, evaluate = target["HostedZoneId"], target["EvaluateTargetHealth"]
     return aliased(name, type_, lambda: alias(target["DNSName"], zone, evaluate=evaluate))
 
 
-def _decimal(text: str) -> str:
-    """Write Route 53's octal escapes as the decimal ones of zone files."""
-    return _OCTAL.sub(lambda found: f"\\{int(found[1], 8):03}", text)
+def _text(text: str) -> str:
+    """Read strings as a zone file's, after writing Route 53's octal escapes as decimal ones."""
+    return _quoting.from_zone(_OCTAL.sub(lambda found: f"\\{int(found[1], 8):03}", text))

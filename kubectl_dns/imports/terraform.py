@@ -4,8 +4,9 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-from kubectl_dns.imports.found import FieldError, Found, Read, aliased, canonical, each, listed, quoted, record_set
+from kubectl_dns.imports.found import FieldError, Found, Read, aliased, canonical, each, listed, record_set
 from kubectl_dns.imports.route53 import alias, octal
+from libdnsapi.dns import _rdata
 
 _KEY = re.compile(r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]')
 _STEP = rf"[^\W\d][\w-]*(?:{_KEY.pattern})?"
@@ -40,8 +41,10 @@ def _found(resource: Mapping[str, Any]) -> Found:
         (target,) = targets
         zone, evaluate = target["zone_id"], target["evaluate_target_health"]
         return aliased(name, type_, lambda: alias(target["name"], zone, evaluate=evaluate), address)
-    texts = [f'"{value}"' if type_ == "TXT" else value for value in listed(values.get("records"), "records")]
-    return record_set(name, type_, texts, ttl=values.get("ttl"), text=quoted, left=left, where=address)
+    # Terraform leaves out the outer quotes of a value that consists of strings.
+    bare = type_ in _rdata.TYPES and _rdata.TYPES[type_].fields is _rdata.Field.STRINGS
+    texts = [f'"{value}"' if bare else value for value in listed(values.get("records"), "records")]
+    return record_set(name, type_, texts, ttl=values.get("ttl"), left=left, where=address)
 
 
 def removed(taken: Iterable[Found], left: Iterable[Found]) -> tuple[str, list[str]]:

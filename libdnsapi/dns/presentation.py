@@ -11,14 +11,14 @@ from dns.rdataclass import IN
 from dns.rdatatype import RdataType
 
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
+from libdnsapi.dns import _quoting, _rdata
 
 if TYPE_CHECKING:
     from dns.rdtypes.ANY.CAA import CAA
     from dns.rdtypes.ANY.TXT import TXT
 
 Spelling = Callable[[str], str]
-STRING_OCTETS = 255
-_ESCAPES = {octet: f"\\{octet:03}" for octet in (*range(0x20), *range(0x7F, 0x100))} | {0x22: '\\"', 0x5C: "\\\\"}
+STRING_OCTETS = _quoting.STRING_OCTETS
 
 
 def write(type_: RecordType, content: RecordContent) -> tuple[str, ...]:
@@ -28,44 +28,22 @@ def write(type_: RecordType, content: RecordContent) -> tuple[str, ...]:
 
 def spell(type_: RecordType, content: RecordContent, name: Spelling) -> tuple[str, ...]:
     """Return the values of a record set's body in its own order. `name` writes the names in them, except the root."""
-    return tuple(_WRITERS[type_](content, lambda text: text if text == "." else name(text)))
+    body = getattr(content, _rdata.body_field(type_))
+    return () if body is None else _rdata.TYPES[type_].texts(body.model_dump(by_alias=True), _writer(name))
 
 
-def _quoted(octets: bytes) -> str:
-    return f'"{octets.decode("latin-1").translate(_ESCAPES)}"'
+def _writer(name: Spelling | None = None) -> _rdata.Converters:
+    return _rdata.writer(string=_quoting.zone_string, strings=_quoting.zone_strings, name=name)
 
 
 def txt_text(value: str) -> str:
     """Return quoted strings with at most 255 octets each."""
-    octets = value.encode()
-    strings = (octets[start : start + STRING_OCTETS] for start in range(0, len(octets), STRING_OCTETS))
-    return " ".join(map(_quoted, strings))
+    return _rdata.TYPES[RecordType.TXT].write(value, _writer())
 
 
 def caa_text(flags: int, tag: str, value: str) -> str:
     """Return a CAA value."""
-    return f"{flags} {tag} {_quoted(value.encode())}"
-
-
-def _caa(content: RecordContent, _: Spelling) -> Iterable[str]:
-    return (caa_text(caa.flags, caa.tag, caa.value) for caa in (content.caa.records if content.caa else ()))
-
-
-def _mx(content: RecordContent, name: Spelling) -> Iterable[str]:
-    return (f"{mx.preference} {name(mx.exchange)}" for mx in (content.mx.records if content.mx else ()))
-
-
-_WRITERS: Mapping[RecordType, Callable[[RecordContent, Spelling], Iterable[str]]] = MappingProxyType(
-    {
-        RecordType.A: lambda content, _: content.a.addresses if content.a else (),
-        RecordType.AAAA: lambda content, _: content.aaaa.addresses if content.aaaa else (),
-        RecordType.TXT: lambda content, _: map(txt_text, content.txt.values) if content.txt else (),
-        RecordType.CNAME: lambda content, name: (name(content.cname.target),) if content.cname else (),
-        RecordType.MX: _mx,
-        RecordType.CAA: _caa,
-        RecordType.NS: lambda content, name: map(name, content.ns.name_servers) if content.ns else (),
-    }
-)
+    return _rdata.TYPES[RecordType.CAA].write({"flags": flags, "tag": tag, "value": value}, _writer())
 
 
 def meaning(type_: str, values: Iterable[str], own: Mapping[str, Spelling] | None = None) -> frozenset[str] | None:

@@ -13,7 +13,7 @@ from sources_controller.objects.endpoints import EndpointOptions, SourceEndpoint
 from sources_controller.pipelines.routing import ZonePlacement
 from sources_controller.records.aliases import AliasZone, alias_zone
 from sources_controller.records.contents import merge
-from sources_controller.records.texts import body_of, text_value
+from sources_controller.records.texts import body_of
 from tests.sources_controller.test_routing import pipeline, zone
 
 ELB = "lb-1.eu-west-1.elb.amazonaws.com"
@@ -116,13 +116,15 @@ ALIAS_TYPES = [
 ]
 
 
-@pytest.mark.parametrize(("said", "types"), ALIAS_TYPES)
+@pytest.mark.parametrize(("alias_values", "types"), ALIAS_TYPES)
 @pytest.mark.spec("SRC-EP-032")
-def test_an_alias_whose_type_is_said_is_of_that_type_alone(said: tuple[list[str], ...], types: set[str]) -> None:
+def test_an_alias_whose_type_is_said_is_of_that_type_alone(
+    alias_values: tuple[list[str], ...], types: set[str]
+) -> None:
     """An alias that is limited to A."""
     endpoints = [
         endpoint("CNAME", f"dualstack.{ELB}", alias=True, alias_types=frozenset(map(RecordType, given)))
-        for given in said
+        for given in alias_values
     ]
 
     assert set(merged(*endpoints)[0]) == types
@@ -243,7 +245,7 @@ def test_record_texts_become_bodies(type_: str, values: tuple[str, ...], body: d
 @pytest.mark.parametrize("length", [255, 256, 600])
 def test_a_long_text_stays_one_logical_string(length: int) -> None:
     """Cutting it is the provider's work."""
-    assert text_value("x" * length) == "x" * length
+    assert body_of(RecordType.TXT, ("x" * length,)) == {"values": ["x" * length]}
 
 
 @pytest.mark.parametrize(

@@ -2,8 +2,9 @@
 
 import pytest
 
+from libdnsapi.api.dns.bodies import RecordType
 from sources_controller.objects.endpoints import sort_targets
-from sources_controller.records.texts import text_value
+from sources_controller.records.texts import body_of
 from tests.sources_controller.services import ELB, endpoint, named, service
 from tests.sources_controller.world import (
     DNS_ENDPOINTS,
@@ -110,7 +111,7 @@ TEXTS = [
 @pytest.mark.spec("SRC-EP-040")
 def test_the_escapes_of_a_quoted_text_are_read_as_route_53_reads_them(text: str, value: str) -> None:
     """Digits that are left behind, as `303`, would be published as text."""
-    assert text_value(text) == value
+    assert body_of(RecordType.TXT, (text,)) == {"values": [value]}
 
 
 ITSELF = [
@@ -176,10 +177,10 @@ PICKED = [
 ]
 
 
-@pytest.mark.parametrize(("source", "records", "told"), PICKED)
+@pytest.mark.parametrize(("source", "records", "reasons"), PICKED)
 @pytest.mark.spec("SRC-EP-043")
 async def test_an_annotation_picks_where_the_names_of_a_route_come_from(
-    world: World, source: str, records: set[str], told: list[str]
+    world: World, source: str, records: set[str], reasons: list[str]
 ) -> None:
     world.put(GATEWAYS, gateway())
     annotations = {"gateway-hostname-source": source, "hostname": "b.example.com"}
@@ -187,7 +188,7 @@ async def test_an_annotation_picks_where_the_names_of_a_route_come_from(
     await world.start()
 
     assert set(world.records()) == records
-    assert [reason for _, reason in world.events() if reason != "RecordSetCreated"] == told
+    assert [reason for _, reason in world.events() if reason != "RecordSetCreated"] == reasons
 
 
 @pytest.mark.parametrize("source", ["annotation-only", "defined-hosts-only"])

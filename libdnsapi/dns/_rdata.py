@@ -1,0 +1,150 @@
+"""The text form of each record type (RFC 1035, section 5): one table that converts between bodies and texts. Pure.
+
+A body is plain JSON. This module imports neither pydantic nor dnspython, so that `kubectl dns` starts quickly. Formats
+differ in their escapes and in how they spell names; callers pass both to `reader` or `writer`.
+"""
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+from enum import StrEnum, auto
+from functools import partial
+from types import MappingProxyType
+from typing import Any
+
+ROOT = "."
+Body = dict[str, Any]
+Value = str | dict[str, Any]
+"""One record of a body: a text, or an object if the type has several fields."""
+
+
+class Field(StrEnum):
+    """The kinds of fields that records consist of."""
+
+    IPV4 = auto()
+    IPV6 = auto()
+    UINT8 = auto()
+    UINT16 = auto()
+    NAME = auto()
+    NAME_OR_ROOT = auto()
+    """A name, or "." for none."""
+    TAG = auto()
+    """Letters and digits. Case has no meaning."""
+    STRING = auto()
+    """One string of any length. It may contain spaces, so it is the last field."""
+    STRINGS = auto()
+    """A text that DNS sends as several short strings."""
+
+
+Converters = Mapping[Field, Callable[[Any], Any]]
+"""How one format reads, or writes, each kind of field. A kind that is absent stays as it is."""
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """The form of one type's body."""
+
+    key: str
+    """The member of the body that has the values."""
+    fields: Field | Mapping[str, Field]
+    """The one field of a value, or the members of a value in zone-file order."""
+    single: bool = False
+    """True if the body has one value in place of a list."""
+
+    def write(self, value: Any, converters: Converters) -> str:  # noqa: ANN401 — a value as a manifest has it
+        """Return the text of one value."""
+        if isinstance(self.fields, Field):
+            text: str = _converted(value, self.fields, converters)
+            return text
+        return " ".join([str(_converted(value[name], kind, converters)) for name, kind in self.fields.items()])
+
+    def read(self, text: str, converters: Converters, *, exact: bool = False) -> Value:
+        """Return the value of one text. Raises ValueError if the text does not have the type's form.
+
+        Any white space separates fields. With `exact`, one space does, and all other white space belongs to the fields.
+        """
+        if isinstance(self.fields, Field):
+            value: str = _converted(text, self.fields, converters)
+            return value
+        splits = len(self.fields) - 1 if exact or Field.STRING in self.fields.values() else -1
+        words = text.split(" ", splits) if exact else text.strip().split(None, splits)
+        pairs = zip(self.fields.items(), words, strict=True)
+        return {name: _converted(word, kind, converters) for (name, kind), word in pairs}
+
+    def texts(self, body: Mapping[str, Any], converters: Converters) -> tuple[str, ...]:
+        """Return the texts of a body in its own order. A text that a manifest has in place of a list is one value."""
+        values = body[self.key]
+        if self.single or (isinstance(values, str) and isinstance(self.fields, Field)):
+            values = (values,)
+        return tuple([self.write(value, converters) for value in values])
+
+    def body(self, values: Iterable[Value]) -> Body:
+        """Return the body with these values. Raises ValueError if it takes one value and there are more or none."""
+        if self.single:
+            (value,) = values
+            return {self.key: value}
+        return {self.key: list(values)}
+
+
+TYPES: Mapping[str, Row] = MappingProxyType(
+    {
+        "A": Row("addresses", Field.IPV4),
+        "AAAA": Row("addresses", Field.IPV6),
+        "TXT": Row("values", Field.STRINGS),
+        "CNAME": Row("target", Field.NAME, single=True),
+        "MX": Row("records", {"preference": Field.UINT16, "exchange": Field.NAME_OR_ROOT}),
+        "CAA": Row("records", {"flags": Field.UINT8, "tag": Field.TAG, "value": Field.STRING}),
+        "NS": Row("nameServers", Field.NAME),
+    }
+)
+
+
+def body_field(type_: str) -> str:
+    """Return the field of a RecordSet's spec that has the body of a type."""
+    return type_.lower()
+
+
+def writer(
+    *, string: Callable[[str], str], strings: Callable[[str], str], name: Callable[[str], str] | None = None
+) -> Converters:
+    """Return the converters that write a format. `name` spells all names except the root."""
+    quoting = {Field.STRING: string, Field.STRINGS: strings}
+    if name is None:
+        return quoting
+
+    def spell(text: str) -> str:
+        return text if text == ROOT else name(text)
+
+    return {**quoting, Field.NAME: spell, Field.NAME_OR_ROOT: spell}
+
+
+def reader(*, name: Callable[[str], str], unquote: Callable[[str], str], strict: bool = False) -> Converters:
+    """Return the converters that read a format. `name` may return "" for the root.
+
+    With `strict`, a number has no sign and no more digits than its largest value, and a tag is ASCII.
+    """
+    return {
+        Field.UINT8: partial(_number, digits=3) if strict else int,
+        Field.UINT16: partial(_number, digits=5) if strict else int,
+        Field.NAME: name,
+        Field.NAME_OR_ROOT: lambda text: name(text) or ROOT,
+        Field.TAG: _tag if strict else str.lower,
+        Field.STRING: unquote,
+        Field.STRINGS: unquote,
+    }
+
+
+def _converted(value: Any, kind: Field, converters: Converters) -> Any:  # noqa: ANN401 — depends on the kind
+    convert = converters.get(kind)
+    return value if convert is None else convert(value)
+
+
+def _number(text: str, digits: int) -> int:
+    if not text.isdecimal() or len(text) > digits:
+        raise ValueError(text)
+    return int(text)
+
+
+def _tag(text: str) -> str:
+    if not (text.isascii() and text.isalnum()):
+        raise ValueError(text)
+    return text.lower()
