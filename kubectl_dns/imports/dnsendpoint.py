@@ -1,9 +1,10 @@
-"""ExternalDNS's DNSEndpoint objects."""
+"""ExternalDNS's DNSEndpoint objects. Their texts mean what the sources controller publishes for them."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from kubectl_dns.imports.found import Found, Read, each, listed, record_set
+from libdnsapi.dns import _quoting
 
 DEFAULT_TTL = 300
 
@@ -26,5 +27,5 @@ def _found(one: Mapping[str, Any]) -> Found:
     left = "it has a routing policy" if one.get("setIdentifier") else ""
     if not left and specific:
         left = f"it has options of a provider: {', '.join(sorted(specific))}"
-    ttl, targets = one.get("recordTTL") or DEFAULT_TTL, listed(one.get("targets"), "targets")
-    return record_set(one["dnsName"], one["recordType"], targets, ttl=ttl, left=left)
+    ttl, targets = one.get("recordTTL") or DEFAULT_TTL, map(str.strip, listed(one.get("targets"), "targets"))
+    return record_set(one["dnsName"], one["recordType"], targets, ttl=ttl, text=_quoting.from_endpoint, left=left)
