@@ -69,8 +69,7 @@ def _octodns_text(text: str) -> str:
 
 def _octodns(one: ClaimedRecord) -> Mapping[str, Any]:
     """Return the values of a record set. The members of a value have the same names in octoDNS as in a body."""
-    row = _rdata.TYPES[one.type]
     listed = [values.parsed(one.type, text) for text in one.values]
-    if row.fields is _rdata.Field.STRINGS:
+    if _rdata.is_text(one.type):
         listed = [_octodns_text(str(text)) for text in listed]
-    return {"value": listed[0]} if row.single else {"values": listed}
+    return {"value": listed[0]} if _rdata.TYPES[one.type].single else {"values": listed}

@@ -16,6 +16,7 @@ from dns.rdtypes.txtbase import TXTBase
 from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import generated
 from kubectl_dns.imports.found import Found, Read, record_set
+from libdnsapi.dns._rdata import is_text
 
 ORIGIN = re.compile(r"^[ \t]*\$ORIGIN\s+(\S+)", re.MULTILINE | re.IGNORECASE)
 SOA = re.compile(r"^(\S++)\s++(?:\S++\s++){0,2}SOA\s", re.MULTILINE | re.IGNORECASE)
@@ -68,7 +69,7 @@ def read(text: str, domain: str) -> Read:
         reader.read()
     except (dns.exception.DNSException, ValueError) as error:
         raise CommandError(f"the zone file cannot be read, {str(error).replace('line:', 'line ', 1)}") from error
-    return Read("BIND", [_found(key, held, records.ttls[key]) for key, held in records.sets.items()], zone)
+    return Read("BIND", [_found(key, rdatas, records.ttls[key]) for key, rdatas in records.sets.items()], zone)
 
 
 def _own_domain(text: str) -> str:
@@ -80,9 +81,9 @@ def _own_domain(text: str) -> str:
     return ""
 
 
-def _found(key: Key, held: Iterable[Rdata], ttl: int) -> Found:
+def _found(key: Key, rdatas: Iterable[Rdata], ttl: int) -> Found:
     name, type_ = key[0].to_text(omit_final_dot=True), dns.rdatatype.to_text(key[1])
-    if type_ == "TXT":
-        values = [b"".join(one.strings).decode("latin-1") for one in held if isinstance(one, TXTBase)]
+    if is_text(type_):
+        values = [b"".join(one.strings).decode("latin-1") for one in rdatas if isinstance(one, TXTBase)]
         return record_set(name, type_, values, ttl=ttl, text=str)
-    return record_set(name, type_, [one.to_text() for one in held], ttl=ttl)
+    return record_set(name, type_, [one.to_text() for one in rdatas], ttl=ttl)

@@ -6,7 +6,7 @@ from typing import Any
 
 from kubectl_dns.imports.found import FieldError, Found, Read, aliased, canonical, each, listed, record_set
 from kubectl_dns.imports.route53 import alias, octal
-from libdnsapi.dns import _rdata
+from libdnsapi.dns._rdata import is_text
 
 _KEY = re.compile(r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]')
 _STEP = rf"[^\W\d][\w-]*(?:{_KEY.pattern})?"
@@ -41,9 +41,8 @@ def _found(resource: Mapping[str, Any]) -> Found:
         (target,) = targets
         zone, evaluate = target["zone_id"], target["evaluate_target_health"]
         return aliased(name, type_, lambda: alias(target["name"], zone, evaluate=evaluate), address)
-    # Terraform leaves out the outer quotes of a value that consists of strings.
-    bare = type_ in _rdata.TYPES and _rdata.TYPES[type_].fields is _rdata.Field.STRINGS
-    texts = [f'"{value}"' if bare else value for value in listed(values.get("records"), "records")]
+    records = listed(values.get("records"), "records")
+    texts = [f'"{text}"' for text in records] if is_text(type_) else records  # Terraform omits the outer quotes
     return record_set(name, type_, texts, ttl=values.get("ttl"), left=left, where=address)
 
 

@@ -103,6 +103,11 @@ def body_field(type_: str) -> str:
     return type_.lower()
 
 
+def is_text(type_: str) -> bool:
+    """Return True if the values of a type are plain texts. Most formats have a rule of their own for those."""
+    return type_ in TYPES and TYPES[type_].fields is Field.STRINGS
+
+
 def writer(
     *, string: Callable[[str], str], strings: Callable[[str], str], name: Callable[[str], str] | None = None
 ) -> Converters:
