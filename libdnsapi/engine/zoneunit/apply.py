@@ -26,7 +26,7 @@ from libdnsapi.engine.zoneunit.plan.actions import (
 from libdnsapi.engine.zoneunit.plan.sending import answer_can_wait
 from libdnsapi.engine.zoneunit.plan.work import zone_condition, zone_notice
 from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot
-from libdnsapi.engine.zoneunit.state import ANSWERED, ZONE_CHANGE, PendingChange, PendingZoneChange, UnitState, named
+from libdnsapi.engine.zoneunit.state import ANSWERED, PendingChange, PendingZoneChange, UnitState, named
 from libdnsapi.engine.zoneunit.submission import Submission
 from libdnsapi.engine.zoneunit.writes import LedgerWriter
 from libdnsapi.runtime.backoff import Random
@@ -81,7 +81,7 @@ class Applier:
         Return True if the status was written.
         """
         wrote = not _can_wait(snapshot, plan) and await self._write_status(snapshot, plan)
-        _forget(snapshot, plan.status.state, memory)
+        memory.state_stored(plan.status.state, snapshot.items)
         state, notices = await self._act(snapshot, plan, plan.status.state, memory, service)
         self._post(snapshot, (*plan.notices, *notices))
         if state != plan.status.state:
@@ -133,7 +133,7 @@ class Applier:
             error = ServiceError(Failure.LEDGER_FULL, "the ZoneUnit is too large to note the change in")
             memory.writing.note(error, snapshot.now, snapshot.settings)
             return
-        _forget(snapshot, held.state, memory)
+        memory.state_stored(held.state, snapshot.items)
         sent, written = await asyncio.gather(
             self._act(snapshot, plan, plan.status.state, memory, service),
             self._writer.write_slices(snapshot, plan.status),
@@ -148,7 +148,7 @@ class Applier:
             await self._writer.write_unit(snapshot, _beside(plan.status, state, over))
             raise written
         if memory.unplanned and answer_can_wait(held.state, state):
-            memory.unsaved = held.state, state
+            memory.answer_deferred(held.state, state)
         else:
             await self._writer.write_unit(snapshot, replace(plan.status, state=state))
 
@@ -215,21 +215,13 @@ class Applier:
         try:
             created = await service.create_zone(action.domain, action.reference)
         except ServiceError as error:
-            memory.same_name = None
-            if consequence(error).maybe_applied:
-                memory.tried_at = snapshot.now
-            if error.failure is Failure.ZONE_TOKEN_USED:
-                memory.burned.setdefault(action.reference, snapshot.now)
-            else:
-                memory.writing.note(error, snapshot.now, snapshot.settings)
+            memory.creation_failed(action.reference, error, snapshot.now, snapshot.settings)
             # A refusal can mean that an earlier call without an answer has just created the zone.
             is_open = (
                 memory.tried_at is not None and snapshot.now <= memory.tried_at + snapshot.settings.unconfirmed_wait
             )
             return state if is_open else _without_reservation(state, error), []
-        memory.writing.clear()
         memory.take_created(created.zone, snapshot, self._random)
-        memory.ask_at = snapshot.now + snapshot.settings.change_poll_first
         change = PendingZoneChange(id=created.change_id or ANSWERED, operation="CREATE", submitted_at=snapshot.now)
         after = state.model_copy(update={"zone_id": created.zone.id, "pending_zone_change": change})
         return after, [_submitted(snapshot, change, f"{created.zone.id} for {action.domain}")]
@@ -250,13 +242,11 @@ async def _change_tags(
         await service.change_tags(action.zone_id, dict(action.add), action.remove)
     except ServiceError as error:
         if error.failure is Failure.NO_SUCH_ZONE:
-            memory.zone = None
+            memory.zone_in_doubt()
         else:
             memory.tagging.note(error, snapshot.now, snapshot.settings)
         return state, []
-    memory.tagging.clear()
-    kept = {key: value for key, value in (memory.tags or {}).items() if key not in action.remove}
-    memory.tags = {**kept, **action.add}
+    memory.tags_changed(action.add, action.remove)
     return state.model_copy(update={"tag_keys": action.tag_keys}), []
 
 
@@ -266,14 +256,13 @@ async def _delete(
     try:
         change_id = await service.delete_zone(action.zone_id)
     except ServiceError as error:
-        if error.failure is Failure.NO_SUCH_ZONE:
-            memory.zone = None
-        else:
+        if error.failure is not Failure.NO_SUCH_ZONE:
             memory.writing.note(error, snapshot.now, snapshot.settings)
-            _look_afresh(memory, error)
+        # After a lost answer, the zone may be deleted already.
+        if error.failure is Failure.NO_SUCH_ZONE or consequence(error).maybe_applied:
+            memory.zone_in_doubt()
         return state, []
-    memory.settled.pop(ZONE_CHANGE, None)
-    memory.ask_at = snapshot.now + snapshot.settings.change_poll_first
+    memory.deletion_accepted(snapshot.now, snapshot.settings)
     change = PendingZoneChange(id=change_id or ANSWERED, operation="DELETE", submitted_at=snapshot.now)
     return state.model_copy(update={"pending_zone_change": change}), [_submitted(snapshot, change, action.zone_id)]
 
@@ -282,12 +271,6 @@ def _submitted(snapshot: ZoneSnapshot, change: PendingZoneChange, zone: str) -> 
     words = snapshot.dialect.words
     note = f"{named(change.id)} ({change.operation}) of {words.zone} {zone} was submitted."
     return zone_notice(snapshot, words.zone_event("ChangeSubmitted"), note, words.zone_action(change.operation.title()))
-
-
-def _look_afresh(memory: ZoneMemory, error: ServiceError) -> None:
-    """After a lost answer the zone may already be deleted, so read it again."""
-    if consequence(error).maybe_applied:
-        memory.zone = None
 
 
 def _over(snapshot: ZoneSnapshot, plan: Plan) -> tuple[PendingChange, ...]:
@@ -313,18 +296,3 @@ def _can_wait(snapshot: ZoneSnapshot, plan: Plan) -> bool:
         zone_condition(snapshot, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED)
     )
     return accepted == zone.accepted and zone.programmed in (None, programmed)
-
-
-def _forget(snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory) -> None:
-    """Forget changes and record sets that are no longer in the ledger."""
-    for key in [key for key in memory.rejections if key not in snapshot.items]:
-        del memory.rejections[key]
-    for key in [key for key in (*memory.stale, *memory.repeats) if key not in snapshot.items]:
-        memory.stale.pop(key, None)
-        memory.repeats.pop(key, None)
-    refs = {change.ref for change in state.pending_record_set_changes}
-    if state.pending_zone_change is not None:
-        refs.add(ZONE_CHANGE)
-    for known in (memory.settled, memory.decided_at):
-        for ref in known.keys() - refs:
-            del known[ref]

@@ -51,9 +51,7 @@ class Gatherer:
         require_whole_ledger(self._stores.slices, unit.key)
         objects = await self._objects(unit, memory, now)
         items, restless = merge(objects.values())
-        if memory.state is None or memory.state[0] != unit.metadata.resource_version:
-            memory.state = unit.metadata.resource_version, unit_state(unit)
-        state = memory.with_answer(memory.state[1])
+        state = memory.state_of(unit.metadata.resource_version, lambda: unit_state(unit))
         zone_class = self._stores.classes.get(unit.spec.zone.zone_class_ref.key)
         parameters = await self._read_parameters(zone_class)
         zone = self._stores.zones.digest(unit.spec.zone.ref.key)
@@ -107,8 +105,7 @@ class Gatherer:
                 found[key] = facts
             if not known:
                 await asyncio.sleep(0)
-        for key in [key for key in memory.ledger if key not in found]:
-            del memory.ledger[key]
+        memory.ledger_gathered(found)
         return found
 
     async def _read_parameters(self, zone_class: ZoneClass | None) -> Parameters:
@@ -208,7 +205,5 @@ def _facts(
     if model is None:
         return None
     facts = read_object(model, domain, reader, memory.records or NOTHING_SEEN, memory.uid)
-    if known is None or (known[1].generation, known[1].foreign) != (facts.generation, facts.foreign):
-        memory.arrived_at, memory.unplanned = now, True
-    memory.ledger[key] = (version, facts)
+    memory.ledger_object_read(version, facts, now)
     return facts

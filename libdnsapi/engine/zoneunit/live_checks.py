@@ -51,7 +51,7 @@ class LiveChecks:
                 return await self._stands(snapshot, place, keys)
 
         results = await asyncio.gather(*(look(place, keys) for place, keys in rests_on.items()))
-        memory.checked.update(place for place, stands in zip(rests_on, results, strict=True) if stands)
+        memory.ledger_checked(place for place, stands in zip(rests_on, results, strict=True) if stands)
         return all(results) and not await self._finds_successors(snapshot, plan)
 
     async def _finds_successors(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:

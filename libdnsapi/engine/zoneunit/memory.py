@@ -3,6 +3,7 @@
 Safety does not depend on it. After a restart, everything is read again.
 """
 
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING
@@ -10,11 +11,13 @@ from typing import TYPE_CHECKING
 from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
-from libdnsapi.engine.errors import ServiceError
+from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import Recovery, consequence
 from libdnsapi.engine.zoneunit._rereads import Rereads
 from libdnsapi.engine.zoneunit.dirty_names import Attention
 from libdnsapi.engine.zoneunit.listing import RecordListing, Records
+from libdnsapi.engine.zoneunit.plan.actions import Plan
+from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
 from libdnsapi.engine.zoneunit.snapshot import (
     LedgerObject,
     Observation,
@@ -24,8 +27,9 @@ from libdnsapi.engine.zoneunit.snapshot import (
     ZoneSight,
     ZoneSnapshot,
     ZoneUnitSettings,
+    earliest,
 )
-from libdnsapi.engine.zoneunit.state import UnitState
+from libdnsapi.engine.zoneunit.state import ZONE_CHANGE, UnitState
 from libdnsapi.runtime.backoff import Random, doubled
 
 AT_ONCE = datetime.min.replace(tzinfo=UTC)
@@ -62,7 +66,7 @@ class RetryState:
 
 @dataclass(slots=True)
 class ZoneMemory:
-    """The memory of one unit. The steps of a pass read and write its fields."""
+    """The memory of one unit. The steps of a pass read its fields. Only its own methods change them."""
 
     uid: str
     """The ZoneUnit's uid. A new ZoneUnit with the same name gets a new memory."""
@@ -159,15 +163,32 @@ class ZoneMemory:
     retried: str | None = None
     """The last reconcile request for which refused record sets were released for another try."""
 
-    def note_request(self, snapshot: ZoneSnapshot) -> None:
-        """After a new reconcile request, try everything again that the provider has refused."""
-        request, zone = snapshot.reconcile_request, snapshot.unit.status.zone
-        handled = zone.handled_reconcile_request if zone is not None else None
-        last, self.retried = handled if self.retried is None else self.retried, request[:REQUEST_MAX_LENGTH]
-        if request and last not in (None, self.retried):
-            refused = ((key, item.facts.rejected) for key, item in snapshot.restless.items() if item.facts.rejected)
-            self.rejections = {key: Rejection(digest, "", "", AT_ONCE, failures=0) for key, digest in refused}
-            self.repeats.clear()
+    # The ledger
+
+    def change_arrived(self) -> None:
+        """Note an event that the next plan must look at."""
+        self.unplanned = True
+
+    def ledger_object_read(self, version: int, facts: LedgerObject, now: datetime) -> None:
+        """Store a new version of a ledger object."""
+        known = self.ledger.get(facts.key)
+        if known is None or (known[1].generation, known[1].foreign) != (facts.generation, facts.foreign):
+            self.arrived_at, self.unplanned = now, True
+        self.ledger[facts.key] = (version, facts)
+
+    def ledger_gathered(self, present: Container[ObjectKey]) -> None:
+        """Forget the ledger objects that are gone."""
+        self.ledger = {key: known for key, known in self.ledger.items() if key in present}
+
+    def ledger_checked(self, places: Iterable[ObjectKey]) -> None:
+        """Note that these ledger objects agree with the live ledger."""
+        self.checked.update(places)
+
+    def state_of(self, version: str, parse: Callable[[], UnitState]) -> UnitState:
+        """Return the unit's state at this resource version, with an answer that is not stored yet."""
+        if self.state is None or self.state[0] != version:
+            self.state = version, parse()
+        return self.with_answer(self.state[1])
 
     def with_answer(self, stored: UnitState) -> UnitState:
         """Return the stored state plus the unsaved change id. If the stored state has changed, forget that id."""
@@ -176,17 +197,22 @@ class ZoneMemory:
         self.unsaved = None
         return stored
 
-    def drop_old_list(self, now: datetime, settings: ZoneUnitSettings) -> None:
-        """Forget an old list of the zones of this domain, because a zone may have appeared since.
+    def answer_deferred(self, stored: UnitState, after: UnitState) -> None:
+        """Keep the provider's answer to an intent for the next write."""
+        self.unsaved = stored, after
 
-        That happens when the answer to a creation was lost.
-        """
-        if self.listed_at is None:
-            return
-        sure_at = None if self.tried_at is None else self.tried_at + settings.unconfirmed_wait
-        missed = sure_at is not None and self.listed_at < sure_at <= now
-        if missed or now - self.listed_at >= settings.unconfirmed_wait:
-            self.same_name, self.listed_at = None, None
+    def state_stored(self, state: UnitState, items: Container[ObjectKey]) -> None:
+        """Forget the changes and record sets that are no longer in the ledger."""
+        self.rejections = {key: each for key, each in self.rejections.items() if key in items}
+        self.stale = {key: count for key, count in self.stale.items() if key in items}
+        self.repeats = {key: each for key, each in self.repeats.items() if key in items}
+        refs = {change.ref for change in state.pending_record_set_changes}
+        if state.pending_zone_change is not None:
+            refs.add(ZONE_CHANGE)
+        self.settled = {ref: names for ref, names in self.settled.items() if ref in refs}
+        self.decided_at = {ref: at for ref, at in self.decided_at.items() if ref in refs}
+
+    # A round
 
     def turn_to(self, zone_id: str) -> None:
         """Forget everything about the previous zone if the unit now has another one."""
@@ -212,12 +238,136 @@ class ZoneMemory:
             self.rejections = {key: held for key, held in self.rejections.items() if held.retry_at in (None, AT_ONCE)}
             self.circumstances = circumstances
 
+    def note_request(self, snapshot: ZoneSnapshot) -> None:
+        """After a new reconcile request, try everything again that the provider has refused."""
+        request, zone = snapshot.reconcile_request, snapshot.unit.status.zone
+        handled = zone.handled_reconcile_request if zone is not None else None
+        last, self.retried = handled if self.retried is None else self.retried, request[:REQUEST_MAX_LENGTH]
+        if request and last not in (None, self.retried):
+            refused = ((key, item.facts.rejected) for key, item in snapshot.restless.items() if item.facts.rejected)
+            self.rejections = {key: Rejection(digest, "", "", AT_ONCE, failures=0) for key, digest in refused}
+            self.repeats.clear()
+
+    def planned(self, snapshot: ZoneSnapshot, plan: Plan) -> None:
+        """Note that all changes so far have a plan, and which names need another decision or another read."""
+        self.unplanned, self.imminent_since = False, None
+        self.attention.note_decided(snapshot.objects, plan.open_names)
+        self.rereads.schedule(plan.read_again, snapshot.now, snapshot.settings.unconfirmed_wait)
+
+    def batch_imminent(self, since: datetime) -> None:
+        """Note that the budget is about to allow a small change."""
+        self.imminent_since = since
+
+    # The zone
+
+    def zone_read(self, zone: ProviderZone) -> None:
+        """Store the zone as the provider shows it."""
+        self.zone, self.missing = zone, ""
+
+    def zone_not_found(self, zone_id: str) -> None:
+        """Note that this zone does not exist."""
+        self.zone, self.missing = None, zone_id
+
+    def zone_in_doubt(self) -> None:
+        """Have the zone read again."""
+        self.zone = None
+
+    def zones_listed(self, zones: tuple[ProviderZone, ...], now: datetime) -> None:
+        """Store all zones of the unit's domain."""
+        self.same_name, self.listed_at = zones, now
+
+    def zones_in_doubt(self) -> None:
+        """Have the zone and the list of the domain's zones read again."""
+        self.zone, self.missing, self.same_name = None, "", None
+
+    def drop_old_list(self, now: datetime, settings: ZoneUnitSettings) -> None:
+        """Forget an old list of the zones of this domain, because a zone may have appeared since.
+
+        That happens when the answer to a creation was lost.
+        """
+        if self.listed_at is None:
+            return
+        sure_at = None if self.tried_at is None else self.tried_at + settings.unconfirmed_wait
+        missed = sure_at is not None and self.listed_at < sure_at <= now
+        if missed or now - self.listed_at >= settings.unconfirmed_wait:
+            self.same_name, self.listed_at = None, None
+
+    def zone_decided(self, *, managed: bool) -> None:
+        """Note whether the zone's content is ours to read."""
+        self.within = managed
+
+    def zone_needs_no_look(self) -> None:
+        """Note that waiting would not change the decision about the zone."""
+        self.look_again_at, self.looks = None, 0
+
+    def zone_unusable(self, now: datetime, settings: ZoneUnitSettings) -> None:
+        """Set the time of the next look at a zone that cannot be used, unless one is still ahead."""
+        if self.look_again_at is None or now >= self.look_again_at:
+            self.looks += 1
+            self.look_again_at = now + doubled(settings.later_first, self.looks, settings.drift_interval)
+
     def take_created(self, zone: ProviderZone, snapshot: ZoneSnapshot, random: Random) -> None:
         """Store a zone that was just created. It has no tags, and no records except its own NS and SOA."""
         self.turn_to(zone.id)
         self.zone, self.missing, self.same_name = zone, "", None
         self.tags, self.records, self.request = {}, {}, snapshot.reconcile_request
         self.schedule(snapshot, random)
+        self.writing.clear()
+        self.ask_at = snapshot.now + snapshot.settings.change_poll_first
+
+    def creation_failed(self, token: str, error: ServiceError, now: datetime, settings: ZoneUnitSettings) -> None:
+        """Note that the call to create a zone failed. The zone may exist all the same."""
+        self.same_name = None
+        if consequence(error).maybe_applied:
+            self.tried_at = now
+        if error.failure is Failure.ZONE_TOKEN_USED:
+            self.burned.setdefault(token, now)
+        else:
+            self.writing.note(error, now, settings)
+
+    def deletion_accepted(self, now: datetime, settings: ZoneUnitSettings) -> None:
+        """Note that the provider is deleting the zone."""
+        self.settled.pop(ZONE_CHANGE, None)
+        self.ask_at = now + settings.change_poll_first
+
+    def tags_read(self, tags: dict[str, str]) -> None:
+        """Store the zone's tags."""
+        self.tags = tags
+
+    def tags_changed(self, added: Mapping[str, str], removed: Container[str]) -> None:
+        """Note that the provider accepted a change of tags."""
+        self.tagging.clear()
+        self.tags = {**{key: value for key, value in (self.tags or {}).items() if key not in removed}, **added}
+
+    # Reading record sets
+
+    def names_in_doubt(self, names: Iterable[str]) -> None:
+        """Have these names read again."""
+        self.doubtful.update(names)
+
+    def names_read(self, found: Records) -> None:
+        """Store the record sets of these names. A name without any is removed."""
+        records = self.records if self.records is not None else {}
+        for name, record_sets in found.items():
+            if record_sets:
+                records[name] = record_sets
+            else:
+                records.pop(name, None)
+        self.attention.note_read(found)
+        self.doubtful.difference_update(found)
+        self.changed.difference_update(found)
+
+    def version_read(self, version: str) -> None:
+        """Store the zone's version after our own change, so that this change alone does not cause a complete list."""
+        self.version, self.outdated = version, False
+
+    def list_began(self, listing: RecordListing) -> None:
+        """Keep a complete list while its pages are read."""
+        self.listing = listing
+
+    def list_failed(self) -> None:
+        """Drop the pages that were read so far."""
+        self.listing = None
 
     def take_list(self, listing: RecordListing) -> None:
         """Store the result of a complete list."""
@@ -226,6 +376,82 @@ class ZoneMemory:
         self.attention.forget()
         self.changed.clear()
         self.doubtful = listing.left_in_doubt(self.doubtful)
+
+    def schedule(self, snapshot: ZoneSnapshot, random: Random) -> None:
+        """Set the times of the next checks: the interval plus a random part, so that zones are spread over time."""
+        settings, policy = snapshot.settings, snapshot.parameters
+        stretch = 1 + settings.drift_jitter * random()
+        self.refresh_at = self.list_at = self.list_at or snapshot.now + settings.drift_interval * stretch
+        if snapshot.dialect.traits.versions and (not isinstance(policy, ZonePolicy) or policy.shared):
+            self.refresh_at = min(self.list_at, snapshot.now + settings.version_interval * stretch)
+
+    # Sending changes
+
+    def batch_sent(self, names: Iterable[str], now: datetime) -> None:
+        """Note that calls for these names begin."""
+        if self.listing is not None:
+            self.listing.touched.update(names)
+        self.sent_at, self.outdated = now, True
+
+    def batch_accepted(
+        self, batch: Sequence[ChangeGroup], change_id: str, now: datetime, settings: ZoneUnitSettings
+    ) -> None:
+        """Note that the provider accepted a batch. Without a change id, it is complete."""
+        self.names_changed(group.name for group in batch)
+        self.ask_at = (self.ask_at or now + settings.change_poll_first) if change_id else now
+        self.writing.clear()
+        for affected in (affected for group in batch for affected in group.affected):
+            self.rejections.pop(affected.key, None)
+            self.stale.pop(affected.key, None)
+            self.note_accepted(affected.key, affected.digest, now, settings, again=affected.again)
+
+    def note_accepted(
+        self, key: ObjectKey, digest: str, now: datetime, settings: ZoneUnitSettings, *, again: bool
+    ) -> None:
+        """Count how often in a row the provider accepted this content without showing it afterwards."""
+        known = self.repeats.pop(key, None)
+        if again:
+            count = known.count + 1 if known is not None and known.digest == digest else 1
+            retry_at = now + doubled(settings.later_first, count, settings.drift_interval)
+            self.repeats[key] = Repeat(digest, count, retry_at, forget_at=retry_at + settings.drift_interval)
+
+    def names_changed(self, names: Iterable[str]) -> None:
+        """Note that a call of ours has, or may have, changed these names."""
+        self.changed.update(names)
+
+    def item_stale(self, key: ObjectKey) -> int:
+        """Count a write that failed because the record had changed. Return how many there were in a row."""
+        self.stale[key] = self.stale.get(key, 0) + 1
+        return self.stale[key]
+
+    def item_refused(self, key: ObjectKey, rejection: Rejection) -> None:
+        """Note that the provider refused an item's content."""
+        self.rejections[key] = rejection
+
+    # Pending changes
+
+    def polling_began(self, *, pending: bool) -> None:
+        """Note that the time to ask about pending changes has come, and whether there are any."""
+        self.ask_at = None
+        if not pending:
+            self.took = None
+
+    def poll_again(self, at: datetime) -> None:
+        """Ask about pending changes at this time, or earlier."""
+        self.ask_at = earliest(self.ask_at, at)
+
+    def change_completed(self, ref: str, names: frozenset[str], age: timedelta) -> None:
+        """Note that the provider reported a change as complete after this time."""
+        self.settle(ref, names)
+        self.took = min(age, self.took or age)
+
+    def answer_missing(self, ref: str, over_at: datetime) -> datetime:
+        """Note a change without an answer. Return when it is decided; the first time that was given stays."""
+        return self.decided_at.setdefault(ref, over_at)
+
+    def answer_not_needed(self, ref: str) -> None:
+        """Stop waiting for the answer to a change."""
+        self.decided_at.pop(ref, None)
 
     def settle(self, ref: str, names: frozenset[str], *, confirmed: bool = True) -> None:
         """Note that a change is complete.
@@ -240,23 +466,7 @@ class ZoneMemory:
             self.doubtful |= self.changed
             self.changed.clear()
 
-    def note_accepted(
-        self, key: ObjectKey, digest: str, now: datetime, settings: ZoneUnitSettings, *, again: bool
-    ) -> None:
-        """Count how often in a row the provider accepted this content without showing it afterwards."""
-        known = self.repeats.pop(key, None)
-        if again:
-            count = known.count + 1 if known is not None and known.digest == digest else 1
-            retry_at = now + doubled(settings.later_first, count, settings.drift_interval)
-            self.repeats[key] = Repeat(digest, count, retry_at, forget_at=retry_at + settings.drift_interval)
-
-    def schedule(self, snapshot: ZoneSnapshot, random: Random) -> None:
-        """Set the times of the next checks: the interval plus a random part, so that zones are spread over time."""
-        settings, policy = snapshot.settings, snapshot.parameters
-        stretch = 1 + settings.drift_jitter * random()
-        self.refresh_at = self.list_at = self.list_at or snapshot.now + settings.drift_interval * stretch
-        if snapshot.dialect.traits.versions and (not isinstance(policy, ZonePolicy) or policy.shared):
-            self.refresh_at = min(self.list_at, snapshot.now + settings.version_interval * stretch)
+    # What plans see
 
     def sight(self) -> ZoneSight:
         """Return what is known about the zone."""

@@ -18,7 +18,7 @@ from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.plan.provider_zone import GetZone, ListZones, Managed, Refused, Step, zone_step
 from libdnsapi.engine.zoneunit.polling import see_changes, verifying
 from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot
-from libdnsapi.runtime.backoff import Random, doubled
+from libdnsapi.runtime.backoff import Random
 
 
 class Observer:
@@ -49,16 +49,16 @@ class Observer:
         except ServiceError as error:
             if error.failure is not Failure.NO_SUCH_ZONE or memory.zone is None:
                 raise
-            memory.zone = None
+            memory.zone_in_doubt()
             await self._read(snapshot, memory, service)
 
     async def _read(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
         step = await _see_zone(snapshot, memory, service)
-        memory.within = isinstance(step, Managed) and bool(snapshot.state.zone_id)
+        memory.zone_decided(managed=isinstance(step, Managed) and bool(snapshot.state.zone_id))
         if not memory.within:
             return
         look = Look(lambda: self._is_outdated(snapshot, memory))
-        memory.doubtful |= memory.rereads.take_due(snapshot.now)
+        memory.names_in_doubt(memory.rereads.take_due(snapshot.now))
         needs_reading = bool(memory.doubtful) or memory.records is None
         if not await see_changes(snapshot, memory, service, look.goes_on, self._random) and not needs_reading:
             return
@@ -78,7 +78,7 @@ class Observer:
             while (look.goes_on() or first) and not (memory.listing and memory.listing.complete):
                 await _read_on(snapshot, memory, service, priority)
         except ServiceError:
-            memory.listing = None
+            memory.list_failed()
             raise
         if memory.listing is not None and memory.listing.complete:
             share(snapshot.items.values(), memory.listing.found)
@@ -116,10 +116,10 @@ async def _read_on(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service,
     if snapshot.dialect.traits.versions:
         listing.version = await service.version(memory.zone_id, priority=priority)
     if memory.records is not None:
-        memory.zone = await service.zone(memory.zone_id, priority=priority)
+        memory.zone_read(await service.zone(memory.zone_id, priority=priority))
     if snapshot.dialect.traits.tags_zones:
-        memory.tags = await service.tags(memory.zone_id, priority=priority)
-    memory.listing = listing
+        memory.tags_read(await service.tags(memory.zone_id, priority=priority))
+    memory.list_began(listing)
 
 
 async def _is_unchanged(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> bool:
@@ -146,17 +146,13 @@ async def _see_zone(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service
     memory.drop_old_list(snapshot.now, snapshot.settings)
     step = await _read_zone(snapshot, memory, service)
     if not isinstance(step, Refused) or not step.again:
-        memory.look_again_at, memory.looks = None, 0
+        memory.zone_needs_no_look()
         return step
-    if memory.look_again_at is not None and snapshot.now >= memory.look_again_at:
-        if memory.listed_at != snapshot.now:
-            memory.zone, memory.missing, memory.same_name = None, "", None
-            step = await _read_zone(snapshot, memory, service)
-        memory.look_again_at = None
-    if memory.look_again_at is None:
-        memory.looks += 1
-        wait = doubled(snapshot.settings.later_first, memory.looks, snapshot.settings.drift_interval)
-        memory.look_again_at = snapshot.now + wait
+    is_due = memory.look_again_at is not None and snapshot.now >= memory.look_again_at
+    if is_due and memory.listed_at != snapshot.now:
+        memory.zones_in_doubt()
+        step = await _read_zone(snapshot, memory, service)
+    memory.zone_unusable(snapshot.now, snapshot.settings)
     return step
 
 
@@ -164,8 +160,7 @@ async def _read_zone(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Servic
     step = zone_step(snapshot, memory.sight())
     while isinstance(step, GetZone | ListZones):
         if isinstance(step, ListZones):
-            memory.same_name = await service.zones_of(snapshot.unit.spec.zone.domain_name)
-            memory.listed_at = snapshot.now
+            memory.zones_listed(await service.zones_of(snapshot.unit.spec.zone.domain_name), snapshot.now)
         else:
             await _get_zone(step.zone_id, snapshot, memory, service)
         step = zone_step(snapshot, memory.sight())
@@ -174,12 +169,12 @@ async def _read_zone(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Servic
 
 async def _get_zone(zone_id: str, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
     try:
-        memory.zone, memory.missing = await service.zone(zone_id), ""
+        memory.zone_read(await service.zone(zone_id))
     except ServiceError as error:
         if error.failure is not Failure.NO_SUCH_ZONE:
             raise
         await _check_account(snapshot, service)
-        memory.zone, memory.missing = None, zone_id
+        memory.zone_not_found(zone_id)
 
 
 async def _check_account(snapshot: ZoneSnapshot, service: Service) -> None:
@@ -191,23 +186,10 @@ async def _check_account(snapshot: ZoneSnapshot, service: Service) -> None:
 
 
 async def _see_doubtful(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look) -> None:
-    records = memory.records if memory.records is not None else {}
-    priority = verifying(snapshot)
-    found = dict(await service.look_up(memory.zone_id, memory.doubtful, len(records), look.goes_on, priority))
+    priority, size = verifying(snapshot), len(memory.records or ())
+    found = dict(await service.look_up(memory.zone_id, memory.doubtful, size, look.goes_on, priority))
     there = at_names(found, snapshot.objects, snapshot.items)
     share((item for items in there.values() for item in items), found)
-    memory.attention.note_read(found)
-    for name, record_sets in found.items():
-        if record_sets:
-            records[name] = record_sets
-        else:
-            records.pop(name, None)
-    memory.doubtful.difference_update(found)
-    memory.changed.difference_update(found)
+    memory.names_read(found)
     if memory.version and memory.outdated:
-        await _take_version(snapshot, memory, service, priority)
-
-
-async def _take_version(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, priority: Priority) -> None:
-    """Store the zone's version after our own change, so that this change alone does not cause a complete list."""
-    memory.version, memory.outdated = await service.version(memory.zone_id, priority=priority), False
+        memory.version_read(await service.version(memory.zone_id, priority=priority))

@@ -6,7 +6,7 @@ from datetime import timedelta
 from libdnsapi.engine.adapter import Priority, Service
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
-from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot, ZoneUnitSettings, earliest
+from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot, ZoneUnitSettings
 from libdnsapi.engine.zoneunit.state import WITHOUT_ID, ZONE_CHANGE, PendingChange, PendingZoneChange, UnitState
 from libdnsapi.runtime.backoff import Random
 
@@ -26,24 +26,22 @@ async def see_changes(
     _count_lost_answers(snapshot, memory)
     if memory.ask_at is not None and snapshot.now < memory.ask_at:
         return True
-    memory.ask_at, settings = None, snapshot.settings
+    settings = snapshot.settings
     pending = [(ref, change) for ref, change in _in_flight(snapshot.state) if ref not in memory.settled]
-    if not pending:
-        memory.took = None
+    memory.polling_began(pending=bool(pending))
     for asked, (ref, change) in enumerate(pending):
         edit_waits = memory.imminent_since is not None or (memory.unplanned and asked > 0)
         if change.id not in WITHOUT_ID and (edit_waits or not goes_on()):
-            memory.ask_at = snapshot.now
+            memory.poll_again(snapshot.now)
             return False
         age = snapshot.now - change.submitted_at
         if await _is_over(change.id, memory, service, verifying(snapshot)):
-            memory.settle(ref, _names(change, snapshot))
-            memory.took = min(age, memory.took or age)
+            memory.change_completed(ref, _names(change, snapshot), age)
             continue
         pause = pause_after(age, snapshot.now - pending[-1][1].submitted_at, memory.took, settings)
         if pause == settings.change_poll_limit:
             pause *= 1 - JITTER * random()
-        memory.ask_at = earliest(memory.ask_at, snapshot.now + pause)
+        memory.poll_again(snapshot.now + pause)
         if age < settings.propagation:
             break
     return True
@@ -81,11 +79,11 @@ def _count_lost_answers(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
     """Mark changes without an answer as decided when their calls can no longer take effect."""
     for change in snapshot.state.pending_record_set_changes:
         if change.id or change.ref in memory.settled:
-            memory.decided_at.pop(change.ref, None)
+            memory.answer_not_needed(change.ref)
             continue
         # Another process with another clock may have sent it.
         over_at = min(change.submitted_at, snapshot.now) + snapshot.settings.unconfirmed_wait
-        if snapshot.now >= memory.decided_at.setdefault(change.ref, over_at):
+        if snapshot.now >= memory.answer_missing(change.ref, over_at):
             memory.settle(change.ref, _names(change, snapshot), confirmed=False)
 
 

@@ -103,7 +103,7 @@ class ZoneUnitReconciler:
     def hurry(self, key: ObjectKey) -> None:
         """Note that a new change of this unit waits, and give its current reads the priority of user changes."""
         if key in self._memories:
-            self._memories[key].unplanned = True
+            self._memories[key].change_arrived()
         if key in self._asking:
             service, zone_id = self._asking[key]
             service.hurry(zone_id)
@@ -123,14 +123,12 @@ class ZoneUnitReconciler:
         snapshot = await self._newest(snapshot, memory)
         plan = make_plan(snapshot, observation)
         since = memory.imminent_since or snapshot.now
-        memory.unplanned, memory.imminent_since = False, None
-        memory.attention.note_decided(snapshot.objects, plan.open_names)
-        memory.rereads.schedule(plan.read_again, snapshot.now, snapshot.settings.unconfirmed_wait)
+        memory.planned(snapshot, plan)
         plan = replace(plan, wake_at=earliest(plan.wake_at, memory.rereads.due_at))
         if plan.waiting is not None and service is not None:
             allowed = allowance(service.allowance, plan.waiting)
             if is_imminent(plan, allowed, snapshot.now - since):
-                memory.imminent_since = since
+                memory.batch_imminent(since)
                 return replace(plan, wake_at=snapshot.now + allowed.wait), False
             plan = submit(plan, plan.waiting, allowed, snapshot.now)
         self._metrics.note(snapshot, observation, plan)
@@ -171,11 +169,11 @@ class ZoneUnitReconciler:
         memory.turn_to(snapshot.state.zone_id)
         circumstances = _circumstances(snapshot)
         if circumstances != memory.circumstances and not snapshot.state.account:
-            memory.zone = None  # it may have been found in another account
+            memory.zone_in_doubt()  # it may have been found in another account
         memory.give_new_chance(circumstances)
         memory.note_request(snapshot)
         if memory.records is not None:  # also while the provider cannot be read: old data must not refuse a new item
-            memory.doubtful |= doubtful_claims(snapshot, memory.records)
+            memory.names_in_doubt(doubtful_claims(snapshot, memory.records))
         if service is None:
             return memory.unasked(snapshot.now)
         self._asking[snapshot.unit.key] = (service, memory.zone_id)

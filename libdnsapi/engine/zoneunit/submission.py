@@ -74,10 +74,7 @@ class Submission:
         others = [change for change in state.pending_record_set_changes if change.ref != ref]
         atomic = self.dialect.traits.atomic
         queue = deque[Batch]([self.action.batch] if atomic else [(group,) for group in self.action.batch])
-        if self.memory.listing is not None:
-            self.memory.listing.touched.update(group.name for group in self.action.batch)
-        self.memory.sent_at = self.now
-        self.memory.outdated = True
+        self.memory.batch_sent((group.name for group in self.action.batch), self.now)
         while queue and self._is_young() and await self._send(queue.popleft(), queue, service):
             if queue and not await self._may_go_on(queue[0], service):
                 for batch in queue if atomic else ():
@@ -104,7 +101,7 @@ class Submission:
         names = {group.name for group in batch}
         found = await service.look_up(self.action.zone_id, names, len(names), lambda: True, Priority.USER)
         fresh = tuple(group for group in batch if set(found.get(group.name, ())) == {*group.before, *group.beside})
-        self.memory.doubtful |= names - {group.name for group in fresh}
+        self.memory.names_in_doubt(names - {group.name for group in fresh})
         return fresh
 
     async def _may_go_on(self, batch: Batch, service: Service) -> bool:
@@ -140,19 +137,13 @@ class Submission:
             self.sent.append(self._change(batch, change_id))
         else:
             self.answered.extend(batch)
-        self.memory.changed.update(group.name for group in batch)
-        asks_at = self.memory.ask_at or self.now + self.settings.change_poll_first
-        self.memory.ask_at = asks_at if change_id else self.now
-        self.memory.writing.clear()
+        self.memory.batch_accepted(batch, change_id, self.now, self.settings)
         self.accepted.extend(batch)
         words = self.dialect.words
         note = (
             f"{f'Change {change_id}' if change_id else 'A change'} was submitted to {words.zone} {self.action.zone_id}."
         )
         for affected in (affected for group in batch for affected in group.affected):
-            self.memory.rejections.pop(affected.key, None)
-            self.memory.stale.pop(affected.key, None)
-            self.memory.note_accepted(affected.key, affected.digest, self.now, self.settings, again=affected.again)
             self.notices.append(
                 Notice(
                     "RecordSet",
@@ -168,7 +159,7 @@ class Submission:
         if batch and (error.failure in _REFUSALS or is_denied(error)):
             return self._refused(batch, error, queue)
         if error.failure is Failure.NO_SUCH_ZONE:
-            self.memory.zone = None
+            self.memory.zone_in_doubt()
             return False
         if batch and consequence(error).maybe_applied:
             self.sent.append(intent(batch, self.now))
@@ -179,7 +170,7 @@ class Submission:
         self.refusals += 1
         if not self.dialect.traits.atomic and not is_denied(error):
             self.partly.extend(batch)
-            self.memory.changed.update(group.name for group in batch)
+            self.memory.names_changed(group.name for group in batch)
         isolation = self._isolation(batch, error, queue)
         self._note_all(isolation)
         queue.extendleft(reversed(isolation.batches))
@@ -219,15 +210,11 @@ class Submission:
     def _note(self, offence: Offence) -> None:
         """Store why a group was removed from its batch: its data was old, or its content is wrong."""
         if offence.cause in _DOUBTFUL:
-            self.memory.doubtful.add(offence.group.name)
+            self.memory.names_in_doubt([offence.group.name])
         for affected in _at_fault(offence):
-            if offence.cause is Cause.STALE and self._is_surprise(affected.key):
+            if offence.cause is Cause.STALE and self.memory.item_stale(affected.key) < STALE_LIMIT:
                 continue
-            self.memory.rejections[affected.key] = self._rejection(affected.key, affected.digest, offence)
-
-    def _is_surprise(self, key: ObjectKey) -> bool:
-        self.memory.stale[key] = self.memory.stale.get(key, 0) + 1
-        return self.memory.stale[key] < STALE_LIMIT
+            self.memory.item_refused(affected.key, self._rejection(affected.key, affected.digest, offence))
 
     def _rejection(self, key: ObjectKey, digest: str, offence: Offence) -> Rejection:
         before = self.memory.rejections.get(key)
