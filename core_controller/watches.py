@@ -12,9 +12,9 @@ from core_controller.zoneunit.caches import (
     BY_PROVIDER,
     CoreCaches,
 )
-from core_controller.zoneunit.collector import Collector
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import Neighbours
+from core_controller.zoneunit.pacing.collector import Collector
 from core_controller.zoneunit.reconciler import DirtyNames
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.annotations import ours

@@ -24,6 +24,7 @@ MOVED: Mapping[str, str] = {
     "libdnsapi.runtime.ledgers": "libdnsapi.ledger.ledgers",
     "libdnsapi.engine.zoneunit.attention": "libdnsapi.engine.zoneunit.dirty_names",
     "libdnsapi.engine.zoneunit.doubts": "libdnsapi.engine.zoneunit.stale_reads",
+    "libdnsapi.engine.zoneunit.plan.bulks": "libdnsapi.engine.zoneunit.plan._pacing",
     "libdnsapi.engine.zoneunit.plan.program": "libdnsapi.engine.zoneunit.plan.planner",
     "libdnsapi.runtime.parts": "libdnsapi.runtime.tasks",
     "libdnsapi.runtime.roster": "libdnsapi.runtime.summary_store",

@@ -20,8 +20,8 @@ from typing import Protocol, TypeVar
 
 import structlog
 
-from core_controller.zoneunit.bulks import LULL, UNTOLD, Bulks
 from core_controller.zoneunit.caches import OwnStatuses, observe_claim
+from core_controller.zoneunit.pacing.bulks import LULL, UNTOLD, Bulks
 from core_controller.zoneunit.plan.actions import EmitEvent, WriteRecordSetStatus
 from libdnsapi.api.conditions import Condition, stands
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus

@@ -7,8 +7,8 @@ from datetime import timedelta
 
 import pytest
 
-from core_controller.zoneunit.bulks import AT_ONCE
-from core_controller.zoneunit.collector import LONGEST, SHARED_TURN, WINDOW, Collector
+from core_controller.zoneunit.pacing.bulks import AT_ONCE
+from core_controller.zoneunit.pacing.collector import LONGEST, SHARED_TURN, WINDOW, Collector
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.controller import Controller

@@ -10,9 +10,9 @@ from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit.dirty_names import at_names
 from libdnsapi.engine.zoneunit.plan._neighbours import note_neighbours
+from libdnsapi.engine.zoneunit.plan._pacing import unreported
 from libdnsapi.engine.zoneunit.plan._proofs import in_strangers_set, store_proofs
 from libdnsapi.engine.zoneunit.plan.actions import Notice, ReadAgain
-from libdnsapi.engine.zoneunit.plan.bulks import unreported
 from libdnsapi.engine.zoneunit.plan.names import NameContext, simple
 from libdnsapi.engine.zoneunit.plan.outcomes import short_hash
 from libdnsapi.engine.zoneunit.plan.records import RecordPlan, decide_records

@@ -9,8 +9,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import timedelta
 
-from core_controller.zoneunit.bulks import AT_ONCE
 from core_controller.zoneunit.neighbours import Mark
+from core_controller.zoneunit.pacing.bulks import AT_ONCE
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.reconciler import Result
