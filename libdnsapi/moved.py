@@ -21,6 +21,17 @@ MOVED: Mapping[str, str] = {
         f"libdnsapi.engine.zoneunit.plan.names.{name}": f"libdnsapi.engine.zoneunit.plan._ownership.{name}"
         for name in ("as_shown", "ours_within", "owns", "picked", "without")
     },
+    **{
+        f"libdnsapi.engine.zoneunit.plan.sending.{name}": f"libdnsapi.engine._pacing_limits.{name}"
+        for name in ("A_CHANGE", "COLLECTING", "COLLECTING_EDITS", "IMMINENT", "LONGEST_HOLD", "SMALL")
+    },
+    **{
+        f"libdnsapi.engine.zoneunit.plan.sending.{name}": f"libdnsapi.engine.zoneunit.plan._pacing.{name}"
+        for name in ("answer_can_wait", "is_imminent")
+    },
+    "libdnsapi.engine.zoneunit.plan.sending.LULL": "libdnsapi.engine._pacing_limits.COLLECTING_END",
+    "libdnsapi.engine.zoneunit.plan.deletions.LULL": "libdnsapi.engine._pacing_limits.HOLD_NOTICE_DELAY",
+    "libdnsapi.engine.zoneunit.polling.NEWS": "libdnsapi.engine._pacing_limits.NEWS",
     "libdnsapi.runtime.ledgers": "libdnsapi.ledger.ledgers",
     "libdnsapi.engine.zoneunit.attention": "libdnsapi.engine.zoneunit.dirty_names",
     "libdnsapi.engine.zoneunit.doubts": "libdnsapi.engine.zoneunit.stale_reads",

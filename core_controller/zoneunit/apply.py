@@ -11,6 +11,7 @@ from typing import assert_never
 import structlog
 
 from core_controller.zoneunit.caches import CoreCaches, observe_claim
+from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES, FEW_WRITES
 from core_controller.zoneunit.plan.actions import (
     Action,
     CreateUnit,
@@ -31,10 +32,6 @@ from libdnsapi.runtime.errors import ConflictError, DnsapiError, InvalidError, N
 from libdnsapi.runtime.events import EventRecorder
 from libdnsapi.runtime.kubernetes import Kubernetes
 
-CONCURRENT_WRITES = 8
-"""With more, a busy API server takes longer for the ledger writes that edits wait for."""
-FEW_WRITES = 4
-"""Stages with this few requests have slots of their own, so that a small change never waits behind a bulk."""
 LEDGER_STAGES: tuple[type, ...] = (CreateUnit, EditLedger, DeleteLedger)
 STATUSES = (WriteZoneStatus, WriteRecordSetStatus)
 

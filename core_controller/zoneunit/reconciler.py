@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 
 from core_controller.zoneunit.apply import CoreApplier
 from core_controller.zoneunit.gather import CoreGatherer
+from core_controller.zoneunit.pacing.limits import NAMES_A_PASS
 from core_controller.zoneunit.plan import UnitPlan, plan
 from core_controller.zoneunit.plan.actions import Action, WriteRecordSetStatus, WriteZoneStatus
 from core_controller.zoneunit.refusals import LedgerRefusedError, PartlyFailedError
@@ -13,9 +14,6 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.workqueue import WorkQueue
-
-NAMES_A_PASS = 500
-"""Names of one pass; the rest follows in the next, after other units had their turn."""
 
 
 @dataclass(slots=True)

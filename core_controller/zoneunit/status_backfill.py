@@ -5,20 +5,18 @@ Without it the full name of a record set would appear only with its next change.
 
 import asyncio
 from dataclasses import replace
-from datetime import timedelta
 
 import structlog
 
 from core_controller.zoneunit.apply import CoreApplier
 from core_controller.zoneunit.caches import CoreCaches
 from core_controller.zoneunit.gather import CoreGatherer
+from core_controller.zoneunit.pacing.limits import BACKFILL_PAUSE
 from core_controller.zoneunit.plan import plan
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import DnsapiError
 
-PAUSE = timedelta(seconds=0.2)
-"""Between two writes: 10,000 claims take half an hour, and the API server does not notice."""
 WRITTEN = b'"fqdn"'
 LOOKED_AT = 1000
 """Claims that are looked at before other tasks run."""
@@ -48,7 +46,7 @@ class Renewal:
             if index % LOOKED_AT == 0:
                 await asyncio.sleep(0)
             if self._is_outdated(key):
-                await self._clock.sleep(PAUSE)
+                await self._clock.sleep(BACKFILL_PAUSE)
                 await self._renew(key)
                 count += 1
         if count:

@@ -6,7 +6,7 @@ A thousand statuses take seconds, and the next pass over the same unit must not 
 - Planning sees a claim as if its newest status were written, so nothing is decided or told twice.
 - Few are written at once (`--status-workers`): the ledger needs the API server's processors first.
 - Changed conditions go before a mere observedGeneration. That the provider is at work waits for a moment: most often
-  the result follows, and one write tells both. In a bulk (`bulks`) even the first status of a claim waits.
+  the result follows, and one write tells both. In a bulk (`pacing.bulks`) even the first status of a claim waits.
 
 Statuses that wait are lost with the process: every unit starts with a full pass, which decides again.
 """
@@ -21,7 +21,8 @@ from typing import Protocol, TypeVar
 import structlog
 
 from core_controller.zoneunit.caches import OwnStatuses, observe_claim
-from core_controller.zoneunit.pacing.bulks import LULL, UNTOLD, Bulks
+from core_controller.zoneunit.pacing.bulks import Bulks
+from core_controller.zoneunit.pacing.limits import BULK_END, IN_PROGRESS_DELAY, SLOW_WRITE, UNTOLD
 from core_controller.zoneunit.plan.actions import EmitEvent, WriteRecordSetStatus
 from libdnsapi.api.conditions import Condition, stands
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
@@ -33,12 +34,6 @@ from libdnsapi.runtime.events import Event, EventRecorder
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.store import Store
-
-MOMENT = timedelta(seconds=2)
-"""How long a status waits that a better one may follow."""
-
-SLOW = timedelta(seconds=3)
-"""A namespace whose last write took longer, such as one with a webhook that hangs, gets one write at a time."""
 
 BULK_REASON = "RecordSetsProgress"
 """Reason of the Events on a Zone that tell the progress of a bulk of its record sets."""
@@ -141,7 +136,7 @@ class ClaimStatuses:
             self._pending.put(replace(newest, events=tuple(event for event in newest.events if event.warning)))
             self._queue.add_after(write.key, delay)
         elif newest.passing:
-            self._queue.add_after(write.key, MOMENT)
+            self._queue.add_after(write.key, IN_PROGRESS_DELAY)
         else:
             self._queue.add(write.key, urgent=newest.urgent)
 
@@ -187,7 +182,7 @@ class ClaimStatuses:
             return Result()
         write = self._pending.get(key)
         if write is not None and self._is_held(write):
-            return Result(requeue_after=LULL)
+            return Result(requeue_after=BULK_END)
         self._pending.pop(key)
         if write is not None and write.under_way and self._is_replaced(write):
             self._leaves_bulk(write)
@@ -215,7 +210,7 @@ class ClaimStatuses:
 
     def _note_time(self, namespace: str, seconds: float) -> None:
         """Remember the namespaces whose writes hang, so that others do not wait behind them."""
-        if seconds > SLOW.total_seconds():
+        if seconds > SLOW_WRITE.total_seconds():
             self._slow.add(namespace)
         else:
             self._slow.discard(namespace)

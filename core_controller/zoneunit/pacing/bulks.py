@@ -15,19 +15,9 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from itertools import islice
 
+from core_controller.zoneunit.pacing.limits import A_SECOND, AT_ONCE, BULK_END, LONGEST_RESULT_DELAY, PROGRESS_INTERVAL
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.backoff import TokenBucket
-
-AT_ONCE = 20
-A_SECOND = 0.5
-UNTOLD = timedelta(minutes=2)
-"""How long a claim of a bulk gets no status while its record set is being published."""
-LULL = timedelta(seconds=3)
-"""A bulk to which nothing was added for so long grows no more."""
-LONGEST = timedelta(minutes=1)
-"""The longest that a result waits for the end of a bulk."""
-TELLING = timedelta(seconds=15)
-"""Between two Events on the progress of a bulk."""
 
 
 @dataclass(slots=True)
@@ -75,7 +65,7 @@ class Bulks:
     def progress(self, zone: ObjectKey, now: float) -> str:
         """Return the progress of a Zone's bulk if it is time to tell it, else ""."""
         bulk = self._zones.get(zone)
-        if bulk is None or (bulk.open and now - bulk.told_at < TELLING.total_seconds()):
+        if bulk is None or (bulk.open and now - bulk.told_at < PROGRESS_INTERVAL.total_seconds()):
             return ""
         bulk.told_at = now
         return f"{bulk.size - len(bulk.open)} of {bulk.size} record sets that changed together are done."
@@ -86,7 +76,7 @@ class Bulks:
         if not self._grows(bulk, claim, now):
             return timedelta()
         bulk.held.setdefault(claim, now)
-        return LULL if next(iter(bulk.held)) == claim else LONGEST
+        return BULK_END if next(iter(bulk.held)) == claim else LONGEST_RESULT_DELAY
 
     def look(self, zone: ObjectKey, claim: ObjectKey, now: float) -> tuple[ObjectKey, ...] | None:
         """Return None if the result of a claim still waits, else the other claims to queue now."""
@@ -94,7 +84,7 @@ class Bulks:
         if bulk is None or claim not in bulk.held:
             return ()
         is_first, grows = next(iter(bulk.held)) == claim, self._grows(bulk, claim, now)
-        if is_first and grows and now - bulk.held[claim] < LONGEST.total_seconds():
+        if is_first and grows and now - bulk.held[claim] < LONGEST_RESULT_DELAY.total_seconds():
             return None
         del bulk.held[claim]
         if not is_first:
@@ -106,4 +96,4 @@ class Bulks:
         return others
 
     def _grows(self, bulk: _Bulk, claim: ObjectKey, now: float) -> bool:
-        return now - max(bulk.joined_at, self._joined_at[claim.namespace]) < LULL.total_seconds()
+        return now - max(bulk.joined_at, self._joined_at[claim.namespace]) < BULK_END.total_seconds()

@@ -10,18 +10,10 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 
 from core_controller.zoneunit.neighbours import Mark
-from core_controller.zoneunit.pacing.bulks import AT_ONCE
+from core_controller.zoneunit.pacing.limits import AT_ONCE, COLLECTING_WINDOW, LONGEST_COLLECTING, SHARED_TURN, TURN
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.reconciler import Result
-
-WINDOW = timedelta(seconds=10)
-"""A namespace that creates more than `AT_ONCE` RecordSets in this time has the further ones collected."""
-TURN = timedelta(seconds=0.5)
-SHARED_TURN = timedelta(seconds=1.5)
-"""Between turns of different units. These cost more, because the provider cannot put them into one batch."""
-LONGEST = timedelta(seconds=20)
-"""The longest that a unit waits for its turn."""
 
 
 @dataclass(slots=True)
@@ -52,7 +44,7 @@ class Collector:
             self._series[namespace] = _Series()
             self._look(ObjectKey("", namespace))
         series, now = self._series[namespace], self._clock.monotonic()
-        if len(series.latest) < AT_ONCE or self._is_over(series.latest[0], WINDOW):
+        if len(series.latest) < AT_ONCE or self._is_over(series.latest[0], COLLECTING_WINDOW):
             self._mark(unit, (name,))
         else:
             _, names = series.waiting.setdefault(unit, (now, set()))
@@ -66,10 +58,10 @@ class Collector:
             return Result()
         ended = self._is_over(series.latest[-1], SHARED_TURN)
         for place, (unit, (since, names)) in enumerate(list(series.waiting.items())):
-            if place == 0 or ended or self._is_over(since, LONGEST):
+            if place == 0 or ended or self._is_over(since, LONGEST_COLLECTING):
                 del series.waiting[unit]
                 self._mark(unit, sorted(names))
-        if ended and self._is_over(series.latest[-1], WINDOW):
+        if ended and self._is_over(series.latest[-1], COLLECTING_WINDOW):
             del self._series[key.name]
             return Result()
         return Result(requeue_after=SHARED_TURN if series.waiting else TURN)

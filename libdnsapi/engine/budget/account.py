@@ -12,9 +12,10 @@ Too many changes therefore do not slow down reads, and too many reads do not slo
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
+from libdnsapi.engine._pacing_limits import FEW
 from libdnsapi.engine.adapter import Allowance, Priority
 from libdnsapi.engine.budget.bucket import Limits
-from libdnsapi.engine.budget.changes import FEW, ChangeBudget
+from libdnsapi.engine.budget.changes import ChangeBudget
 from libdnsapi.engine.budget.metrics import AccountMetrics
 from libdnsapi.engine.budget.requests import RequestBudget
 from libdnsapi.engine.calls import SUCCESS

@@ -16,13 +16,12 @@ from dataclasses import dataclass
 from datetime import timedelta
 from itertools import takewhile
 
+from libdnsapi.engine._pacing_limits import FEW as FEW  # noqa: PLC0414 — moved
 from libdnsapi.engine.adapter import Allowance
 from libdnsapi.engine.budget.bucket import Bucket, Limits
 from libdnsapi.engine.budget.metrics import BudgetGauges
 from libdnsapi.runtime.clock import Clock
 
-FEW = 50
-"""Up to this number, waiting changes count as small."""
 BATCH = 250
 """The size of a batch that justifies a request while other zones wait.
 

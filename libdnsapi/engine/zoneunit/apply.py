@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import Iterable
 from dataclasses import replace
 
-from libdnsapi.api.conditions import ConditionType
 from libdnsapi.engine.adapter import Service
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import Recovery, consequence
@@ -12,6 +11,7 @@ from libdnsapi.engine.zoneunit.inuse import UseKeeper
 from libdnsapi.engine.zoneunit.live_checks import LiveChecks
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.notices import ClaimEvents, outside_bulks
+from libdnsapi.engine.zoneunit.plan._pacing import answer_can_wait, status_can_wait
 from libdnsapi.engine.zoneunit.plan.actions import (
     Action,
     ChangeTags,
@@ -23,8 +23,7 @@ from libdnsapi.engine.zoneunit.plan.actions import (
     StatusPlan,
     SubmitChanges,
 )
-from libdnsapi.engine.zoneunit.plan.sending import answer_can_wait
-from libdnsapi.engine.zoneunit.plan.work import zone_condition, zone_notice
+from libdnsapi.engine.zoneunit.plan.work import zone_notice
 from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot
 from libdnsapi.engine.zoneunit.state import ANSWERED, PendingChange, PendingZoneChange, UnitState, named
 from libdnsapi.engine.zoneunit.submission import Submission
@@ -80,7 +79,7 @@ class Applier:
 
         Return True if the status was written.
         """
-        wrote = not _can_wait(snapshot, plan) and await self._write_status(snapshot, plan)
+        wrote = not status_can_wait(snapshot, plan) and await self._write_status(snapshot, plan)
         memory.state_stored(plan.status.state, snapshot.items)
         state, notices = await self._act(snapshot, plan, plan.status.state, memory, service)
         self._post(snapshot, (*plan.notices, *notices))
@@ -285,14 +284,3 @@ def _over(snapshot: ZoneSnapshot, plan: Plan) -> tuple[PendingChange, ...]:
 def _beside(status: StatusPlan, state: UnitState, over: tuple[PendingChange, ...]) -> StatusPlan:
     """Return the status with a state that still contains these finished changes."""
     return replace(status, state=state.with_changes((*over, *state.pending_record_set_changes)))
-
-
-def _can_wait(snapshot: ZoneSnapshot, plan: Plan) -> bool:
-    """Return True if the only news is that changes are in progress. Such a write can wait."""
-    news, zone = plan.status.items.values(), plan.status.zone
-    if plan.actions or not news or not all(said.minor for said in news) or plan.status.state != snapshot.state:
-        return False
-    accepted, programmed = (
-        zone_condition(snapshot, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED)
-    )
-    return accepted == zone.accepted and zone.programmed in (None, programmed)

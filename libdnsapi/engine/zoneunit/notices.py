@@ -6,9 +6,9 @@ from collections.abc import Iterable
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey, ObjectReference, ResourceType
+from libdnsapi.engine._pacing_limits import SMALL
 from libdnsapi.engine.status import Recorder
 from libdnsapi.engine.zoneunit.plan.actions import Notice
-from libdnsapi.engine.zoneunit.plan.sending import SMALL
 from libdnsapi.engine.zoneunit.stores import Claims, Stores
 from libdnsapi.runtime.events import Event
 

@@ -2,16 +2,16 @@
 
 from collections.abc import Callable, Iterator
 from datetime import timedelta
+from typing import TYPE_CHECKING
 
 from libdnsapi.engine.adapter import Priority, Service
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
+from libdnsapi.engine.zoneunit.plan._pacing import is_edit_new
 from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot, ZoneUnitSettings
 from libdnsapi.engine.zoneunit.state import WITHOUT_ID, ZONE_CHANGE, PendingChange, PendingZoneChange, UnitState
 from libdnsapi.runtime.backoff import Random
 
-NEWS = timedelta(seconds=1)
-"""How long an edit counts as new."""
 JITTER = 1 / 3
 """The longest pause is shorter by up to this part, so that zones which began together do not ask together."""
 
@@ -49,8 +49,7 @@ async def see_changes(
 
 def verifying(snapshot: ZoneSnapshot) -> Priority:
     """Return the priority of verifying calls. After a new edit it is high, because the edit waits for them."""
-    has_news = snapshot.arrived_at is not None and snapshot.now - snapshot.arrived_at < NEWS
-    return Priority.USER if has_news else Priority.VERIFY
+    return Priority.USER if is_edit_new(snapshot) else Priority.VERIFY
 
 
 def pause_after(oldest: timedelta, newest: timedelta, took: timedelta | None, settings: ZoneUnitSettings) -> timedelta:
@@ -105,3 +104,7 @@ def _names(change: PendingChange | PendingZoneChange, snapshot: ZoneSnapshot) ->
         return frozenset()
     contents = change.contents
     return frozenset(item.name for item in snapshot.items.values() if item.hash in contents)
+
+
+if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time
+    from libdnsapi.engine._pacing_limits import NEWS as NEWS  # noqa: PLC0414 — moved

@@ -22,11 +22,12 @@ from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.metrics import ZoneMetrics
 from libdnsapi.engine.zoneunit.notices import ClaimEvents
 from libdnsapi.engine.zoneunit.observe import Observer
+from libdnsapi.engine.zoneunit.plan._pacing import is_imminent
 from libdnsapi.engine.zoneunit.plan.acceptance import Extent, accept, in_scope
 from libdnsapi.engine.zoneunit.plan.actions import Plan
 from libdnsapi.engine.zoneunit.plan.cleanup import needs_provider
 from libdnsapi.engine.zoneunit.plan.planner import make_plan
-from libdnsapi.engine.zoneunit.plan.sending import allowance, is_imminent, submit
+from libdnsapi.engine.zoneunit.plan.sending import allowance, submit
 from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot, ZoneUnitSettings, earliest
 from libdnsapi.engine.zoneunit.stale_reads import doubtful_claims
 from libdnsapi.engine.zoneunit.stores import BY_UNIT, Stores

@@ -16,6 +16,7 @@ from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
+from libdnsapi.engine._pacing_limits import PENDING_QUIET
 from libdnsapi.engine.adapter import Dialect, ProviderZone, RecordSet, ZonePolicy
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.zoneunit.state import UnitState, item_hash
@@ -186,7 +187,7 @@ class ZoneUnitSettings:
     """The time from sending a change to the first question whether it is complete. Later waits are longer."""
     change_poll_limit: timedelta = timedelta(seconds=15)
     """The longest wait between two of these questions."""
-    pending_quiet: timedelta = timedelta(seconds=3)
+    pending_quiet: timedelta = PENDING_QUIET
     """A change is reported in slices only if it has been pending for this long."""
     unconfirmed_wait: timedelta = timedelta(seconds=30)
     """How long a call without an answer may still take effect."""

@@ -7,6 +7,7 @@ from datetime import datetime
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.engine._pacing_limits import CONCURRENT_WRITES as CONCURRENT_WRITES  # noqa: PLC0414 — moved
 from libdnsapi.engine.zoneunit.plan.actions import StatusPlan
 from libdnsapi.engine.zoneunit.plan.render import slice_status, unit_status
 from libdnsapi.engine.zoneunit.snapshot import LedgerObject, ZoneSnapshot
@@ -14,9 +15,6 @@ from libdnsapi.engine.zoneunit.stores import Stores
 from libdnsapi.ledger.ledgers import Ledgers
 from libdnsapi.runtime.errors import NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
-
-CONCURRENT_WRITES = 4
-"""How many slices are written at the same time. Each write takes tens of milliseconds, and many may be needed."""
 
 
 class LedgerWriter:

@@ -7,10 +7,12 @@ from datetime import timedelta
 import pytest
 
 from core_controller.zoneunit.caches import RECORD_SET_INDEXES, OwnStatuses
+from core_controller.zoneunit.pacing.limits import UNTOLD
 from core_controller.zoneunit.plan.actions import EmitEvent, WriteRecordSetStatus
 from core_controller.zoneunit.statuses import BULK_REASON, ClaimStatuses
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.meta import ObjectKey, ObjectReference
+from libdnsapi.engine._pacing_limits import OVERDUE
 from libdnsapi.runtime.controller import Controller
 from libdnsapi.runtime.store import Store
 from libdnsapi.runtime.workqueue import WorkQueue
@@ -209,3 +211,7 @@ async def test_claims_enter_the_ledger_before_others_have_their_finalizers() -> 
     order = [(request.resource.kind, request.key.name) for request in written]
     assert order.index(("ZoneUnit", ZONE.name)) < 16
     assert len([kind for kind, _ in order if kind == "RecordSet"]) >= 50
+
+
+def test_the_provider_reports_a_slow_bulk_before_core_writes_its_statuses() -> None:
+    assert OVERDUE < UNTOLD

@@ -7,8 +7,8 @@ from datetime import timedelta
 
 import pytest
 
-from core_controller.zoneunit.pacing.bulks import AT_ONCE
-from core_controller.zoneunit.pacing.collector import LONGEST, SHARED_TURN, WINDOW, Collector
+from core_controller.zoneunit.pacing.collector import Collector
+from core_controller.zoneunit.pacing.limits import AT_ONCE, COLLECTING_WINDOW, LONGEST_COLLECTING, SHARED_TURN
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.controller import Controller
@@ -75,9 +75,9 @@ async def test_every_name_is_handed_on_in_time_and_then_nothing_runs(arrivals: A
     pick = random.Random(seed).choice  # noqa: S311 — seeded
     for _ in range(8):
         await arrivals.create(pick((1, 25, 120)), pick((0, 0.1, 0.4, 2)), pick((1, 3, 200)), pick("ab"))
-    await arrivals.clock.advance(WINDOW + SHARED_TURN)
+    await arrivals.clock.advance(COLLECTING_WINDOW + SHARED_TURN)
     assert len(arrivals.waits) == len(arrivals.created)
-    assert max(arrivals.waits.values()) <= (LONGEST + SHARED_TURN).total_seconds()
+    assert max(arrivals.waits.values()) <= (LONGEST_COLLECTING + SHARED_TURN).total_seconds()
     assert arrivals.queue.view(0).delayed == 0
 
 

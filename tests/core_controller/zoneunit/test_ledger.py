@@ -2,7 +2,7 @@
 
 import pytest
 
-from core_controller.zoneunit.reconciler import NAMES_A_PASS
+from core_controller.zoneunit.pacing.limits import NAMES_A_PASS
 from core_controller.zoneunit.snapshot import LedgerLimits
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES

@@ -9,15 +9,15 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from hashlib import sha256
+from typing import TYPE_CHECKING
 
+from libdnsapi.engine._pacing_limits import HOLD_NOTICE_DELAY
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
 from libdnsapi.engine.zoneunit.plan.outcomes import short_hash
 from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
 from libdnsapi.engine.zoneunit.state import DeletionGuard, Removals
 
 TOKEN_LENGTH = 12
-LULL = timedelta(seconds=5)
-"""How long the set of held deletions must stay the same before the owner is told how to confirm it."""
 REMINDER = timedelta(minutes=45)
 """After which time the Event is repeated. The API server deletes Events after an hour."""
 _NOTHING_HELD = DeletionGuard().model_dump(
@@ -101,7 +101,7 @@ def due_at(guard: DeletionGuard, now: datetime) -> datetime:
     While the set still grows, each addition changes the token. The Event waits until the token stays the same.
     """
     if guard.told_token != guard.token:
-        return (guard.token_since or now) + LULL
+        return (guard.token_since or now) + HOLD_NOTICE_DELAY
     return now if guard.told_at is None else guard.told_at + REMINDER
 
 
@@ -156,3 +156,7 @@ def _all_hashes(groups: Sequence[ChangeGroup]) -> set[str]:
 def _token(guard: DeletionGuard, case: GuardCase) -> str:
     parts = (case.uid, guard.held_since, list(guard.held))
     return sha256(repr(parts).encode()).hexdigest()[:TOKEN_LENGTH]
+
+
+if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time
+    LULL = HOLD_NOTICE_DELAY

@@ -96,7 +96,7 @@ class NameContext:
     quiet: timedelta = timedelta()
     """A change is reported in the status only if it has been pending for this long."""
     in_bulk: frozenset[ObjectKey] = frozenset()
-    """Pending items that get no status yet (see `bulks`)."""
+    """Pending items that get no status yet (see `_pacing`)."""
     written: Mapping[ObjectKey, frozenset[bytes]] = field(default_factory=dict)
     """The fingerprints of each item's stored changes since its last deletion."""
     deleted: Mapping[ObjectKey, frozenset[bytes]] = field(default_factory=dict)

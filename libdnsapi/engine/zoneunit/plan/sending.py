@@ -3,10 +3,10 @@
 The deletion guard may hold some. Many changes at once are collected for a moment. The budgets limit the rest.
 """
 
-from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import datetime
+from typing import TYPE_CHECKING
 
 from libdnsapi.api import names as api_names
 from libdnsapi.api.dns.notices import HeldDeletions
@@ -14,26 +14,16 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import Allowance
 from libdnsapi.engine.zoneunit.plan import deletions, outcomes
 from libdnsapi.engine.zoneunit.plan._fingerprints import with_fingerprints
+from libdnsapi.engine.zoneunit.plan._pacing import collected_until as collected_until  # noqa: PLC0414 — moved
+from libdnsapi.engine.zoneunit.plan._pacing import small_changes
 from libdnsapi.engine.zoneunit.plan.actions import Notice, Plan, SubmitChanges, Waiting
-from libdnsapi.engine.zoneunit.plan.batches import first, in_order, least_waiting, pack
+from libdnsapi.engine.zoneunit.plan.batches import first, in_order, pack
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
 from libdnsapi.engine.zoneunit.plan.outcomes import outcome, short_hash, unprogrammed
 from libdnsapi.engine.zoneunit.plan.records import RecordPlan
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork, managed_count, paused
 from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot, earliest
-from libdnsapi.engine.zoneunit.state import STORED_ITEM, WITHOUT_ID, DeletionGuard, PendingChange, Stage, UnitState
-
-SMALL = 20
-"""Up to this number, the waiting record sets of a namespace count as a small change."""
-A_CHANGE = timedelta(seconds=0.1)
-LULL = timedelta(seconds=1)
-IMMINENT = timedelta(seconds=0.5)
-"""If a small change waits less than this for the budget, nothing else is done before it."""
-LONGEST_HOLD = timedelta(seconds=2)
-"""Other zones may take the budget again and again. After this time, statuses and polling get a turn."""
-COLLECTING = timedelta(seconds=5)
-COLLECTING_EDITS = timedelta(seconds=1.5)
-"""Shorter, because DNS gives an outdated answer while an edit waits."""
+from libdnsapi.engine.zoneunit.state import STORED_ITEM, DeletionGuard, PendingChange, Stage
 
 
 def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, work: ZoneWork, *, exempt: bool) -> None:
@@ -69,7 +59,8 @@ def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation
         _wake(due_at, work)
     elif batch:
         batch = tuple(with_fingerprints(group, snapshot.dialect) for group in batch)
-        work.waiting = Waiting(work.state.zone_id, batch, _changes(queue), _few(queue), managed_count(snapshot))
+        size = sum(len(group.record_sets) for group in queue)
+        work.waiting = Waiting(work.state.zone_id, batch, size, small_changes(queue), managed_count(snapshot))
 
 
 def _drifted(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> list[Item]:
@@ -84,43 +75,10 @@ def _room(snapshot: ZoneSnapshot, work: ZoneWork) -> int:
     return (snapshot.settings.state_limit - stored) // STORED_ITEM
 
 
-def collected_until(
-    groups: Sequence[ChangeGroup], sent_at: datetime | None, arrived_at: datetime | None
-) -> datetime | None:
-    """Return until when the waiting changes are collected. None: send them now.
-
-    If more than ten changes arrive per second, they are collected until no new one has come for a second, and for at
-    most five seconds (1.5 if one is an edit). The namespace with the fewest changes decides, so a small change does not
-    wait for a large one.
-    """
-    if sent_at is None or not groups:
-        return None
-    waiting = Counter(affected.namespace for group in groups for affected in group.affected)
-    longest = COLLECTING_EDITS if any(group.before and not group.removal for group in groups) else COLLECTING
-    until = sent_at + min(min(waiting.values()) * A_CHANGE, longest)
-    return until if arrived_at is None else min(until, arrived_at + LULL)
-
-
-def _few(groups: Sequence[ChangeGroup]) -> int:
-    """Return the number of changes from namespaces with only a few waiting record sets."""
-    waiting = Counter(affected.namespace for group in groups for affected in group.affected)
-    return _changes(group for group in groups if least_waiting(group, waiting) <= SMALL)
-
-
-def _changes(groups: Iterable[ChangeGroup]) -> int:
-    return sum(len(group.record_sets) for group in groups)
-
-
 def allowance(ask: Callable[[str, int], Allowance], waiting: Waiting) -> Allowance:
     """Return how many of the waiting changes may be sent now. If none may, ask again for the small ones only."""
     allowed = ask(waiting.zone_id, waiting.changes)
     return allowed if allowed.changes or not waiting.few else ask(waiting.zone_id, waiting.few)
-
-
-def is_imminent(plan: Plan, allowed: Allowance, waited: timedelta) -> bool:
-    """Return True if a small change may be sent in a moment. A status write or a question now would only delay it."""
-    is_small = plan.waiting is not None and plan.waiting.few > 0
-    return is_small and not plan.actions and not allowed.changes and allowed.wait < IMMINENT and waited < LONGEST_HOLD
 
 
 def submit(plan: Plan, waiting: Waiting, allowance: Allowance, now: datetime) -> Plan:
@@ -146,21 +104,6 @@ def intent(groups: Sequence[ChangeGroup], now: datetime) -> PendingChange:
             (each.stored[0], one) for each in affected for one in each.fingerprints
         ),
     )
-
-
-def answer_can_wait(stored: UnitState, after: UnitState) -> bool:
-    """Return True if the only news is the id of a small batch that the provider accepted whole.
-
-    If the next edit already waits, one write stores this id and the next intent. A crash before that is the same as
-    one during the call.
-    """
-    if not after.pending_record_set_changes:
-        return False
-    *others, last = after.pending_record_set_changes
-    if not last.id or last.id in WITHOUT_ID or len(last.contents) > SMALL:
-        return False
-    unanswered = last.model_copy(update={"id": "", "status": Stage.SUBMITTING})
-    return after.with_changes((*others, unanswered)).to_state() == stored.to_state()
 
 
 def _wake(at: datetime, work: ZoneWork) -> None:
@@ -260,3 +203,18 @@ def _rest(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: ZoneWork,
 
 def _items(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> Iterable[Item]:
     return (snapshot.items[affected.key] for group in groups for affected in group.affected)
+
+
+if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time
+    from libdnsapi.engine import _pacing_limits as _limits
+    from libdnsapi.engine.zoneunit.plan import _pacing
+
+    A_CHANGE = _limits.A_CHANGE
+    COLLECTING = _limits.COLLECTING
+    COLLECTING_EDITS = _limits.COLLECTING_EDITS
+    IMMINENT = _limits.IMMINENT
+    LONGEST_HOLD = _limits.LONGEST_HOLD
+    SMALL = _limits.SMALL
+    LULL = _limits.COLLECTING_END
+    answer_can_wait = _pacing.answer_can_wait
+    is_imminent = _pacing.is_imminent

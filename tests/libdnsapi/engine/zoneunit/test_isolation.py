@@ -6,8 +6,8 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine._pacing_limits import COLLECTING
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.zoneunit.plan.sending import COLLECTING
 from route53_controller.aws.api import ChangeAction, ChangeInfo, RecordSetChange
 from route53_controller.aws.codes import FORBIDDEN_CODES
 from tests.libdnsapi.engine.zoneunit.test_field_cases import txt

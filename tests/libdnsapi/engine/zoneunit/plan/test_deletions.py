@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.api.names import ROUTE53_CONTROLLER, ROUTE53_PROVIDER
+from libdnsapi.engine._pacing_limits import HOLD_NOTICE_DELAY
 from libdnsapi.engine.zoneunit.plan import deletions
 from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
 from libdnsapi.engine.zoneunit.state import DeletionGuard
@@ -133,8 +134,8 @@ def test_an_unheld_guard_keeps_nothing_in_the_state() -> None:
 @pytest.mark.parametrize(
     ("told_token", "told", "due"),
     [
-        ("", None, deletions.LULL),
-        ("before", timedelta(minutes=1), deletions.LULL),
+        ("", None, HOLD_NOTICE_DELAY),
+        ("before", timedelta(minutes=1), HOLD_NOTICE_DELAY),
         ("now", timedelta(minutes=1), timedelta(minutes=1) + deletions.REMINDER),
         ("now", None, timedelta(hours=1)),
     ],

@@ -1,0 +1,43 @@
+"""The thresholds and times by which the engine delays or reorders work under load.
+
+`zoneunit.plan._pacing` has the decisions. A provider's rate limits, and the waits after failures, are settings.
+"""
+
+from datetime import timedelta
+
+# What counts as many
+
+SMALL = 20
+"""Up to this number, the waiting record sets of a namespace count as a small change."""
+BULK = 100
+"""A namespace with more pending record sets in one zone has a bulk."""
+FEW = 50
+"""A zone with at most this many waiting changes goes before other zones in the account's budget."""
+
+# Batches
+
+A_CHANGE = timedelta(seconds=0.1)
+"""After a batch, the next one is collected this long for each waiting change."""
+COLLECTING = timedelta(seconds=5)
+"""The longest that a batch is collected."""
+COLLECTING_EDITS = timedelta(seconds=1.5)
+"""Shorter, because DNS gives an outdated answer while an edit waits."""
+COLLECTING_END = timedelta(seconds=1)
+"""Collecting ends if nothing new has come for this long."""
+IMMINENT = timedelta(seconds=0.5)
+"""If a small change waits less than this for the budget, nothing else is done before it."""
+LONGEST_HOLD = timedelta(seconds=2)
+"""Other zones may take the budget again and again. After this time, statuses and polling get a turn."""
+NEWS = timedelta(seconds=1)
+"""How long after an edit the reads that it waits for have the highest priority."""
+
+# Statuses and Events
+
+PENDING_QUIET = timedelta(seconds=3)
+"""A change is reported in slices only if it has been pending for this long."""
+OVERDUE = timedelta(seconds=90)
+"""The same for the new record sets of a bulk. It must be shorter than core's `UNTOLD`."""
+CONCURRENT_WRITES = 4
+"""How many slices are written at the same time. Each write takes tens of milliseconds, and many may be needed."""
+HOLD_NOTICE_DELAY = timedelta(seconds=5)
+"""How long the set of held deletions must stay the same before the owner is told how to confirm it."""
