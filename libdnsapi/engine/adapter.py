@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Protocol, TypeVar, runtime_checkable
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.words import Terms as Terms  # noqa: PLC0414 — adapters import the whole interface from here
 
@@ -75,6 +76,11 @@ class RecordKey:
     name: str
     type: str
     set_identifier: str = ""
+
+    @property
+    def set_key(self) -> RecordSetKey:
+        """Identifies the record set among those of its name."""
+        return RecordSetKey(self.type, self.set_identifier)
 
 
 @dataclass(frozen=True, slots=True)

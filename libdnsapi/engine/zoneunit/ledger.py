@@ -107,7 +107,7 @@ def merge(objects: Collection[LedgerObject]) -> tuple[dict[ObjectKey, Item], dic
 def _merged(one: Item, two: Item) -> Item:
     newer = two if two.generation > one.generation else one
     known = one.facts if one.facts.mark or not two.facts.mark else two.facts
-    same = (one.name, one.type) == (two.name, two.type)
+    same = (one.name, one.set_key) == (two.name, two.set_key)
     leaving = one.leaving or two.leaving if same else newer.leaving
     return replace(newer, places=(*one.places, *two.places), facts=known, leaving=leaving)
 
@@ -143,7 +143,9 @@ def _shared_fact(status: str, reason: str, message: str, generation: int) -> Con
 def _mark(state: JsonObject) -> Mark | None:
     zone, name, type_ = (state.get(field) for field in ("hostedZoneID", "recordName", "recordType"))
     if isinstance(zone, str) and isinstance(name, str) and isinstance(type_, str):
-        return Mark(sys.intern(zone), sys.intern(_canonical(name)), sys.intern(type_))
+        return Mark(
+            sys.intern(zone), sys.intern(_canonical(name)), sys.intern(type_), str(state.get("setIdentifier") or "")
+        )
     return None
 
 
@@ -158,6 +160,7 @@ def mark_state(mark: Mark) -> JsonObject:
         "hostedZoneID": mark.zone_id,
         "recordName": f"{mark.record_name}.",
         "recordType": mark.record_type,
+        **({"setIdentifier": mark.set_identifier} if mark.set_identifier else {}),
     }
 
 

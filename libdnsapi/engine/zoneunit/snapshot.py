@@ -16,6 +16,7 @@ from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
+from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine._pacing_limits import PENDING_QUIET
 from libdnsapi.engine.adapter import Dialect, ProviderZone, RecordSet, ZonePolicy
 from libdnsapi.engine.errors import ServiceError
@@ -58,6 +59,12 @@ class Mark:
     zone_id: str
     record_name: str
     record_type: str
+    set_identifier: str = ""
+
+    @property
+    def set_key(self) -> RecordSetKey:
+        """Identifies the record set among those of its name."""
+        return RecordSetKey(self.record_type, self.set_identifier)
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,6 +100,7 @@ class Item:
     """None if the provider cannot store this content. `problem` then says why."""
     digest: str
     places: tuple[ObjectKey, ...]
+    set_identifier: str = field(default="", kw_only=True)
     problem: str = ""
     invalid_adoption: str = ""
     adopts: bool = False
@@ -112,6 +120,15 @@ class Item:
     def __post_init__(self) -> None:
         """Compute the hash once, because pending items are found by it."""
         object.__setattr__(self, "hash", item_hash(self.key))
+
+    @property
+    def set_key(self) -> RecordSetKey:
+        """Identifies the record set among those of its name."""
+        return RecordSetKey(self.type, self.set_identifier)
+
+    def mark_in(self, zone_id: str) -> Mark:
+        """Return the ownership mark that the item gets in this zone when it is programmed."""
+        return Mark(zone_id, self.name, self.type, self.set_identifier)
 
     @property
     def calm(self) -> bool:

@@ -6,12 +6,13 @@ publish the name. Reading a name takes one call, but the next drift check may be
 
 from collections.abc import Container
 
+from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.zoneunit.listing import Records
-from libdnsapi.engine.zoneunit.plan.names import blocked_by
+from libdnsapi.engine.zoneunit.plan.names import blocked_by, in_place_of
 from libdnsapi.engine.zoneunit.snapshot import Item, ZoneSnapshot
 
-Owned = Container[tuple[str, str]]
+Owned = Container[tuple[str, RecordSetKey]]
 
 
 def doubtful_claims(snapshot: ZoneSnapshot, records: Records) -> set[str]:
@@ -20,7 +21,7 @@ def doubtful_claims(snapshot: ZoneSnapshot, records: Records) -> set[str]:
     if not new:
         return set()
     marks = (item.facts.mark for item in snapshot.restless.values())
-    owned = {(mark.record_name, mark.record_type) for mark in marks if mark is not None}
+    owned = {(mark.record_name, mark.set_key) for mark in marks if mark is not None}
     changing = snapshot.state.changing
     # A stored change may be that of an earlier RecordSet with the same name, so it spares no adoption its read.
     undecided = (item for item in new if item.hash not in changing or (item.adopts and item.name in records))
@@ -38,10 +39,10 @@ def _meets_records(item: Item, records: Records, owned: Owned, dialect: Dialect)
     Records of other items do not count, because these hand over the name or are deleted. An adoption with `whenMissing:
     Create` is not refused if there is no record set. A CNAME conflicts with every other type.
     """
-    if item.desired is None or (item.name, item.type) in owned:
+    if item.desired is None or (item.name, item.set_key) in owned:
         return False
     seen = records.get(item.name, ())
-    others = (found for found in seen if (item.name, found.key.type) not in owned)
+    others = (found for found in seen if (item.name, found.key.set_key) not in owned)
     if blocked_by(item.desired, others, dialect) is not None:
         return True
-    return any(found.key.type == item.type for found in seen) or (item.adopts and not item.creates_missing)
+    return bool(in_place_of(item, seen)) or (item.adopts and not item.creates_missing)

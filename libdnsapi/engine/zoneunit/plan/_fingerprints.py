@@ -68,8 +68,8 @@ def stored(change: PendingChange, item: Item, digest: str, dialect: Dialect) -> 
 
 
 def _of_item(affected: Affected, group: ChangeGroup, dialect: Dialect) -> Iterator[bytes]:
-    before = next((each for each in group.before if each.key.type == affected.type), None)
-    after = next((each for each in group.after if each.key.type == affected.type), None)
+    before = next((each for each in group.before if each.key.set_key == affected.set_key), None)
+    after = next((each for each in group.after if each.key.set_key == affected.set_key), None)
     if before is not None and has_ids(before) and (after is None or after.handles):
         yield from map(deleted, sorted(set(before.handles).difference(after.handles if after else ())))
     elif before is not None:

@@ -25,4 +25,6 @@ def _succeeds(new: Item, old: Item, context: NameContext) -> bool:
     namespace = old.key.namespace
     if new.key.namespace != namespace or namespace in context.terminating or context.zone_deleting:
         return False
-    return new.allowed and context.serving and (new.type == old.type or context.dialect.excludes(new.type, old.type))
+    return (
+        new.allowed and context.serving and (new.set_key == old.set_key or context.dialect.excludes(new.type, old.type))
+    )

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from libdnsapi.api.reasons import Reason
+from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 from libdnsapi.engine.failures import consequence, failure_message
@@ -15,7 +16,7 @@ from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
 
 MESSAGE_LIMIT = 512
 Batch = Sequence[ChangeGroup]
-Slot = tuple[str, tuple[str, ...]]
+Slot = tuple[str, tuple[RecordSetKey, ...]]
 """Identifies one part of a batch by its name and record types."""
 
 
@@ -120,7 +121,7 @@ def _parts(batch: Batch) -> tuple[ChangeGroup, ...]:
 
 
 def _slot(part: ChangeGroup) -> Slot:
-    return part.name, part.types
+    return part.name, part.set_keys
 
 
 def _halves(parts: Batch, dialect: Dialect) -> tuple[tuple[ChangeGroup, ...], ...]:

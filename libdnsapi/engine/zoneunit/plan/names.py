@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine.adapter import Dialect, NameChange, RecordKey, RecordSet
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.zoneunit.plan import outcomes
@@ -32,7 +33,7 @@ MOST_RECORDS = 10
 
 @dataclass(frozen=True, slots=True)
 class Affected:
-    """An item that a change affects, with its record type.
+    """An item that a change affects, with the type and set identifier of its record set.
 
     `digest` is of the content after the change; "" means that the item has no record set then.
     """
@@ -45,6 +46,12 @@ class Affected:
     """True if the provider accepted this same content before but does not show it."""
     fingerprints: tuple[bytes, ...] = ()
     """What the change replaces and writes. Set only in a batch that is about to be sent."""
+    set_identifier: str = ""
+
+    @property
+    def set_key(self) -> RecordSetKey:
+        """Identifies the record set among those of its name."""
+        return RecordSetKey(self.type, self.set_identifier)
 
     @property
     def key(self) -> ObjectKey:
@@ -110,8 +117,8 @@ class NameContext:
     zone_deleting: bool = False
 
     def observed(self, item: Item) -> RecordSet | None:
-        """Return the record set at an item's name and type that can be ours."""
-        return simple(each for each in self.records.get(item.name, ()) if each.key.type == item.type)
+        """Return the record set at the provider that can be this item's."""
+        return same_set(item, self.records.get(item.name, ()))
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,22 +166,27 @@ class ChangeGroup:
         return tuple(dict.fromkeys(record_set.key.type for record_set in self.record_sets))
 
     @property
+    def set_keys(self) -> tuple[RecordSetKey, ...]:
+        """The keys of the changed record sets, in order."""
+        return tuple(dict.fromkeys(record_set.key.set_key for record_set in self.record_sets))
+
+    @property
     def parts(self) -> tuple["ChangeGroup", ...]:
-        """The changes of each record type, if they are independent. Otherwise the whole group."""
-        types = self.types
-        return (self,) if len(types) == 1 or self.bound else tuple(map(self._part, types))
+        """The changes of each record set, if they are independent. Otherwise the whole group."""
+        keys = self.set_keys
+        return (self,) if len(keys) == 1 or self.bound else tuple(map(self._part, keys))
 
     @property
     def steps(self) -> tuple["ChangeGroup", ...]:
-        """The changes of each record type, in an order in which they can be sent one after the other."""
-        going = {record_set.key.type for record_set in self.before}
-        return tuple(map(self._part, sorted(self.types, key=lambda type_: self.bound and type_ not in going)))
+        """The changes of each record set, in an order in which they can be sent one after the other."""
+        going = {record_set.key.set_key for record_set in self.before}
+        return tuple(map(self._part, sorted(self.set_keys, key=lambda key: self.bound and key not in going)))
 
-    def _part(self, type_: str) -> "ChangeGroup":
-        before = tuple(record_set for record_set in self.before if record_set.key.type == type_)
-        after = tuple(record_set for record_set in self.after if record_set.key.type == type_)
+    def _part(self, key: RecordSetKey) -> "ChangeGroup":
+        before = tuple(record_set for record_set in self.before if record_set.key.set_key == key)
+        after = tuple(record_set for record_set in self.after if record_set.key.set_key == key)
         beside = tuple(record_set for record_set in self.before + self.beside if record_set not in before)
-        affected = tuple(each for each in self.affected if each.type == type_)
+        affected = tuple(each for each in self.affected if each.set_key == key)
         return ChangeGroup(self.name, before, after, affected, beside)
 
 
@@ -200,6 +212,10 @@ class NameDraft:
         """Return the observed record sets of a type."""
         return tuple(record_set for record_set in self.seen if record_set.key.type == type_)
 
+    def observed(self, item: Item) -> RecordSet | None:
+        """Return the record set at the provider that can be this item's."""
+        return same_set(item, self.seen)
+
     def say(self, item: Item, fact: ConditionValue | None, mark: Mark | None = None) -> None:
         """Store the result for an item."""
         self.outcomes[item.key] = outcome(item, fact, mark=mark)
@@ -207,19 +223,19 @@ class NameDraft:
     def create(self, item: Item, desired: RecordSet, *, again: bool = False) -> None:
         """Plan to create an item's record set, after the deletions at its name."""
         self.creates[item.key] = desired
-        self.affected[item.key] = Affected(item.key.namespace, item.key.name, item.digest, item.type, again)
+        self.affected[item.key] = _affected(item, item.digest, again=again)
 
     def delete(self, item: Item, observed: RecordSet) -> None:
         """Plan to delete an observed record set for an item."""
         self.deletes[observed.key] = observed
-        self.affected.setdefault(item.key, Affected(item.key.namespace, item.key.name, type=item.type))
+        self.affected.setdefault(item.key, _affected(item, ""))
 
     def keep(self, item: Item) -> None:
         """Take back the changes for an item. A deletion that another item needs stays."""
         self.affected.pop(item.key, None)
         self.creates.pop(item.key, None)
-        if all(other.type != item.type for other in self.affected.values()):
-            key = RecordKey(item.name, item.type)
+        if all(other.set_key != item.set_key for other in self.affected.values()):
+            key = RecordKey(item.name, *item.set_key)
             self.deletes.pop(key, None)
             self.kept = {owner: rest for owner, rest in self.kept.items() if rest.key != key}
 
@@ -240,12 +256,16 @@ class NameDraft:
         return ChangeGroup(self.name, before, after, tuple(self.affected.values()), beside, bool(excluded), unbound)
 
 
+def _affected(item: Item, digest: str, *, again: bool = False) -> Affected:
+    return Affected(item.key.namespace, item.key.name, digest, item.type, again, set_identifier=item.set_identifier)
+
+
 def is_settled(items: Sequence[Item], seen: Seen, context: NameContext) -> bool:
     """Return True if the name needs no decision: all items are programmed, and the provider shows the same.
 
     This check is fast, because most names pass it.
     """
-    if not seen or (len(items) > 1 and len({item.type for item in items}) < len(items)):
+    if not seen or (len(items) > 1 and len({item.set_key for item in items}) < len(items)):
         return False
     return all(_is_settled(item, seen, context) for item in items)
 
@@ -259,34 +279,44 @@ def _is_settled(item: Item, seen: Seen, context: NameContext) -> bool:
     mark = item.facts.mark
     if mark is None or mark.zone_id != context.zone_id or mark.record_name != item.name:
         return False
-    record_sets = seen if len(seen) == 1 else tuple(found for found in seen if found.key.type == item.type)
-    if mark.record_type != item.type or len(record_sets) != 1 or not context.dialect.matches(desired, record_sets[0]):
+    record_sets = seen if len(seen) == 1 else in_place_of(item, seen)
+    if mark.set_key != item.set_key or len(record_sets) != 1 or not context.dialect.matches(desired, record_sets[0]):
         return False
     return context.dialect.record_set_data(record_sets[0]) in (None, item.facts.data)
 
 
 def own_mark(item: Item, context: NameContext) -> Mark:
     """Return the ownership mark that the item gets in this zone when it is programmed."""
-    return Mark(context.zone_id, item.name, item.type)
+    return item.mark_in(context.zone_id)
+
+
+def same_set(item: Item, seen: Iterable[RecordSet]) -> RecordSet | None:
+    """Return the record set of a name that has the item's key and can be ours."""
+    return next((each for each in seen if each.key.set_key == item.set_key and not each.foreign), None)
+
+
+def in_place_of(item: Item, seen: Iterable[RecordSet]) -> Seen:
+    """Return the record sets of the item's type that it cannot stand beside: its own, and those with other routing."""
+    return tuple(each for each in seen if each.key.type == item.type and each.key.set_key.conflicts_with(item.set_key))
 
 
 def simple(record_sets: Iterable[RecordSet]) -> RecordSet | None:
-    """Return the record set without a routing policy. Only such a record set can be ours."""
+    """Return the record set without a routing policy, unless it can never be ours."""
     return next((r for r in record_sets if not r.key.set_identifier and not r.foreign), None)
 
 
 def busy(items: Sequence[Item], seen: Seen, context: NameContext) -> Sequence[Item]:
-    """Return the items of a name that must wait because a change of their record type is pending.
+    """Return the items of a name that must wait because a change of their record set is pending.
 
     All items wait if the name must be read again, or if its types exclude each other, as a CNAME does. Otherwise the
-    pending change does not affect the other types.
+    pending change does not affect the other record sets.
     """
     if items[0].name in context.doubtful:
         return items
-    types = {item.type for item in items if item.key in context.in_flight}
-    about = {*(item.type for item in items), *(record_set.key.type for record_set in seen)} if types else ()
-    excluding = any(one != other and context.dialect.excludes(one, other) for one in types for other in about)
-    return items if excluding else [item for item in items if item.type in types]
+    pending = {item.set_key for item in items if item.key in context.in_flight}
+    types = {*(item.type for item in items), *(record_set.key.type for record_set in seen)} if pending else ()
+    excluding = any(one != other and context.dialect.excludes(one, other) for one, _ in pending for other in types)
+    return items if excluding else [item for item in items if item.set_key in pending]
 
 
 def decide_busy(items: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
@@ -313,7 +343,7 @@ def _says_of_present(item: Item, draft: NameDraft, context: NameContext) -> bool
     served = context.serving and item.allowed and not item.leaving
     if desired is None or not served or not outcomes.claims_programmed(item):
         return True
-    observed = simple(draft.of_type(item.type))
+    observed = draft.observed(item)
     return observed is not None and context.dialect.matches(desired, observed)
 
 

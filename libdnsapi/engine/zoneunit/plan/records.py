@@ -16,9 +16,9 @@ from libdnsapi.engine.zoneunit.plan.names import (
     NameDraft,
     busy,
     decide_busy,
+    in_place_of,
     is_settled,
     own_mark,
-    simple,
 )
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, short_hash, unprogrammed
 from libdnsapi.engine.zoneunit.plan.refusals import (
@@ -117,9 +117,8 @@ def _decide_live(item: Item, leaving: Sequence[Item], draft: NameDraft, context:
         return
     if is_rejected(item, draft, context):
         return
-    there = draft.of_type(item.type)
-    observed = simple(there)
-    routed = [record_set for record_set in there if record_set is not observed]
+    observed = draft.observed(item)
+    routed = [record_set for record_set in in_place_of(item, draft.seen) if record_set is not observed]
     if routed:
         draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, routed_message(routed[0])), item.facts.mark)
     elif observed is None:
@@ -212,13 +211,13 @@ def _say_programmed(item: Item, observed: RecordSet, draft: NameDraft, context: 
 
 def _predecessors(item: Item, leaving: Sequence[Item]) -> list[Item]:
     """Return the deleted items whose record set this item takes over."""
-    return [other for other in leaving if other.type == item.type and other.key.namespace == item.key.namespace]
+    return [other for other in leaving if other.set_key == item.set_key and other.key.namespace == item.key.namespace]
 
 
 def _decide_leaving(item: Item, live: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
     """Delete the item's own records, and nothing else. Then report that the cleanup is complete."""
-    heir = next((other for other in live if other.type == item.type), None)
-    observed = simple(draft.of_type(item.type))
+    heir = next((other for other in live if other.set_key == item.set_key), None)
+    observed = draft.observed(item)
     own = observed and own_part(item, observed, context)
     if observed is None and _absence_is_unproven(item, context):
         draft.say(item, outcomes.pending(item), item.facts.mark)
@@ -255,7 +254,7 @@ def _complete(item: Item, draft: NameDraft) -> None:
 
 
 def _has_twin(item: Item, live: Sequence[Item]) -> bool:
-    return any(other.type == item.type and other.key != item.key for other in live)
+    return any(other.set_key == item.set_key and other.key != item.key for other in live)
 
 
 def _decide_twin(item: Item, live: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
@@ -263,7 +262,7 @@ def _decide_twin(item: Item, live: Sequence[Item], draft: NameDraft, context: Na
 
     Only the programmed one is managed, until core removes the other.
     """
-    twins = [other for other in live if other.type == item.type]
+    twins = [other for other in live if other.set_key == item.set_key]
     marked = [other for other in twins if other.facts.mark == own_mark(other, context)]
     if marked == [item] and item.allowed and context.serving:
         _decide_live(item, (), draft, context)
@@ -276,7 +275,7 @@ def _decide_twin(item: Item, live: Sequence[Item], draft: NameDraft, context: Na
 
 def _decide_withheld(item: Item, draft: NameDraft, context: NameContext) -> None:
     """Set the status of an item that may be neither created nor changed now."""
-    observed = simple(draft.of_type(item.type))
+    observed = draft.observed(item)
     right = item.desired is not None and observed is not None and context.dialect.matches(item.desired, observed)
     if observed is not None and right and owns(item, observed, context):
         _say_programmed(item, observed, draft, context)

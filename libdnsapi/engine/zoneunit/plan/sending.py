@@ -180,18 +180,20 @@ def _removal(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup | None:
     """Return the part of a group that deletes the records of deleted RecordSets without a replacement, or None."""
     if group.removal:
         return group
-    types = {record_set.key.type for record_set in group.gone}
-    goes = tuple(each for each in group.affected if each.type in types and snapshot.items[each.key].leaving)
-    gone = tuple(record_set for record_set in group.gone if any(each.type == record_set.key.type for each in goes))
+    keys = {record_set.key.set_key for record_set in group.gone}
+    goes = tuple(each for each in group.affected if each.set_key in keys and snapshot.items[each.key].leaving)
+    gone = tuple(
+        record_set for record_set in group.gone if any(each.set_key == record_set.key.set_key for each in goes)
+    )
     return ChangeGroup(group.name, gone, (), goes) if goes else None
 
 
 def _without(group: ChangeGroup, removal: ChangeGroup) -> ChangeGroup:
     """Return the group without its held deletions."""
     before, after = (
-        (each for each in side if each.key.type not in removal.types) for side in (group.before, group.after)
+        (each for each in side if each.key.set_key not in removal.set_keys) for side in (group.before, group.after)
     )
-    affected = tuple(each for each in group.affected if each.type not in removal.types)
+    affected = tuple(each for each in group.affected if each.set_key not in removal.set_keys)
     beside = (*group.beside, *removal.before)
     return replace(group, before=tuple(before), after=tuple(after), affected=affected, beside=beside)
 

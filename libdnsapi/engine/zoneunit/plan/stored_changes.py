@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.zoneunit.plan import _fingerprints as fingerprints
 from libdnsapi.engine.zoneunit.plan.actions import Notice
-from libdnsapi.engine.zoneunit.plan.names import simple
+from libdnsapi.engine.zoneunit.plan.names import same_set
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork
 from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot
 from libdnsapi.engine.zoneunit.state import NOTHING, PARTLY, UNKNOWN, PendingChange, named
@@ -88,7 +88,7 @@ def _shows_earlier_state(
     item: Item, digest: str, prints: frozenset[bytes], snapshot: ZoneSnapshot, observation: Observation
 ) -> bool:
     """Return True if the provider shows the state before a change. Any other content is somebody else's later edit."""
-    observed = simple(each for each in (observation.records or {}).get(item.name, ()) if each.key.type == item.type)
+    observed = same_set(item, (observation.records or {}).get(item.name, ()))
     if observed is None:
         return bool(digest)
     if item.facts.mark is not None and item.key in (observation.repeats or ()):

@@ -7,7 +7,7 @@ from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan.acceptance import Acceptance
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, unprogrammed
-from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, Mark, RetryAfter, ZoneSnapshot
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, RetryAfter, ZoneSnapshot
 
 
 def without_service(snapshot: ZoneSnapshot, acceptance: Acceptance) -> dict[ObjectKey, RecordOutcome]:
@@ -82,7 +82,7 @@ def external_keys(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:
     return frozenset(
         key
         for key, item in snapshot.items.items()
-        if (item.facts.mark is not None or item.hash in intended) and Mark(zone_id, item.name, item.type) not in taken
+        if (item.facts.mark is not None or item.hash in intended) and item.mark_in(zone_id) not in taken
     )
 
 

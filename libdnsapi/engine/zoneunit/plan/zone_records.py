@@ -13,7 +13,7 @@ from libdnsapi.engine.zoneunit.plan._neighbours import note_neighbours
 from libdnsapi.engine.zoneunit.plan._pacing import unreported
 from libdnsapi.engine.zoneunit.plan._proofs import in_strangers_set, store_proofs
 from libdnsapi.engine.zoneunit.plan.actions import Notice, ReadAgain
-from libdnsapi.engine.zoneunit.plan.names import NameContext, simple
+from libdnsapi.engine.zoneunit.plan.names import NameContext, in_place_of, simple
 from libdnsapi.engine.zoneunit.plan.outcomes import short_hash
 from libdnsapi.engine.zoneunit.plan.records import RecordPlan, decide_records
 from libdnsapi.engine.zoneunit.plan.sending import send
@@ -186,7 +186,7 @@ def _note_deletions(snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork
         item = snapshot.items[key]
         if not said.deletion_completed or item.facts.deletion_completed or item.facts.mark is None:
             continue
-        there = [found for found in context.records.get(item.name, ()) if found.key.type == item.type]
+        there = in_place_of(item, context.records.get(item.name, ()))
         if not there:
             note = f"The record set {item.name} {item.type} was deleted at {provider}."
             work.notices.append(Notice("RecordSet", key, "ExternalResourceDeleted", note, "Delete"))
