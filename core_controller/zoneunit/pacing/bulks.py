@@ -14,10 +14,16 @@ being in it.
 from dataclasses import dataclass, field
 from datetime import timedelta
 from itertools import islice
+from math import inf
 
 from core_controller.zoneunit.pacing.limits import A_SECOND, AT_ONCE, BULK_END, LONGEST_RESULT_DELAY, PROGRESS_INTERVAL
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.backoff import TokenBucket
+
+IDLE = AT_ONCE / A_SECOND
+"""After this many seconds without a change, a Zone's bucket is full again."""
+ABANDONED = timedelta(days=1)
+"""A claim that was deleted before its result never leaves its bulk."""
 
 
 @dataclass(slots=True)
@@ -26,10 +32,15 @@ class _Bulk:
     open: set[ObjectKey] = field(default_factory=set)
     """Claims of the bulk that have no result yet."""
     size: int = 0
+    changed_at: float = 0.0
     joined_at: float = 0.0
     told_at: float = 0.0
     held: dict[ObjectKey, float] = field(default_factory=dict)
     """Claims whose results wait, in their order, and since when. The first one looks for the end of the bulk."""
+
+    def is_over(self, now: float) -> bool:
+        """Return whether forgetting this changes no decision."""
+        return now - self.changed_at >= (ABANDONED.total_seconds() if self.open or self.held else IDLE)
 
 
 class Bulks:
@@ -40,10 +51,17 @@ class Bulks:
         self._zones: dict[ObjectKey, _Bulk] = {}
         self._joined_at: dict[str, float] = {}
         """By namespace: when one of its claims last joined a bulk."""
+        self._swept_at = -inf
+
+    def __len__(self) -> int:
+        """Return how many Zones and namespaces are remembered."""
+        return len(self._zones) + len(self._joined_at)
 
     def joined(self, zone: ObjectKey, claim: ObjectKey, now: float) -> bool:
         """Note that a claim's record set is being published; return whether it is in a bulk."""
+        self._sweep(now)
         bulk = self._zones.setdefault(zone, _Bulk())
+        bulk.changed_at = now
         if claim not in bulk.open:
             if bulk.bucket.try_take(now):
                 return False
@@ -95,5 +113,12 @@ class Bulks:
         bulk.held.clear()
         return others
 
+    def _sweep(self, now: float) -> None:
+        """Forget Zones and namespaces that are at rest, for they may be gone."""
+        if now - self._swept_at >= IDLE:
+            self._swept_at = now
+            self._zones = {zone: bulk for zone, bulk in self._zones.items() if not bulk.is_over(now)}
+            self._joined_at = {namespace: at for namespace, at in self._joined_at.items() if now - at < IDLE}
+
     def _grows(self, bulk: _Bulk, claim: ObjectKey, now: float) -> bool:
-        return now - max(bulk.joined_at, self._joined_at[claim.namespace]) < BULK_END.total_seconds()
+        return now - max(bulk.joined_at, self._joined_at.get(claim.namespace, -inf)) < BULK_END.total_seconds()

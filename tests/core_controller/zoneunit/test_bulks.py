@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from core_controller.zoneunit.caches import RECORD_SET_INDEXES, OwnStatuses
+from core_controller.zoneunit.pacing.bulks import Bulks
 from core_controller.zoneunit.pacing.limits import UNTOLD
 from core_controller.zoneunit.plan.actions import EmitEvent, WriteRecordSetStatus
 from core_controller.zoneunit.statuses import BULK_REASON, ClaimStatuses
@@ -215,3 +216,17 @@ async def test_claims_enter_the_ledger_before_others_have_their_finalizers() -> 
 
 def test_the_provider_reports_a_slow_bulk_before_core_writes_its_statuses() -> None:
     assert OVERDUE < UNTOLD
+
+
+@pytest.mark.parametrize(("has_results", "later", "remembered"), [(True, 60, 1), (False, 3600, 2), (False, 90_000, 1)])
+def test_a_zone_is_forgotten_when_its_bulk_is_over(has_results: bool, later: int, remembered: int) -> None:
+    bulks, gone = Bulks(), ObjectKey("dns", "gone")
+    claims = [ObjectKey("team", f"r{number}") for number in range(MANY)]
+    for claim in claims:
+        bulks.joined(gone, claim, 0)
+    for claim in claims if has_results else ():
+        bulks.left(gone, claim)
+
+    bulks.joined(ObjectKey("dns", "other"), ObjectKey("app", "www"), later)
+
+    assert len(bulks) == remembered

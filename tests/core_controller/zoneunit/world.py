@@ -17,9 +17,10 @@ from core_controller.payloads import Payloads
 from core_controller.watches import Mappers
 from core_controller.zoneunit.apply import CoreApplier
 from core_controller.zoneunit.gather import CoreGatherer
+from core_controller.zoneunit.pacing.limits import BACKFILL_PAUSE
 from core_controller.zoneunit.reconciler import CoreReconciler, DirtyNames
 from core_controller.zoneunit.snapshot import LedgerLimits
-from core_controller.zoneunit.status_backfill import PAUSE, Renewal
+from core_controller.zoneunit.status_backfill import Renewal
 from core_controller.zoneunit.statuses import ClaimStatuses
 from libdnsapi.api.conditions import Condition, find_condition
 from libdnsapi.api.dns.conversion import ConversionCall
@@ -206,7 +207,7 @@ class World:
         """Fill in what an earlier release did not write, as beside the controllers; return how many claims it was."""
         renewing = asyncio.create_task(self.renewal.renew())
         while not renewing.done():
-            await self.clock.advance(PAUSE)
+            await self.clock.advance(BACKFILL_PAUSE)
         await self.settle()
         return renewing.result()
 
