@@ -189,8 +189,8 @@ def _record_sets_see_the_same(old: Zone, new: Zone) -> bool:
 
 def _class_says(found: ZoneClass) -> tuple[object, ...]:
     meta, accepted = found.metadata, find_condition(found.status.conditions, ConditionType.ACCEPTED)
-    said = None if accepted is None else (accepted.status, accepted.reason, accepted.observed_generation)
-    return meta.uid, meta.generation, meta.deleting, found.spec, said
+    verdict = None if accepted is None else (accepted.status, accepted.reason, accepted.observed_generation)
+    return meta.uid, meta.generation, meta.deleting, found.spec, verdict
 
 
 def _acceptance(zone: Zone) -> tuple[str, str] | None:

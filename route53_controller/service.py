@@ -66,8 +66,8 @@ class Route53Service(Service):
         except ServiceError as error:
             if error.failure not in _REFUSED:
                 raise
-            said = error.messages if isinstance(error, RefusedBatchError) else ()
-            raise replace(error, refusals=read_refusals(batch, said or (error.message,))) from None
+            messages = error.messages if isinstance(error, RefusedBatchError) else ()
+            raise replace(error, refusals=read_refusals(batch, messages or (error.message,))) from None
 
     async def is_over(self, zone_id: str, change_id: str, *, priority: Priority = Priority.USER) -> bool:
         """Whether a change is INSYNC."""

@@ -91,10 +91,10 @@ class CoreApplier:
         """
         releases = [action for action in plan.actions if isinstance(action, SetFinalizers) and action.unplaced]
         claims = frozenset(action.key for action in releases if action.resource is RECORD_SETS)
-        held = await self._ledgers.having(unit, claims)
+        in_ledger = await self._ledgers.having(unit, claims)
         exists = len(claims) < len(releases) and await self._ledgers.exists(unit)
         return tuple(
-            action for action in releases if (action.key in held if action.resource is RECORD_SETS else exists)
+            action for action in releases if (action.key in in_ledger if action.resource is RECORD_SETS else exists)
         )
 
     async def _write_ledger(self, unit: ObjectKey, plan: UnitPlan) -> list[Failure]:

@@ -149,8 +149,8 @@ class CoreGatherer:
     def _holders(self, unit: ObjectKey, entries: LedgerEntries) -> tuple[ObjectKey, ...]:
         """Return the claims of this Zone that have an item; reads the whole ledger, and only while it is deleted."""
         asking = set(self._claim_keys(unit))
-        held = {placed.item.key for placed in entries.all() if placed.item is not None}
-        return tuple(sorted(key for key in held if key in asking or self._is_unreadable(key)))
+        placed_keys = {placed.item.key for placed in entries.all() if placed.item is not None}
+        return tuple(sorted(key for key in placed_keys if key in asking or self._is_unreadable(key)))
 
     def _orphans(self, unit: ObjectKey, entries: LedgerEntries) -> tuple[PlacedItem, ...]:
         """Return the items whose claim is gone or asks for another Zone."""

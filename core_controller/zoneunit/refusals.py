@@ -49,9 +49,9 @@ class LedgerRefusedError(PartlyFailedError):
 def ledger_failed(unit: ObjectKey, failures: Sequence[Failure]) -> DnsapiError:
     """Return the error to raise for failed ledger writes; failed finalizer changes may be among them."""
     writes = [(action, error) for action, error in failures if not isinstance(action, SetFinalizers)]
-    told, cause = _refusals(unit, writes), writes[0][1]
-    if told is not None:
-        return LedgerRefusedError(told, cause, concerned(failures))
+    refusals, cause = _refusals(unit, writes), writes[0][1]
+    if refusals is not None:
+        return LedgerRefusedError(refusals, cause, concerned(failures))
     if any(isinstance(action, CreateUnit) for action, _ in writes):
         return cause
     head = any(isinstance(action, EditLedger) and action.head is not None for action, _ in writes)
@@ -108,13 +108,13 @@ def _refusals(unit: ObjectKey, failures: Sequence[Failure]) -> Refusals | None:
     whole = ""
     claims: dict[ObjectKey, str] = {}
     for action, error in failures:
-        told = _message(unit, error)
+        message = _message(unit, error)
         match action:
-            case CreateUnit() if told:
-                whole = told
-            case EditLedger(upserts=items) if told:
-                claims.update({item.key: _of_item(item.key, error) + told for item in items})
-            case DeleteLedger() if told:
+            case CreateUnit() if message:
+                whole = message
+            case EditLedger(upserts=items) if message:
+                claims.update({item.key: _of_item(item.key, error) + message for item in items})
+            case DeleteLedger() if message:
                 pass  # no claim waits for it
             case _:
                 return None

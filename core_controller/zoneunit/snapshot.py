@@ -80,14 +80,18 @@ class PlacedItem:
     @property
     def is_programmed(self) -> bool:
         """Whether the provider says that any generation of it is published."""
-        said = find_condition(self.status.conditions, ConditionType.PROGRAMMED) if self.status is not None else None
-        return said is not None and said.is_true
+        condition = (
+            find_condition(self.status.conditions, ConditionType.PROGRAMMED) if self.status is not None else None
+        )
+        return condition is not None and condition.is_true
 
     @property
     def may_have_record(self) -> bool:
         """False only if the provider's last word is that it could not publish the item, and it has no mark."""
-        said = find_condition(self.status.conditions, ConditionType.PROGRAMMED) if self.status is not None else None
-        return self.is_marked or said is None or not self.is_reported or said.reason not in _NOT_PUBLISHED
+        condition = (
+            find_condition(self.status.conditions, ConditionType.PROGRAMMED) if self.status is not None else None
+        )
+        return self.is_marked or condition is None or not self.is_reported or condition.reason not in _NOT_PUBLISHED
 
     @property
     def is_reported(self) -> bool:

@@ -154,8 +154,8 @@ class ClaimStatuses:
         zone = ObjectKey(write.zone.namespace, write.zone.name)
         if not self._bulks.left(zone, write.key):
             return False
-        if told := self._bulks.progress(zone, self._clock.monotonic()):
-            self._recorder.emit(Event(write.zone, "Normal", BULK_REASON, told, "Reconcile"))
+        if progress := self._bulks.progress(zone, self._clock.monotonic()):
+            self._recorder.emit(Event(write.zone, "Normal", BULK_REASON, progress, "Reconcile"))
         return True
 
     def _is_held(self, write: WriteRecordSetStatus) -> bool:
@@ -284,8 +284,8 @@ def emit(recorder: EventRecorder, events: Sequence[EmitEvent], claims: Store[C])
             recorder.emit_if_it_stays(written, partial(_still_has, claims, event.regarding, event.waits_for))
 
 
-def _still_has(claims: Store[C], regarding: ObjectReference, told: Condition) -> bool:
+def _still_has(claims: Store[C], regarding: ObjectReference, condition: Condition) -> bool:
     with suppress(UndecodableError):
         claim = claims.get(ObjectKey(regarding.namespace, regarding.name))
-        return claim is not None and claim.metadata.uid == regarding.uid and stands(claim.status.conditions, told)
+        return claim is not None and claim.metadata.uid == regarding.uid and stands(claim.status.conditions, condition)
     return False

@@ -265,10 +265,10 @@ def _finish_response(call: WebhookCall, response: ConversionResponse, where: str
         return finished(call.storage, call.target, response.payload, call.given)
     if result.status != _FAILURE:
         return ConversionFailed(f"{where} gave a malformed answer.")
-    told = ": ".join(part for part in (result.reason, result.message) if part)[:MAX_MESSAGE] or "no reason given"
+    detail = ": ".join(part for part in (result.reason, result.message) if part)[:MAX_MESSAGE] or "no reason given"
     if result.retryable:
-        return ConversionUnavailable(f"{where} asks to try again: {told}")
-    return ConversionFailed(f"{where} refused the payload: {told}")
+        return ConversionUnavailable(f"{where} asks to try again: {detail}")
+    return ConversionFailed(f"{where} refused the payload: {detail}")
 
 
 def finished(storage: VersionContract, target: Target, result: JsonValue, given: Container[str]) -> ConversionOutcome:

@@ -104,8 +104,8 @@ def consequence(error: ServiceError) -> Consequence:
 def failure_message(error: ServiceError) -> str:
     """Return a message for people: the provider's answer, then what to do or what happens next."""
     advice = consequence(error).advice if error.advice is None else error.advice
-    said = error.message[:1].upper() + error.message[1:]
-    return f"{said}; {advice}" if advice else said
+    sentence = error.message[:1].upper() + error.message[1:]
+    return f"{sentence}; {advice}" if advice else sentence
 
 
 if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time

@@ -82,9 +82,9 @@ class StatusWriter(Generic[JudgedT]):
         regarding = reference_to(self.resource, target)
         return Event(regarding, "Normal" if is_good else "Warning", reason, note=note, action=self.action)
 
-    def _stands(self, target: JudgedT, told: Condition) -> bool:
+    def _stands(self, target: JudgedT, condition: Condition) -> bool:
         """Return True if this same object still has the condition."""
         found = self.store.fitting(target.key)
         if found is None or found.metadata.uid != target.metadata.uid:
             return False
-        return stands(found.status.conditions, told)
+        return stands(found.status.conditions, condition)

@@ -84,8 +84,8 @@ def acceptance_of(identity: Identity | None) -> tuple[object, ...]:
     if identity is None:
         return ()
     accepted = find_condition(identity.status.conditions, ConditionType.ACCEPTED)
-    said = accepted and (accepted.status, accepted.observed_generation)
-    return identity.metadata.uid, identity.metadata.generation, said
+    verdict = accepted and (accepted.status, accepted.observed_generation)
+    return identity.metadata.uid, identity.metadata.generation, verdict
 
 
 def same_generation(old: Provider | None, new: Provider | None) -> bool:

@@ -112,9 +112,9 @@ class Ledgers:
                 continue_token=token,
             )
             for piece in page.items:
-                if held := wanted & {claim_key(entry) for entry in entries(orjson.loads(piece.raw), "spec")}:
+                if present := wanted & {claim_key(entry) for entry in entries(orjson.loads(piece.raw), "spec")}:
                     self.slices.store.observe(piece.raw)
-                    found |= held
+                    found |= present
             token, more = page.continue_token, bool(page.continue_token)
         return frozenset(found)
 

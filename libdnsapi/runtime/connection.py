@@ -111,8 +111,8 @@ def _why(error: Exception) -> str:
     text = str(error)
     if isinstance(error, UnreadableFileError):
         return text
-    told = (ours + text.removeprefix(theirs) for theirs, ours in _HARMLESS.items() if text.startswith(theirs))
-    return next(told, type(error).__name__)
+    texts = (ours + text.removeprefix(theirs) for theirs, ours in _HARMLESS.items() if text.startswith(theirs))
+    return next(texts, type(error).__name__)
 
 
 def _tls(configuration: Configuration, url: str, where: str) -> ssl.SSLContext | None:

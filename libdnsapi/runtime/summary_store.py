@@ -78,8 +78,8 @@ class SummaryStore(Indexer[T, DigestEntry[D], News[D]], Generic[T, D]):
         self, key: ObjectKey, before: DigestEntry[D] | None, new: T | None, raw: bytes, version: int
     ) -> DigestEntry[D]:
         del raw
-        told = None if before is None else before.digest
-        return DigestEntry(key, version, told if new is None else self._digest(key, new))
+        old_digest = None if before is None else before.digest
+        return DigestEntry(key, version, old_digest if new is None else self._digest(key, new))
 
     def _change(
         self, key: ObjectKey, before: DigestEntry[D] | None, new: T | None, after: DigestEntry[D] | None

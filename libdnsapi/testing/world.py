@@ -225,16 +225,16 @@ class ZoneWorld(ZoneResults):
                 store.forget(key)
 
     def _caches(self) -> list[tuple[ResourceType, Cache]]:
-        held = self.stores
+        stores = self.stores
         return [
-            (ZONE_UNITS, held.units),
-            (ZONE_UNIT_SLICES, held.slices),
-            (ZONE_CLASSES, held.classes),
-            (self.identities.resource, held.identities),
-            (NAMESPACES, held.namespaces),
-            (PROVIDERS, held.providers),
-            (ZONES, held.zones),
-            (RECORD_SETS, held.record_sets),
+            (ZONE_UNITS, stores.units),
+            (ZONE_UNIT_SLICES, stores.slices),
+            (ZONE_CLASSES, stores.classes),
+            (self.identities.resource, stores.identities),
+            (NAMESPACES, stores.namespaces),
+            (PROVIDERS, stores.providers),
+            (ZONES, stores.zones),
+            (RECORD_SETS, stores.record_sets),
         ]
 
     # Core's part.

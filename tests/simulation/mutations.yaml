@@ -4,7 +4,7 @@
 # The stored intent
 - rule: The intent is stored before the call
   function: engine.apply:Applier._store_and_send
-  old: await self._writer.write_unit(snapshot, held)
+  old: await self._writer.write_unit(snapshot, with_intent)
   new: pass
   provider: route53
 - rule: An intent stays after a call without an answer
@@ -19,7 +19,7 @@
   provider: route53
 - rule: A finished change leaves its proof in the status
   function: engine.plan._proofs:store_proofs
-  old: and not _is_final(said)
+  old: and not _is_final(result)
   new: and False
   provider: cloudflare
 - rule: An accepted change waits for a read that shows it
@@ -199,7 +199,7 @@
   provider: rfc2136
 - rule: The ledger gets the engine's finalizer
   function: engine.writes:LedgerWriter.hold
-  old: if held is None or
+  old: if ledger_object is None or
   new: if True or
   provider: cloudflare
 
@@ -224,7 +224,7 @@
 - rule: The live ledger is read before a record is restored
   story: test_a_retained_record_is_not_restored_from_an_old_cache
   function: engine.live_checks:_may_be_retained
-  old: return said is not None and
+  old: return reported is not None and
   new: return False and
   provider: rfc2136
 - rule: Only the watch tells core of a deletion

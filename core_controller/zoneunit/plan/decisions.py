@@ -100,8 +100,8 @@ def too_large() -> Verdict:
 
 def earlier_claim_leaves(facts: ClaimFacts) -> Verdict:
     """Return the verdict on a claim while an earlier one of the same key is still being deleted."""
-    told = f"An earlier RecordSet {facts.claim.key} is still being deleted. This one is published after that."
-    return undecided(Reason.OWNER_STATE_NOT_RESOLVED, told)
+    message = f"An earlier RecordSet {facts.claim.key} is still being deleted. This one is published after that."
+    return undecided(Reason.OWNER_STATE_NOT_RESOLVED, message)
 
 
 def unwritable_item(snapshot: UnitSnapshot, facts: ClaimFacts) -> Verdict:

@@ -132,9 +132,9 @@ def warnings(resource: ResourceType, about: KubernetesObject, found: Iterable[Ad
 
 def retained(snapshot: UnitSnapshot, claim: RecordSet) -> EmitEvent:
     """Return the Event for a deleted claim whose record set stays at the provider."""
-    told = f"{_subject(claim)} was deleted from Zone {claim.zone_key}. Its record stays at the provider, unmanaged."
+    message = f"{_subject(claim)} was deleted from Zone {claim.zone_key}. Its record stays at the provider, unmanaged."
     zone = reference_to(ZONES, snapshot.zone) if snapshot.zone is not None else None
-    return EmitEvent(reference_to(RECORD_SETS, claim), warning=False, reason=RETAINED, message=told, related=zone)
+    return EmitEvent(reference_to(RECORD_SETS, claim), warning=False, reason=RETAINED, message=message, related=zone)
 
 
 def news(old: Sequence[Condition], new: Sequence[Condition]) -> list[Condition]:
@@ -155,11 +155,11 @@ def _zone_text(snapshot: UnitSnapshot, zone: Zone, condition: Condition) -> str:
         return condition.message
     if condition.reason == Reason.PROGRAMMED:
         return f"Zone {domain} was programmed. {condition.message}".rstrip()
-    told = f"Zone {domain}: {condition.message}"
+    message = f"Zone {domain}: {condition.message}"
     identity = _identity(snapshot) if condition.reason in _IDENTITY_RELATED else None
-    if identity is None or _name_of(identity).search(told):
-        return told
-    return f"{told} ({identity.kind} {identity.namespace}/{identity.name})"
+    if identity is None or _name_of(identity).search(message):
+        return message
+    return f"{message} ({identity.kind} {identity.namespace}/{identity.name})"
 
 
 def _subject(claim: RecordSet) -> str:
@@ -172,16 +172,16 @@ def _record_set_text(claim: RecordSet, condition: Condition, domain: str | None)
     if condition.reason == Reason.PROGRAMMED:
         return f"{_subject(claim)} was programmed in Zone {claim.zone_key}."
     if condition.reason == Reason.NOT_ALLOWED_BY_ZONE:
-        told = f"{_subject(claim)} is not allowed by Zone {claim.zone_key}."
-        return f"{told} The owner of the Zone can add a rule for it to spec.allowedRecordSets."
+        message = f"{_subject(claim)} is not allowed by Zone {claim.zone_key}."
+        return f"{message} The owner of the Zone can add a rule for it to spec.allowedRecordSets."
     full = f" ({fqdn(claim.spec.name, domain)})" if domain is not None else ""
     return f"{_subject(claim)}{full} in Zone {claim.zone_key}: {condition.message}"
 
 
-def _without_identity(snapshot: UnitSnapshot, told: str) -> str:
+def _without_identity(snapshot: UnitSnapshot, message: str) -> str:
     """Remove the identity's name: whoever may read a RecordSet's Events need not know it."""
     identity = _identity(snapshot)
-    return told if identity is None else _name_of(identity).sub("", told)
+    return message if identity is None else _name_of(identity).sub("", message)
 
 
 def _name_of(identity: ObjectReference) -> re.Pattern[str]:

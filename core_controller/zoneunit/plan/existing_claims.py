@@ -108,8 +108,8 @@ def _own_places(facts: ClaimFacts) -> tuple[PlacedItem, ...]:
 
 def _fate_is_known(facts: ClaimFacts) -> Verdict | None:
     """Return Accepted=True if the condition still says that the deletion is not decided; None leaves it as it is."""
-    said = find_condition(facts.claim.status.conditions, ConditionType.ACCEPTED)
-    if said is None or said.is_true or said.observed_generation != facts.claim.metadata.generation:
+    condition = find_condition(facts.claim.status.conditions, ConditionType.ACCEPTED)
+    if condition is None or condition.is_true or condition.observed_generation != facts.claim.metadata.generation:
         return None  # what was said before the deletion is of an earlier generation
     return accepted_claim(facts)
 
@@ -119,5 +119,5 @@ def _is_at_rest(placed: PlacedItem) -> bool:
 
     The provider would keep the pending change of a removed item for a while, and others would wait for it.
     """
-    said = find_condition(placed.status.conditions if placed.status is not None else (), ConditionType.PROGRAMMED)
-    return placed.is_reported and (said is None or said.reason != Reason.PROVIDER_CHANGE_PENDING)
+    condition = find_condition(placed.status.conditions if placed.status is not None else (), ConditionType.PROGRAMMED)
+    return placed.is_reported and (condition is None or condition.reason != Reason.PROVIDER_CHANGE_PENDING)

@@ -50,8 +50,8 @@ def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDeci
     """
     snapshot = name.snapshot
     if snapshot.unit is not None and snapshot.unit.metadata.deleting:
-        told = f"ZoneUnit {snapshot.key} is being deleted. New record sets wait."
-        return ClaimDecision(facts, undecided(Reason.RECONCILING, told))
+        message = f"ZoneUnit {snapshot.key} is being deleted. New record sets wait."
+        return ClaimDecision(facts, undecided(Reason.RECONCILING, message))
     if not name.placement.can_hold(item):
         return ClaimDecision(facts, too_large(), finalizers=without_finalizer(facts))
     finalizers = with_finalizer(facts)
@@ -82,8 +82,8 @@ def _release(snapshot: UnitSnapshot, facts: ClaimFacts) -> ClaimDecision:
     if not _had_item(snapshot, facts):
         return ClaimDecision(facts, None, finalizers=without_finalizer(facts))
     if fate(snapshot, facts.claim) is DeletionDecision.STAYS:
-        told = retained(snapshot, facts.claim)
-        return ClaimDecision(facts, None, finalizers=without_finalizer(facts, events=(told,)))
+        event = retained(snapshot, facts.claim)
+        return ClaimDecision(facts, None, finalizers=without_finalizer(facts, events=(event,)))
     verdict = undecided(
         Reason.OWNER_STATE_NOT_RESOLVED,
         "The ledger object with this record set is missing, so its deletion waits. If the object is lost, delete the "

@@ -124,15 +124,17 @@ def _record_set_advice(
 
 def _zone_advice(zone: Zone, status: ZoneStatus) -> Iterator[Advice]:
     if status.paused is not None:
-        told = f"No change is sent to the provider. To resume, remove the annotation {PAUSED_ANNOTATION}."
-        yield Advice(WarningReason.PAUSED, told)
-    held = status.held_deletions
-    if held is not None:
+        message = f"No change is sent to the provider. To resume, remove the annotation {PAUSED_ANNOTATION}."
+        yield Advice(WarningReason.PAUSED, message)
+    deletions = status.held_deletions
+    if deletions is not None:
         given = zone.metadata.annotations.get(CONFIRM_DELETIONS_ANNOTATION)
-        other = " Its present value confirms other deletions." if given not in {None, held.token} else ""
-        told = f"{held.count} deletions wait for a confirmation. To confirm exactly these, set the annotation "
-        gone = f" {held.already_deleted} others were deleted shortly before." if held.already_deleted else ""
-        yield Advice(WarningReason.DELETIONS_HELD, f"{told}{CONFIRM_DELETIONS_ANNOTATION}={held.token}.{other}{gone}")
+        other = " Its present value confirms other deletions." if given not in {None, deletions.token} else ""
+        message = f"{deletions.count} deletions wait for a confirmation. To confirm exactly these, set the annotation "
+        gone = f" {deletions.already_deleted} others were deleted shortly before." if deletions.already_deleted else ""
+        yield Advice(
+            WarningReason.DELETIONS_HELD, f"{message}{CONFIRM_DELETIONS_ANNOTATION}={deletions.token}.{other}{gone}"
+        )
     for text in annotation_problems("Zone", zone.metadata.annotations):
         yield Advice(WarningReason.ANNOTATION_WITHOUT_EFFECT, text)
     for text in zone_advice(zone.spec):

@@ -149,20 +149,20 @@ def name_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Iterable[
         return None
     owner, what = found.owner, f"RecordSet type={item.type.value} name={item.name}"
     if found.problem:
-        told = f"{what} conflicts with RecordSet {owner.key}: {found.problem}"
+        message = f"{what} conflicts with RecordSet {owner.key}: {found.problem}"
     elif owner.leaving:
-        told = f"{what} is still being deleted for RecordSet {owner.key}. The name is free after that."
+        message = f"{what} is still being deleted for RecordSet {owner.key}. The name is free after that."
     elif owner.state is OwnerState.MISSING:
-        told = (
+        message = (
             f"The name is reserved for RecordSet {owner.key}, which does not exist. Restore that RecordSet, or create "
             "and delete it to release the name."
         )
-        return LostName(undecided(Reason.OWNER_STATE_NOT_RESOLVED, told), owner.key)
+        return LostName(undecided(Reason.OWNER_STATE_NOT_RESOLVED, message), owner.key)
     else:
         same = owner.type is item.type
         hint = shared_set_advice(item.type, owner.key) if same else " A name with a CNAME can have no other type."
-        told = f"{what} is already allocated to RecordSet {owner.key}.{hint}"
-    return LostName(refused(Reason.RECORD_SET_CONFLICT, told), owner.key)
+        message = f"{what} is already allocated to RecordSet {owner.key}.{hint}"
+    return LostName(refused(Reason.RECORD_SET_CONFLICT, message), owner.key)
 
 
 def _rules(snapshot: UnitSnapshot) -> ZonePairRules:

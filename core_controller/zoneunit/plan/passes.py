@@ -203,8 +203,8 @@ def _is_under_way(before: RecordSetStatus, after: RecordSetStatus) -> bool:
     accepted, programmed = new[ConditionType.ACCEPTED], new[ConditionType.PROGRAMMED]
     if programmed is None:
         return False
-    said = [one for one in (*old.values(), accepted) if one is not None and not one.is_true]
-    return all(one.reason in NO_RESULT for one in (programmed, *said))
+    untrue = [one for one in (*old.values(), accepted) if one is not None and not one.is_true]
+    return all(one.reason in NO_RESULT for one in (programmed, *untrue))
 
 
 def _requeue(core: Verdict | None, decided: Decided) -> timedelta | None:

@@ -48,12 +48,12 @@ def item_result(facts: ClaimFacts, place: PlacedItem) -> RecordSetItemStatus | N
     A claim whose finalizer was removed by force leaves its item and result behind. The claim that replaces it begins at
     generation 1 again, so the generation does not tell whose result it is.
     """
-    said, item = place.status, place.item
-    if said is None or item is None or not _is_older(said.conditions, facts.claim):
-        return said
+    entry, item = place.status, place.item
+    if entry is None or item is None or not _is_older(entry.conditions, facts.claim):
+        return entry
     if not place.unobserved and desired_item(facts) == item.model_copy(update={"allowed": None}):
-        return said
-    return said.model_copy(update={"conditions": ()})
+        return entry
+    return entry.model_copy(update={"conditions": ()})
 
 
 def zone_result(snapshot: UnitSnapshot, zone: Zone) -> ZoneUnit | None:
@@ -72,7 +72,7 @@ def zone_result(snapshot: UnitSnapshot, zone: Zone) -> ZoneUnit | None:
     return unit.model_copy(update={"status": unit.status.model_copy(update={"zone": silent})})
 
 
-def _is_older(said: Sequence[Condition], claim: RecordSet | Zone) -> bool:
+def _is_older(conditions: Sequence[Condition], claim: RecordSet | Zone) -> bool:
     """Return whether all conditions may be older than a claim that has no result yet.
 
     Both times are whole seconds, so a condition of the second in which the claim was created may be older.
@@ -80,9 +80,9 @@ def _is_older(said: Sequence[Condition], claim: RecordSet | Zone) -> bool:
     meta = claim.metadata
     own = find_condition(claim.status.conditions, ConditionType.PROGRAMMED)
     has_result = own is not None and own.reason not in UNDER_WAY and own.observed_generation == meta.generation
-    if not said or has_result or meta.deleting or meta.creation_timestamp is None:
+    if not conditions or has_result or meta.deleting or meta.creation_timestamp is None:
         return False
-    return max(condition.last_transition_time for condition in said) <= meta.creation_timestamp
+    return max(condition.last_transition_time for condition in conditions) <= meta.creation_timestamp
 
 
 def record_set_status(
@@ -125,8 +125,8 @@ def _programmed_record_set(
         return pending(UNTOUCHED)
     if claim.metadata.deleting:
         return _removal(find_condition(status.conditions, ConditionType.PROGRAMMED) if status is not None else None)
-    said = _item_verdict(status, ConditionType.PROGRAMMED, claim.metadata.generation)
-    return _programmed(said, find_condition(conditions, ConditionType.PROGRAMMED), core)
+    reported = _item_verdict(status, ConditionType.PROGRAMMED, claim.metadata.generation)
+    return _programmed(reported, find_condition(conditions, ConditionType.PROGRAMMED), core)
 
 
 def _item_verdict(status: RecordSetItemStatus | None, type_: ConditionType, generation: int) -> Verdict | None:
@@ -175,8 +175,8 @@ def _programmed_zone(zone: Zone, unit: ZoneUnit | None, conditions: Sequence[Con
     if zone.metadata.deleting:
         target = unit.status.zone if unit is not None else None
         return _removal(find_condition(target.conditions, ConditionType.PROGRAMMED) if target is not None else None)
-    said = _zone_verdict(unit, ConditionType.PROGRAMMED, zone.metadata.generation)
-    return _programmed(said, find_condition(conditions, ConditionType.PROGRAMMED), core)
+    reported = _zone_verdict(unit, ConditionType.PROGRAMMED, zone.metadata.generation)
+    return _programmed(reported, find_condition(conditions, ConditionType.PROGRAMMED), core)
 
 
 def composed_zone(zone: Zone, core: Verdict, unit: ZoneUnit | None) -> Verdict:
@@ -215,18 +215,18 @@ def _programmed(provider: Verdict | None, current: Condition | None, core: Verdi
     if provider is not None:
         return provider
     was_published = current is not None and (current.is_true or current.reason == Reason.PROVIDER_CHANGE_PENDING)
-    told = HELD_BACK if core is not None and not core.is_true else WAITING
-    return (pending if was_published else reconciling)(told)
+    message = HELD_BACK if core is not None and not core.is_true else WAITING
+    return (pending if was_published else reconciling)(message)
 
 
-def _removal(said: Condition | None) -> Verdict:
+def _removal(condition: Condition | None) -> Verdict:
     """Return Programmed of a deleted claim: what keeps the provider from the deletion, else that it is pending.
 
-    `said` is the provider's condition of any generation: the deletion raises the generation, but not that of the item.
+    `condition` is the provider's, of any generation: the deletion raises the generation, but not that of the item.
     """
-    if said is None or said.is_true:
+    if condition is None or condition.is_true:
         return pending("Waiting for the provider controller to delete it from DNS.")
-    return _as_verdict(said)
+    return _as_verdict(condition)
 
 
 def _as_verdict(condition: Condition) -> Verdict:

@@ -129,19 +129,19 @@ def _zone_is_accepted(check: RecordCheck) -> Verdict | None:
     is_refused = verdict.status is ConditionStatus.FALSE
     if not is_refused and check.zone.core.is_true and (verdict.is_true or verdict.reason == Reason.RECONCILING):
         return None  # the provider learns of the Zone and its record sets from the ledger
-    told = f"Zone {check.claim.zone_key} is not accepted ({verdict.reason}); its owner can see why in its status."
+    message = f"Zone {check.claim.zone_key} is not accepted ({verdict.reason}); its owner can see why in its status."
     if is_refused:
-        return refused(Reason.ZONE_NOT_ACCEPTED, told)
+        return refused(Reason.ZONE_NOT_ACCEPTED, message)
     known = RECORD_SET_REASONS[ConditionType.ACCEPTED][ConditionStatus.UNKNOWN]
-    return undecided(Reason(verdict.reason) if verdict.reason in known else Reason.RECONCILING, told)
+    return undecided(Reason(verdict.reason) if verdict.reason in known else Reason.RECONCILING, message)
 
 
 def _provider_matches(check: RecordCheck) -> Verdict | None:
     zone_class, mine = check.snapshot.zone_class, check.claim.spec.provider.name
     if zone_class is None or mine == zone_class.spec.provider.name:
         return None
-    told = f"spec.provider.name is {mine}, but the Zone uses Provider {zone_class.spec.provider.name}."
-    return refused(Reason.PROVIDER_MISMATCH, told)
+    message = f"spec.provider.name is {mine}, but the Zone uses Provider {zone_class.spec.provider.name}."
+    return refused(Reason.PROVIDER_MISMATCH, message)
 
 
 def _zone_allows(check: RecordCheck) -> Verdict | None:

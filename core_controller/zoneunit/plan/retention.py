@@ -32,8 +32,8 @@ def fate(snapshot: UnitSnapshot, claim: RecordSet) -> DeletionDecision | Verdict
     if asked == DELETE:
         return DeletionDecision.GOES
     if asked != RETAIN:
-        told = f"The annotation {DELETION_POLICY_ANNOTATION} must be {DELETE} or {RETAIN}. Correct or remove it."
-        return refused(Reason.DENIED_BY_POLICY, told)
+        message = f"The annotation {DELETION_POLICY_ANNOTATION} must be {DELETE} or {RETAIN}. Correct or remove it."
+        return refused(Reason.DENIED_BY_POLICY, message)
     return DeletionDecision.STAYS if claim.metadata.namespace == snapshot.key.namespace else _permission(snapshot)
 
 

@@ -113,11 +113,11 @@ def waiting_verdict(snapshot: UnitSnapshot) -> Verdict | None:
         return pending(_remaining(snapshot)) if snapshot.holders else None
     if unit is None or not unit.metadata.deleting:
         return None
-    told = f"ZoneUnit {snapshot.key} was deleted while its Zone still exists."
+    message = f"ZoneUnit {snapshot.key} was deleted while its Zone still exists."
     if not snapshot.holders:
-        return pending(f"{told} A new one is created once it is gone.")
+        return pending(f"{message} A new one is created once it is gone.")
     return pending(
-        f"{told} Existing records stay published, new ones wait. To recover, delete and recreate the Zone and its "
+        f"{message} Existing records stay published, new ones wait. To recover, delete and recreate the Zone and its "
         "RecordSets."
     )
 

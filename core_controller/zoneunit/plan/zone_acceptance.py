@@ -101,8 +101,8 @@ def _provider_matches(check: ZoneCheck) -> Verdict | None:
     mine, theirs = check.zone.spec.provider.name, check.zone_class.spec.provider.name
     if mine == theirs:
         return None
-    told = f"spec.provider.name is {mine}, but ZoneClass {check.zone_class.key} uses Provider {theirs}."
-    return refused(Reason.PROVIDER_MISMATCH, told)
+    message = f"spec.provider.name is {mine}, but ZoneClass {check.zone_class.key} uses Provider {theirs}."
+    return refused(Reason.PROVIDER_MISMATCH, message)
 
 
 def _class_allows_namespace(check: ZoneCheck) -> Verdict | None:
@@ -111,8 +111,8 @@ def _class_allows_namespace(check: ZoneCheck) -> Verdict | None:
         return None
     if labels is None and check.zone_class.spec.allowed_zones.namespaces.from_ == "Selector":
         return unknown_labels(namespace)
-    told = f"ZoneClass {check.zone_class.key} does not allow Zones of namespace {namespace}."
-    return refused(Reason.NOT_ALLOWED_BY_ZONE_CLASS, told)
+    message = f"ZoneClass {check.zone_class.key} does not allow Zones of namespace {namespace}."
+    return refused(Reason.NOT_ALLOWED_BY_ZONE_CLASS, message)
 
 
 def unknown_labels(namespace: str) -> Verdict:
@@ -124,8 +124,8 @@ def _class_allows_domain(check: ZoneCheck) -> Verdict | None:
     suffixes, domain = check.zone_class.spec.allowed_zones.domain_names, check.zone.spec.domain_name
     if suffixes is None or any(is_subdomain(domain, suffix) for suffix in suffixes):
         return None
-    told = f"ZoneClass {check.zone_class.key} does not allow the domain {domain}."
-    return refused(Reason.NOT_ALLOWED_BY_ZONE_CLASS, told)
+    message = f"ZoneClass {check.zone_class.key} does not allow the domain {domain}."
+    return refused(Reason.NOT_ALLOWED_BY_ZONE_CLASS, message)
 
 
 def _class_is_accepted(check: ZoneCheck) -> Verdict | None:
@@ -134,13 +134,13 @@ def _class_is_accepted(check: ZoneCheck) -> Verdict | None:
     if condition is not None and condition.is_true:
         return None  # a newer generation may not have been checked: the provider does that before it acts
     if condition is None or (condition.observed_generation or 0) < zone_class.metadata.generation:
-        told = f"Waiting for the controller {zone_class.spec.controller_name} to check ZoneClass {zone_class.key}."
-        return undecided(Reason.RECONCILING, told)
-    told = f"ZoneClass {zone_class.key} is not accepted ({condition.reason}); see its status."
+        message = f"Waiting for the controller {zone_class.spec.controller_name} to check ZoneClass {zone_class.key}."
+        return undecided(Reason.RECONCILING, message)
+    message = f"ZoneClass {zone_class.key} is not accepted ({condition.reason}); see its status."
     if condition.is_false:
-        return refused(Reason.ZONE_CLASS_NOT_ACCEPTED, told)
+        return refused(Reason.ZONE_CLASS_NOT_ACCEPTED, message)
     known = {Reason.IDENTITY_NOT_RESOLVED, Reason.PROVIDER_STORAGE_VERSION_NOT_RESOLVED}
-    return undecided(Reason(condition.reason) if condition.reason in known else Reason.RECONCILING, told)
+    return undecided(Reason(condition.reason) if condition.reason in known else Reason.RECONCILING, message)
 
 
 def _version_is_usable(check: ZoneCheck) -> Verdict | None:
@@ -154,8 +154,8 @@ def _storage_is_the_units(check: ZoneCheck) -> Verdict | None:
     used = unit.spec.provider
     if (used.name, used.version) == (contract.provider.metadata.name, contract.storage.name):
         return None
-    told = f"The Zone's ledger is stored in {used}, which is not the Provider's storage version."
-    return undecided(Reason.PROVIDER_STORAGE_VERSION_NOT_RESOLVED, told)
+    message = f"The Zone's ledger is stored in {used}, which is not the Provider's storage version."
+    return undecided(Reason.PROVIDER_STORAGE_VERSION_NOT_RESOLVED, message)
 
 
 def keeps(unit: ZoneUnit, zone: Zone) -> bool:
@@ -196,8 +196,8 @@ def denied(problems: Sequence[Problem]) -> Verdict | None:
     """Return the refusal that names the first problems, None where there are none."""
     if not problems:
         return None
-    told = "; ".join(str(problem) if problem.path else problem.message for problem in problems[:5])
-    return refused(Reason.DENIED_BY_POLICY, told)
+    details = "; ".join(str(problem) if problem.path else problem.message for problem in problems[:5])
+    return refused(Reason.DENIED_BY_POLICY, details)
 
 
 def _payload_is_converted(check: ZoneCheck) -> Verdict | None:

@@ -87,8 +87,8 @@ def _schema_error(error: ValueError) -> SchemaError:
     if not isinstance(error, ValidationError):
         return SchemaError(str(error))
     is_pattern = isinstance(error.kind, ValidationErrorKind.Format) and error.instance_path[-1:] == ["pattern"]
-    told = "RE2 does not take this pattern; it knows no look-around and no back-references" if is_pattern else ""
-    return SchemaError(told or error.message, _path(error.instance_path))
+    hint = "RE2 does not take this pattern; it knows no look-around and no back-references" if is_pattern else ""
+    return SchemaError(hint or error.message, _path(error.instance_path))
 
 
 def holds_more_than(value: JsonValue, limit: int) -> bool:

@@ -72,8 +72,8 @@ def failed(error: ServiceError) -> Verdict:
     reason = _REASONS.get(error.failure, Reason.RECONCILE_ERROR)
     if error.step is not None:  # the message already begins with the failed step
         return unready(reason if reason is Reason.PROVIDER_UNAVAILABLE else Reason.ASSUME_ROLE_FAILED, error.message)
-    said = error.message[:1].upper() + error.message[1:]
-    return unready(reason, f"{said}; {error.advice}" if error.advice else said)
+    sentence = error.message[:1].upper() + error.message[1:]
+    return unready(reason, f"{sentence}; {error.advice}" if error.advice else sentence)
 
 
 def plan(snapshot: IdentitySnapshot) -> IdentityPlan:

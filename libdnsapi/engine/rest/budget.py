@@ -62,16 +62,16 @@ class TokenBudget(RequestBudget):
 
     def heed(self, headers: Mapping[str, str], *, refused: bool) -> None:
         """Learn from the headers of an answer; `refused`: it was a 429."""
-        said = _nearest_limit(headers.get("Ratelimit", ""))
+        limit = _nearest_limit(headers.get("Ratelimit", ""))
         if refused:
             text = headers.get("Retry-After", "").strip()
-            pause = float(text) if text.isascii() and text.isdigit() else said.get("t", WINDOW)
+            pause = float(text) if text.isascii() and text.isdigit() else limit.get("t", WINDOW)
             self._stop_for(max(1.0, pause))
             self.slow_down()
             return
         self.speed_up()
-        if "r" in said and "t" in said:
-            self.set_quota(SHARE * said["r"], said["t"])
+        if "r" in limit and "t" in limit:
+            self.set_quota(SHARE * limit["r"], limit["t"])
 
     def _stop_for(self, seconds: float) -> None:
         if seconds <= self.stop:

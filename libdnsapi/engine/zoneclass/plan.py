@@ -41,8 +41,8 @@ def plan(snapshot: ClassSnapshot) -> ClassPlan:
     verdict = acceptance(snapshot)
     new = with_verdict(old, verdict, snapshot.zone_class.metadata.generation, snapshot.now)
     retry = isinstance(snapshot.parameters, ParametersProblem) and snapshot.parameters.retry
-    told = changed_conditions(old, new)
-    return ClassPlan(None if new == old else ZoneClassStatus(conditions=new), told, RETRY if retry else None)
+    changes = changed_conditions(old, new)
+    return ClassPlan(None if new == old else ZoneClassStatus(conditions=new), changes, RETRY if retry else None)
 
 
 def _holds(snapshot: ClassSnapshot) -> bool:
@@ -51,8 +51,8 @@ def _holds(snapshot: ClassSnapshot) -> bool:
     Otherwise each edit of an identity would set every Zone and RecordSet of its account to Unknown for a moment. The
     zones themselves do not change until the identity has been checked.
     """
-    said = find_condition(snapshot.zone_class.status.conditions, ConditionType.ACCEPTED)
-    was_accepted = said is not None and said.is_true
+    condition = find_condition(snapshot.zone_class.status.conditions, ConditionType.ACCEPTED)
+    was_accepted = condition is not None and condition.is_true
     return was_accepted and snapshot.identity is not None and snapshot.identity.is_looked_at_again
 
 
@@ -89,10 +89,10 @@ def _identity(snapshot: ClassSnapshot) -> Verdict | None:
     identity, name = snapshot.identity, f"{snapshot.identity_kind} {snapshot.zone_class.spec.identity_ref.name}"
     if identity is None:
         return _unresolved(f"The {name} does not exist in this namespace")
-    said = find_condition(identity.status.conditions, ConditionType.ACCEPTED)
-    if said is None or not is_current(said, identity.metadata.generation):
+    condition = find_condition(identity.status.conditions, ConditionType.ACCEPTED)
+    if condition is None or not is_current(condition, identity.metadata.generation):
         return _unresolved(f"The {name} was not looked at yet")
-    match said.status:
+    match condition.status:
         case ConditionStatus.TRUE:
             return None
         case ConditionStatus.FALSE:

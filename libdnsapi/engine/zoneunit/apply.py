@@ -125,14 +125,14 @@ class Applier:
         written.
         """
         over = _over(snapshot, plan)
-        held = _beside(plan.status, plan.status.state, over)
+        with_intent = _beside(plan.status, plan.status.state, over)
         try:
-            await self._writer.write_unit(snapshot, held)
+            await self._writer.write_unit(snapshot, with_intent)
         except TooLargeError:
             error = ServiceError(Failure.LEDGER_FULL, "the ZoneUnit is too large to note the change in")
             memory.writing.note(error, snapshot.now, snapshot.settings)
             return
-        memory.state_stored(held.state, snapshot.items)
+        memory.state_stored(with_intent.state, snapshot.items)
         sent, written = await asyncio.gather(
             self._act(snapshot, plan, plan.status.state, memory, service),
             self._writer.write_slices(snapshot, plan.status),
@@ -146,8 +146,8 @@ class Applier:
         if isinstance(written, BaseException):
             await self._writer.write_unit(snapshot, _beside(plan.status, state, over))
             raise written
-        if memory.unplanned and answer_can_wait(held.state, state):
-            memory.answer_deferred(held.state, state)
+        if memory.unplanned and answer_can_wait(with_intent.state, state):
+            memory.answer_deferred(with_intent.state, state)
         else:
             await self._writer.write_unit(snapshot, replace(plan.status, state=state))
 
@@ -161,8 +161,8 @@ class Applier:
         """Carry out the actions. Return the state with their results, and the Events to emit."""
         notices: list[Notice] = []
         for action in plan.actions:
-            state, told = await self._perform(action, snapshot, state, memory, service)
-            notices.extend(told)
+            state, more = await self._perform(action, snapshot, state, memory, service)
+            notices.extend(more)
         return state, notices
 
     async def _hold(self, snapshot: ZoneSnapshot, plan: Plan) -> None:
@@ -173,8 +173,8 @@ class Applier:
             return
         await self._keeper.hold(snapshot)
         places = {snapshot.unit.key}
-        for key, said in plan.status.items.items():
-            if said.mark is not None:
+        for key, result in plan.status.items.items():
+            if result.mark is not None:
                 places.update(snapshot.items[key].places)
         for action in plan.actions:
             if isinstance(action, SubmitChanges):
@@ -184,10 +184,10 @@ class Applier:
 
     async def _release_empty(self, snapshot: ZoneSnapshot) -> None:
         """Remove our finalizer from slices that are being deleted and contain no items."""
-        for held in snapshot.objects.values():
-            empty = not held.items and not held.foreign
-            if held.deleting and held.held and empty and held.key != snapshot.unit.key:
-                await self._writer.release_slice(held.key)
+        for ledger_object in snapshot.objects.values():
+            empty = not ledger_object.items and not ledger_object.foreign
+            if ledger_object.deleting and ledger_object.held and empty and ledger_object.key != snapshot.unit.key:
+                await self._writer.release_slice(ledger_object.key)
 
     async def _perform(
         self, action: Action, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service | None

@@ -70,7 +70,9 @@ def at_names(
         return _sifted(names, items.values())
     found: dict[str, list[Item]] = {}
     for name in sorted(names):
-        keys = dict.fromkeys(item.key for held in objects.values() for item in held.by_name.get(name, ()))
+        keys = dict.fromkeys(
+            item.key for ledger_object in objects.values() for item in ledger_object.by_name.get(name, ())
+        )
         there = [items[key] for key in keys if items[key].name == name]
         if there:
             found[name] = there

@@ -156,8 +156,8 @@ class Gatherer:
     def _marks(self, unit: ObjectKey) -> frozenset[Mark]:
         """Return the ownership marks of another unit. They are needed rarely, so they are not cached."""
         slices = map(self._stores.slices.get, self._stores.slices.by_index(BY_UNIT, str(unit)))
-        held = (found for found in (self._stores.units.get(unit), *slices) if found is not None)
-        marks = (item_facts(status).mark for found in held for status in found.status.record_sets)
+        ledger_objects = (found for found in (self._stores.units.get(unit), *slices) if found is not None)
+        marks = (item_facts(status).mark for found in ledger_objects for status in found.status.record_sets)
         return frozenset(mark for mark in marks if mark is not None)
 
     def _terminating(self, items: dict[ObjectKey, Item]) -> frozenset[str]:

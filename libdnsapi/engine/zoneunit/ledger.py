@@ -39,9 +39,9 @@ def read_object(
 
     `unit_uid` is the uid of the ZoneUnit. A slice of another ZoneUnit is `foreign`, and its items are left out.
     """
-    held = reader.finalizer in model.metadata.finalizers
+    has_finalizer = reader.finalizer in model.metadata.finalizers
     if _is_foreign(model, unit_uid):
-        return _foreign(model, held=held)
+        return _foreign(model, held=has_finalizer)
     statuses = {status.key: item_facts(status) for status in model.status.record_sets}
     key = model.metadata.key
     places = (key,)
@@ -54,7 +54,7 @@ def read_object(
         generation=model.metadata.generation,
         observed_generation=model.status.observed_generation or 0,
         items=items,
-        held=held,
+        held=has_finalizer,
         deleting=model.metadata.deleting,
         stale=bool(statuses),
     )
@@ -93,12 +93,12 @@ def merge(objects: Collection[LedgerObject]) -> tuple[dict[ObjectKey, Item], dic
     if either copy is leaving, except when the older copy has another name or type.
     """
     items: dict[ObjectKey, Item] = {}
-    for held in objects:
-        items.update(held.by_key)
-    if len(items) == sum(len(held.items) for held in objects):
-        return items, {key: items[key] for held in objects for key in held.restless}
+    for ledger_object in objects:
+        items.update(ledger_object.by_key)
+    if len(items) == sum(len(ledger_object.items) for ledger_object in objects):
+        return items, {key: items[key] for ledger_object in objects for key in ledger_object.restless}
     items.clear()
-    for item in (item for held in objects for item in held.items):
+    for item in (item for ledger_object in objects for item in ledger_object.items):
         other = items.get(item.key)
         items[item.key] = item if other is None else _merged(other, item)
     return items, {key: item for key, item in items.items() if not item.calm}

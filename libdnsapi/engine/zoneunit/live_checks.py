@@ -63,8 +63,8 @@ class LiveChecks:
             return False
         await self._ledgers.having(snapshot.unit.key, missing)
         unit, slices = snapshot.unit.key, self._stores.slices
-        held = (self._stores.units.get(unit), *map(slices.get, slices.by_index(BY_UNIT, str(unit))))
-        items = (item for each in held if each is not None for item in each.spec.record_sets)
+        ledger_objects = (self._stores.units.get(unit), *map(slices.get, slices.by_index(BY_UNIT, str(unit))))
+        items = (item for each in ledger_objects if each is not None for item in each.spec.record_sets)
         return any(item.key in missing and not item.is_leaving for item in items)
 
     async def _stands(self, snapshot: ZoneSnapshot, place: ObjectKey, keys: set[ObjectKey]) -> bool:
@@ -101,5 +101,9 @@ def _rests_on(snapshot: ZoneSnapshot, plan: Plan, checked: Container[ObjectKey])
 
 def _may_be_retained(item: Item) -> bool:
     """Return True if core may have removed the item: its status for this generation shows no pending change."""
-    said = item.facts.programmed
-    return said is not None and said.generation == item.generation and said.reason != Reason.PROVIDER_CHANGE_PENDING
+    condition = item.facts.programmed
+    return (
+        condition is not None
+        and condition.generation == item.generation
+        and condition.reason != Reason.PROVIDER_CHANGE_PENDING
+    )

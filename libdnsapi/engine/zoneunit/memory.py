@@ -235,7 +235,9 @@ class ZoneMemory:
                 self.look_again_at, self.looks = AT_ONCE, 0
             for trouble in (self.reading, self.writing, self.tagging):
                 trouble.clear()
-            self.rejections = {key: held for key, held in self.rejections.items() if held.retry_at in (None, AT_ONCE)}
+            self.rejections = {
+                key: rejection for key, rejection in self.rejections.items() if rejection.retry_at in (None, AT_ONCE)
+            }
             self.circumstances = circumstances
 
     def note_request(self, snapshot: ZoneSnapshot) -> None:

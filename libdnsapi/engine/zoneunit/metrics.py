@@ -111,12 +111,12 @@ def states(snapshot: ZoneSnapshot, plan: Plan) -> dict[str, int]:
 
 
 def _state(snapshot: ZoneSnapshot, plan: Plan, key: ObjectKey) -> str:
-    item, said = snapshot.items[key], plan.status.items.get(key)
+    item, result = snapshot.items[key], plan.status.items.get(key)
     if item.leaving:
         return "leaving"
     if not item.allowed:
         return "withheld"
-    fact = said.programmed if said is not None and said.programmed is not None else item.facts.programmed
+    fact = result.programmed if result is not None and result.programmed is not None else item.facts.programmed
     if fact is None or fact.status == ConditionStatus.UNKNOWN:
         return "pending" if key in plan.status.in_bulk else "unknown"
     if fact.status == ConditionStatus.TRUE:

@@ -188,8 +188,8 @@ class ZoneUnitReconciler:
         self._memories.pop(key, None)
         self._metrics.forget(key)
         for slice_key in self._stores.slices.by_index(BY_UNIT, str(key)):
-            held = self._stores.slices.get(slice_key)
-            if held is not None and held.metadata.deleting:
+            ledger_slice = self._stores.slices.get(slice_key)
+            if ledger_slice is not None and ledger_slice.metadata.deleting:
                 await self._writer.release_slice(slice_key)
         return Result()
 

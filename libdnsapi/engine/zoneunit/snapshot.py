@@ -305,7 +305,7 @@ class ZoneSnapshot:
 
         They may contain items of this unit.
         """
-        return tuple(sorted(key for key, held in self.objects.items() if held.foreign))
+        return tuple(sorted(key for key, ledger_object in self.objects.items() if ledger_object.foreign))
 
     @property
     def reconcile_request(self) -> str:

@@ -31,27 +31,27 @@ class LedgerWriter:
         A slice with only minor changes is not written yet, and neither is a new slice of a bulk. A slice that is
         written gets all its changes.
         """
-        touched = {place for key, said in plan.items.items() if not said.minor for place in snapshot.items[key].places}
-        waits = {place for key, said in plan.items.items() if said.minor for place in snapshot.items[key].places}
+        touched = {place for key, news in plan.items.items() if not news.minor for place in snapshot.items[key].places}
+        waits = {place for key, news in plan.items.items() if news.minor for place in snapshot.items[key].places}
         waits.update(
-            held.key
-            for held in snapshot.objects.values()
-            if not held.observed_generation and not plan.in_bulk.isdisjoint(held.by_key)
+            ledger_object.key
+            for ledger_object in snapshot.objects.values()
+            if not ledger_object.observed_generation and not plan.in_bulk.isdisjoint(ledger_object.by_key)
         )
         slots = asyncio.Semaphore(CONCURRENT_WRITES)
 
-        async def write(held: LedgerObject) -> bool:
+        async def write(ledger_object: LedgerObject) -> bool:
             async with slots:
-                return await self._write_slice(held, plan, snapshot.now)
+                return await self._write_slice(ledger_object, plan, snapshot.now)
 
         differing = [
-            held
-            for held in snapshot.objects.values()
-            if held.stale
-            or held.key in touched
-            or (held.key not in waits and held.generation != held.observed_generation)
+            ledger_object
+            for ledger_object in snapshot.objects.values()
+            if ledger_object.stale
+            or ledger_object.key in touched
+            or (ledger_object.key not in waits and ledger_object.generation != ledger_object.observed_generation)
         ]
-        slices = [write(held) for held in differing if held.key != snapshot.unit.key]
+        slices = [write(ledger_object) for ledger_object in differing if ledger_object.key != snapshot.unit.key]
         results = await asyncio.gather(*slices, return_exceptions=True)
         for result in results:
             if isinstance(result, BaseException):
@@ -67,20 +67,20 @@ class LedgerWriter:
 
         return await self._ledgers.units.report(snapshot.unit.key, render, snapshot.unit.metadata.uid)
 
-    async def _write_slice(self, held: LedgerObject, plan: StatusPlan, now: datetime) -> bool:
+    async def _write_slice(self, ledger_object: LedgerObject, plan: StatusPlan, now: datetime) -> bool:
         def render(live: ZoneUnitSlice) -> JsonObject:
-            return slice_status(live, plan.items, held.generation, now)
+            return slice_status(live, plan.items, ledger_object.generation, now)
 
         try:
-            return await self._ledgers.slices.report(held.key, render)
+            return await self._ledgers.slices.report(ledger_object.key, render)
         except NotFoundError:
             return False
 
     async def hold(self, snapshot: ZoneSnapshot, places: Iterable[ObjectKey]) -> None:
         """Add our finalizer to ledger objects that lack it. An object that is being deleted cannot get one."""
         for key in places:
-            held = snapshot.objects.get(key)
-            if held is None or held.held or held.deleting:
+            ledger_object = snapshot.objects.get(key)
+            if ledger_object is None or ledger_object.held or ledger_object.deleting:
                 continue
             if key == snapshot.unit.key:
                 await self._ledgers.units.edit_finalizers(key, self._with_finalizer)
@@ -89,9 +89,9 @@ class LedgerWriter:
 
     async def release(self, snapshot: ZoneSnapshot) -> None:
         """Remove our finalizer from the slices, and last from the ZoneUnit."""
-        for held in snapshot.objects.values():
-            if held.held and held.key != snapshot.unit.key:
-                await self.release_slice(held.key)
+        for ledger_object in snapshot.objects.values():
+            if ledger_object.held and ledger_object.key != snapshot.unit.key:
+                await self.release_slice(ledger_object.key)
         if snapshot.objects[snapshot.unit.key].held:
             await self._ledgers.units.edit_finalizers(snapshot.unit.key, self._without_finalizer)
 

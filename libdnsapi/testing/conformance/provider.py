@@ -121,11 +121,11 @@ class TestedZone(ZoneWorld):
     def check_programmed(self, *items: JsonObject) -> None:
         """Raise AssertionError unless these items, and no others, say that they are programmed."""
         expected = {str(item["recordSetName"]): "True Programmed" for item in items}
-        said = self.all_programmed()
+        statuses = self.all_programmed()
         wrong = {
-            name: f"{status}: {self.message(name)}" for name, status in said.items() if expected.get(name) != status
+            name: f"{status}: {self.message(name)}" for name, status in statuses.items() if expected.get(name) != status
         }
-        assert said == expected, f"{wrong or said} instead of {expected}"
+        assert statuses == expected, f"{wrong or statuses} instead of {expected}"
 
     # What the stranger does.
 

@@ -145,23 +145,23 @@ class Intrusion:
     async def leaves_theirs(self) -> bool:
         """Check what stands and what is said of it; then delete ours, and return whether theirs is still there."""
         world, name = self.world, self.name
-        said = f"{world.programmed(name)}, {world.message(name)!r}; a stranger wrote at {self.call!r}"
+        details = f"{world.programmed(name)}, {world.message(name)!r}; a stranger wrote at {self.call!r}"
         stands = await world.has(self.theirs)
         if self.was_free and not self._is_lost():
-            assert stands, f"what a stranger wrote is gone: {said}"
+            assert stands, f"what a stranger wrote is gone: {details}"
         if self.wanted.get("deletionRequested"):
             status = world.item_status(name)
-            assert status is not None, said
-            assert status.deletion_completed, said
+            assert status is not None, details
+            assert status.deletion_completed, details
             return stands
         if stands:
-            assert world.programmed(name) == "False ProviderConflict", said
+            assert world.programmed(name) == "False ProviderConflict", details
         else:
-            assert await world.has(self.wanted), said
-            assert world.programmed(name) == "True Programmed", said
+            assert await world.has(self.wanted), details
+            assert world.programmed(name) == "True Programmed", details
         await world.set_items(leaving(self.wanted))
         await world.run()
-        assert await world.has(self.theirs) == stands, f"what a stranger wrote was deleted: {said}"
+        assert await world.has(self.theirs) == stands, f"what a stranger wrote was deleted: {details}"
         return stands
 
     def _is_lost(self) -> bool:

@@ -22,8 +22,8 @@ class TestZones:
         await world.pass_time(timedelta(minutes=15))
         await world.check(*items)
         world.check_programmed(*items)
-        told = [event.regarding.name for event in world.events if event.reason == "ExternalResourceDrifted"]
-        assert sorted(told) == sorted(str(item["recordSetName"]) for item in items[:2])
+        notified = [event.regarding.name for event in world.events if event.reason == "ExternalResourceDrifted"]
+        assert sorted(notified) == sorted(str(item["recordSetName"]) for item in items[:2])
 
     async def test_drift_in_a_paused_zone_is_told_once(self, provider: ProviderSetup) -> None:
         """The Event comes when the drift is found, and the record when the pause ends."""
@@ -65,11 +65,11 @@ class TestZones:
         await world.set_items(*map(leaving, items[:8]), *items[8:])
         await world.run()
         await world.check(*items)
-        held = world.held_deletions()
-        assert held is not None
-        assert held.count == 8
+        deletions = world.held_deletions()
+        assert deletions is not None
+        assert deletions.count == 8
 
-        await world.annotate(confirm_deletions=held.token)
+        await world.annotate(confirm_deletions=deletions.token)
         await world.run()
         await world.check(*items[8:])
 

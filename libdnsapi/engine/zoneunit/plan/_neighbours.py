@@ -88,5 +88,7 @@ def _belongs_to(item: Item, delegation: RecordSet) -> bool:
 
 def _is_in_ledger(cut: RecordSet, snapshot: ZoneSnapshot) -> bool:
     """Return True if a RecordSet of this Zone declares the delegation. Core warns then, and notices its end at once."""
-    there = (item for held in snapshot.objects.values() for item in held.by_name.get(cut.key.name, ()))
+    there = (
+        item for ledger_object in snapshot.objects.values() for item in ledger_object.by_name.get(cut.key.name, ())
+    )
     return any(item.type == cut.key.type for item in there)

@@ -80,7 +80,7 @@ def answer_can_wait(stored: UnitState, after: UnitState) -> bool:
 def status_can_wait(snapshot: ZoneSnapshot, plan: Plan) -> bool:
     """Return True if the only news is that changes are in progress. Such a write can wait."""
     news, zone = plan.status.items.values(), plan.status.zone
-    if plan.actions or not news or not all(said.minor for said in news) or plan.status.state != snapshot.state:
+    if plan.actions or not news or not all(result.minor for result in news) or plan.status.state != snapshot.state:
         return False
     accepted, programmed = (
         zone_condition(snapshot, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED)

@@ -25,9 +25,9 @@ def in_strangers_set(items: Iterable[Item], context: NameContext) -> set[ObjectK
 def store_proofs(items: Iterable[Item], context: NameContext, work: ZoneWork) -> None:
     """Give each item with finished changes the mark and the ids that follow from them, whatever its result says."""
     for item in items:
-        said = work.items.get(item.key) or outcome(item, None, mark=item.facts.mark, rejected=item.facts.rejected)
-        if _has_finished_changes(item, context) and not _is_final(said):
-            proven = _with_proof(item, said, context)
+        result = work.items.get(item.key) or outcome(item, None, mark=item.facts.mark, rejected=item.facts.rejected)
+        if _has_finished_changes(item, context) and not _is_final(result):
+            proven = _with_proof(item, result, context)
             if proven.mark != item.facts.mark or proven.data not in (None, item.facts.data):
                 work.items[item.key] = replace(proven, minor=False)
 
@@ -36,15 +36,15 @@ def _has_finished_changes(item: Item, context: NameContext) -> bool:
     return (item.key in context.intents or item.key in context.deleted) and item.key not in context.in_flight
 
 
-def _is_final(said: RecordOutcome) -> bool:
+def _is_final(result: RecordOutcome) -> bool:
     """Return True for a result that has its own proof: deleted, or programmed just now."""
-    is_programmed = said.programmed is not None and said.programmed.status == said.accepted.status == "True"
-    return said.deletion_completed or is_programmed
+    is_programmed = result.programmed is not None and result.programmed.status == result.accepted.status == "True"
+    return result.deletion_completed or is_programmed
 
 
-def _with_proof(item: Item, said: RecordOutcome, context: NameContext) -> RecordOutcome:
+def _with_proof(item: Item, result: RecordOutcome, context: NameContext) -> RecordOutcome:
     observed = context.observed(item)
     if not owns(item, observed, context):
-        return replace(said, mark=None) if item.key in context.deleted else said
+        return replace(result, mark=None) if item.key in context.deleted else result
     own = observed and own_part(item, observed, context)
-    return replace(said, mark=own_mark(item, context), data=context.dialect.record_set_data(own) if own else None)
+    return replace(result, mark=own_mark(item, context), data=context.dialect.record_set_data(own) if own else None)

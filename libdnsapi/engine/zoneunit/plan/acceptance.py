@@ -64,7 +64,9 @@ def in_scope(snapshot: ZoneSnapshot) -> bool:
         named = zone_class.spec.controller_name == snapshot.settings.controller_name
         return named and zone_class.spec.provider.name == snapshot.settings.provider_name
     ours = snapshot.unit.spec.provider.name == snapshot.settings.provider_name
-    return ours and (snapshot.state.has_external or any(held.held for held in snapshot.objects.values()))
+    return ours and (
+        snapshot.state.has_external or any(ledger_object.held for ledger_object in snapshot.objects.values())
+    )
 
 
 def _unknown(reason: Reason, message: str) -> Acceptance:
@@ -87,16 +89,16 @@ def _identity_resolves(snapshot: ZoneSnapshot) -> Acceptance | None:
     named = f"{snapshot.identity_kind} {_identity_key(snapshot)}"
     if identity is None:
         return _unknown(Reason.IDENTITY_NOT_RESOLVED, f"{named} does not exist.")
-    said = find_condition(identity.status.conditions, ConditionType.ACCEPTED)
-    if said is None or not is_current(said, identity.metadata.generation):
+    condition = find_condition(identity.status.conditions, ConditionType.ACCEPTED)
+    if condition is None or not is_current(condition, identity.metadata.generation):
         return _unknown(Reason.IDENTITY_NOT_RESOLVED, f"{named} was not checked yet.")
-    if said.is_false:
+    if condition.is_false:
         return _denied(
             Reason.INVALID_IDENTITY_REF,
             f"{named} is not accepted; see its status.",
             Extent.NOTHING,
         )
-    if not said.is_true:
+    if not condition.is_true:
         return _unknown(Reason.IDENTITY_NOT_RESOLVED, f"{named} is not accepted yet; see its status.")
     return None
 

@@ -57,11 +57,11 @@ def _record_targets(
     items: Mapping[ObjectKey, Item], outcomes: Mapping[ObjectKey, RecordOutcome]
 ) -> Iterator[tuple[ObjectKey, ConditionValue]]:
     for key, item in items.items():
-        said, facts = outcomes.get(key), item.facts
-        fact = said.programmed if said is not None and said.programmed is not None else facts.programmed
+        result, facts = outcomes.get(key), item.facts
+        fact = result.programmed if result is not None and result.programmed is not None else facts.programmed
         if fact is not None and fact.status == _TRUE:
             continue
-        accepted = said.accepted if said is not None else facts.accepted
+        accepted = result.accepted if result is not None else facts.accepted
         if item.leaving or not item.allowed or accepted is None or accepted.status != _TRUE:
             continue
         yield key, fact or _OPEN

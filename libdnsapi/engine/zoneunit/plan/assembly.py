@@ -27,8 +27,8 @@ def zone_unprogrammed(snapshot: ZoneSnapshot, reason: Reason | str, message: str
 
 def zone_failed(snapshot: ZoneSnapshot, hold: RetryAfter) -> ConditionValue | None:
     """Return the zone's Programmed condition after a failed call. None: it does not change."""
-    said = zone_condition(snapshot, ConditionType.PROGRAMMED)
-    if keeps_programmed(said, hold, snapshot.zone_generation):
+    condition = zone_condition(snapshot, ConditionType.PROGRAMMED)
+    if keeps_programmed(condition, hold, snapshot.zone_generation):
         return None
     return zone_unprogrammed(snapshot, consequence(hold.error).reason, failure_message(hold.error))
 
@@ -49,9 +49,9 @@ def assemble(
 ) -> Plan:
     """Return the plan: the changed outcomes, the unit's own condition, and when to plan again."""
     news = {
-        key: said
-        for key, said in work.items.items()
-        if key in snapshot.items and not outcomes.says_nothing_new(snapshot.items[key], said)
+        key: result
+        for key, result in work.items.items()
+        if key in snapshot.items and not outcomes.says_nothing_new(snapshot.items[key], result)
     }
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
     total = aggregate(zone, programmed, snapshot.unsteady(news), news, snapshot.unit.metadata.generation, work.in_bulk)

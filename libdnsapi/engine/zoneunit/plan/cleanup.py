@@ -167,8 +167,8 @@ def _delete_zone(
 
 def _was_refused(snapshot: ZoneSnapshot) -> bool:
     """Return True if the status says that the zone is not empty. That stays true until another try succeeds."""
-    said = zone_condition(snapshot, ConditionType.PROGRAMMED)
-    return said is not None and said.reason == Reason.PROVIDER_CONFLICT
+    condition = zone_condition(snapshot, ConditionType.PROGRAMMED)
+    return condition is not None and condition.reason == Reason.PROVIDER_CONFLICT
 
 
 def _ours(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:
@@ -203,8 +203,8 @@ def _waiting(
     programmed = zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
     if observation.reading is not None:
         programmed = zone_failed(snapshot, observation.reading) or programmed
-    told = with_held(programmed, work.held)
-    return assemble(snapshot, observation, _outcome(snapshot, acceptance, told), work)
+    condition = with_held(programmed, work.held)
+    return assemble(snapshot, observation, _outcome(snapshot, acceptance, condition), work)
 
 
 def _release(

@@ -68,14 +68,14 @@ def judge(
     guard = guard.model_copy(update={"confirmed": tuple(sorted(still_confirmed))})
     if removals:  # old counts alone are no reason to write
         guard = _in_window(guard, case, settings)
-    held = _still_held(guard, _all_hashes(wanted), case)
+    held_items = _still_held(guard, _all_hashes(wanted), case)
     coming = len(case.doomed - confirmed - _all_hashes(wanted))
-    if case.exempt or not (held or (wanted and _too_many(_deletions(wanted) + coming, guard, case, settings))):
+    if case.exempt or not (held_items or (wanted and _too_many(_deletions(wanted) + coming, guard, case, settings))):
         return GuardVerdict((*free, *wanted), (), guard.model_copy(update=_NOTHING_HELD))
-    if guard.held_since is None or not held:
+    if guard.held_since is None or not held_items:
         deleted = sum(entry.count for entry in guard.removals)
         guard = guard.model_copy(update={**_NOTHING_HELD, "held_since": case.now, "deleted": deleted})
-    before, guard = guard.held, guard.model_copy(update={"held": tuple(sorted(held | _all_hashes(wanted)))})
+    before, guard = guard.held, guard.model_copy(update={"held": tuple(sorted(held_items | _all_hashes(wanted)))})
     token = guard.token if guard.held == before else _token(guard, case)
     if case.confirmation == token and guard.used_token != token:
         names = tuple(sorted({*guard.held, *guard.confirmed}))

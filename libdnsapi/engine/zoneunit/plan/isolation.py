@@ -75,9 +75,9 @@ def all_wait(batch: Batch, refusals: Sequence[Refusal], dialect: Dialect) -> Iso
     A message about one particular record set is not shown for the others.
     """
     general = next((refusal.message for refusal in refusals if not refusal.name and not refusal.about_one), "")
-    said = f"{refused(dialect)} among others{f': {general}' if general else ''}"[:MESSAGE_LIMIT]
+    message = f"{refused(dialect)} among others{f': {general}' if general else ''}"[:MESSAGE_LIMIT]
     reason = _reason(refusals[:1])
-    return Isolation(tuple(Offence(part, Cause.UNPROVEN, reason, said) for part in _parts(batch)), ())
+    return Isolation(tuple(Offence(part, Cause.UNPROVEN, reason, message) for part in _parts(batch)), ())
 
 
 def refused(dialect: Dialect) -> str:
@@ -107,8 +107,8 @@ def denied(isolation: Isolation, error: ServiceError) -> Isolation:
 def _offence(part: ChangeGroup, refusals: Sequence[Refusal], dialect: Dialect) -> Offence:
     causes = {refusal.cause for refusal in refusals}
     cause = next((cause for cause in (Cause.STALE, Cause.MALFORMED, Cause.DENIED) if cause in causes), Cause.OTHER)
-    said = "; ".join(refusal.message for refusal in refusals) or "it gave no reason"
-    return Offence(part, cause, _reason(refusals), f"{refused(dialect)}: {said}"[:MESSAGE_LIMIT])
+    reasons = "; ".join(refusal.message for refusal in refusals) or "it gave no reason"
+    return Offence(part, cause, _reason(refusals), f"{refused(dialect)}: {reasons}"[:MESSAGE_LIMIT])
 
 
 def _reason(refusals: Iterable[Refusal]) -> Reason:

@@ -337,8 +337,8 @@ def _says_of_present(item: Item, draft: NameDraft, context: NameContext) -> bool
 
     The content can change without a new generation.
     """
-    said, desired = item.facts.programmed, item.desired
-    if said is None or said.generation != item.generation:
+    condition, desired = item.facts.programmed, item.desired
+    if condition is None or condition.generation != item.generation:
         return False
     served = context.serving and item.allowed and not item.leaving
     if desired is None or not served or not outcomes.claims_programmed(item):

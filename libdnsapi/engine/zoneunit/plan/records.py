@@ -242,8 +242,8 @@ def _absence_is_unproven(item: Item, context: NameContext) -> bool:
 
 
 def _is_programmed(item: Item, draft: NameDraft) -> bool:
-    said = draft.outcomes.get(item.key)
-    return said is not None and said.mark is not None
+    result = draft.outcomes.get(item.key)
+    return result is not None and result.mark is not None
 
 
 def _complete(item: Item, draft: NameDraft) -> None:

@@ -50,9 +50,9 @@ def is_rejected(item: Item, draft: NameDraft, context: NameContext) -> bool:
 
 def _refused_before(item: Item, dialect: Dialect) -> ConditionValue:
     """Return the earlier message about the refusal. If the status has another message now, return a general one."""
-    said = item.facts.programmed
-    if said is not None and said.reason in (Reason.PROVIDER_INVALID_REQUEST, Reason.PROVIDER_CONFLICT):
-        return said._replace(generation=item.generation)
+    condition = item.facts.programmed
+    if condition is not None and condition.reason in (Reason.PROVIDER_INVALID_REQUEST, Reason.PROVIDER_CONFLICT):
+        return condition._replace(generation=item.generation)
     message = f"{refused(dialect)} before, as it is now; edit it to have it sent again."
     return unprogrammed(item, Reason.PROVIDER_INVALID_REQUEST, message)
 

@@ -54,69 +54,69 @@ def item_statuses(
     known = {status.key: status for status in old}
     entries: list[JsonValue] = []
     for item in specs:
-        said, before = items.get(item.key), known.get(item.key)
-        if said is not None and (_was_meant(item, said) or not said.deletion_completed):
-            entries.append(_item_status(item, before, said, now))
+        result, before = items.get(item.key), known.get(item.key)
+        if result is not None and (_was_meant(item, result) or not result.deletion_completed):
+            entries.append(_item_status(item, before, result, now))
         elif before is not None:
             entries.append(before.to_json())
     return entries
 
 
-def _was_meant(item: RecordSetItem, said: RecordOutcome) -> bool:
-    return item.is_leaving and (item.observed_generation or 0) == said.accepted.generation
+def _was_meant(item: RecordSetItem, result: RecordOutcome) -> bool:
+    return item.is_leaving and (item.observed_generation or 0) == result.accepted.generation
 
 
 def _item_status(
-    item: RecordSetItem, before: RecordSetItemStatus | None, said: RecordOutcome, now: datetime
+    item: RecordSetItem, before: RecordSetItemStatus | None, result: RecordOutcome, now: datetime
 ) -> JsonObject:
     conditions = before.conditions if before else ()
-    conditions = _with_fact(conditions, ConditionType.ACCEPTED, said.accepted, now)
-    if said.programmed is not None:
-        conditions = _with_fact(conditions, ConditionType.PROGRAMMED, said.programmed, now)
+    conditions = _with_fact(conditions, ConditionType.ACCEPTED, result.accepted, now)
+    if result.programmed is not None:
+        conditions = _with_fact(conditions, ConditionType.PROGRAMMED, result.programmed, now)
     entry: JsonObject = {
         "recordSetNamespace": item.record_set_namespace,
         "recordSetName": item.record_set_name,
-        "observedGeneration": said.accepted.generation,
+        "observedGeneration": result.accepted.generation,
         "conditions": _documents(conditions),
     }
     output: JsonObject = {}
     known = before.provider.data if before is not None and before.provider is not None else None
-    data = known if said.data is None and said.mark is not None else said.data
+    data = known if result.data is None and result.mark is not None else result.data
     if data is not None:
         output["data"] = data
-    if state := _item_state(said):
+    if state := _item_state(result):
         output["state"] = state
     if output:
         entry["provider"] = output
-    if warnings := (before and before.warnings) if said.warnings is None else said.warnings:
+    if warnings := (before and before.warnings) if result.warnings is None else result.warnings:
         entry["warnings"] = [warning.to_json() for warning in warnings]
-    if said.deletion_completed:
+    if result.deletion_completed:
         entry["deletionCompleted"] = True
     return entry
 
 
-def _item_state(said: RecordOutcome) -> JsonObject:
-    state = {} if said.mark is None else mark_state(said.mark)
-    return {**state, "rejected": said.rejected} if said.rejected else state
+def _item_state(result: RecordOutcome) -> JsonObject:
+    state = {} if result.mark is None else mark_state(result.mark)
+    return {**state, "rejected": result.rejected} if result.rejected else state
 
 
 def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> JsonObject:
-    said = plan.zone
-    conditions = _with_fact(old.conditions, ConditionType.ACCEPTED, said.accepted, now)
-    if said.programmed is not None:
-        conditions = _with_fact(conditions, ConditionType.PROGRAMMED, said.programmed, now, always=said.has_news)
+    result = plan.zone
+    conditions = _with_fact(old.conditions, ConditionType.ACCEPTED, result.accepted, now)
+    if result.programmed is not None:
+        conditions = _with_fact(conditions, ConditionType.PROGRAMMED, result.programmed, now, always=result.has_news)
     status: JsonObject = {"conditions": _documents(conditions)}
-    name_servers = said.name_servers or old.name_servers
+    name_servers = result.name_servers or old.name_servers
     if name_servers:
         status["nameServers"] = list[JsonValue](sorted(name_servers))
-    held = plan.held or old.held_deletions
-    if held is not None and plan.state.deletion_guard.held_since is not None:
-        status["heldDeletions"] = held.to_json()
+    deletions = plan.held or old.held_deletions
+    if deletions is not None and plan.state.deletion_guard.held_since is not None:
+        status["heldDeletions"] = deletions.to_json()
     request = old.handled_reconcile_request if plan.request is None else plan.request
     if request:
         status["handledReconcileRequest"] = request[:REQUEST_MAX_LENGTH]
-    if said.data is not None:
-        status["provider"] = {"data": said.data}
+    if result.data is not None:
+        status["provider"] = {"data": result.data}
     elif old.provider is not None:
         status["provider"] = old.provider.to_json()
     return status
@@ -125,7 +125,7 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
 def _with_fact(
     conditions: tuple[Condition, ...],
     type_: ConditionType,
-    said: ConditionValue,
+    value: ConditionValue,
     now: datetime,
     *,
     always: bool = False,
@@ -135,10 +135,10 @@ def _with_fact(
     A condition that stays True keeps its message, unless `always` is set.
     """
     known = fact(conditions, type_)
-    if known is not None and known.says(said) and not (always and known != said):
+    if known is not None and known.says(value) and not (always and known != value):
         return conditions
-    verdict = Verdict(type=type_, status=ConditionStatus(said.status), reason=said.reason, message=said.message)
-    return with_verdict(conditions, verdict, said.generation, now)
+    verdict = Verdict(type=type_, status=ConditionStatus(value.status), reason=value.reason, message=value.message)
+    return with_verdict(conditions, verdict, value.generation, now)
 
 
 def _documents(conditions: tuple[Condition, ...]) -> list[JsonValue]:

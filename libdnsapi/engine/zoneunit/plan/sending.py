@@ -44,8 +44,8 @@ def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, wor
     for item in _items(groups, snapshot):
         work.items[item.key] = outcomes.under_way(item)
     for item in drifted:
-        said = unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, outcomes.DRIFT_MESSAGE)
-        work.items[item.key] = outcome(item, said, mark=item.facts.mark)
+        condition = unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, outcomes.DRIFT_MESSAGE)
+        work.items[item.key] = outcome(item, condition, mark=item.facts.mark)
     _choose_batch(groups, snapshot, observation, work)
 
 
@@ -127,8 +127,8 @@ def _guarded(snapshot: ZoneSnapshot, plan: RecordPlan, work: ZoneWork, *, exempt
         work.held = HeldDeletions(count=len(guard.held), since=since, token=verdict.token, **deleted)
         _rest(verdict.held, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.HELD_MESSAGE)
         _tell_of_held(snapshot, guard, outcomes.held_message(work.held), work)
-    held = {group.name: group for group in verdict.held if group not in later}
-    rests = (_without(group, held[group.name]) if group.name in held else group for group in plan.groups)
+    held_groups = {group.name: group for group in verdict.held if group not in later}
+    rests = (_without(group, held_groups[group.name]) if group.name in held_groups else group for group in plan.groups)
     return [group for group in rests if group.record_sets]
 
 
@@ -159,8 +159,8 @@ def _doomed(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
 
 
 def _is_deleted(item: Item, work: ZoneWork) -> bool:
-    said = work.items.get(item.key)
-    return item.facts.deletion_completed if said is None else said.deletion_completed
+    result = work.items.get(item.key)
+    return item.facts.deletion_completed if result is None else result.deletion_completed
 
 
 def _tell_of_held(snapshot: ZoneSnapshot, guard: DeletionGuard, message: str, work: ZoneWork) -> None:
@@ -172,8 +172,8 @@ def _tell_of_held(snapshot: ZoneSnapshot, guard: DeletionGuard, message: str, wo
     work.notices.append(
         Notice("Zone", snapshot.zone_key, f"{snapshot.dialect.words.event}DeletionsHeld", message, "Delete", "Warning")
     )
-    told = guard.model_copy(update={"told_token": guard.token, "told_at": snapshot.now})
-    work.state = work.state.model_copy(update={"deletion_guard": told})
+    notified = guard.model_copy(update={"told_token": guard.token, "told_at": snapshot.now})
+    work.state = work.state.model_copy(update={"deletion_guard": notified})
 
 
 def _removal(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup | None:

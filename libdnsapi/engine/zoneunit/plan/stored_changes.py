@@ -121,8 +121,8 @@ def drop_settled(
         proof = {key for key in staying & change.contents.keys() if not _is_repeated(key, change, repeats)}
         if proof:
             left.append(change.only(proof))
-        told = [known[key] for key in change.contents if key in known and key not in proof]
-        work.notices.extend(_in_sync(change, told, snapshot))
+        contents = [known[key] for key in change.contents if key in known and key not in proof]
+        work.notices.extend(_in_sync(change, contents, snapshot))
     work.state = work.state.with_changes(tuple(left))
 
 

@@ -59,10 +59,10 @@ def unread(snapshot: ZoneSnapshot, hold: RetryAfter | None) -> dict[ObjectKey, R
     """Return the results before the first complete list. A status about the present content does not change."""
     results, external = {}, external_keys(snapshot)
     for key, item in snapshot.items.items():
-        said = item.facts.programmed
+        condition = item.facts.programmed
         if item.leaving and key not in external:
             results[key] = _completed(item)
-        elif said is not None and said.generation == item.generation:
+        elif condition is not None and condition.generation == item.generation:
             results[key] = outcome(item, None, mark=item.facts.mark, rejected=item.facts.rejected)
         else:
             fact = outcomes.failed(item, hold.error) if hold else outcomes.reconciling(item)

@@ -68,14 +68,14 @@ def _open_names(
     if snapshot.open_names is None or observation.fresh is None or leaving or _denied(observation.reading):
         return None
     names = snapshot.open_names | observation.fresh | observation.doubtful | due
-    if len(snapshot.items) == sum(len(held.items) for held in snapshot.objects.values()):
+    if len(snapshot.items) == sum(len(ledger_object.items) for ledger_object in snapshot.objects.values()):
         return names
     return names.union(item.name for item in snapshot.restless.values() if len(item.places) > 1)
 
 
 def _needs_changes(items: Collection[Item], plan: RecordPlan, context: NameContext) -> set[ObjectKey]:
     """Return the items whose finished changes must stay in the state."""
-    done = {key for key, said in plan.outcomes.items() if said.deletion_completed}
+    done = {key for key, result in plan.outcomes.items() if result.deletion_completed}
     unsure = (item.key for item in items if item.name in plan.unsure) if plan.unsure else ()
     return {*context.unseen, *unsure, *in_strangers_set(items, context)} - done
 
@@ -168,10 +168,10 @@ def _covered(snapshot: ZoneSnapshot, state: UnitState) -> frozenset[str]:
 
 
 def _note_adoptions(snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork) -> None:
-    for key, said in work.items.items():
+    for key, result in work.items.items():
         item = snapshot.items[key]
         known = item.facts.mark is not None or key in context.intents
-        if said.mark is not None and not known and not item.leaving and item.adopts:
+        if result.mark is not None and not known and not item.leaving and item.adopts:
             note = f"The existing record set {item.name} {item.type} is managed from now on."
             work.notices.append(Notice("RecordSet", key, "ExternalResourceAdopted", note, "Adopt"))
 
@@ -182,9 +182,9 @@ def _note_deletions(snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork
     A record set that another RecordSet took over causes no Event.
     """
     provider = context.dialect.words.provider
-    for key, said in work.items.items():
+    for key, result in work.items.items():
         item = snapshot.items[key]
-        if not said.deletion_completed or item.facts.deletion_completed or item.facts.mark is None:
+        if not result.deletion_completed or item.facts.deletion_completed or item.facts.mark is None:
             continue
         there = in_place_of(item, context.records.get(item.name, ()))
         if not there:
@@ -204,9 +204,9 @@ def _retained(key: ObjectKey, item: Item) -> Notice:
 
 def _leaves_anything(snapshot: ZoneSnapshot, plan: RecordPlan, leaving: frozenset[ObjectKey]) -> bool:
     for key, item in snapshot.unsteady((*plan.outcomes, *(leaving & snapshot.items.keys()))).items():
-        said = plan.outcomes.get(key)
-        if item.leaving and not (said.deletion_completed if said is not None else item.facts.deletion_completed):
+        result = plan.outcomes.get(key)
+        if item.leaving and not (result.deletion_completed if result is not None else item.facts.deletion_completed):
             return True
-        if key in leaving and not item.leaving and (said.mark if said is not None else item.facts.mark) is not None:
+        if key in leaving and not item.leaving and (result.mark if result is not None else item.facts.mark) is not None:
             return True
     return any(affected.key in leaving for group in plan.groups for affected in group.affected)
