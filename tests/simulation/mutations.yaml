@@ -224,8 +224,8 @@
 - rule: The live ledger is read before a record is restored
   story: test_a_retained_record_is_not_restored_from_an_old_cache
   function: engine.live_checks:_may_be_retained
-  old: return reported is not None and
-  new: return False and
+  old: condition is not None
+  new: 'False'
   provider: rfc2136
 - rule: Only the watch tells core of a deletion
   story: test_core_does_not_act_on_a_deletion_before_its_watch_shows_the_successor
