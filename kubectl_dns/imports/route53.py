@@ -8,6 +8,8 @@ from kubectl_dns.imports.found import Found, Read, aliased, canonical, each, lis
 from libdnsapi.dns import _quoting
 
 _OCTAL = re.compile(r"\\([0-3][0-7]{2})")
+_ESCAPE = re.compile(rf"{_OCTAL.pattern}|\\.", re.DOTALL)
+"""An escaped backslash does not begin an escape."""
 _REASONS = (
     ("SetIdentifier", "it has a routing policy"),
     ("HealthCheckId", "it has a health check"),
@@ -38,13 +40,13 @@ def _found(one: Mapping[str, Any]) -> Found:
     target = one.get("AliasTarget")
     if left or target is None:
         values = listed([record["Value"] for record in one.get("ResourceRecords", ())], "ResourceRecords")
-        return record_set(name, type_, values, ttl=one.get("TTL"), text=_text, left=left)
+        return record_set(name, type_, values, ttl=one.get("TTL"), text=unquoted, left=left)
     if type_ not in {"A", "AAAA"}:
         return record_set(name, type_, (), ttl=None, left="it is an alias of another type than A and AAAA")
     zone, evaluate = target["HostedZoneId"], target["EvaluateTargetHealth"]
     return aliased(name, type_, lambda: alias(target["DNSName"], zone, evaluate=evaluate))
 
 
-def _text(text: str) -> str:
+def unquoted(text: str) -> str:
     """Read strings as a zone file's, after writing Route 53's octal escapes as decimal ones."""
-    return _quoting.from_zone(_OCTAL.sub(lambda found: f"\\{int(found[1], 8):03}", text))
+    return _quoting.from_zone(_ESCAPE.sub(lambda found: f"\\{int(found[1], 8):03}" if found[1] else found[0], text))

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from kubectl_dns.imports.found import FieldError, Found, Read, aliased, canonical, each, listed, record_set
-from kubectl_dns.imports.route53 import alias, octal
+from kubectl_dns.imports.route53 import alias, octal, unquoted
 from libdnsapi.dns._rdata import is_text
 
 _KEY = re.compile(r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]')
@@ -43,7 +43,7 @@ def _found(resource: Mapping[str, Any]) -> Found:
         return aliased(name, type_, lambda: alias(target["name"], zone, evaluate=evaluate), address)
     records = listed(values.get("records"), "records")
     texts = [f'"{text}"' for text in records] if is_text(type_) else records  # Terraform omits the outer quotes
-    return record_set(name, type_, texts, ttl=values.get("ttl"), left=left, where=address)
+    return record_set(name, type_, texts, ttl=values.get("ttl"), text=unquoted, left=left, where=address)
 
 
 def removed(taken: Iterable[Found], left: Iterable[Found]) -> tuple[str, list[str]]:
