@@ -1,5 +1,6 @@
 """`dnsapi`, `kubectl dns`, or `python -m dnsapi`: one program. Printing manifests needs no extra."""
 
+import os
 import sys
 
 from kubectl_dns.program import COMMANDS, PRINTING, called
@@ -7,10 +8,11 @@ from kubectl_dns.program import COMMANDS, PRINTING, called
 
 def run() -> int:
     """Run the command that is asked for and return the exit status."""
-    if text := _help(sys.argv[1:]):
-        sys.stdout.write(text)
-        return 0
-    import gc  # noqa: PLC0415 — completion needs none of these imports, and is to be quick
+    for_shell = bool(os.environ.get("_DNSAPI_COMPLETE"))
+    if not for_shell and (text := _help(sys.argv[1:] or ["--help"])):
+        (sys.stdout if sys.argv[1:] else sys.stderr).write(text)
+        return 0 if sys.argv[1:] else 2  # no command is wrong usage
+    import gc  # noqa: PLC0415 — help and completion need none of these imports
     from importlib.util import find_spec  # noqa: PLC0415
 
     from libdnsapi.runtime.imports import imports  # noqa: PLC0415
@@ -27,24 +29,31 @@ def run() -> int:
         )  # a reader that goes away, such as `head`, ends it as it ends `cat`
         return main(arguments, called())
     with imports(extra="cli"):
-        from kubectl_dns.main import run as run_command  # noqa: PLC0415 — the extra may be missing
+        if for_shell:
+            from kubectl_dns.shell_completion import run as run_command  # noqa: PLC0415 — the extra may be missing
+        else:
+            from kubectl_dns.main import run as run_command  # noqa: PLC0415 — the extra may be missing
     gc.disable()  # a command is over before garbage matters, and looking for it in long lists takes a third of the time
     return run_command()
 
 
 def _help(arguments: list[str]) -> str:
-    """Return the text that `--help` or `COMMAND --help` prints: it is ready, so that it comes without slow imports."""
-    *words, last = arguments or [""]
-    if last not in {"-h", "--help"} or len(words) > 1:
+    """Return the generated help that the arguments ask for, or "". This avoids the slow imports of the commands."""
+    if "-h" not in arguments and "--help" not in arguments:
         return ""
-    if not words:
+    from kubectl_dns.help_requests import subject  # noqa: PLC0415 — only help needs it
+
+    command = subject(arguments)
+    if command is None:
+        return ""
+    if not command:
         from importlib.util import find_spec  # noqa: PLC0415 — completion does not need it
 
         if find_spec("click") is None:  # the package alone has fewer commands, and says how to get the others
             return ""
     from kubectl_dns.generated.helps import HELPS  # noqa: PLC0415 — a long text that only help needs
 
-    return HELPS.get("".join(words), "").replace("kubectl dns", called(), 1)
+    return HELPS[command].replace("kubectl dns", called(), 1)
 
 
 def complete() -> int:

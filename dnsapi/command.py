@@ -8,6 +8,7 @@ from pathlib import Path
 from dnsapi import manifests
 from kubectl_dns.program import COMMANDS
 from libdnsapi import __version__
+from libdnsapi.api._providers import BUILT_IN
 
 _INTRODUCTION = """\
 Print the objects that a cluster needs before the dnsapi services run:
@@ -17,7 +18,7 @@ Print the objects that a cluster needs before the dnsapi services run:
 """
 _OTHERS = f"""\
 With the extra 'cli' there are more commands: {", ".join(COMMANDS)}.
-The services are dnsapi-core, dnsapi-route53, dnsapi-cloudflare, dnsapi-rfc2136 and dnsapi-webhook; each has a
+The services are dnsapi-core, {", ".join(row.process for row in BUILT_IN)} and dnsapi-webhook; each has a
 --help of its own.
 """
 

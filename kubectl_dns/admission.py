@@ -1,17 +1,13 @@
 """Whether the webhook looks at RecordSets. Without it, a dry run knows neither a Zone's rules nor who has a name."""
 
-from typing import TYPE_CHECKING
-
+from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import RequestError
 from libdnsapi.api.names import API_VERSION
-
-if TYPE_CHECKING:
-    from kubectl_dns.cluster import Cluster
 
 ABSENT = {"name": "absent.example", "version": "v1"}
 
 
-def answers(cluster: "Cluster", namespace: str) -> bool:
+def answers(cluster: Cluster, namespace: str) -> bool:
     """Try a RecordSet that only the webhook refuses or warns of. True where the server refuses to try it."""
     spec = {"zoneRef": {"name": "absent"}, "provider": ABSENT, "type": "A", "name": "absent", "ttl": 60}
     spec |= {"a": {"addresses": ["192.0.2.1"]}}

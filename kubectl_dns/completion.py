@@ -36,22 +36,22 @@ def run(typed: list[str]) -> str:
     *before, last = typed or [""]
     number = next((number for number, word in enumerate(before) if not word.startswith("-")), len(before))
     command, given = "".join(before[number : number + 1]), before[number + 1 :]
-    arguments, options = _words(command)
+    arguments, options = words_of(command)
     position, flags = _read(given, options)
     name, equals, value = last.partition("=")
     previous = before[-1] if before else ""
     if options.get(previous, ("", ""))[0]:
-        return _values(options[previous][0], last, flags)
+        return values_of(options[previous][0], last, flags)
     if equals and name in options:
-        return _values(options[name][0], value, flags)
+        return values_of(options[name][0], value, flags)
     if last.startswith("-"):
         return _offered({name: text for name, (_, text) in options.items()}, last)
     if not command:
         return _offered(COMMANDS | PRINTING, last)
-    return _values(arguments.get(str(position), arguments.get("*", "")), last, flags)
+    return values_of(arguments.get(str(position), arguments.get("*", "")), last, flags)
 
 
-def _words(command: str) -> tuple[dict[str, str], Options]:
+def words_of(command: str) -> tuple[dict[str, str], Options]:
     """Return what is known of a command's arguments, by position, and of its options."""
     arguments: dict[str, str] = {}
     options: Options = {}
@@ -82,7 +82,7 @@ def _read(words: list[str], options: Options) -> tuple[int, list[str]]:
     return position, flags
 
 
-def _values(kind: str, typed: str, flags: list[str]) -> str:
+def values_of(kind: str, typed: str, flags: list[str]) -> str:
     """Return the values of a kind: files, names from the cluster, or words divided by commas."""
     if kind == "files":
         return FILES

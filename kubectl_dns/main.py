@@ -1,4 +1,4 @@
-"""The commands of `kubectl dns`. Each is imported when it is called, so that help and completion are quick."""
+"""The commands of `kubectl dns`. Each is imported when it is called, so that none loads the libraries of another."""
 
 import importlib
 import io
@@ -9,7 +9,6 @@ import sys
 from collections.abc import Sequence
 
 import click
-from click.shell_completion import CompletionItem
 
 from kubectl_dns import output
 from kubectl_dns.errors import CommandError, ExitCode
@@ -41,13 +40,6 @@ class Commands(click.Group):
             os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
             return ExitCode.DONE
         return result
-
-    def shell_complete(self, ctx: click.Context, incomplete: str) -> list[CompletionItem]:
-        """Complete the name of a command without importing all of them."""
-        if incomplete.startswith("-"):
-            return super().shell_complete(ctx, incomplete)
-        listed = (COMMANDS | PRINTING).items()
-        return [CompletionItem(name, help=summary) for name, summary in listed if name.startswith(incomplete)]
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """Write the list of commands."""

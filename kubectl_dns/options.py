@@ -3,22 +3,19 @@
 import functools
 import os
 import re
+import subprocess
 from collections.abc import Callable
+from contextlib import AbstractContextManager
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, TypeVar
+from pathlib import Path
+from typing import Any, TypeVar
 
 import click
 
+from kubectl_dns.cluster import Cluster, connect
 from kubectl_dns.errors import CommandError
 from kubectl_dns.output import YAML
 from kubectl_dns.program import KUBECTL
-
-if TYPE_CHECKING:
-    from contextlib import AbstractContextManager
-
-    from click.shell_completion import CompletionItem
-
-    from kubectl_dns.cluster import Cluster
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -33,15 +30,6 @@ class Named(click.ParamType):  # type: ignore[type-arg]  # generic in new releas
         """Take the kind, which help shows where an option has no other placeholder."""
         self.kind = self.name = kind
 
-    def shell_complete(self, ctx: click.Context, param: click.Parameter, incomplete: str) -> list["CompletionItem"]:
-        """Return the names that begin with what is typed."""
-        from click.shell_completion import CompletionItem  # noqa: PLC0415 — slow imports that only completion needs
-
-        from kubectl_dns.completion import listed  # noqa: PLC0415
-
-        del ctx, param
-        return [CompletionItem(name) for name in listed(self.kind) if name.startswith(incomplete)]
-
 
 ZONE, RECORD_SET, FULL_NAME, NAMESPACE = map(Named, ("zone", "recordset", "name", "namespace"))
 FILE = click.Path(allow_dash=True)
@@ -55,10 +43,8 @@ class ConnectionOptions:
     flags: tuple[str, ...]
     namespace: str = ""
 
-    def open(self) -> "AbstractContextManager[Cluster]":
+    def open(self) -> AbstractContextManager[Cluster]:
         """Connect to the cluster."""
-        from kubectl_dns.cluster import connect  # noqa: PLC0415 — a slow import that help and completion do not need
-
         return connect(self.flags)
 
 
@@ -134,8 +120,6 @@ def namespace_of(connection: ConnectionOptions, *, everywhere: bool = False) -> 
         return ""
     if connection.namespace:
         return connection.namespace
-    import subprocess  # noqa: PLC0415 — slow imports that help and completion do not need
-    from pathlib import Path  # noqa: PLC0415
 
     command = ["kubectl", "config", "view", "--minify", "-o", "jsonpath={..namespace}", *connection.flags]
     try:

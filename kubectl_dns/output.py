@@ -1,11 +1,13 @@
 """What commands print: aligned columns or one JSON object on standard output, all else on standard error."""
 
+import json
 import sys
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
 import click
+import orjson
 
 from libdnsapi.api.printable import printable
 
@@ -46,9 +48,7 @@ def document(kind: str, fields: Mapping[str, Any]) -> None:
     text = _json(content)
     context = click.get_current_context(silent=True)
     if context is not None and context.meta.get(YAML):
-        import json  # noqa: PLC0415 — slow imports that JSON does not need
-
-        from kubectl_dns import yaml_output  # noqa: PLC0415
+        from kubectl_dns import yaml_output  # noqa: PLC0415 — a slow import that JSON does not need
 
         text = yaml_output.text(json.loads(text))
     sys.stdout.buffer.write(text.encode())
@@ -56,14 +56,10 @@ def document(kind: str, fields: Mapping[str, Any]) -> None:
 
 def _json(content: Mapping[str, Any]) -> str:
     """Return JSON with escapes for all that acts on terminals; JSON itself demands them only below the space."""
-    import orjson  # noqa: PLC0415 — a slow import that help and completion do not need
-
     with suppress(orjson.JSONEncodeError):  # it refuses long numbers, and file names that are not Unicode
         text = orjson.dumps(content, option=orjson.OPT_INDENT_2 | orjson.OPT_APPEND_NEWLINE).decode()
         if text.replace("\n", "").isprintable():
             return text
-    import json  # noqa: PLC0415 — rarely needed
-
     return json.dumps(content, indent=2) + "\n"
 
 

@@ -1,13 +1,10 @@
 """Commands about one Zone: finding it, and asking the controllers for something by an annotation."""
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from kubectl_dns.claims import ZoneKey, named
+from kubectl_dns.cluster import Cluster, collection
 from kubectl_dns.options import ConnectionOptions, namespace_of
-
-if TYPE_CHECKING:
-    from kubectl_dns.cluster import Cluster
 
 MERGE = "application/merge-patch+json"
 
@@ -17,13 +14,11 @@ def key_of(text: str, connection: ConnectionOptions) -> ZoneKey:
     return named(text, "" if "/" in text else namespace_of(connection))
 
 
-def annotate(cluster: "Cluster", resource: str, key: ZoneKey, annotations: Mapping[str, str | None]) -> None:
+def annotate(cluster: Cluster, resource: str, key: ZoneKey, annotations: Mapping[str, str | None]) -> None:
     """Set annotations; None removes one."""
     patch(cluster, resource, key, {"metadata": {"annotations": annotations}})
 
 
-def patch(cluster: "Cluster", resource: str, key: ZoneKey, content: Mapping[str, object]) -> None:
+def patch(cluster: Cluster, resource: str, key: ZoneKey, content: Mapping[str, object]) -> None:
     """Change parts of an object; None removes a field."""
-    from kubectl_dns.cluster import collection  # noqa: PLC0415 — a slow import that help does not need
-
     cluster.request("PATCH", f"{collection(resource, key[0])}/{key[1]}", content, MERGE)

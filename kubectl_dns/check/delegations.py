@@ -2,16 +2,13 @@
 
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
-from typing import TYPE_CHECKING
 
 from kubectl_dns.check.findings import Finding
 from kubectl_dns.claims import Document
+from kubectl_dns.cluster import Cluster
 from kubectl_dns.dns_queries import delegation
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, RequestError
 from kubectl_dns.explain.explanation import ExplanationResult, Step
-
-if TYPE_CHECKING:
-    from kubectl_dns.cluster import Cluster
 
 AT_ONCE = 32
 SECONDS = 5.0
@@ -36,7 +33,7 @@ def _asked(zone: Document) -> Step:
     return delegation(zone["spec"]["domainName"], servers)
 
 
-def findings(cluster: "Cluster") -> Iterator[Finding]:
+def findings(cluster: Cluster) -> Iterator[Finding]:
     """Yield how many Zones are delegated to, with what is to be done for the first that is not."""
     try:
         zones = cluster.list("zones")

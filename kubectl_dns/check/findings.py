@@ -4,17 +4,14 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
 
 from kubectl_dns import claims
 from kubectl_dns.claims import Document
+from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, RequestError
 from kubectl_dns.explain.explanation import ExplanationResult
 from libdnsapi.api.names import API_VERSION, ROUTE53_GROUP, VERSION
 from libdnsapi.api.states import CONDITIONS, State, summarise
-
-if TYPE_CHECKING:
-    from kubectl_dns.cluster import Cluster
 
 KINDS = {"providers", "recordsets", "zoneclasses", "zones", "zoneunits", "zoneunitslices"}
 LEASES = {"dnsapi-core": "DnsapiCoreAbsent", "dnsapi-route53": "DnsapiRoute53Absent"}
@@ -34,7 +31,7 @@ class Finding:
     """A command that shows more."""
 
 
-def findings(cluster: "Cluster", namespace: str) -> Iterator[Finding]:
+def findings(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     """Yield the findings, from the API to the claims. Objects that you may not read give `unknown`."""
     api = _api(cluster)
     yield api
@@ -47,7 +44,7 @@ def findings(cluster: "Cluster", namespace: str) -> Iterator[Finding]:
     yield _claims(cluster, namespace)
 
 
-def _api(cluster: "Cluster") -> Finding:
+def _api(cluster: Cluster) -> Finding:
     version = cluster.request("GET", "/version").document["gitVersion"]
     try:
         served = {one["name"] for one in cluster.request("GET", f"/apis/{API_VERSION}").document["resources"]}
@@ -62,7 +59,7 @@ def _api(cluster: "Cluster") -> Finding:
     return Finding("api", ExplanationResult.OK, f"Kubernetes {version} serves our kinds")
 
 
-def _webhook(cluster: "Cluster", namespace: str) -> Finding:
+def _webhook(cluster: Cluster, namespace: str) -> Finding:
     """Try a class of a Provider that does not exist: only the webhook refuses it."""
     page = "runbooks/DnsapiWebhookAbsent.md"
     provider = {"name": "absent.example", "version": "v1"}
@@ -86,7 +83,7 @@ def _webhook(cluster: "Cluster", namespace: str) -> Finding:
     )
 
 
-def _leases(cluster: "Cluster") -> Iterator[Finding]:
+def _leases(cluster: Cluster) -> Iterator[Finding]:
     try:
         leases = cluster.list("leases", group="coordination.k8s.io/v1")
     except RequestError as error:
@@ -112,7 +109,7 @@ def leader(name: str, leases: Sequence[Document], now: datetime, page: str) -> F
     return Finding(name, ExplanationResult.FAIL, "it has no leader" if leases else "it has never run", page)
 
 
-def _objects(cluster: "Cluster", id_: str, resource: str, kind: str, page: str) -> Finding:
+def _objects(cluster: Cluster, id_: str, resource: str, kind: str, page: str) -> Finding:
     group = f"{ROUTE53_GROUP}/{VERSION}" if kind == "Route53Identity" else API_VERSION
     try:
         found = cluster.list(resource, group=group)
@@ -128,7 +125,7 @@ def _objects(cluster: "Cluster", id_: str, resource: str, kind: str, page: str) 
     return Finding(id_, ExplanationResult.WAIT, told, page)
 
 
-def _claims(cluster: "Cluster", namespace: str) -> Finding:
+def _claims(cluster: Cluster, namespace: str) -> Finding:
     found, whole = claims.widest(cluster, "recordsets", namespace)
     states = Counter(summarise(one).state for one in found)
     where = "" if whole else f" of {namespace}"

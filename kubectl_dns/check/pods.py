@@ -5,17 +5,14 @@ import re
 import ssl
 import time
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from kubectl_dns.check.findings import Finding
 from kubectl_dns.claims import Document
+from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, RequestError
 from kubectl_dns.explain.explanation import ExplanationResult
 from libdnsapi import __version__
 from libdnsapi.api.names import GROUP
-
-if TYPE_CHECKING:
-    from kubectl_dns.cluster import Cluster
 
 SELECTOR = "app.kubernetes.io/name=dnsapi"
 COMPONENT, VERSION = "app.kubernetes.io/component", "app.kubernetes.io/version"
@@ -25,7 +22,7 @@ SHORT = 7
 _DAYS_LEFT = re.compile(r"^dnsapi_webhook_certificate_days_left (\S+)$", re.MULTILINE)
 
 
-def findings(cluster: "Cluster") -> Iterator[Finding]:
+def findings(cluster: Cluster) -> Iterator[Finding]:
     """Yield the versions, and how long the webhook's certificate is valid; nothing where there is none."""
     pods = _listed(cluster, "pods", "v1", SELECTOR)
     if found := sorted({version for one in pods or () if (version := one["metadata"]["labels"].get(VERSION))}):
@@ -66,7 +63,7 @@ def authority(configurations: Sequence[Document], now: float) -> float | None:
     return (max(ends) - now) / DAY if ends else None
 
 
-def _served(cluster: "Cluster", pods: Sequence[Document]) -> float | None:
+def _served(cluster: Cluster, pods: Sequence[Document]) -> float | None:
     """Return for how many days the served certificate is valid, from the metrics of the webhook's pods."""
     for pod in pods:
         ports = (port for container in pod["spec"]["containers"] for port in container.get("ports") or ())
@@ -79,7 +76,7 @@ def _served(cluster: "Cluster", pods: Sequence[Document]) -> float | None:
     return None
 
 
-def _listed(cluster: "Cluster", resource: str, group: str, selector: str = "") -> list[Document] | None:
+def _listed(cluster: Cluster, resource: str, group: str, selector: str = "") -> list[Document] | None:
     """Return the objects of a kind, None where they may not be read."""
     try:
         return cluster.list(resource, group=group, selector=selector)

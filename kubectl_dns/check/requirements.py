@@ -2,14 +2,11 @@
 
 import re
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from kubectl_dns.check.findings import Finding
+from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, RequestError
 from kubectl_dns.explain.explanation import ExplanationResult
-
-if TYPE_CHECKING:
-    from kubectl_dns.cluster import Cluster
 
 OLDEST = (1, 31)
 """The oldest Kubernetes that the charts take."""
@@ -25,7 +22,7 @@ NEEDED = {
 INSTALL = "how-to/install.md"
 
 
-def findings(cluster: "Cluster") -> Iterator[Finding]:
+def findings(cluster: Cluster) -> Iterator[Finding]:
     """Yield whether the cluster is new enough, whether you may install, and whose short names are in the way."""
     version = cluster.request("GET", "/version").document
     found = tuple(int(re.sub(r"\D", "", version[part])) for part in ("major", "minor"))
@@ -41,7 +38,7 @@ def findings(cluster: "Cluster") -> Iterator[Finding]:
     yield _short_names(cluster)
 
 
-def _may_create(cluster: "Cluster", group: str, resource: str) -> bool:
+def _may_create(cluster: Cluster, group: str, resource: str) -> bool:
     api = "authorization.k8s.io/v1"
     asked = {"resourceAttributes": {"group": group, "resource": resource, "verb": "create"}}
     review = {"apiVersion": api, "kind": "SelfSubjectAccessReview", "spec": asked}
@@ -49,7 +46,7 @@ def _may_create(cluster: "Cluster", group: str, resource: str) -> bool:
     return bool(answer["status"]["allowed"])
 
 
-def _short_names(cluster: "Cluster") -> Finding:
+def _short_names(cluster: Cluster) -> Finding:
     try:
         definitions = cluster.list("customresourcedefinitions", group="apiextensions.k8s.io/v1")
     except RequestError as error:

@@ -1,21 +1,18 @@
 """`kubectl dns check`: whether an installation is whole and works."""
 
 import time
+from collections.abc import Iterator
 from dataclasses import asdict
-from typing import TYPE_CHECKING
 
 import click
 
 from kubectl_dns import output
+from kubectl_dns.check import findings, pods, requirements
+from kubectl_dns.check.findings import Finding
+from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import ExitCode
 from kubectl_dns.options import ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.options import output as output_option
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from kubectl_dns.check.findings import Finding
-    from kubectl_dns.cluster import Cluster
 
 PAUSE_SECONDS = 2.0
 SIGNS = {"ok": "ok", "wait": "warn", "fail": "FAIL", "info": "info", "unknown": "?"}
@@ -54,9 +51,7 @@ def command(connection: ConnectionOptions, *, wait: str, pre: bool, ask: bool, s
     return ExitCode.NO if failed or (strict and warned) else ExitCode.DONE
 
 
-def _looked(cluster: "Cluster", namespace: str, *, pre: bool, ask: bool) -> "Iterator[Finding]":
-    from kubectl_dns.check import findings, pods, requirements  # noqa: PLC0415 — slow imports that help does not need
-
+def _looked(cluster: Cluster, namespace: str, *, pre: bool, ask: bool) -> Iterator[Finding]:
     if pre:
         yield from requirements.findings(cluster)
         return

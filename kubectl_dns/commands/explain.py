@@ -8,15 +8,17 @@ import click
 
 from kubectl_dns import claims, output
 from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, CommandError, ExitCode, RequestError
+from kubectl_dns.explain import availability
+from kubectl_dns.explain.explanation import Explanation, steps
+from kubectl_dns.imports.found import canonical
 from kubectl_dns.options import FULL_NAME, ZONE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.options import output as output_option
 from libdnsapi.api.states import State
 
 if TYPE_CHECKING:
-    from kubectl_dns.cluster import Cluster
     from kubectl_dns.dns_queries import DnsAnswer
-    from kubectl_dns.explain.explanation import Explanation
 
 SIGNS = {"ok": "ok", "wait": "wait", "fail": "FAIL", "info": "info", "unknown": "?"}
 PREFIX = "recordset/"
@@ -44,8 +46,6 @@ def command(  # noqa: PLR0913 — one argument an option
 
     NAME is a full name such as www.example.com, or recordset/OBJECT. Exit status: 0 live, 1 not live, 2 unknown.
     """
-    from kubectl_dns.explain import availability  # noqa: PLC0415 — help does not need it
-
     namespace = namespace_of(connection)
     with connection.open() as cluster:
         listed, whole = claims.widest(cluster, "recordsets", namespace)
@@ -74,7 +74,7 @@ def command(  # noqa: PLR0913 — one argument an option
 
 
 def _looked_at(
-    cluster: "Cluster", namespace: str, listed: list[Document], chosen: ZoneKey | str | None
+    cluster: Cluster, namespace: str, listed: list[Document], chosen: ZoneKey | str | None
 ) -> tuple[list[Document], list[Document]]:
     """Return the Zones that may be read, and the RecordSets; of a chosen Zone alone, where there is one."""
     if not isinstance(chosen, tuple):
@@ -91,8 +91,6 @@ def _looked_at(
 def _wanted(name: str, namespace: str, pairs: Sequence[tuple[Document, ClaimedRecord]]) -> str:
     """Return the full name that is asked for."""
     if not name.startswith(PREFIX):
-        from kubectl_dns.imports.found import canonical  # noqa: PLC0415 — completion does not need it
-
         try:
             return canonical(name)
         except ValueError as error:
@@ -122,8 +120,7 @@ def _explain(
     *,
     ask: bool,
     servers: tuple[str, ...],
-) -> tuple["Explanation", list["DnsAnswer"]]:
-    from kubectl_dns.explain.explanation import Explanation, steps  # noqa: PLC0415 — help does not need it
+) -> tuple[Explanation, list["DnsAnswer"]]:
 
     (claim, record), *others = group
     zone = next((one for one in zones if claims.key_of(one) == record.zone), None)
@@ -137,7 +134,7 @@ def _explain(
     return Explanation(record, told, [other for _, other in others]), heard
 
 
-def _json(one: "Explanation", heard: Sequence["DnsAnswer"]) -> Document:
+def _json(one: Explanation, heard: Sequence["DnsAnswer"]) -> Document:
     stopped = one.stopped
     return {
         **one.record.as_json(),
@@ -151,7 +148,7 @@ def _json(one: "Explanation", heard: Sequence["DnsAnswer"]) -> Document:
     }
 
 
-def _print(one: "Explanation") -> None:
+def _print(one: Explanation) -> None:
     record, stopped = one.record, one.stopped
     word = "" if record.summary.state is State.LIVE else f" ({record.summary.state})"
     state = "is live" if stopped is None else f"is not live{word}"

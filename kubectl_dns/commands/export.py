@@ -56,7 +56,7 @@ def _write(records: list[ClaimedRecord], domain: str, shape: str) -> None:
     if shape == "json":
         output.document("RecordList", {"domain": domain, "items": [one.as_json() for one in records]})
         return
-    from kubectl_dns.exports import texts  # noqa: PLC0415 — help does not need it
+    from kubectl_dns.exports import texts  # noqa: PLC0415 — dnspython is slow to import, and JSON does not need it
 
     lines = texts.bind(records, domain) if shape == "bind" else texts.octodns(records, domain)
     click.echo("\n".join(lines))
@@ -69,7 +69,7 @@ def _order(claim: Document) -> tuple[str, str]:
 
 
 def _manifests(found: list[Document]) -> None:
-    from kubectl_dns.yaml_output import write  # noqa: PLC0415 — a slow import that help does not need
+    from kubectl_dns.yaml_output import write  # noqa: PLC0415 — a slow import that the other formats do not need
 
     write(map(_manifest, found))
 

@@ -5,8 +5,10 @@ from typing import Any
 import click
 
 from kubectl_dns.imports import FORMATS
+from kubectl_dns.imports.run import run
 from kubectl_dns.options import NAMESPACE, ZONE
 from kubectl_dns.options import output as output_option
+from libdnsapi.api._providers import BUILT_IN
 
 
 @click.command("import")
@@ -28,9 +30,7 @@ from kubectl_dns.options import output as output_option
 @click.option(
     "--format", "form", type=click.Choice(FORMATS), help="The file's format. Default: detected from the content."
 )
-@click.option(
-    "--provider", default="route53.dns.appthrust.io/v1alpha1", show_default=True, help="Provider and version."
-)
+@click.option("--provider", default=BUILT_IN[0].api_version, show_default=True, help="Provider and version.")
 @click.option("--adopt/--no-adopt", default=True, show_default=True, help="Take over the existing DNS records.")
 @click.option("--removed", type=click.Path(dir_okay=False), help="Write Terraform's `removed` blocks to this file.")
 @click.option("--all", "everything", is_flag=True, help="List all record sets that are left out.")
@@ -42,6 +42,4 @@ def command(**options: Any) -> int:  # noqa: ANN401 — click hands over one arg
     FILE is a zone file, the output of `aws route53 list-resource-record-sets` or `terraform show -json`, an octoDNS
     file, or DNSEndpoint objects.
     """
-    from kubectl_dns.imports.run import run  # noqa: PLC0415 — slow imports that help and completion do not need
-
     return run(**options)

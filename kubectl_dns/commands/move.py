@@ -1,20 +1,22 @@
 """`kubectl dns move`: move a RecordSet to another namespace without a gap in DNS."""
 
 import time
-from typing import TYPE_CHECKING
 
 import click
 
 from kubectl_dns import claims, output
 from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import Cluster, collection
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.options import NAMESPACE, RECORD_SET, ConnectionOptions, connected, seconds
+from kubectl_dns.validation import new_value_problem
 from kubectl_dns.zone_actions import annotate, key_of, patch
+from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.zone import ZoneSpec
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, API_VERSION, DELETION_POLICY_ANNOTATION
 from libdnsapi.api.states import State, summarise
-
-if TYPE_CHECKING:
-    from kubectl_dns.cluster import Cluster
+from libdnsapi.dns.policy import policy_refusal
 
 PAUSE_SECONDS = 1.0
 
@@ -48,7 +50,7 @@ def command(connection: ConnectionOptions, *, recordset: str, target: str, timeo
             if after is not None and not _same(before, after):
                 raise CommandError(f"there is another RecordSet {'/'.join(new)} already")
             if dry_run:
-                from kubectl_dns.move_script import moving  # noqa: PLC0415 — slow imports that help does not need
+                from kubectl_dns.move_script import moving  # noqa: PLC0415 — only a dry run needs PyYAML
 
                 click.echo("\n".join(moving(None if after else _copy(before, new), old, new, connection.flags)))
                 output.say(f"RecordSet {'/'.join(old)} may move to {target}. Nothing was changed.")
@@ -74,11 +76,8 @@ def _same(before: Document, after: Document) -> bool:
     return _wanted(before) == _wanted(after)
 
 
-def _permitted(cluster: "Cluster", before: Document, new: ZoneKey) -> None:
+def _permitted(cluster: Cluster, before: Document, new: ZoneKey) -> None:
     """Refuse what would lose the name on the way: nothing is touched until the Zone's rules allow both ends."""
-    from kubectl_dns.validation import new_value_problem  # noqa: PLC0415 — a slow import that help does not need
-    from libdnsapi.api.dns.annotations import is_true  # noqa: PLC0415 — a slow import that help does not need
-
     if not before["metadata"].get("deletionTimestamp") and summarise(before).state is not State.LIVE:
         raise CommandError("the RecordSet is not live, so there is no record to hand over", "See: kubectl dns explain")
     if problem := new_value_problem(before["spec"]):
@@ -93,10 +92,6 @@ def _permitted(cluster: "Cluster", before: Document, new: ZoneKey) -> None:
         )
     if new[0] == zone_key[0]:
         return
-    from libdnsapi.api.dns.bodies import RecordType  # noqa: PLC0415 — a slow import that help does not need
-    from libdnsapi.api.dns.zone import ZoneSpec  # noqa: PLC0415 — a slow import that help does not need
-    from libdnsapi.dns.policy import policy_refusal  # noqa: PLC0415 — a slow import that help does not need
-
     labels = cluster.get("namespaces", new[0], group="v1")["metadata"].get("labels") or {}
     rules = ZoneSpec.model_validate(zone["spec"]).allowed_record_sets or ()
     spec = before["spec"]
@@ -104,9 +99,7 @@ def _permitted(cluster: "Cluster", before: Document, new: ZoneKey) -> None:
         raise CommandError(f"{refused}: {new[0]}", "The Zone's owner can add a rule to spec.allowedRecordSets.")
 
 
-def _hand_over(cluster: "Cluster", before: Document, new: ZoneKey, *, exists: bool) -> None:
-    from kubectl_dns.cluster import collection  # noqa: PLC0415 — a slow import that help does not need
-
+def _hand_over(cluster: Cluster, before: Document, new: ZoneKey, *, exists: bool) -> None:
     old = (before["metadata"]["namespace"], before["metadata"]["name"])
     if not exists:
         cluster.request("POST", collection("recordsets", new[0]), _copy(before, new))
@@ -118,7 +111,7 @@ def _hand_over(cluster: "Cluster", before: Document, new: ZoneKey, *, exists: bo
         output.say(f"RecordSet {'/'.join(old)} is being deleted. Its DNS record stays.")
 
 
-def _finish(cluster: "Cluster", old: ZoneKey, new: ZoneKey, patience: float) -> int:
+def _finish(cluster: Cluster, old: ZoneKey, new: ZoneKey, patience: float) -> int:
     """Wait until the old one is gone and the new one is live, then remove the adoption, which has done its work."""
     until = time.monotonic() + patience
     while (left := cluster.find("recordsets", old)) is not None:

@@ -1,20 +1,18 @@
 """`kubectl dns plan`: what manifests would do to DNS, without doing it."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 import click
 
 from kubectl_dns import claims, output
+from kubectl_dns.claims import ZoneKey
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.options import FILE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.options import output as output_option
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from kubectl_dns.claims import ZoneKey
-    from kubectl_dns.plans.changes import PlannedChange
-    from kubectl_dns.plans.manifests import Key, Manifests
+from kubectl_dns.plans import changes, dry_run, manifests, markdown, texts
+from kubectl_dns.plans.changes import PlannedChange
+from kubectl_dns.plans.manifests import Key, Manifests
+from kubectl_dns.plans.offline import compared
 
 LIMIT = 65000
 """Characters that GitHub takes in one comment, with some to spare."""
@@ -55,8 +53,6 @@ def command(  # noqa: PLR0913 — one argument an option
     Each change is sent to the API server as a dry run, so you need the right to make it. Exit status: 0 all would be
     accepted, 1 something would be refused, 2 unknown, 3 with --exit-code: accepted, and there are changes.
     """
-    from kubectl_dns.plans import changes, manifests, markdown, texts  # noqa: PLC0415 — slow imports
-
     if prune and offline:
         raise CommandError("--prune asks the cluster: with --offline give --old")
     namespace = "default" if offline and not connection.namespace else namespace_of(connection)
@@ -81,17 +77,13 @@ def command(  # noqa: PLR0913 — one argument an option
     return _code(found, exit_code=exit_code)
 
 
-def _offline(new: "Manifests", old: "Manifests") -> "tuple[Sequence[PlannedChange], dict[ZoneKey, str]]":
-    from kubectl_dns.plans import offline  # noqa: PLC0415 — slow imports that help does not need
-
-    return offline.compared(new, old), _domains(old) | _domains(new)
+def _offline(new: Manifests, old: Manifests) -> tuple[Sequence[PlannedChange], dict[ZoneKey, str]]:
+    return compared(new, old), _domains(old) | _domains(new)
 
 
 def _online(
-    connection: ConnectionOptions, new: "Manifests", old: "Manifests", prune: str, *, ask: bool
-) -> "tuple[Sequence[PlannedChange], dict[ZoneKey, str]]":
-    from kubectl_dns.plans import dry_run  # noqa: PLC0415 — slow imports that help does not need
-
+    connection: ConnectionOptions, new: Manifests, old: Manifests, prune: str, *, ask: bool
+) -> tuple[Sequence[PlannedChange], dict[ZoneKey, str]]:
     gone: list[Key] = [key for key in old.objects if key not in new.objects]
     with connection.open() as cluster:
         zones = claims.readable(cluster, "zones", [""])
@@ -107,13 +99,13 @@ def _online(
     return tried, domains
 
 
-def _domains(found: "Manifests") -> "dict[ZoneKey, str]":
+def _domains(found: Manifests) -> dict[ZoneKey, str]:
     """Return the domains of Zones among manifests."""
     named = {key[1:]: one["spec"].get("domainName") for key, one in found.objects.items() if key[0] == "Zone"}
     return {key: domain for key, domain in named.items() if isinstance(domain, str)}
 
 
-def _code(found: "Sequence[PlannedChange]", *, exit_code: bool) -> ExitCode:
+def _code(found: Sequence[PlannedChange], *, exit_code: bool) -> ExitCode:
     verdicts = {str(one.verdict) for one in found}
     if "refused" in verdicts:
         return ExitCode.NO

@@ -1,8 +1,8 @@
 """`kubectl dns records`: which names there are, whose they are, and how they are."""
 
+import ipaddress
 from collections.abc import Callable
 from fnmatch import fnmatchcase
-from typing import TYPE_CHECKING
 
 import click
 
@@ -12,9 +12,6 @@ from kubectl_dns.errors import CommandError
 from kubectl_dns.options import FULL_NAME, RECORD_SET, ZONE, ConnectionOptions, all_namespaces, connected, namespace_of
 from kubectl_dns.options import output as output_option
 from libdnsapi.api.states import State
-
-if TYPE_CHECKING:
-    import ipaddress
 
 HEAD = ("NAME", "TYPE", "TTL", "VALUE", "OWNER", "STATE")
 SHOWN = 60
@@ -114,8 +111,6 @@ def _tests(pattern: str | None, namespace: str, filters: dict[str, str | bool | 
 
 def points_to(text: str) -> Test:
     """Return whether a record has an address, an address of a network, or a host name as its target."""
-    import ipaddress  # noqa: PLC0415 — a slow import that help and completion do not need
-
     try:
         network = ipaddress.ip_network(text, strict=False)
     except ValueError:
@@ -130,9 +125,7 @@ def points_to(text: str) -> Test:
     )
 
 
-def _within(address: str, network: "ipaddress.IPv4Network | ipaddress.IPv6Network") -> bool:
-    import ipaddress  # noqa: PLC0415 — a slow import that help and completion do not need
-
+def _within(address: str, network: ipaddress.IPv4Network | ipaddress.IPv6Network) -> bool:
     try:
         return ipaddress.ip_address(address) in network
     except ValueError:

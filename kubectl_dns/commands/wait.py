@@ -1,21 +1,17 @@
 """`kubectl dns wait`: until RecordSets are live or gone. It ends at once where time does not help."""
 
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 import click
 
 from kubectl_dns import claims, output
 from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.options import FILE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.options import output as output_option
 from libdnsapi.api.states import State
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from kubectl_dns.cluster import Cluster
 
 PAUSE_SECONDS = 1.0
 States = dict[ZoneKey, tuple[State | None, str]]
@@ -74,7 +70,7 @@ def command(  # noqa: PLR0913 — one argument an option
             return ExitCode.TIMEOUT if code is None else code
 
 
-def verdict(states: "Sequence[tuple[State | None, str]]", goal: str) -> ExitCode | None:
+def verdict(states: Sequence[tuple[State | None, str]], goal: str) -> ExitCode | None:
     """Return the exit code once it is clear; None to go on. A state of None is an object that is not there."""
     if goal == "gone":
         return ExitCode.DONE if all(state is None for state, _ in states) else None
@@ -88,7 +84,7 @@ def _key(name: str, namespace: str) -> ZoneKey:
     return claims.named(name.removeprefix("recordsets/").removeprefix("recordset/"), namespace)
 
 
-def _of_files(files: "Sequence[str]", namespace: str) -> list[ZoneKey]:
+def _of_files(files: Sequence[str], namespace: str) -> list[ZoneKey]:
     from kubectl_dns.plans import manifests  # noqa: PLC0415 — slow imports that the other ways do not need
 
     keys = [key[1:] for key in manifests.read(files, namespace).objects if key[0] == "RecordSet"]
@@ -97,16 +93,14 @@ def _of_files(files: "Sequence[str]", namespace: str) -> list[ZoneKey]:
     return keys
 
 
-def _found(
-    cluster: "Cluster", namespace: str, keys: "Sequence[ZoneKey]", selector: str
-) -> dict[ZoneKey, Document | None]:
+def _found(cluster: Cluster, namespace: str, keys: Sequence[ZoneKey], selector: str) -> dict[ZoneKey, Document | None]:
     if selector:
         listed = cluster.list("recordsets", namespace, selector=selector)
         return {claims.key_of(one): one for one in listed}
     return {key: cluster.find("recordsets", key) for key in keys}
 
 
-def _state(one: Document | None, goal: str, cluster: "Cluster", servers: tuple[str, ...]) -> tuple[State | None, str]:
+def _state(one: Document | None, goal: str, cluster: Cluster, servers: tuple[str, ...]) -> tuple[State | None, str]:
     if one is None:
         return None, "it does not exist"
     record = claims.record(one, {})
@@ -115,7 +109,7 @@ def _state(one: Document | None, goal: str, cluster: "Cluster", servers: tuple[s
     if goal != "resolvable" or summary.state is not State.LIVE:
         return summary.state, "" if summary.state is State.LIVE else told
     from kubectl_dns import dns_queries  # noqa: PLC0415 — slow imports that the other goals do not need
-    from kubectl_dns.explain.explanation import ExplanationResult  # noqa: PLC0415
+    from kubectl_dns.explain.explanation import ExplanationResult  # noqa: PLC0415 — only this goal needs it
 
     zone, name = record.zone
     named = servers or tuple((cluster.get("zones", name, zone).get("status") or {}).get("nameServers") or ())

@@ -4,17 +4,15 @@ A dry run asks the API server; nothing is written.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from kubectl_dns import claims
 from kubectl_dns.admission import answers
 from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import SERVER_FAULT, RequestError
 from libdnsapi.api.admission_warnings import refusal
 from libdnsapi.api.names import API_VERSION
-
-if TYPE_CHECKING:
-    from kubectl_dns.cluster import Cluster
 
 SAMPLES: Mapping[str, Mapping[str, Any]] = {
     "A": {"a": {"addresses": ["192.0.2.1"]}},
@@ -61,7 +59,7 @@ def nowhere(known: Sequence[Place]) -> str:
     return f"It is in no Zone that you may read ({seen or 'there is none'}). For another one add --zone NAMESPACE/ZONE."
 
 
-def offer(cluster: "Cluster", name: str, type_: str, namespace: str, place: Place) -> str:
+def offer(cluster: Cluster, name: str, type_: str, namespace: str, place: Place) -> str:
     """Say whether a namespace may have a name in a Zone."""
     if type_ not in SAMPLES:
         return f"It would be in Zone {'/'.join(place.zone)}."

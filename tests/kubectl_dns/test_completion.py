@@ -101,6 +101,31 @@ def test_completion_imports_nothing_slow(words: list[str], first: str) -> None:
     assert {*SLOW, "click", "ipaddress", "pathlib", "re"}.isdisjoint(done.stderr.split())
 
 
+@pytest.mark.parametrize(
+    ("typed", "offered"),
+    [
+        ("dnsapi pl", ["plain,plan"]),
+        ("dnsapi --ver", ["plain,--version"]),
+        ("dnsapi plan --off", ["plain,--offline"]),
+        ("dnsapi plan -o mark", ["plain,markdown"]),
+        ("dnsapi plan -f a -f dep", ["file,dep"]),
+        ("dnsapi import zo", ["file,zo"]),
+        ("dnsapi move -n team te", ["plain,team/two"]),
+        ("dnsapi wait dns/one te", ["plain,team/two"]),
+    ],
+)
+@pytest.mark.usefixtures("asked")
+def test_the_shell_completes_dnsapi_without_importing_a_command(typed: str, offered: list[str]) -> None:
+    code = "import atexit, sys; atexit.register(lambda: print(*sys.modules, file=sys.stderr)); "
+    code += "from dnsapi.__main__ import run; run()"
+    request = {"_DNSAPI_COMPLETE": "bash_complete", "COMP_WORDS": typed, "COMP_CWORD": str(typed.count(" "))}
+    environment = {**os.environ, **request}
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True, env=environment)  # noqa: S603 — this very Python
+
+    assert done.stdout.split() == offered
+    assert {*SLOW - {"subprocess"}, "kubectl_dns.commands"}.isdisjoint(done.stderr.split())
+
+
 def test_kubectl_finds_the_plugin_and_its_completion() -> None:
     needs_kubectl()
     environment = {**os.environ, "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}"}
