@@ -8,8 +8,11 @@ from types import SimpleNamespace
 from unittest.mock import AsyncMock
 
 import pytest
+from pydantic import JsonValue
 
 from core_controller import release
+from core_controller.release_survey import Held, Remainder, survey
+from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
@@ -17,7 +20,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
-from libdnsapi.runtime.errors import ConflictError, ForbiddenError
+from libdnsapi.runtime.errors import ConflictError, ForbiddenError, UnavailableError
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.faults import Fault
 from libdnsapi.testing.kubernetes import FakeKubernetes
@@ -83,15 +86,21 @@ def finalizers(api: FakeKubernetes, namespace: str) -> set[str]:
     return found
 
 
+async def surveyed(api: FakeKubernetes, namespace: str) -> tuple[list[Held], list[Remainder]]:
+    """Return the objects to release and what stays, in a cluster without other API groups."""
+    found = await survey(api, namespace, AsyncMock(return_value=[]))
+    return found.blocked, found.left
+
+
 async def test_everything_that_we_hold_is_found_claims_first(api: FakeKubernetes) -> None:
-    held, _ = await release.survey(api, "team")
-    assert [(each.resource, each.key.name) for each in held] == [(resource, name) for resource, name, _ in HELD]
+    blocked, _ = await surveyed(api, "team")
+    assert [(each.resource, each.key.name) for each in blocked] == [(resource, name) for resource, name, _ in HELD]
 
 
 @pytest.mark.spec("CORE-BY-007")
 async def test_what_stays_at_the_provider_is_told_with_slices_counted(api: FakeKubernetes) -> None:
-    _, left = await release.survey(api, "team")
-    assert left == [release.Remainder(ObjectKey("team", "example-com"), "example.com", {"hostedZoneID": "Z1"}, 2)]
+    _, left = await surveyed(api, "team")
+    assert left == [Remainder(ObjectKey("team", "example-com"), "example.com", {"hostedZoneID": "Z1"}, 2)]
 
 
 @pytest.mark.spec("CORE-BY-007")
@@ -107,7 +116,7 @@ async def test_what_a_namespace_has_in_zones_of_another_one_is_told_as_well(api:
         },
     )
 
-    _, left = await release.survey(api, "team")
+    _, left = await surveyed(api, "team")
 
     assert {each.unit.namespace: each.record_sets for each in left} == {"platform": 1, "team": 2}
 
@@ -115,64 +124,64 @@ async def test_what_a_namespace_has_in_zones_of_another_one_is_told_as_well(api:
 async def test_who_may_see_one_namespace_alone_is_told_of_that_one(api: FakeKubernetes) -> None:
     api.fail(Fault(ForbiddenError(403, "Forbidden", "zoneunits is forbidden"), "list", ZONE_UNITS, skip=1))
 
-    _, left = await release.survey(api, "team")
+    _, left = await surveyed(api, "team")
 
     assert [each.unit for each in left] == [ObjectKey("team", "example-com")]
 
 
 @pytest.mark.spec("CORE-BY-007")
 async def test_only_our_finalizers_go_and_only_in_that_namespace(api: FakeKubernetes) -> None:
-    held, _ = await release.survey(api, "team")
-    assert await release.release(api, held) == len(HELD)
+    blocked, _ = await surveyed(api, "team")
+    assert await release.release(api, blocked) == len(HELD)
     assert finalizers(api, "team") == {FOREIGN}
     assert len(finalizers(api, "beside")) == 6
 
 
 async def test_all_namespaces_are_released_with_an_empty_name(api: FakeKubernetes) -> None:
-    held, _ = await release.survey(api, "")
-    assert len(held) == 2 * len(HELD)
+    blocked, _ = await surveyed(api, "")
+    assert len(blocked) == 2 * len(HELD)
 
 
 async def test_a_second_run_finds_nothing(api: FakeKubernetes) -> None:
-    held, _ = await release.survey(api, "team")
-    await release.release(api, held)
-    again, _ = await release.survey(api, "team")
+    blocked, _ = await surveyed(api, "team")
+    await release.release(api, blocked)
+    again, _ = await surveyed(api, "team")
     assert again == []
 
 
 async def test_an_object_that_changed_meanwhile_is_not_touched(api: FakeKubernetes) -> None:
-    held, _ = await release.survey(api, "team")
+    blocked, _ = await surveyed(api, "team")
     await api.merge_patch(RECORD_SETS, ObjectKey("team", "www"), {"metadata": {"labels": {"new": "yes"}}})
     with pytest.raises(ConflictError):
-        await release.release(api, held)
+        await release.release(api, blocked)
 
 
 async def test_an_object_that_has_gone_meanwhile_needs_nothing(api: FakeKubernetes) -> None:
-    held, _ = await release.survey(api, "team")
+    blocked, _ = await surveyed(api, "team")
     await api.merge_patch(RECORD_SETS, ObjectKey("team", "www"), {"metadata": {"finalizers": None}})
     await api.delete(RECORD_SETS, ObjectKey("team", "www"))
-    assert await release.release(api, held) == len(HELD) - 1
+    assert await release.release(api, blocked) == len(HELD) - 1
 
 
 async def test_a_kind_that_is_not_installed_holds_nothing(api: FakeKubernetes) -> None:
     api.missing.add(ROUTE53_IDENTITIES)
-    held, _ = await release.survey(api, "team")
-    assert ROUTE53_IDENTITIES not in {each.resource for each in held}
+    blocked, _ = await surveyed(api, "team")
+    assert ROUTE53_IDENTITIES not in {each.resource for each in blocked}
 
 
 async def test_what_nobody_holds_is_not_touched() -> None:
     api = FakeKubernetes(FakeClock())
     api.seed(ZONES, {"metadata": {"namespace": "team", "name": "z", "finalizers": [FOREIGN]}, "spec": {}})
-    assert await release.survey(api, "team") == ([], [])
+    assert await surveyed(api, "team") == ([], [])
     assert api.writes() == {}
 
 
 async def test_a_ledger_that_cannot_be_read_is_named_and_holds_up_nothing(api: FakeKubernetes) -> None:
     body: JsonObject = {"metadata": {"namespace": "team", "name": "torn"}, "spec": {"zoneUnitRef": "example-com"}}
     api.seed(ZONE_UNIT_SLICES, body)
-    held, left = await release.survey(api, "team")
-    assert len(held) == len(HELD)
-    assert release.Remainder(ObjectKey("team", "torn"), "cannot be read", {}, 0) in left
+    blocked, left = await surveyed(api, "team")
+    assert len(blocked) == len(HELD)
+    assert Remainder(ObjectKey("team", "torn"), "cannot be read", {}, 0) in left
 
 
 @pytest.mark.parametrize("arguments", [[], ["--namespace", "team", "--all-namespaces"]])
@@ -187,6 +196,7 @@ def connected(api: FakeKubernetes, monkeypatch: pytest.MonkeyPatch) -> FakeKuber
     connection = SimpleNamespace(endpoint=SimpleNamespace(url="https://cluster.example"))
     monkeypatch.setattr(release, "connect", AsyncMock(return_value=connection))
     monkeypatch.setattr(release, "KubernetesClient", lambda *_, **__: api)
+    monkeypatch.setattr(release, "Transport", lambda *_, **__: AsyncMock())
     monkeypatch.setattr(api, "close", AsyncMock(), raising=False)
     return api
 
@@ -224,9 +234,7 @@ def test_an_unreadable_kubeconfig_is_an_error_in_words(tmp_path: Path, capsys: p
 
 def test_what_stays_is_told_in_full_in_a_narrow_window(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("COLUMNS", "60")
-    left = [
-        release.Remainder(ObjectKey("platform", "a" * 30), "long.name.example.com", {"hostedZoneID": "Z" + "0" * 30}, 7)
-    ]
+    left = [Remainder(ObjectKey("platform", "a" * 30), "long.name.example.com", {"hostedZoneID": "Z" + "0" * 30}, 7)]
     _, head, row = release.table_of(left).splitlines()
     assert row.split() == [f"platform/{'a' * 30}", "long.name.example.com", f"hostedZoneID=Z{'0' * 30}", "7"]
     assert head.index("AT THE PROVIDER") == row.index("hostedZoneID")
@@ -234,7 +242,7 @@ def test_what_stays_is_told_in_full_in_a_narrow_window(monkeypatch: pytest.Monke
 
 def test_what_a_provider_wrote_is_shown_as_it_is_and_moves_no_terminal() -> None:
     data: JsonObject = {"note": "[/end] [bold]x[/bold] \x1b[2J"}
-    table = release.table_of([release.Remainder(ObjectKey("platform", "zone"), "example.com", data, 7)])
+    table = release.table_of([Remainder(ObjectKey("platform", "zone"), "example.com", data, 7)])
     assert "note=[/end] [bold]x[/bold] \\x1b[2J" in table
 
 
@@ -245,3 +253,43 @@ def test_without_a_kubeconfig_the_usual_file_is_taken_but_never_in_a_pod(tmp_pat
 
     assert release.usual_kubeconfig(tmp_path, {}) == str(tmp_path / ".kube" / "config")
     assert release.usual_kubeconfig(tmp_path, {"KUBERNETES_SERVICE_HOST": "10.0.0.1"}) == ""
+
+
+ACCOUNTS = ResourceType("accounts.example.com", "v1", "Account", "accounts")
+OTHERS = ResourceType("accounts.example.com", "v1", "Other", "others")
+
+
+def with_outside_provider(api: FakeKubernetes) -> None:
+    """Add a Provider whose identities are in a group with another name, and two objects of that group."""
+    identity: JsonObject = {"resource": {"group": ACCOUNTS.group, "kind": ACCOUNTS.kind}}
+    api.seed(PROVIDERS, {"metadata": {"name": "dns.example.com"}, "spec": {"versions": [{"identity": identity}]}})
+    for resource in (ACCOUNTS, OTHERS):
+        metadata: JsonObject = {"namespace": "team", "name": "a", "finalizers": ["accounts.example.com/in-use"]}
+        api.seed(resource, {"metadata": metadata})
+
+
+async def test_only_the_kind_that_a_provider_declares_is_released_in_its_group(api: FakeKubernetes) -> None:
+    with_outside_provider(api)
+
+    found = await survey(api, "team", AsyncMock(return_value=[OTHERS, ACCOUNTS]))
+
+    assert [each.resource for each in found.blocked[len(HELD) :]] == [ACCOUNTS]
+
+
+async def test_a_group_that_does_not_answer_is_named_and_the_rest_is_found(api: FakeKubernetes) -> None:
+    with_outside_provider(api)
+
+    found = await survey(api, "team", AsyncMock(side_effect=UnavailableError(503, "Unavailable", "no")))
+
+    assert len(found.blocked) == len(HELD)
+    assert ["accounts.example.com" in message for message in found.unread] == [True]
+
+
+@pytest.mark.parametrize("provider", [{"name": "../../api"}, {"name": 7}, "text", None])
+async def test_a_provider_name_that_is_no_group_is_not_looked_up(api: FakeKubernetes, provider: JsonValue) -> None:
+    api.seed(ZONE_CLASSES, {"metadata": {"namespace": "team", "name": "odd"}, "spec": {"provider": provider}})
+    discover = AsyncMock()
+
+    found = await survey(api, "team", discover)
+
+    assert (len(found.blocked), discover.call_count) == (len(HELD), 0)

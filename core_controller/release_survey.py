@@ -1,0 +1,194 @@
+"""What `release` finds: the objects with our finalizers, and what stays at the providers."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field, replace
+from typing import TypeVar
+
+from pydantic import ValidationError
+
+from core_controller.provider_finalizers import (
+    BUILT_IN_KINDS,
+    ENDINGS,
+    Discovery,
+    KnownProviders,
+    known_providers,
+)
+from libdnsapi.api.dns.provider import PROVIDERS
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItemStatus, ZoneUnit
+from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
+from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, PartialObject, ResourceType
+from libdnsapi.api.names import (
+    RECORDSET_FINALIZER,
+    ZONE_FINALIZER,
+    ZONEUNIT_FINALIZER,
+)
+from libdnsapi.runtime.errors import ForbiddenError, NotFoundError, UnavailableError, describe
+from libdnsapi.runtime.kubernetes import Kubernetes
+from libdnsapi.runtime.rest import RawObject
+
+CORE_FINALIZERS = frozenset({ZONE_FINALIZER, RECORDSET_FINALIZER, ZONEUNIT_FINALIZER})
+RELEASED = (RECORD_SETS, ZONES, ZONE_UNIT_SLICES, ZONE_UNITS, ZONE_CLASSES)
+"""In the order of release: claims first, so that no controller that still runs puts them into a ledger again.
+
+The identities follow.
+"""
+
+UNREADABLE = "cannot be read"
+"""What is told in place of the domain of a ledger object that does not fit its model: look at it by hand."""
+
+T = TypeVar("T", bound=KubernetesObject)
+
+
+@dataclass(frozen=True, slots=True)
+class Remainder:
+    """What a unit leaves at its provider."""
+
+    unit: ObjectKey
+    domain: str
+    data: JsonObject
+    record_sets: int
+
+
+@dataclass(frozen=True, slots=True)
+class Held:
+    """An object with finalizers of ours."""
+
+    resource: ResourceType
+    key: ObjectKey
+    resource_version: str
+    others: tuple[str, ...]
+    """The finalizers that stay, because they are not ours."""
+
+
+@dataclass(frozen=True, slots=True)
+class Survey:
+    """What a release finds."""
+
+    blocked: list[Held] = field(default_factory=list)
+    """The objects to release, in order."""
+    left: list[Remainder] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
+    unread: list[str] = field(default_factory=list)
+    """One message for each identity kind that could not be listed. Its objects keep their finalizers."""
+
+
+def remainders(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], namespace: str) -> list[Remainder]:
+    """Return what a namespace (empty: all) leaves at the providers: zones with public data, and how many record sets.
+
+    A unit of another namespace is in it with the record sets that this one's claims have there.
+    """
+    found = []
+    for unit in sorted(units, key=lambda unit: unit.key):
+        pieces = [unit.status.record_sets, *(s.status.record_sets for s in slices if s.unit_key == unit.key)]
+        output = unit.status.zone.provider if unit.status.zone is not None else None
+        data = (output.data if output is not None else None) or {}
+        own = namespace in ("", unit.key.namespace)
+        programmed = [status for piece in pieces for status in piece if _is_programmed(status)]
+        count = sum(own or status.record_set_namespace == namespace for status in programmed)
+        if own or count:
+            found.append(Remainder(unit.key, unit.spec.zone.domain_name, data, count))
+    return found
+
+
+def _is_programmed(status: RecordSetItemStatus) -> bool:
+    return status.provider is not None and bool(status.provider.state) and not status.deletion_completed
+
+
+async def listed(client: Kubernetes, resource: ResourceType, namespace: str, *, metadata_only: bool) -> list[RawObject]:
+    """Return all objects of a kind in a namespace (empty: in all); none where the kind is not installed."""
+    found: list[RawObject] = []
+    token = ""
+    while True:
+        try:
+            page = await client.list_page(
+                resource, namespace=namespace, continue_token=token, metadata_only=metadata_only
+            )
+        except NotFoundError:
+            return []
+        found.extend(page.items)
+        token = page.continue_token
+        if not token:
+            return found
+
+
+def parsed(model: type[T], found: Iterable[RawObject]) -> tuple[list[T], list[ObjectKey]]:
+    """Return the objects that fit their model, and the keys of the others."""
+    objects, unreadable = list[T](), list[ObjectKey]()
+    for each in found:
+        try:
+            objects.append(model.model_validate_json(each.raw))
+        except ValidationError:
+            unreadable.append(each.key)
+    return objects, unreadable
+
+
+async def survey(client: Kubernetes, namespace: str, discover: Discovery) -> Survey:
+    """Return what has our finalizers in a namespace, in the order of release, and what stays at the providers."""
+    found = Survey()
+    objects = [one for resource in RELEASED for one in await _with_finalizers(client, resource, namespace)]
+    try:
+        units, slices = await _ledgers(client, "")
+    except ForbiddenError:  # who may see one namespace alone is told of that one
+        units, slices = await _ledgers(client, namespace)
+    classes = await listed(client, ZONE_CLASSES, namespace, metadata_only=False)
+    known = known_providers(await _providers(client, found), (*units, *classes))
+    for resource in await _identity_kinds(known, discover, found):
+        try:
+            objects += await _with_finalizers(client, resource, namespace)
+        except ForbiddenError:
+            found.unread.append(f"you may not list {resource.plural}.{resource.group}, so they keep their finalizers")
+    ours = CORE_FINALIZERS | known.finalizers
+    found.blocked.extend(
+        replace(one, others=tuple(name for name in one.others if name not in ours))
+        for one in objects
+        if not ours.isdisjoint(one.others)
+    )
+    others = {name for one in objects for name in one.others} - ours
+    found.warnings.extend(
+        f"the finalizer {name} stays. If it is a provider's, apply that Provider object and release again"
+        for name in sorted(others)
+        if name.endswith(ENDINGS)
+    )
+    zones, no_units = parsed(ZoneUnit, units)
+    pieces, no_slices = parsed(ZoneUnitSlice, slices)
+    unread = [Remainder(key, UNREADABLE, {}, 0) for key in (*no_units, *no_slices) if namespace in ("", key.namespace)]
+    found.left.extend((*remainders(zones, pieces, namespace), *unread))
+    return found
+
+
+async def _with_finalizers(client: Kubernetes, resource: ResourceType, namespace: str) -> list[Held]:
+    """Return the objects that have any finalizer, by key. All their finalizers count as `others` for now."""
+    objects, _ = parsed(PartialObject, await listed(client, resource, namespace, metadata_only=True))
+    return [
+        Held(resource, one.key, one.metadata.resource_version, tuple(one.metadata.finalizers))
+        for one in sorted(objects, key=lambda one: one.key)
+        if one.metadata.finalizers
+    ]
+
+
+async def _providers(client: Kubernetes, found: Survey) -> list[RawObject]:
+    try:
+        return await listed(client, PROVIDERS, "", metadata_only=False)
+    except ForbiddenError:
+        found.warnings.append(
+            "you may not list Providers, so outside ones are known only from ZoneClasses and ZoneUnits"
+        )
+        return []
+
+
+async def _identity_kinds(known: KnownProviders, discover: Discovery, found: Survey) -> list[ResourceType]:
+    resources = list(BUILT_IN_KINDS)
+    for group, kinds in sorted(known.identities.items()):
+        try:
+            resources += [one for one in await discover(group) if not kinds or one.kind in kinds]
+        except (ForbiddenError, UnavailableError) as error:
+            found.unread.append(f"the kinds of {group} are not known, so they keep their finalizers: {describe(error)}")
+    return resources
+
+
+async def _ledgers(client: Kubernetes, namespace: str) -> tuple[list[RawObject], list[RawObject]]:
+    units = await listed(client, ZONE_UNITS, namespace, metadata_only=False)
+    return units, await listed(client, ZONE_UNIT_SLICES, namespace, metadata_only=False)
