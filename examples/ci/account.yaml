@@ -14,6 +14,9 @@ rules:
   - apiGroups: [dns.appthrust.io]
     resources: [zones, recordsets, zoneclasses]
     verbs: [get, list, create, update, delete]
+  - apiGroups: [dns.appthrust.io]
+    resources: [providers]     # their rules decide which types can share a name
+    verbs: [get]
   - apiGroups: [""]
     resources: [namespaces]    # their labels decide what a new Zone admits
     verbs: [get]

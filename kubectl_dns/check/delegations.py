@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 
-from kubectl_dns.check.findings import Finding
+from kubectl_dns.check.finding import Finding
 from kubectl_dns.claims import Document
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.dns_queries import delegation
@@ -46,9 +46,9 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
     steps = asked(zones)
     missing = [step for step in steps if step.result is ExplanationResult.FAIL]
     right = sum(step.result is ExplanationResult.OK for step in steps)
-    told = f"the parent zones delegate to {right} of {len(zones)} Zones"
+    message = f"the parent zones delegate to {right} of {len(zones)} Zones"
     if missing:
-        yield Finding("delegation", ExplanationResult.WAIT, f"{told}: {missing[0].message}", "how-to/zones.md")
+        yield Finding("delegation", ExplanationResult.WAIT, f"{message}: {missing[0].message}", "how-to/zones.md")
     else:
         unknown = "" if right == len(zones) else "; no resolver answered about the others"
-        yield Finding("delegation", ExplanationResult.UNKNOWN if unknown else ExplanationResult.OK, told + unknown)
+        yield Finding("delegation", ExplanationResult.UNKNOWN if unknown else ExplanationResult.OK, message + unknown)

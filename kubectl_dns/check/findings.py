@@ -1,34 +1,19 @@
 """What `kubectl dns check` finds in an installation. A finding names the page that helps."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
-from datetime import UTC, datetime
+from collections.abc import Iterator
 
 from kubectl_dns import claims
-from kubectl_dns.claims import Document
+from kubectl_dns.check import leaders, providers
+from kubectl_dns.check.finding import Finding
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, RequestError
 from kubectl_dns.explain.explanation import ExplanationResult
-from libdnsapi.api.names import API_VERSION, ROUTE53_GROUP, VERSION
+from libdnsapi.api.names import API_VERSION
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
 KINDS = {"providers", "recordsets", "zoneclasses", "zones", "zoneunits", "zoneunitslices"}
-LEASES = {"dnsapi-core": "DnsapiCoreAbsent", "dnsapi-route53": "DnsapiRoute53Absent"}
-"""The lease of each controller that an installation needs, and its runbook."""
 INVALID = 422
-
-
-@dataclass(frozen=True, slots=True)
-class Finding:
-    """One line of the answer; `page` is a runbook or another page of the documentation."""
-
-    id: str
-    result: ExplanationResult
-    message: str
-    page: str = ""
-    hint: str = ""
-    """A command that shows more."""
 
 
 def findings(cluster: Cluster, namespace: str) -> Iterator[Finding]:
@@ -38,9 +23,10 @@ def findings(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     if api.result is ExplanationResult.FAIL:
         return
     yield _webhook(cluster, namespace)
-    yield from _leases(cluster)
-    yield _objects(cluster, "accounts", "route53identities", "Route53Identity", "runbooks/DnsapiRoute53Denied.md")
-    yield _objects(cluster, "zones", "zones", "Zone", "runbooks/DnsapiZoneNotProgrammed.md")
+    installed = providers.installed(cluster)
+    yield from leaders.findings(cluster, namespace, installed)
+    yield providers.accounts(cluster, installed)
+    yield _zones(cluster)
     yield _claims(cluster, namespace)
 
 
@@ -83,46 +69,19 @@ def _webhook(cluster: Cluster, namespace: str) -> Finding:
     )
 
 
-def _leases(cluster: Cluster) -> Iterator[Finding]:
+def _zones(cluster: Cluster) -> Finding:
     try:
-        leases = cluster.list("leases", group="coordination.k8s.io/v1")
-    except RequestError as error:
-        if error.status != FORBIDDEN:
-            raise
-        yield from (Finding(name, ExplanationResult.UNKNOWN, "you may not list leases") for name in LEASES)
-        return
-    now = datetime.now(UTC)
-    for name, page in LEASES.items():
-        mine = [one for one in leases if one["metadata"]["name"] == name]
-        yield leader(name, mine, now, f"runbooks/{page}.md")
-
-
-def leader(name: str, leases: Sequence[Document], now: datetime, page: str) -> Finding:
-    """Say whether a controller has a leader that is alive."""
-    for lease in leases:
-        spec = lease["spec"]
-        renewed = datetime.fromisoformat(spec["renewTime"]) if spec.get("renewTime") else None
-        if spec.get("holderIdentity") and renewed is not None:
-            age = (now - renewed).total_seconds()
-            if age <= spec.get("leaseDurationSeconds", 15):
-                return Finding(name, ExplanationResult.OK, f"{spec['holderIdentity']} is the leader")
-    return Finding(name, ExplanationResult.FAIL, "it has no leader" if leases else "it has never run", page)
-
-
-def _objects(cluster: Cluster, id_: str, resource: str, kind: str, page: str) -> Finding:
-    group = f"{ROUTE53_GROUP}/{VERSION}" if kind == "Route53Identity" else API_VERSION
-    try:
-        found = cluster.list(resource, group=group)
+        found = cluster.list("zones")
     except RequestError as error:
         if error.status not in {FORBIDDEN, NOT_FOUND}:
             raise
-        return Finding(id_, ExplanationResult.UNKNOWN, f"you may not list {resource}, or they are not installed")
-    wrong = [one for one in found if summarise(one, CONDITIONS[kind]).state is not State.LIVE]
+        return Finding("zones", ExplanationResult.UNKNOWN, "you may not list zones, or they are not installed")
+    wrong = [one for one in found if summarise(one, CONDITIONS["Zone"]).state is not State.LIVE]
     if not wrong:
-        return Finding(id_, ExplanationResult.OK, f"{len(found)} of {len(found)} are ready")
-    first, summary = wrong[0]["metadata"], summarise(wrong[0], CONDITIONS[kind])
-    told = f"{len(wrong)} of {len(found)} are not ready: {first['namespace']}/{first['name']} {summary.reason}".rstrip()
-    return Finding(id_, ExplanationResult.WAIT, told, page)
+        return Finding("zones", ExplanationResult.OK, f"{len(found)} of {len(found)} are ready")
+    name, summary = "/".join(claims.key_of(wrong[0])), summarise(wrong[0], CONDITIONS["Zone"])
+    message = f"{len(wrong)} of {len(found)} are not ready: {name} {summary.reason}".rstrip()
+    return Finding("zones", ExplanationResult.WAIT, message, "runbooks/DnsapiZoneNotProgrammed.md")
 
 
 def _claims(cluster: Cluster, namespace: str) -> Finding:
@@ -132,5 +91,7 @@ def _claims(cluster: Cluster, namespace: str) -> Finding:
     wrong = [f"{states[state]} {state}" for state in State if states[state] and state is not State.LIVE]
     if not wrong:
         return Finding("records", ExplanationResult.OK, f"{len(found)} RecordSets{where} are live")
-    told = f"of {len(found)} RecordSets{where}: {', '.join(wrong)}"
-    return Finding("records", ExplanationResult.WAIT, told, "how-to/kubectl-dns.md", "kubectl dns records --problems")
+    message = f"of {len(found)} RecordSets{where}: {', '.join(wrong)}"
+    return Finding(
+        "records", ExplanationResult.WAIT, message, "how-to/kubectl-dns.md", "kubectl dns records --problems"
+    )

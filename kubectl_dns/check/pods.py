@@ -6,7 +6,7 @@ import ssl
 import time
 from collections.abc import Iterator, Sequence
 
-from kubectl_dns.check.findings import Finding
+from kubectl_dns.check.finding import Finding
 from kubectl_dns.claims import Document
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, RequestError
@@ -36,9 +36,9 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
     whose = "certificate" if days is not None else "authority"
     days = days if days is not None else authority(hooks, time.time())
     if days is not None:
-        told = f"the webhook's {whose} is valid for {days:.0f} days"
+        message = f"the webhook's {whose} is valid for {days:.0f} days"
         page = "" if days >= SHORT else "runbooks/DnsapiWebhookCertificateExpires.md"
-        yield Finding("certificate", ExplanationResult.WAIT if page else ExplanationResult.OK, told, page)
+        yield Finding("certificate", ExplanationResult.WAIT if page else ExplanationResult.OK, message, page)
 
 
 def near(one: str, other: str) -> bool:

@@ -3,16 +3,16 @@
 import re
 from collections.abc import Iterator
 
-from kubectl_dns.check.findings import Finding
+from kubectl_dns.check.finding import Finding
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, RequestError
 from kubectl_dns.explain.explanation import ExplanationResult
+from kubectl_dns.generated.built_in import SHORT_NAMES
 
 OLDEST = (1, 31)
 """The oldest Kubernetes that the charts take."""
 GROUPS = ("dns.appthrust.io", "externaldns.k8s.io")
 """Our kinds are in these groups and those below them."""
-SHORT_NAMES = {"cedp", "cfid", "dnscontract", "dnszone", "edp", "r2136id", "r53id", "rset", "zclass", "zu", "zus"}
 NEEDED = {
     "apiextensions.k8s.io": "customresourcedefinitions",
     "rbac.authorization.k8s.io": "clusterroles",

@@ -8,7 +8,7 @@ import click
 
 from kubectl_dns import output
 from kubectl_dns.check import findings, pods, requirements
-from kubectl_dns.check.findings import Finding
+from kubectl_dns.check.finding import Finding
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import ExitCode
 from kubectl_dns.options import ConnectionOptions, connected, namespace_of, seconds
@@ -40,12 +40,13 @@ def command(connection: ConnectionOptions, *, wait: str, pre: bool, ask: bool, s
         listed = [{**asdict(one), "result": SIGNS[one.result].lower().replace("?", "unknown")} for one in found]
         output.document("Check", {"findings": listed})
     else:
+        width = max(16, *(len(one.id) + 2 for one in found))
         for one in found:
-            output.line(f"{one.id:<16}", output.Sign(f"{SIGNS[one.result]:<6}"), one.message)
+            output.line(f"{one.id:<{width}}", output.Sign(f"{SIGNS[one.result]:<6}"), one.message)
             if one.hint:
-                output.line(f"{'':22}try {one.hint}")
+                output.line(f"{'':{width + 6}}try {one.hint}")
             if one.page:
-                output.line(f"{'':22}see docs/{one.page}")
+                output.line(f"{'':{width + 6}}see docs/{one.page}")
     failed, warned = (sum(one.result == result for one in found) for result in ("fail", "wait"))
     output.say(f"{output.count(warned, 'warning')}, {failed or 'nothing'} failed.")
     return ExitCode.NO if failed or (strict and warned) else ExitCode.DONE

@@ -124,14 +124,14 @@ def _explain(
 
     (claim, record), *others = group
     zone = next((one for one in zones if claims.key_of(one) == record.zone), None)
-    told = list(steps(claim, record, zone))
+    found_steps = list(steps(claim, record, zone))
     heard: list[DnsAnswer] = []
     if ask:
         from kubectl_dns import dns_queries  # noqa: PLC0415 — slow imports that --no-dns does not need
 
-        more, heard = dns_queries.follow(record, zone, servers, live=not any(step.stops for step in told))
-        told += more
-    return Explanation(record, told, [other for _, other in others]), heard
+        more, heard = dns_queries.follow(record, zone, servers, live=not any(step.stops for step in found_steps))
+        found_steps += more
+    return Explanation(record, found_steps, [other for _, other in others]), heard
 
 
 def _json(one: Explanation, heard: Sequence["DnsAnswer"]) -> Document:

@@ -1,18 +1,20 @@
 """`kubectl dns plan`: what manifests would do to DNS, without doing it."""
 
 from collections.abc import Sequence
+from functools import partial
 
 import click
 
 from kubectl_dns import claims, output
-from kubectl_dns.claims import ZoneKey
+from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.options import FILE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.options import output as output_option
-from kubectl_dns.plans import changes, dry_run, manifests, markdown, texts
+from kubectl_dns.plans import changes, dry_run, manifests, markdown, successors, texts
 from kubectl_dns.plans.changes import PlannedChange
 from kubectl_dns.plans.manifests import Key, Manifests
 from kubectl_dns.plans.offline import compared
+from kubectl_dns.plans.pairs import PairRules
 
 LIMIT = 65000
 """Characters that GitHub takes in one comment, with some to spare."""
@@ -60,8 +62,8 @@ def command(  # noqa: PLR0913 — one argument an option
     before = manifests.read(old, namespace, recursive=recursive)
     if not new.objects and not before.objects:
         raise CommandError(f"there are no Zones, ZoneClasses and RecordSets in these files: {', '.join(files)}")
-    tried, domains = _offline(new, before) if offline else _online(connection, new, before, prune, ask=ask)
-    found = changes.together([one.in_file(new.files.get(one.key, "")) for one in tried])
+    found, domains = _offline(new, before) if offline else _online(connection, new, before, prune, ask=ask)
+    found = [one.in_file(new.files.get(one.key, "")) for one in found]
     notes = list(changes.guarded(found))
     if shape == "json":
         listed = [texts.as_json(one, domains) for one in found]
@@ -78,7 +80,7 @@ def command(  # noqa: PLR0913 — one argument an option
 
 
 def _offline(new: Manifests, old: Manifests) -> tuple[Sequence[PlannedChange], dict[ZoneKey, str]]:
-    return compared(new, old), _domains(old) | _domains(new)
+    return changes.together(compared(new, old), PairRules(zones=_zones(new))), _domains(old) | _domains(new)
 
 
 def _online(
@@ -89,7 +91,8 @@ def _online(
         zones = claims.readable(cluster, "zones", [""])
         if prune:
             gone += [key for key in dry_run.labelled(cluster, prune) if key not in new.objects and key not in gone]
-        tried = dry_run.online(cluster, new, gone)
+        rules = PairRules(partial(dry_run.provider, cluster), {claims.key_of(one): one for one in zones} | _zones(new))
+        tried = successors.judged(cluster, changes.together(dry_run.online(cluster, new, gone), rules), rules)
     domains = claims.domains(zones) | _domains(old) | _domains(new)
     if ask:
         from kubectl_dns.plans import existing_records  # noqa: PLC0415 — slow imports that other plans do not need
@@ -99,9 +102,13 @@ def _online(
     return tried, domains
 
 
+def _zones(found: Manifests) -> dict[ZoneKey, Document]:
+    return {key[1:]: one for key, one in found.objects.items() if key[0] == "Zone"}
+
+
 def _domains(found: Manifests) -> dict[ZoneKey, str]:
     """Return the domains of Zones among manifests."""
-    named = {key[1:]: one["spec"].get("domainName") for key, one in found.objects.items() if key[0] == "Zone"}
+    named = {key: one["spec"].get("domainName") for key, one in _zones(found).items()}
     return {key: domain for key, domain in named.items() if isinstance(domain, str)}
 
 

@@ -105,9 +105,9 @@ def _state(one: Document | None, goal: str, cluster: Cluster, servers: tuple[str
         return None, "it does not exist"
     record = claims.record(one, {})
     summary = record.summary
-    told = f"{summary.reason}: {summary.message}" if summary.reason else "not decided yet"
+    message = f"{summary.reason}: {summary.message}" if summary.reason else "not decided yet"
     if goal != "resolvable" or summary.state is not State.LIVE:
-        return summary.state, "" if summary.state is State.LIVE else told
+        return summary.state, "" if summary.state is State.LIVE else message
     from kubectl_dns import dns_queries  # noqa: PLC0415 — slow imports that the other goals do not need
     from kubectl_dns.explain.explanation import ExplanationResult  # noqa: PLC0415 — only this goal needs it
 
@@ -123,8 +123,8 @@ def _json(states: States, found: dict[ZoneKey, Document | None], code: ExitCode 
         claim = found[key]
         reason = "" if claim is None else claims.record(claim, {}).summary.reason
         owner = {"namespace": key[0], "name": key[1]}
-        told = {"state": state and state.value, "reason": reason, "message": message, "seconds": waited}
-        objects.append({"owner": owner, **told})
+        fields = {"state": state and state.value, "reason": reason, "message": message, "seconds": waited}
+        objects.append({"owner": owner, **fields})
     return {"result": RESULTS[code], "objects": objects}
 
 

@@ -40,9 +40,9 @@ def places(zones: Sequence[Document], listed: Sequence[Document]) -> Iterator[Pl
     for zone in zones:
         metadata, spec = zone["metadata"], zone["spec"]
         yield Place(spec["domainName"], (metadata["namespace"], metadata["name"]), spec["provider"])
-    told = claims.domains((), listed)
+    domains = claims.domains((), listed)
     for claim in listed:
-        if domain := told.pop(claims.zone_of(claim), None):
+        if domain := domains.pop(claims.zone_of(claim), None):
             yield Place(domain, claims.zone_of(claim), claim["spec"]["provider"])
 
 

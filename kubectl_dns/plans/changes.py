@@ -9,10 +9,9 @@ from kubectl_dns import claims
 from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
 from kubectl_dns.imports.found import seconds
 from kubectl_dns.plans.manifests import Key
+from kubectl_dns.plans.pairs import PairRules
 from libdnsapi.api.admission_warnings import BELONGS_TO
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.names import CLOUDFLARE_PROVIDER
-from libdnsapi.dns.exclusions import cloudflare_excludes, dns_excludes
 
 DELETIONS_AT_ONCE = 100
 """From here on the provider controller may hold deletions of one Zone, with its default settings."""
@@ -94,8 +93,9 @@ def _record(key: Key, spec: Document, domains: Mapping[ZoneKey, str]) -> Claimed
     return replace(claims.record(claim(key, spec), domains), ttl=ttl, values=values)
 
 
-def together(changes: Sequence[PlannedChange]) -> list[PlannedChange]:
+def together(changes: Sequence[PlannedChange], rules: PairRules | None = None) -> list[PlannedChange]:
     """Judge all changes together: names that two manifests want, and names that a deletion makes free."""
+    rules = rules or PairRules()
     leaving = {change.place: change for change in changes if change.action is PlannedAction.DELETE}
     taken: dict[tuple[ZoneKey, str], dict[str, PlannedChange]] = {}
     result = []
@@ -103,7 +103,7 @@ def together(changes: Sequence[PlannedChange]) -> list[PlannedChange]:
         judged, place = change, change.place
         if place is not None and change.action is not PlannedAction.DELETE:
             beside = taken.setdefault(place[:2], {})
-            if rival := next((one for one in beside.values() if _excludes(one, change)), None):
+            if rival := next((one for one in beside.values() if _excludes(one, change, rules)), None):
                 judged = change.refused(f"RecordSet {'/'.join(rival.key[1:])} in these manifests already has this name")
             if place[2] in RecordType.__members__:
                 beside.setdefault(place[2], change)
@@ -113,14 +113,10 @@ def together(changes: Sequence[PlannedChange]) -> list[PlannedChange]:
     return result
 
 
-def _excludes(one: PlannedChange, other: PlannedChange) -> bool:
+def _excludes(one: PlannedChange, other: PlannedChange, rules: PairRules) -> bool:
     """Whether two record sets of one name cannot both be: the same type, or a pair that the provider refuses."""
-    assert one.place is not None  # noqa: S101 — only RecordSets come here
-    assert other.place is not None  # noqa: S101
-    provider = (other.after or {}).get("provider")
-    at_cloudflare = isinstance(provider, Mapping) and provider.get("name") == CLOUDFLARE_PROVIDER
-    excludes = cloudflare_excludes if at_cloudflare else dns_excludes
-    return one.place[2] == other.place[2] or excludes(one.place[2], other.place[2])
+    assert other.place is not None  # noqa: S101 — only RecordSets come here
+    return rules.exclude(other.place[0], (one.key, one.after or {}), (other.key, other.after or {}))
 
 
 def _after_deletions(change: PlannedChange, at_its_name: Iterable[PlannedChange | None]) -> PlannedChange:

@@ -9,7 +9,7 @@ from urllib.parse import quote
 from kubectl_dns.admission import answers
 from kubectl_dns.claims import Document
 from kubectl_dns.cluster import Cluster, ClusterAnswer, collection
-from kubectl_dns.errors import NOT_FOUND, SERVER_FAULT, CommandError, RequestError
+from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, CommandError, RequestError
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests
 from kubectl_dns.plans.rules import by_rules
@@ -56,6 +56,16 @@ def labelled(cluster: Cluster, selector: str) -> list[Key]:
         for kind in ("RecordSet", "Zone")
         for one in cluster.list(RESOURCES[kind], selector=selector)
     ]
+
+
+def provider(cluster: Cluster, name: str) -> Document | None:
+    """Return a Provider object, or None if it does not exist or may not be read."""
+    try:
+        return cluster.find("providers", ("", name))
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+        return None
 
 
 def _applied(cluster: Cluster, key: Key, new: Manifests, *, webhook: bool) -> PlannedChange:

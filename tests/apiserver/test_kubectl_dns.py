@@ -11,6 +11,7 @@ import yaml
 
 from e2e.kube import Kube
 from e2e.polling import eventually
+from libdnsapi.api._providers import BUILT_IN
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import RECORD_SET, ZONE, changed
 from tests.apiserver.program import Program, condition, needs_kubectl, tell, tenant
@@ -265,7 +266,7 @@ def test_a_check_names_what_is_missing_and_the_page_that_helps(dns: Program, kub
         "api": "ok",
         "webhook": "unknown",
         "dnsapi-core": "unknown",
-        "dnsapi-route53": "unknown",
+        **{row.process: "unknown" for row in BUILT_IN},
         "accounts": "unknown",
         "zones": "unknown",
         "records": "warn",
@@ -337,3 +338,18 @@ def test_the_steps_of_a_move_are_shown_and_do_the_same(dns: Program, kube: Kube,
     assert done.returncode == 0, done.stderr
     assert kube.find(api, "RecordSet", TEAM, "shown") is None
     assert moved["spec"] == changed(claim, spec__zoneRef=reference)["spec"]
+
+
+def test_a_record_that_is_being_deleted_may_still_answer(dns: Program, kube: Kube) -> None:
+    claim = changed(RECORD_SET, metadata__name="leaving", metadata__namespace=TEAM, spec__name="leaving")
+    reference = {"namespace": OWNER, "name": "example-com"}
+    stored = kube.apply(changed(claim, spec__zoneRef=reference, metadata__finalizers=["x.y/z"]))
+    tell(kube, stored, conditions=[ACCEPTED, PROGRAMMED], fqdn="leaving.listed.example")
+    kube.delete(ZONE["apiVersion"], "RecordSet", TEAM, "leaving")
+    done = dns("explain", "leaving.listed.example", "--no-dns", "--namespace", TEAM)
+    kube.merge_patch(ZONE["apiVersion"], "RecordSet", TEAM, "leaving", {"metadata": {"finalizers": None}})
+
+    assert done.status == 1
+    assert done.out.splitlines()[0] == (
+        f"leaving.listed.example A is being deleted, and may still answer. RecordSet {TEAM}/leaving asks for it."
+    )

@@ -10,6 +10,7 @@ import yaml
 from e2e.controlplane import ControlPlane
 from e2e.kube import Document, Kube, KubeError
 from e2e.polling import eventually
+from libdnsapi.api.names import RECORDSET_FINALIZER
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import changed
 from tests.apiserver.program import Program, needs_kubectl
@@ -141,3 +142,34 @@ def test_what_is_missing_from_new_manifests_is_deleted(dns: Program, tmp_path: P
     assert done.status == 3, done.err
     assert done.err == "1 to create, 1 to delete, 0 unchanged.\n"
     assert "**Deleted**\n\n- `www" in done.out
+
+
+def typed(name: str, type_: str, **body: object) -> Document:
+    """Return a RecordSet at the name `swap`, in the Zone's own namespace, where all types are allowed."""
+    found = changed(claim(name), metadata__namespace=NAMESPACE, spec__name="swap", spec__type=type_)
+    return {**found, "spec": {**{key: value for key, value in found["spec"].items() if key != "a"}, **body}}
+
+
+def test_a_cname_that_replaces_an_address_is_refused_while_another_type_has_the_name(
+    dns: Program, kube_with_zone: Kube, tmp_path: Path
+) -> None:
+    v4, v6 = (
+        typed("swap-4", "A", a={"addresses": ["192.0.2.1"]}),
+        typed("swap-6", "AAAA", aaaa={"addresses": ["2001:db8::1"]}),
+    )
+    new = yaml.safe_dump(typed("swap", "CNAME", cname={"target": "other.example"}))
+
+    def planned(*old: Document) -> Document:
+        (tmp_path / "old.yaml").write_text(yaml.safe_dump_all(old))
+        deleted = [f"--old={tmp_path / 'old.yaml'}"] if old else []
+        found: Document = dns("plan", "--filename=-", *deleted, "--output=json", given=new).document["changes"][0]
+        return found
+
+    for document in (v4, v6):
+        kube_with_zone.apply(changed(document, metadata__finalizers=[RECORDSET_FINALIZER]))
+    eventually(planned, lambda found: "swap-4" in "".join(found["notes"]), what="the webhook knows the address")
+    blocked, free = planned(v4), planned(v4, v6)
+
+    assert blocked["verdict"] == "refused"
+    assert blocked["notes"] == [f"AAAA swap in Zone {NAMESPACE}/example-com belongs to RecordSet {NAMESPACE}/swap-6."]
+    assert (free["verdict"], free["notes"]) == ("accepted", [])

@@ -10,7 +10,7 @@ import dns.resolver
 import pytest
 
 from kubectl_dns.check import delegations, pods
-from kubectl_dns.check.findings import Finding
+from kubectl_dns.check.finding import Finding
 from kubectl_dns.claims import Document
 from kubectl_dns.errors import FORBIDDEN, RequestError
 from libdnsapi import __version__

@@ -4,7 +4,8 @@ from pathlib import Path
 
 import yaml
 
-from kubectl_dns.check.requirements import GROUPS, OLDEST, SHORT_NAMES
+from kubectl_dns.check.requirements import GROUPS, OLDEST
+from kubectl_dns.generated.built_in import SHORT_NAMES
 
 CHARTS = Path(__file__).parents[2] / "charts"
 

@@ -1,0 +1,79 @@
+"""Whether core and the controller of each provider run. Their Leases show it."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import UTC, datetime
+
+from kubectl_dns import claims
+from kubectl_dns.check.finding import Finding
+from kubectl_dns.check.providers import InstalledProvider
+from kubectl_dns.claims import Document
+from kubectl_dns.cluster import Cluster
+from kubectl_dns.errors import FORBIDDEN, RequestError
+from kubectl_dns.explain.explanation import ExplanationResult
+from libdnsapi.api._providers import BUILT_IN
+
+CORE = "dnsapi-core"
+
+
+def findings(cluster: Cluster, namespace: str, providers: Sequence[InstalledProvider]) -> Iterator[Finding]:
+    """Yield one finding for core and one for each provider."""
+    try:
+        listed = cluster.list("leases", group="coordination.k8s.io/v1")
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+        for name in (CORE, *map(_lease_name, providers)):
+            yield Finding(name, ExplanationResult.UNKNOWN, "you may not list leases")
+        return
+    now, leases = datetime.now(UTC), dict[str, list[Document]]()
+    for lease in listed:
+        leases.setdefault(lease["metadata"]["name"], []).append(lease)
+    yield leader(CORE, leases.get(CORE, ()), now, "runbooks/DnsapiCoreAbsent.md")
+    if not providers:
+        yield Finding("providers", ExplanationResult.FAIL, "no Provider is installed", "how-to/install.md")
+    yield from _controllers(providers, leases, now, claims.widest(cluster, "zoneclasses", namespace))
+
+
+def _controllers(
+    providers: Sequence[InstalledProvider],
+    leases: Mapping[str, Sequence[Document]],
+    now: datetime,
+    readable_classes: tuple[list[Document], bool],
+) -> Iterator[Finding]:
+    """Yield a finding for each provider. One that never ran fails if a ZoneClass needs it, or if no other one ran."""
+    classes, whole = readable_classes
+    used = {one["spec"]["provider"]["name"] for one in classes}
+    some_ran = any(_lease_name(one) in leases or not one.row for one in providers)
+    for provider in providers:
+        name = _lease_name(provider)
+        if name in leases:
+            yield leader(name, leases[name], now, provider.page("Absent"))
+        elif provider.row is None:
+            message = f"no Lease has this name; the controller of {provider.name} may use another one"
+            yield Finding(name, ExplanationResult.UNKNOWN, message)
+        elif provider.name in used or not some_ran:
+            yield leader(name, (), now, provider.page("Absent"))
+        elif whole:  # `dnsapi providers` installs all Provider objects, also for controllers that nobody wants
+            yield Finding(name, ExplanationResult.INFO, "it has never run, and no ZoneClass needs it")
+        else:
+            yield Finding(name, ExplanationResult.UNKNOWN, "it has never run, and you may not list all ZoneClasses")
+
+
+def _lease_name(provider: InstalledProvider) -> str:
+    """Return the usual name of a provider's Lease. A Provider does not declare it."""
+    if provider.row is not None:
+        return provider.row.process
+    usual = f"dnsapi-{provider.name.partition('.')[0]}"
+    return provider.name if usual in {CORE, *(row.process for row in BUILT_IN)} else usual
+
+
+def leader(name: str, leases: Sequence[Document], now: datetime, page: str) -> Finding:
+    """Say whether a controller has a leader that is alive."""
+    for lease in leases:
+        spec = lease["spec"]
+        renewed = datetime.fromisoformat(spec["renewTime"]) if spec.get("renewTime") else None
+        if spec.get("holderIdentity") and renewed is not None:
+            age = (now - renewed).total_seconds()
+            if age <= spec.get("leaseDurationSeconds", 15):
+                return Finding(name, ExplanationResult.OK, f"{spec['holderIdentity']} is the leader")
+    return Finding(name, ExplanationResult.FAIL, "it has no leader" if leases else "it has never run", page)

@@ -1,0 +1,92 @@
+"""The providers that `kubectl dns check` looks at, and whether their identities are ready."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from urllib.parse import quote
+
+from kubectl_dns.check.finding import Finding
+from kubectl_dns.claims import Document
+from kubectl_dns.cluster import Cluster, conditions
+from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, RequestError
+from kubectl_dns.explain.explanation import ExplanationResult
+from libdnsapi.api._providers import BUILT_IN, ProviderRow
+from libdnsapi.api.condition_types import ConditionType
+from libdnsapi.api.states import State, Summary, summarise
+
+
+@dataclass(frozen=True, slots=True)
+class InstalledProvider:
+    """A provider. `declared` is False if its Provider object may not be read, so that it may not be installed."""
+
+    name: str
+    identity_kinds: tuple[tuple[str, str], ...]
+    """API group and kind."""
+    declared: bool = True
+
+    @property
+    def row(self) -> ProviderRow | None:
+        """Its row, if it is built in."""
+        return next((row for row in BUILT_IN if row.group == self.name), None)
+
+    def page(self, alert: str) -> str:
+        """Return the runbook for one of its alerts. An outside provider has none here."""
+        return f"runbooks/{self.row.alert_prefix}{alert}.md" if self.row else "troubleshooting.md"
+
+
+def installed(cluster: Cluster) -> list[InstalledProvider]:
+    """Return the providers that have a Provider object, or the built-in ones if these may not be listed."""
+    try:
+        found = cluster.list("providers")
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+        return [InstalledProvider(row.group, ((row.group, row.identity_kind),), declared=False) for row in BUILT_IN]
+    return [InstalledProvider(one["metadata"]["name"], tuple(dict.fromkeys(_identity_kinds(one)))) for one in found]
+
+
+def _identity_kinds(provider: Document) -> Iterator[tuple[str, str]]:
+    for version in provider["spec"]["versions"]:
+        if identity := version.get("identity"):
+            yield identity["resource"]["group"], identity["resource"]["kind"]
+
+
+def accounts(cluster: Cluster, providers: Sequence[InstalledProvider]) -> Finding:
+    """Return one finding for the identities of all providers. A kind that cannot be read hides no other kind."""
+    found: list[tuple[Document, InstalledProvider]] = []
+    unread: list[str] = []
+    for (group, kind), provider in {kind: one for one in providers for kind in one.identity_kinds}.items():
+        try:
+            found += [(one, provider) for one in _identities(cluster, group, kind)]
+        except RequestError as error:
+            if error.status == FORBIDDEN:
+                unread.append(f"you may not list {kind}")
+            elif error.status != NOT_FOUND:
+                unread.append(f"{kind} cannot be listed: {error.message}")
+            elif provider.declared:
+                unread.append(f"the kind {kind} is not installed")
+    wrong = [(one, provider) for one, provider in found if _summary(one).state is not State.LIVE]
+    if wrong:
+        first, provider = wrong[0]
+        name = f"{first['metadata']['namespace']}/{first['metadata']['name']}"
+        message = f"{len(wrong)} of {len(found)} are not ready: {name} {_summary(first).reason}".rstrip()
+        return Finding("accounts", ExplanationResult.WAIT, "; ".join((message, *unread)), provider.page("Denied"))
+    ready = [f"{len(found)} of {len(found)} are ready"] if found or not unread else []
+    result = ExplanationResult.UNKNOWN if unread else ExplanationResult.OK
+    return Finding("accounts", result, "; ".join((*ready, *unread)))
+
+
+def _identities(cluster: Cluster, group: str, kind: str) -> list[Document]:
+    """List a kind. A Provider names neither its version nor its plural, so API discovery gives them."""
+    for version in cluster.request("GET", f"/apis/{quote(group, safe='')}").document["versions"]:
+        for resource in cluster.request("GET", f"/apis/{version['groupVersion']}").document["resources"]:
+            if resource["kind"] == kind and "/" not in resource["name"]:
+                return cluster.list(resource["name"], group=version["groupVersion"])
+    raise RequestError(f"{group} has no kind {kind}", NOT_FOUND)
+
+
+def _summary(identity: Document) -> Summary:
+    """Return an identity's state. An outside provider may report only Ready."""
+    has_accepted = ConditionType.ACCEPTED in conditions(identity)
+    return summarise(
+        identity, (ConditionType.ACCEPTED, ConditionType.READY) if has_accepted else (ConditionType.READY,)
+    )
