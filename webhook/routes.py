@@ -4,12 +4,12 @@ Paths like `/validate-<group>-<version>-<kind>` can refuse a request. Paths like
 warn.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any
+from importlib import import_module
+from importlib.util import find_spec
 
-from libdnsapi.api.cloudflare.identity import ACCOUNT_ID_WORDS, CLOUDFLARE_IDENTITIES, CLOUDFLARE_IDENTITY_KIND
-from libdnsapi.api.dns.identity import IdentityKind
+from libdnsapi.api._providers import BUILT_IN, ProviderRow
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -18,26 +18,23 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ResourceType
-from libdnsapi.api.rfc2136.identity import RFC2136_IDENTITIES
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.names import VERSION
 from webhook.answer import AdmissionAnswer
 from webhook.review import Operation, Review
 from webhook.validators import (
+    any_identity,
     dnsprovider,
     overlaps,
     previews,
     provider,
     recordset,
-    rfc2136identity,
-    route53identity,
     zone,
     zoneclass,
     zoneunit,
     zoneunitslice,
 )
 from webhook.validators.annotations import preview_annotations
-from webhook.validators.identity import IdentityRules
-from webhook.validators.rfc2136identity import identity_account, pipeline_account, warn_of_move
+from webhook.validators.rfc2136identity import pipeline_account, warn_of_move
 from webhook.validators.snapshot import Snapshot
 
 Rule = Callable[[Review, Snapshot], AdmissionAnswer]
@@ -99,11 +96,21 @@ def _warning(resource: ResourceType, rule: Rule | None = None) -> AdmissionEntry
     return AdmissionEntry(resource=resource, create=preview, update=preview, warns=True)
 
 
-def _identity(kind: IdentityKind[Any], secret: str, words: Mapping[str, str]) -> AdmissionEntry:
-    """Return the entry for a kind of identity whose rules are mainly about its Secret."""
-    rules = IdentityRules(kind, secret, words)
+def _identities(row: ProviderRow) -> ResourceType:
+    return ResourceType(row.group, VERSION, row.identity_kind, row.identity_plural)
+
+
+def identity_entry(row: ProviderRow) -> AdmissionEntry:
+    """Return the entry that checks a provider's identities.
+
+    A kind may have its own rules in `validators/<kind>.py`: `validate_spec`, `validate_status` and, if updates differ,
+    `validate_update`. Other kinds get the rules for any identity.
+    """
+    own = f"webhook.validators.{row.identity_kind.lower()}"
+    rules = import_module(own) if find_spec(own) else any_identity
+    update = getattr(rules, "validate_update", rules.validate_spec)
     return AdmissionEntry(
-        resource=kind.resource, create=rules.validate_spec, update=rules.validate_spec, status=rules.validate_status
+        resource=_identities(row), create=rules.validate_spec, update=update, status=rules.validate_status
     )
 
 
@@ -143,19 +150,7 @@ ENTRIES = (
         delete=zoneunitslice.validate_delete,
         ledger=True,
     ),
-    AdmissionEntry(
-        resource=ROUTE53_IDENTITIES,
-        create=route53identity.validate_spec,
-        update=route53identity.validate_spec,
-        status=route53identity.validate_status,
-    ),
-    _identity(CLOUDFLARE_IDENTITY_KIND, "spec.accessToken.secretRef", {"spec.accountID": ACCOUNT_ID_WORDS}),
-    AdmissionEntry(
-        resource=RFC2136_IDENTITIES,
-        create=rfc2136identity.validate_spec,
-        update=warn_of_move(rfc2136identity.validate_spec, identity_account),
-        status=rfc2136identity.RULES.validate_status,
-    ),
+    *map(identity_entry, BUILT_IN),
     AdmissionEntry(
         resource=DNS_PROVIDERS,
         create=dnsprovider.validate_namespaced,
@@ -179,9 +174,7 @@ ENTRIES = (
     _warning(DNS_PROVIDERS, overlaps.preview_overlaps),
     _warning(CLUSTER_DNS_PROVIDERS, overlaps.preview_cluster_overlaps),
     _warning(ZONE_CLASSES),
-    _warning(ROUTE53_IDENTITIES),
-    _warning(CLOUDFLARE_IDENTITIES),
-    _warning(RFC2136_IDENTITIES),
+    *(_warning(_identities(row)) for row in BUILT_IN),
 )
 
 BY_PATH = {entry.path: entry for entry in ENTRIES}

@@ -29,17 +29,17 @@ class ProviderRow:
     identity_kind: str
     pipeline_type: str = ""
     """The `spec.type` of a DNSProvider that uses only this provider's Zones. Empty: only `dns-api` reaches them."""
+    adopts_by_name: bool = False
+    """True if a RecordSet takes over a record set with `adoption.enabled`, so that a pipeline can ask for it."""
     extra_rights: tuple[Right, ...] = ()
     """What its controller needs in addition to the rights of every provider's controller."""
-    domain: str = GROUP
-    """The domain that its API group is below."""
     parent_folder: str = "providers"
     """The folder of the repository that holds its package."""
 
     @property
     def group(self) -> str:
         """The API group of its identities. This is also the name of its Provider object."""
-        return f"{self.name}.{self.domain}"
+        return f"{self.name}.{GROUP}"
 
     @property
     def api_version(self) -> str:
@@ -79,7 +79,10 @@ class ProviderRow:
 
 
 BUILT_IN = (
-    ProviderRow("route53", "Route 53", "Route53Identity", pipeline_type="aws", parent_folder=""),
+    ProviderRow("route53", "Route 53", "Route53Identity", pipeline_type="aws", adopts_by_name=True, parent_folder=""),
     ProviderRow("cloudflare", "Cloudflare", "CloudflareIdentity", pipeline_type="cloudflare"),
-    ProviderRow("rfc2136", "DNS servers", "Rfc2136Identity", pipeline_type="rfc2136"),
+    ProviderRow("rfc2136", "DNS servers", "Rfc2136Identity", pipeline_type="rfc2136", adopts_by_name=True),
 )
+
+PIPELINE_PROVIDERS = {row.pipeline_type: row for row in BUILT_IN if row.pipeline_type}
+"""The providers that have a type of pipeline, by that type."""

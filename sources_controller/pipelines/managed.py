@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from pydantic import JsonValue
 
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
@@ -105,7 +106,7 @@ def _zone_class(type_: str, name: str) -> JsonObject:
     """Return a class that only adopts, and keeps what it has adopted."""
     return {
         "provider": {"name": PROVIDERS[type_], "version": VERSION},
-        "controllerName": ACCOUNT_TYPES[type_].controller,
+        "controllerName": PIPELINE_PROVIDERS[type_].controller_name,
         "identityRef": {"name": name},
         "parameters": ACCOUNT_TYPES[type_].parameters,
         "allowedZones": {"namespaces": {"from": "Same"}},

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Literal
 
+from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.dnsprovider import (
@@ -16,7 +17,7 @@ from libdnsapi.api.externaldns.dnsprovider import (
 )
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import CLOUDFLARE_PROVIDER, RFC2136_PROVIDER, ROUTE53_PROVIDER
+from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.dns.names import is_subdomain
 from sources_controller.objects.cloudflare import NOTHING, CloudflareWish
 from sources_controller.objects.hostnames import WILDCARD, canonical
@@ -26,7 +27,7 @@ PipelineObject = DNSProvider | ClusterDNSProvider
 Policy = Literal["sync", "upsert-only", "create-only"]
 Labels = Mapping[str, str]
 HASH_LENGTH = 16
-PROVIDERS = {"aws": ROUTE53_PROVIDER, "cloudflare": CLOUDFLARE_PROVIDER, "rfc2136": RFC2136_PROVIDER}
+PROVIDERS = {type_: row.group for type_, row in PIPELINE_PROVIDERS.items()}
 """Whose Zones a pipeline of a type uses; all others use any."""
 
 
@@ -52,7 +53,7 @@ class TargetZone:
     @property
     def adopts_by_name(self) -> bool:
         """Whether name and type are enough to take over a record set; other providers ask for ids of records."""
-        return self.provider.name in (ROUTE53_PROVIDER, RFC2136_PROVIDER)
+        return any(row.adopts_by_name and row.group == self.provider.name for row in BUILT_IN)
 
 
 @dataclass(frozen=True, slots=True)

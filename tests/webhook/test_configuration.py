@@ -5,6 +5,7 @@ import base64
 import pytest
 import yaml
 
+from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.meta import JsonObject
 from webhook.configuration import configuration, main, service_client, to_yaml, url_client
 from webhook.routes import BY_PATH
@@ -30,9 +31,7 @@ def test_every_kind_has_one_entry_and_deletions_their_own() -> None:
         "delete-zoneunit.validate.dns.appthrust.io",
         "zoneunitslice.validate.dns.appthrust.io",
         "delete-zoneunitslice.validate.dns.appthrust.io",
-        "route53identity.validate.route53.dns.appthrust.io",
-        "cloudflareidentity.validate.cloudflare.dns.appthrust.io",
-        "rfc2136identity.validate.rfc2136.dns.appthrust.io",
+        *(f"{row.identity_kind.lower()}.validate.{row.group}" for row in BUILT_IN),
         "dnsprovider.validate.externaldns.k8s.io",
         "clusterdnsprovider.validate.externaldns.k8s.io",
         "zone.warn.dns.appthrust.io",
@@ -41,9 +40,7 @@ def test_every_kind_has_one_entry_and_deletions_their_own() -> None:
         "dnsprovider.warn.externaldns.k8s.io",
         "clusterdnsprovider.warn.externaldns.k8s.io",
         "zoneclass.warn.dns.appthrust.io",
-        "route53identity.warn.route53.dns.appthrust.io",
-        "cloudflareidentity.warn.cloudflare.dns.appthrust.io",
-        "rfc2136identity.warn.rfc2136.dns.appthrust.io",
+        *(f"{row.identity_kind.lower()}.warn.{row.group}" for row in BUILT_IN),
     ]
 
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.meta import JsonObject
 from tests.webhook.objects import (
     NOW,
@@ -28,9 +29,11 @@ def test_the_paths_are_those_of_the_wire_reference() -> None:
     kinds = ("provider", "zoneclass", "zone", "recordset", "zoneunit", "zoneunitslice")
     assert set(BY_PATH) == {
         *(f"{VALIDATE}-{kind}" for kind in kinds),
-        "/validate-cloudflare-dns-appthrust-io-v1alpha1-cloudflareidentity",
-        "/validate-route53-dns-appthrust-io-v1alpha1-route53identity",
-        "/validate-rfc2136-dns-appthrust-io-v1alpha1-rfc2136identity",
+        *(
+            f"/{verb}-{row.name}-dns-appthrust-io-v1alpha1-{row.name}identity"
+            for row in BUILT_IN
+            for verb in ("validate", "warn")
+        ),
         "/validate-externaldns-k8s-io-v1alpha1-dnsprovider",
         "/validate-externaldns-k8s-io-v1alpha1-clusterdnsprovider",
         "/warn-dns-appthrust-io-v1alpha1-zone",
@@ -38,9 +41,6 @@ def test_the_paths_are_those_of_the_wire_reference() -> None:
         "/warn-externaldns-k8s-io-v1alpha1-dnsprovider",
         "/warn-externaldns-k8s-io-v1alpha1-clusterdnsprovider",
         "/warn-dns-appthrust-io-v1alpha1-zoneclass",
-        "/warn-cloudflare-dns-appthrust-io-v1alpha1-cloudflareidentity",
-        "/warn-route53-dns-appthrust-io-v1alpha1-route53identity",
-        "/warn-rfc2136-dns-appthrust-io-v1alpha1-rfc2136identity",
     }
     assert len(BY_PATH) == len(ENTRIES)
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from libdnsapi.api.dns.identity import IdentityKind, ZoneDiscovery
+from libdnsapi.api.dns.identity import Identity, IdentityKind, ZoneDiscovery
 from libdnsapi.api.reasons import IDENTITY_REASONS
 from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.problems import Problem
@@ -42,19 +42,24 @@ class IdentityRules:
     def validate_status(self, review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         """Check an identity's status."""
         del snapshot
-        identity = shape.read(self.kind.model, review.object, bulky=review.bulky)
-        if isinstance(identity, tuple):
-            return AdmissionAnswer(identity)
-        status, generation = identity.status, identity.metadata.generation
-        problems = (
-            *statuses.generation_problems("status", status.observed_generation, generation),
-            *statuses.condition_problems("status", status.conditions, IDENTITY_REASONS, generation),
-        )
-        return AdmissionAnswer(problems)
+        return status_answer(self.kind.model, review)
 
     def _in_plain_words(self, problem: Problem) -> Problem:
         words = self.words.get(problem.path)
         return Problem(problem.path, words) if words and problem.message.startswith("must match") else problem
+
+
+def status_answer(model: type[Identity], review: Review) -> AdmissionAnswer:
+    """Check the generations and conditions in the status of an identity of this model."""
+    identity = shape.read(model, review.object, bulky=review.bulky)
+    if isinstance(identity, tuple):
+        return AdmissionAnswer(identity)
+    status, generation = identity.status, identity.metadata.generation
+    problems = (
+        *statuses.generation_problems("status", status.observed_generation, generation),
+        *statuses.condition_problems("status", status.conditions, IDENTITY_REASONS, generation),
+    )
+    return AdmissionAnswer(problems)
 
 
 def discovery_problems(discovery: ZoneDiscovery | None) -> Iterator[Problem]:

@@ -65,3 +65,7 @@ def warn_of_move(rule: Rule, account: Callable[[JsonObject], str]) -> Rule:
         return replace(answer, warnings=(*answer.warnings, MOVED)) if old and new and old != new else answer
 
     return validate
+
+
+validate_update = warn_of_move(validate_spec, identity_account)
+validate_status = RULES.validate_status

@@ -7,11 +7,12 @@ managed Zones allow.
 import ipaddress
 from contextlib import suppress
 from datetime import datetime
-from typing import Annotated, Literal
+from typing import TYPE_CHECKING, Annotated, Literal
 
 from pydantic import AfterValidator, ConfigDict, Field
 from pydantic_core import PydanticCustomError
 
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns.references import FullRef, LocalRef, NameRef
 from libdnsapi.api.dns.zone import AllowedNamespaces, NamePattern
@@ -224,10 +225,16 @@ _COMMON_RULES = (
 )
 
 
+if TYPE_CHECKING:
+    _Type = str
+else:
+    _Type = Literal[tuple(sorted(("dns-api", *PIPELINE_PROVIDERS)))]
+
+
 class PipelineSpec(WireModel):
     """What the two kinds have in common."""
 
-    type: Literal["aws", "cloudflare", "dns-api", "rfc2136"]
+    type: _Type
     """aws: Zones at Route 53; cloudflare: at Cloudflare; rfc2136: on DNS servers; dns-api: of any Provider."""
     zones: ZoneSelection | None = None
     """Existing Zones to publish into; omitted: the controller makes the Zones from config and credentialsRef."""

@@ -25,7 +25,6 @@ class AccountType(Generic[IdentityT]):
     """How a pipeline of one type becomes an identity, a class and Zones."""
 
     identities: IdentityKind[IdentityT]
-    controller: str
     identity: Callable[[PipelineSpec], JsonObject]
     """Returns the identity's spec. A field that is None must be absent."""
     zones: Callable[[PipelineSpec, IdentityT], Iterable[FoundZone]]

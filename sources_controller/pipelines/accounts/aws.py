@@ -4,7 +4,6 @@ import re
 
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.names import ROUTE53_CONTROLLER
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITY_KIND, Route53Identity
 from sources_controller.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery
 
@@ -67,4 +66,4 @@ def _problem(config: dict[str, str]) -> str | None:
     return None
 
 
-AWS = AccountType(ROUTE53_IDENTITY_KIND, ROUTE53_CONTROLLER, _identity, _zones, _problem, ONLY_ADOPTS)
+ACCOUNT = AccountType(ROUTE53_IDENTITY_KIND, _identity, _zones, _problem, ONLY_ADOPTS)

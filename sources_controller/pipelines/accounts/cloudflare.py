@@ -3,7 +3,6 @@
 from libdnsapi.api.cloudflare.identity import CLOUDFLARE_IDENTITY_KIND, CloudflareIdentity
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.names import CLOUDFLARE_CONTROLLER
 from sources_controller.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery, secret_ref
 
 
@@ -19,4 +18,4 @@ def _zones(_: PipelineSpec, identity: CloudflareIdentity) -> list[FoundZone]:
     return [FoundZone(zone.id, zone.name, {"zoneID": zone.id}) for zone in identity.status.zones or ()]
 
 
-CLOUDFLARE = AccountType(CLOUDFLARE_IDENTITY_KIND, CLOUDFLARE_CONTROLLER, _identity, _zones, parameters=ONLY_ADOPTS)
+ACCOUNT = AccountType(CLOUDFLARE_IDENTITY_KIND, _identity, _zones, parameters=ONLY_ADOPTS)

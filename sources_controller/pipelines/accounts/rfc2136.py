@@ -3,7 +3,6 @@
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.externaldns.rfc2136 import missing_settings, server_of, zones_of
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.names import RFC2136_CONTROLLER
 from libdnsapi.api.rfc2136.identity import RFC2136_IDENTITY_KIND, Rfc2136Identity
 from sources_controller.pipelines.accounts.account import AccountType, FoundZone, secret_ref
 
@@ -27,4 +26,4 @@ def _problem(config: dict[str, str]) -> str | None:
     return f"without zones, config needs {', '.join(missing)}" if missing else None
 
 
-RFC2136 = AccountType(RFC2136_IDENTITY_KIND, RFC2136_CONTROLLER, _identity, _zones, _problem)
+ACCOUNT = AccountType(RFC2136_IDENTITY_KIND, _identity, _zones, _problem)

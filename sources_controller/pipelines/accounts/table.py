@@ -1,11 +1,12 @@
-"""The types of pipelines that can be managed."""
+"""The types of pipelines that can be managed. Each has a module of its name in this package, which offers `ACCOUNT`."""
 
 from collections.abc import Mapping
+from importlib import import_module
 from typing import Any
 
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from sources_controller.pipelines.accounts.account import AccountType
-from sources_controller.pipelines.accounts.aws import AWS
-from sources_controller.pipelines.accounts.cloudflare import CLOUDFLARE
-from sources_controller.pipelines.accounts.rfc2136 import RFC2136
 
-ACCOUNT_TYPES: Mapping[str, AccountType[Any]] = {"aws": AWS, "cloudflare": CLOUDFLARE, "rfc2136": RFC2136}
+ACCOUNT_TYPES: Mapping[str, AccountType[Any]] = {
+    type_: import_module(f"{__package__}.{type_}").ACCOUNT for type_ in PIPELINE_PROVIDERS
+}
