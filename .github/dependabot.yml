@@ -10,7 +10,7 @@ updates:
     groups:
       python: {patterns: ["*"]}
   - package-ecosystem: docker
-    directory: /
+    directories: [/, /providers]
     schedule: {interval: weekly}
   - package-ecosystem: gomod
     directories: [/e2e/**]

@@ -1,10 +1,13 @@
 """The manifests that come with the package: CustomResourceDefinitions and Provider objects.
 
-In a wheel they are beside this module. A checkout has them in its charts alone, so that nothing stands twice.
+In a wheel the definitions are beside this module, and in a checkout they are in their chart. Each Provider object is in
+the package of its controller.
 """
 
 from collections.abc import Mapping
 from pathlib import Path
+
+from libdnsapi.api._providers import BUILT_IN
 
 _PACKAGE = Path(__file__).parent
 _CHARTS = _PACKAGE.parent / "charts"
@@ -12,14 +15,14 @@ _CHARTS = _PACKAGE.parent / "charts"
 
 def crds() -> Mapping[str, Path]:
     """Return the CustomResourceDefinitions by the plural of their kind, such as `recordsets`."""
-    return {file.stem: file for file in _files("files/crds/*.yaml", "dnsapi-crds/templates/*.yaml")}
+    files = sorted(_PACKAGE.glob("files/crds/*.yaml")) or sorted(_CHARTS.glob("dnsapi-crds/templates/*.yaml"))
+    return {file.stem: file for file in files}
 
 
 def providers() -> Mapping[str, Path]:
-    """Return the Provider objects by the name of their service, such as `route53`."""
-    installed = {file.stem: file for file in sorted(_PACKAGE.glob("files/providers/*.yaml"))}
-    return installed or {file.parts[-3]: file for file in sorted(_CHARTS.glob("dnsapi/charts/*/files/provider.yaml"))}
-
-
-def _files(installed: str, chart: str) -> list[Path]:
-    return sorted(_PACKAGE.glob(installed)) or sorted(_CHARTS.glob(chart))
+    """Return the Provider objects by the name of their component."""
+    found = {}
+    for row in sorted(BUILT_IN, key=lambda row: row.name):
+        installed = _PACKAGE.parent / row.package / "provider.yaml"
+        found[row.name] = installed if installed.is_file() else _PACKAGE.parent / row.folder / "provider.yaml"
+    return found

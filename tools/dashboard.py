@@ -1,7 +1,7 @@
 """`python -m tools.dashboard [--check]`: the Grafana dashboard of the chart, from a table of rows and panels.
 
 Every expression uses metrics of `tools.metrics` alone; a test holds it to that. `$ns` is the namespace of the release,
-`$identity` an identity of the Route 53 controller.
+`${provider}` the prefix of one provider's metrics, and `$identity` an identity of that provider.
 """
 
 import json
@@ -11,6 +11,7 @@ from typing import Literal
 
 from libdnsapi.api.meta import JsonObject
 from tools.generated import ROOT, run
+from tools.providers.package import PACKAGES
 
 FILE = ROOT / "charts" / "dnsapi" / "dashboards" / "dnsapi.json"
 SOURCE: JsonObject = {"type": "prometheus", "uid": "${source}"}
@@ -30,17 +31,29 @@ class Panel:
     kind: Literal["timeseries", "stat"] = "timeseries"
 
 
+def _series(metric: str, selector: str = "") -> str:
+    """Return the selector of a metric in the chosen namespaces. A name with alternatives becomes a pattern."""
+    is_pattern = "|" in metric
+    labels = (f'__name__=~"{metric}"' if is_pattern else "", 'namespace=~"$ns"', selector)
+    return f"{'' if is_pattern else metric}{{{','.join(filter(None, labels))}}}"
+
+
 def _quantile(share: float, metric: str, by: str, selector: str = "") -> str:
-    chosen = ",".join(filter(None, ('namespace=~"$ns"', selector)))
-    return f"histogram_quantile({share:g}, sum by ({by}, le) (rate({metric}_bucket{{{chosen}}}[$__rate_interval])))"
+    buckets = _series(f"{metric}_bucket", selector)
+    return f"histogram_quantile({share:g}, sum by ({by}, le) (rate({buckets}[$__rate_interval])))"
 
 
 def _rate(metric: str, by: str, selector: str = "") -> str:
-    chosen = ",".join(filter(None, ('namespace=~"$ns"', selector)))
-    return f"sum by ({by}) (rate({metric}{{{chosen}}}[$__rate_interval]))"
+    return f"sum by ({by}) (rate({_series(metric, selector)}[$__rate_interval]))"
 
 
 IDENTITY = 'identity=~"$identity"'
+_CALL_WORDS = {
+    one.calls_metric.removeprefix(f"{one.row.name}_").removesuffix("s_total") for one in PACKAGES if one.calls_metric
+}
+_CALL = f"${{provider}}_({'|'.join(sorted(_CALL_WORDS))})"
+"""Providers have different words for a call in the names of their metrics."""
+CALLS, CALL_SECONDS = f"{_CALL}s_total", f"{_CALL}_duration_seconds"
 
 ROWS: dict[str, list[Panel]] = {
     "Is it well?": [
@@ -106,78 +119,74 @@ ROWS: dict[str, list[Panel]] = {
             {"{{controller}}": 'max by (controller) (workqueue_longest_running_processor_seconds{namespace=~"$ns"})'},
         ),
     ],
-    "Route 53": [
-        Panel("Calls", "reqps", {"{{action}}": _rate("route53_api_calls_total", "action", IDENTITY)}),
+    "Provider": [
+        Panel("Calls", "reqps", {"{{action}}": _rate(CALLS, "action", IDENTITY)}),
         Panel(
             "Calls that did not succeed",
             "reqps",
-            {
-                "{{identity}} {{outcome}}": _rate(
-                    "route53_api_calls_total", "identity, outcome", f'{IDENTITY},outcome!="Success"'
-                )
-            },
+            {"{{identity}} {{outcome}}": _rate(CALLS, "identity, outcome", f'{IDENTITY},outcome!="Success"')},
         ),
         Panel(
-            "Time until AWS answers (95 %)",
+            "Time until the provider answers (95 %)",
             "s",
-            {"{{action}}": _quantile(0.95, "route53_api_call_duration_seconds", "action")},
+            {"{{action}}": _quantile(0.95, CALL_SECONDS, "action")},
         ),
         Panel(
             "Wait for the request budget (95 %)",
             "s",
-            {"{{budget}} {{priority}}": _quantile(0.95, "route53_budget_wait_seconds", "budget, priority")},
+            {"{{budget}} {{priority}}": _quantile(0.95, "${provider}_budget_wait_seconds", "budget, priority")},
             "user: changes of people; verify: results of changes; drift: comparisons without a change.",
         ),
         Panel(
             "Share of the configured rate in use",
             "percentunit",
-            {"{{budget}}": 'min by (budget) (route53_budget_rate_share{namespace=~"$ns"})'},
+            {"{{budget}}": 'min by (budget) (${provider}_budget_rate_share{namespace=~"$ns"})'},
             "Less than 1 after throttling.",
         ),
         Panel(
             "Requests that could be sent at once",
             "short",
-            {"{{budget}}": 'min by (budget) (route53_budget_tokens{namespace=~"$ns"})'},
+            {"{{budget}}": 'min by (budget) (${provider}_budget_tokens{namespace=~"$ns"})'},
         ),
         Panel(
             "Changes that could be sent at once",
             "short",
-            {"{{budget}}": 'min by (budget) (route53_change_budget_tokens{namespace=~"$ns"})'},
+            {"{{budget}}": 'min by (budget) (${provider}_change_budget_tokens{namespace=~"$ns"})'},
         ),
     ],
     "Zones": [
         Panel(
             "Record sets by state",
             "short",
-            {"{{state}}": 'sum by (state) (route53_zone_record_sets{namespace=~"$ns"})'},
+            {"{{state}}": 'sum by (state) (${provider}_zone_record_sets{namespace=~"$ns"})'},
         ),
         Panel(
             "Zones that are not programmed",
             "short",
-            {"{{zone}}": 'min by (zone) (route53_zone_programmed{namespace=~"$ns"}) < 1'},
+            {"{{zone}}": 'min by (zone) (${provider}_zone_programmed{namespace=~"$ns"}) < 1'},
             "Nothing here is good news.",
         ),
         Panel(
             "Oldest change in flight",
             "s",
-            {"{{zone}}": 'max by (zone) (route53_zone_pending_change_age_seconds{namespace=~"$ns"}) > 0'},
+            {"{{zone}}": 'max by (zone) (${provider}_zone_pending_change_age_seconds{namespace=~"$ns"}) > 0'},
         ),
         Panel(
             "Refused record sets, zones with held deletions, paused zones",
             "short",
             {
-                "{{zone}} refused": 'max by (zone) (route53_zone_isolated_record_sets{namespace=~"$ns"}) > 0',
-                "{{zone}} held": 'max by (zone) (route53_zone_held_deletions{namespace=~"$ns"}) > 0',
-                "{{zone}} paused": 'max by (zone) (route53_zone_paused{namespace=~"$ns"}) > 0',
+                "{{zone}} refused": 'max by (zone) (${provider}_zone_isolated_record_sets{namespace=~"$ns"}) > 0',
+                "{{zone}} held": 'max by (zone) (${provider}_zone_held_deletions{namespace=~"$ns"}) > 0',
+                "{{zone}} paused": 'max by (zone) (${provider}_zone_paused{namespace=~"$ns"}) > 0',
             },
         ),
-        Panel("Records that others changed", "ops", {"{{zone}}": _rate("route53_drift_total", "zone")}),
+        Panel("Records that others changed", "ops", {"{{zone}}": _rate("${provider}_drift_total", "zone")}),
         Panel(
             "Elements of a batch (95 %)",
             "short",
             {
                 "elements": "histogram_quantile(0.95, sum by (le) "
-                '(rate(route53_change_batch_elements_bucket{namespace=~"$ns"}[$__rate_interval])))'
+                '(rate(${provider}_change_batch_elements_bucket{namespace=~"$ns"}[$__rate_interval])))'
             },
         ),
     ],
@@ -267,6 +276,13 @@ def _variable(name: str, label: str, query: str) -> JsonObject:
     }
 
 
+def _provider_variable() -> JsonObject:
+    """Return the choice of one provider among those that run. Each has a lease with its name."""
+    leases = _series("leader_election_master_status", 'name!~"dnsapi-(core|sources)"')
+    single: JsonObject = {"regex": "/^dnsapi-(.+)$/", "includeAll": False, "multi": False, "current": {}}
+    return _variable("provider", "Provider", f"label_values({leases}, name)") | single
+
+
 def dashboard() -> JsonObject:
     """Return the dashboard; panels stand three in a row below their title."""
     placed: list[JsonObject] = []
@@ -284,7 +300,8 @@ def dashboard() -> JsonObject:
     variables = [
         source,
         _variable("ns", "Namespace", "label_values(leader_election_master_status, namespace)"),
-        _variable("identity", "Identity", "label_values(route53_api_calls_total, identity)"),
+        _provider_variable(),
+        _variable("identity", "Identity", f"label_values({_series(CALLS)}, identity)"),
     ]
     return {
         "uid": "dnsapi",

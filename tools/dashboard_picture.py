@@ -17,6 +17,7 @@ import typer
 from pydantic import TypeAdapter
 from typing_extensions import TypedDict
 
+from libdnsapi.api._providers import BUILT_IN
 from tools.dashboard import WIDTH, dashboard
 from tools.generated import ROOT
 from tools.svg_panels import Box, Series, panel, text
@@ -69,8 +70,8 @@ class Panel(TypedDict):
 
 
 def expression(query: str) -> str:
-    """Return a query as Grafana sends it: all namespaces and identities, rates over a minute."""
-    chosen = query.replace("$__rate_interval", "1m")
+    """Return a query as Grafana sends it: the first provider, all namespaces and identities, rates over a minute."""
+    chosen = query.replace("$__rate_interval", "1m").replace("${provider}", BUILT_IN[0].name)
     return re.sub(r"\$(ns|identity)", ".*", chosen)
 
 

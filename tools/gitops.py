@@ -9,6 +9,7 @@ import sys
 from dataclasses import dataclass
 from pathlib import Path
 
+from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.states import CONDITIONS, WAITING_REASONS
 from tools.generated import ROOT, run
 
@@ -33,9 +34,7 @@ GROUPS = {
     "Zone": "dns.appthrust.io",
     "RecordSet": "dns.appthrust.io",
     "ZoneClass": "dns.appthrust.io",
-    "Route53Identity": "route53.dns.appthrust.io",
-    "CloudflareIdentity": "cloudflare.dns.appthrust.io",
-    "Rfc2136Identity": "rfc2136.dns.appthrust.io",
+    **{row.identity_kind: row.group for row in BUILT_IN},
     "DNSProvider": "externaldns.k8s.io",
     "ClusterDNSProvider": "externaldns.k8s.io",
 }

@@ -7,7 +7,6 @@ with priority 1 are shown by `kubectl get -o wide` only.
 
 from dataclasses import dataclass, field
 
-from libdnsapi.api.cloudflare.identity import CLOUDFLARE_IDENTITIES, CloudflareIdentity
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -16,8 +15,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS, ClusterDNSProvider, DNSProvider
 from libdnsapi.api.meta import KubernetesObject, ResourceType
-from libdnsapi.api.rfc2136.identity import RFC2136_IDENTITIES, Rfc2136Identity
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES, Route53Identity
+from tools.providers.package import PACKAGES, ProviderPackage
 
 
 @dataclass(frozen=True)
@@ -123,6 +121,27 @@ CLAIM_COLUMNS = (
     WARNING_MESSAGE,
 )
 
+WIDE_IDENTITY_COLUMNS = (
+    Column("Last-Check", ".status.lastCredentialCheckTime", "date", wide=True),
+    Column("Next-Check", ".status.nextCredentialCheckTime", wide=True),
+    _reason("Accepted-Reason", "Accepted", wide=True),
+    _message("Accepted-Message", "Accepted"),
+    _message("Message", "Ready"),
+)
+
+
+def identity_kind(package: ProviderPackage) -> Kind:
+    """Return the kind of a provider's identities."""
+    packaging, identities = package.packaging, package.controller.identities
+    columns = (
+        *(Column(name, path) for name, path in packaging.columns.items()),
+        *(_status("Accepted"), _status("Ready"), PROBLEM, AGE),
+        *(Column(name, path, wide=True) for name, path in packaging.wide_columns.items() if path),
+        *(column for column in WIDE_IDENTITY_COLUMNS if column.name not in packaging.wide_columns),
+    )
+    return Kind(identities.resource, identities.model, (packaging.short_name or f"{package.row.name}id",), columns)
+
+
 KINDS = (
     Kind(
         PROVIDERS,
@@ -192,59 +211,7 @@ KINDS = (
         ledger=True,
     ),
     Kind(ZONE_UNIT_SLICES, ZoneUnitSlice, ("zus",), (Column("Unit", ".spec.zoneUnitRef.name"), AGE), ledger=True),
-    Kind(
-        ROUTE53_IDENTITIES,
-        Route53Identity,
-        ("r53id",),
-        (
-            Column("Account", ".spec.accountID"),
-            Column("Region", ".spec.region"),
-            _status("Accepted"),
-            _status("Ready"),
-            PROBLEM,
-            AGE,
-            Column("Last-Check", ".status.lastCredentialCheckTime", "date", wide=True),
-            Column("Next-Check", ".status.nextCredentialCheckTime", wide=True),
-            _reason("Accepted-Reason", "Accepted", wide=True),
-            _message("Accepted-Message", "Accepted"),
-            _message("Message", "Ready"),
-        ),
-    ),
-    Kind(
-        CLOUDFLARE_IDENTITIES,
-        CloudflareIdentity,
-        ("cfid",),
-        (
-            Column("Account", ".status.account.name"),
-            _status("Accepted"),
-            _status("Ready"),
-            PROBLEM,
-            AGE,
-            Column("Token-Expires", ".status.accessToken.expiresOn", wide=True),
-            Column("Last-Check", ".status.lastCredentialCheckTime", "date", wide=True),
-            Column("Next-Check", ".status.nextCredentialCheckTime", wide=True),
-            _message("Accepted-Message", "Accepted"),
-            _message("Message", "Ready"),
-        ),
-    ),
-    Kind(
-        RFC2136_IDENTITIES,
-        Rfc2136Identity,
-        ("r2136id",),
-        (
-            Column("Server", ".spec.server"),
-            Column("Key", ".spec.tsig.keyName"),
-            _status("Accepted"),
-            _status("Ready"),
-            PROBLEM,
-            AGE,
-            Column("Last-Check", ".status.lastCredentialCheckTime", "date", wide=True),
-            Column("Next-Check", ".status.nextCredentialCheckTime", wide=True),
-            _reason("Accepted-Reason", "Accepted", wide=True),
-            _message("Accepted-Message", "Accepted"),
-            _message("Message", "Ready"),
-        ),
-    ),
+    *map(identity_kind, PACKAGES),
     Kind(DNS_PROVIDERS, DNSProvider, ("edp",), PIPELINE_COLUMNS, tenants=True),
     Kind(CLUSTER_DNS_PROVIDERS, ClusterDNSProvider, ("cedp",), PIPELINE_COLUMNS),
 )

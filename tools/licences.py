@@ -9,7 +9,6 @@ from importlib.metadata import Distribution, PackageNotFoundError, distribution
 
 from packaging.requirements import Requirement
 
-EXTRAS = ("cloudflare", "core", "rfc2136", "route53", "webhook")
 ALLOWED = re.compile(
     r"\b(MIT|BSD|Apache|ISC|MPL|Mozilla Public License|PSF|Python Software Foundation|Unlicense|CNRI|0BSD)\b",
     re.IGNORECASE,
@@ -21,8 +20,13 @@ UNTOLD: dict[str, str] = {"cel-python": "Apache-2.0"}
 Found = dict[str, str]
 
 
-def shipped(name: str = "dnsapi", extras: tuple[str, ...] = EXTRAS) -> Found:
-    """Return the licence of each package that `name` needs, by its name. Raises PackageNotFoundError."""
+def shipped(name: str = "dnsapi", extras: tuple[str, ...] | None = None) -> Found:
+    """Return the licence of each package that `name` needs, by its name. Raises PackageNotFoundError.
+
+    Without `extras`, all extras count.
+    """
+    if extras is None:
+        extras = tuple(distribution(name).metadata.get_all("Provides-Extra") or ())
     found: Found = {}
     waiting = [(name, extras)]
     seen: set[tuple[str, tuple[str, ...]]] = set()
@@ -44,8 +48,8 @@ def licence(package: Distribution) -> str:
         return str(expressions[0])
     classifiers = [one.rpartition(" :: ")[2] for one in metadata.get_all("Classifier") or [] if "License ::" in one]
     texts = [str(text) for text in metadata.get_all("License") or []]
-    told = ", ".join(classifiers) or "".join(texts).strip().partition("\n")[0]
-    return told or UNTOLD.get(package.name, "not told")
+    stated = ", ".join(classifiers) or "".join(texts).strip().partition("\n")[0]
+    return stated or UNTOLD.get(package.name, "not told")
 
 
 def _needed(package: Distribution, extras: tuple[str, ...]) -> list[tuple[str, tuple[str, ...]]]:

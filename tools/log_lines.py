@@ -9,16 +9,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
+from libdnsapi.api._providers import BUILT_IN
 from tools.generated import ROOT
 
 PACKAGES = {
     "libdnsapi/engine": "providers",
     "libdnsapi": "every process",
     "core_controller": "core",
-    "providers/rfc2136_controller": "DNS servers",
-    "route53_controller": "Route 53",
+    **{row.folder: row.title for row in BUILT_IN},
     "sources_controller": "sources",
-    "providers/cloudflare_controller": "Cloudflare",
     "webhook": "webhook",
 }
 """Where is looked, inner folders first, and which process a line of it is found in."""

@@ -5,33 +5,34 @@ log lines are read from the calls in the code (`tools.log_lines`).
 """
 
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import partial
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 from prometheus_client.metrics import MetricWrapperBase
 
-from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.engine.zoneunit.metrics import ZoneMetrics
 from libdnsapi.runtime.metrics import Metrics
-from rfc2136_controller.metrics import Rfc2136Metrics
-from route53_controller.aws.metrics import AwsMetrics
 from sources_controller.metrics import SourcesMetrics
 from tools.generated import ROOT, run
 from tools.log_lines import log_lines
+from tools.providers.package import PACKAGES, Register
 from webhook.metrics import Measures as WebhookMeasures
 
 PAGE = ROOT / "docs" / "reference" / "metrics.md"
 
-SECTIONS: dict[str, Callable[[CollectorRegistry], object]] = {
+
+def _provider_sections() -> Iterator[tuple[str, Register]]:
+    for package in PACKAGES:
+        if package.call_metrics is not None:
+            yield f"The {package.controller_title}: calls", package.call_metrics
+        yield f"The {package.controller_title}: zones", partial(ZoneMetrics, prefix=package.row.name)
+
+
+SECTIONS: dict[str, Register] = {
     "Every process": Metrics,
-    "The Route 53 controller: calls": AwsMetrics,
-    "The Route 53 controller: zones": partial(ZoneMetrics, prefix="route53"),
-    "The Cloudflare controller: calls": partial(RestMetrics, prefix="cloudflare", provider="Cloudflare"),
-    "The Cloudflare controller: zones": partial(ZoneMetrics, prefix="cloudflare"),
-    "The controller for DNS servers: requests": Rfc2136Metrics,
-    "The controller for DNS servers: zones": partial(ZoneMetrics, prefix="rfc2136"),
+    **dict(_provider_sections()),
     "The webhook": WebhookMeasures,
     "The sources": SourcesMetrics,
 }
@@ -104,7 +105,7 @@ class Row:
         return f"| `{self.name}` | {self.kind} | {labels} | {self.meaning} |"
 
 
-def rows(register: Callable[[CollectorRegistry], object]) -> list[Row]:
+def rows(register: Register) -> list[Row]:
     """Return the metrics that `register` puts into a registry, in their order."""
     registry = CollectorRegistry()
     register(registry)

@@ -3,19 +3,17 @@
 from annotated_types import Ge, Gt
 from pydantic_settings import BaseSettings
 
-from cloudflare_controller.settings import CloudflareSettings
 from core_controller.settings import CoreSettings
+from libdnsapi.api.meta import JsonObject
 from libdnsapi.runtime.settings import LONGEST_DURATION
-from rfc2136_controller.settings import Rfc2136Settings
-from route53_controller.settings import Route53Settings
-from tools.values_schema import DURATION, SETTINGS
+from tools.providers.package import PACKAGES
+from tools.values_schema import SETTINGS
+from tools.values_types import DURATION
 from webhook.settings import WebhookSettings
 
 SERVICES: dict[str, type[BaseSettings]] = {
     "core": CoreSettings,
-    "route53": Route53Settings,
-    "cloudflare": CloudflareSettings,
-    "rfc2136": Rfc2136Settings,
+    **{package.row.name: package.settings for package in PACKAGES},
     "sources": CoreSettings,
     "webhook": WebhookSettings,
 }
@@ -32,16 +30,18 @@ def snake(name: str) -> str:
 
 def least() -> dict[str, dict[str, float]]:
     """Return, by component and setting, the seconds of the shortest duration that the service takes."""
-    return {
-        component: {name: _least(component, name) for name, schema in settings.items() if schema is DURATION}
-        for component, settings in SETTINGS.items()
-    }
+    return {component: least_of(SERVICES[component], settings) for component, settings in SETTINGS.items()}
 
 
-def _least(component: str, name: str) -> float:
-    for bound in SERVICES[component].model_fields[snake(name)].metadata:
+def least_of(model: type[BaseSettings], settings: dict[str, JsonObject]) -> dict[str, float]:
+    """Return the same for one service. A duration without a lower bound may be zero."""
+    return {name: _least(model, name) for name, schema in settings.items() if schema is DURATION}
+
+
+def _least(model: type[BaseSettings], name: str) -> float:
+    for bound in model.model_fields[snake(name)].metadata:
         if isinstance(bound, Ge):
             return float(bound.ge.total_seconds())  # type: ignore[attr-defined]
         if isinstance(bound, Gt):
             return float(bound.gt.total_seconds()) or MORE_THAN_NOUGHT  # type: ignore[attr-defined]
-    raise ValueError(f"{component}.settings.{name} has no least duration")
+    return 0.0

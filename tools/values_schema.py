@@ -10,118 +10,40 @@ from pathlib import Path
 from libdnsapi.api.meta import JsonObject
 from sources_controller.settings import KNOWN_SOURCES as SOURCES
 from tools.generated import ROOT, run
+from tools.providers.package import PACKAGES
+from tools.providers.values import own_schemas, setting_schemas
 from tools.values_names import OTHER_NAMES, elsewhere, let_pass
+from tools.values_types import (
+    BOOLEAN,
+    DURATION,
+    LABELS,
+    LEVEL,
+    OBJECT,
+    OBJECTS,
+    PORT,
+    STRING,
+    STRINGS,
+    SWITCH,
+    TEXT,
+    TEXTS,
+    closed,
+    whole,
+)
 
 CHART = ROOT / "charts" / "dnsapi"
 DRAFT = "http://json-schema.org/draft-07/schema#"
-STRING: JsonObject = {"type": "string"}
-BOOLEAN: JsonObject = {"type": "boolean"}
-PORT: JsonObject = {"type": "integer", "minimum": 1, "maximum": 65535}
-OBJECT: JsonObject = {"type": "object"}
-STRINGS: JsonObject = {"type": "array", "items": {"type": "string", "minLength": 1}}
-OBJECTS: JsonObject = {"type": "array", "items": {"type": "object"}}
-TEXTS: JsonObject = {"type": "object", "additionalProperties": {"type": "string"}}
-_STANDARD = ("name", "component", "instance", "version", "part-of", "managed-by")
-LABELS: JsonObject = {
-    **TEXTS,
-    "properties": {"helm.sh/chart": False, **{f"app.kubernetes.io/{one}": False for one in _STANDARD}},
-}
-"""Labels beside the chart's own, by which its selectors find the pods."""
-NAMESPACES: JsonObject = {
-    "type": "array",
-    "items": {"type": "string", "pattern": "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"},
-    "uniqueItems": True,
-}
-NUMBER: JsonObject = {"type": ["number", "string", "null"], "minimum": 0, "pattern": "^[0-9]+(\\.[0-9]+)?$"}
-"""Helm reads `--set key=2.5` as a string."""
-TEXT: JsonObject = {"type": ["string", "null"]}
-DURATION: JsonObject = {"type": ["string", "number", "null"], "description": "A duration such as 90s or 1h30m."}
-SWITCH: JsonObject = {"type": ["boolean", "null"]}
-LEVEL: JsonObject = {"enum": ["debug", "info", "warning", "error", None]}
-
-
-def _whole(least: int, most: int | None = None) -> JsonObject:
-    """Return the schema of a whole number within the bounds of the option."""
-    bounds: JsonObject = {"type": ["integer", "null"], "minimum": least}
-    return bounds if most is None else bounds | {"maximum": most}
-
 
 SETTINGS: dict[str, dict[str, JsonObject]] = {
     "core": {
         "logLevel": LEVEL,
         "debugPage": SWITCH,
-        "inlineRecordSets": _whole(0, 1000),
-        "recordSetsPerSlice": _whole(1, 1000),
-        "ledgerObjectBytes": _whole(64 * 1024, 1024 * 1024),
-        "workers": _whole(1, 64),
-        "statusWorkers": _whole(1, 64),
+        "inlineRecordSets": whole(0, 1000),
+        "recordSetsPerSlice": whole(1, 1000),
+        "ledgerObjectBytes": whole(64 * 1024, 1024 * 1024),
+        "workers": whole(1, 64),
+        "statusWorkers": whole(1, 64),
     },
-    "route53": {
-        "logLevel": LEVEL,
-        "debugPage": SWITCH,
-        "controllerName": TEXT,
-        "providerName": TEXT,
-        "providerVersion": TEXT,
-        "workers": _whole(1, 64),
-        "driftInterval": DURATION,
-        "changePollInitial": DURATION,
-        "changePollMax": DURATION,
-        "retryInitial": DURATION,
-        "retryMax": DURATION,
-        "requestsPerSecond": NUMBER,
-        "requestBurst": _whole(1, 1000),
-        "changesPerSecond": NUMBER,
-        "changeBurst": _whole(100, 100000),
-        "awsConnectTimeout": DURATION,
-        "awsReadTimeout": DURATION,
-        "credentialCheckInterval": DURATION,
-        "credentialRetryInterval": DURATION,
-        "maxDeleteCount": _whole(0),
-        "maxDeletePercent": _whole(0, 100),
-        "runtimeIdentityNamespaces": STRINGS,
-        "allowedRoleArns": STRINGS,
-        "secretNamespaces": NAMESPACES,
-    },
-    "cloudflare": {
-        "logLevel": LEVEL,
-        "debugPage": SWITCH,
-        "controllerName": TEXT,
-        "providerName": TEXT,
-        "providerVersion": TEXT,
-        "workers": _whole(1, 64),
-        "driftInterval": DURATION,
-        "retryInitial": DURATION,
-        "retryMax": DURATION,
-        "requestsPerSecond": NUMBER,
-        "requestBurst": _whole(2, 1000),
-        "apiTimeout": DURATION,
-        "credentialCheckInterval": DURATION,
-        "credentialRetryInterval": DURATION,
-        "maxDeleteCount": _whole(0),
-        "maxDeletePercent": _whole(0, 100),
-        "secretNamespaces": NAMESPACES,
-    },
-    "rfc2136": {
-        "logLevel": LEVEL,
-        "debugPage": SWITCH,
-        "controllerName": TEXT,
-        "providerName": TEXT,
-        "providerVersion": TEXT,
-        "workers": _whole(1, 64),
-        "driftInterval": DURATION,
-        "serialInterval": DURATION,
-        "allowedServers": {"type": "array", "items": {"type": "string", "pattern": "^[A-Za-z0-9*.:/-]+$"}},
-        "transferTimeout": DURATION,
-        "maxTransferRecords": _whole(1),
-        "maxTransferBytes": _whole(1),
-        "retryInitial": DURATION,
-        "retryMax": DURATION,
-        "credentialCheckInterval": DURATION,
-        "credentialRetryInterval": DURATION,
-        "maxDeleteCount": _whole(0),
-        "maxDeletePercent": _whole(0, 100),
-        "secretNamespaces": NAMESPACES,
-    },
+    **{package.row.name: setting_schemas(package) for package in PACKAGES},
     "webhook": {"logLevel": LEVEL, "debugPage": SWITCH, "drain": DURATION},
     "sources": {
         "logLevel": LEVEL,
@@ -146,24 +68,7 @@ SETTINGS: dict[str, dict[str, JsonObject]] = {
 
 OWN: dict[str, dict[str, JsonObject]] = {
     "core": {},
-    "route53": {
-        "provider": {"type": "object", "properties": {"install": BOOLEAN}, "additionalProperties": False},
-        "aws": {
-            "type": "object",
-            "additionalProperties": False,
-            "properties": {
-                "region": {"type": "string", "pattern": "^[a-z0-9-]*$"},
-                "roleARN": {"type": "string", "pattern": "^(arn:aws[a-z-]*:iam::[0-9]{12}:role/.+)?$"},
-                "secretName": {"type": "string", "pattern": "^[a-z0-9.-]*$"},
-            },
-        },
-    },
-    "cloudflare": {
-        "provider": {"type": "object", "properties": {"install": BOOLEAN}, "additionalProperties": False},
-    },
-    "rfc2136": {
-        "provider": {"type": "object", "properties": {"install": BOOLEAN}, "additionalProperties": False},
-    },
+    **{package.row.name: own_schemas(package) for package in PACKAGES},
     "sources": {
         "managed": {"type": "object", "properties": {"enabled": BOOLEAN}, "additionalProperties": False},
         "references": {
@@ -198,20 +103,16 @@ OWN: dict[str, dict[str, JsonObject]] = {
 }
 
 
-def _closed(properties: dict[str, JsonObject]) -> JsonObject:
-    return {"type": "object", "additionalProperties": False, "properties": {**properties}}
-
-
-def _global() -> JsonObject:
+def _global(*more_components: str) -> JsonObject:
     """Return the schema of what all components share; one that is installed alone knows the same."""
     account: JsonObject = {"type": "string", "pattern": "^[a-z0-9-]+:[a-z0-9.-]+$"}
-    accounts = _closed(dict.fromkeys(SETTINGS, STRING))
-    monitor = _closed({"enabled": BOOLEAN, "interval": STRING, "labels": LABELS})
-    egress = _closed({"enabled": BOOLEAN, "ports": {"type": "array", "items": PORT}, "extra": OBJECTS})
-    policy = _closed({"enabled": BOOLEAN, "healthFrom": OBJECTS, "egress": egress})
-    return _closed(
+    accounts = closed(dict.fromkeys((*SETTINGS, *more_components), STRING))
+    monitor = closed({"enabled": BOOLEAN, "interval": STRING, "labels": LABELS})
+    egress = closed({"enabled": BOOLEAN, "ports": {"type": "array", "items": PORT}, "extra": OBJECTS})
+    policy = closed({"enabled": BOOLEAN, "healthFrom": OBJECTS, "egress": egress})
+    return closed(
         {
-            "image": _closed({"registry": STRING, "tag": STRING}),
+            "image": closed({"registry": STRING, "tag": STRING}),
             "imagePullSecrets": OBJECTS,
             "serviceAccountNames": accounts,
             "extraControllerAccounts": {"type": "array", "items": account},
@@ -223,8 +124,8 @@ def _global() -> JsonObject:
             "podMonitor": monitor,
             "serviceMonitor": monitor,
             "networkPolicy": policy,
-            "prometheusRule": _closed({"enabled": BOOLEAN, "labels": LABELS, "runbookURL": STRING}),
-            "dashboards": _closed({"enabled": BOOLEAN, "labels": LABELS}),
+            "prometheusRule": closed({"enabled": BOOLEAN, "labels": LABELS, "runbookURL": STRING}),
+            "dashboards": closed({"enabled": BOOLEAN, "labels": LABELS}),
         }
     )
 
@@ -238,8 +139,8 @@ def _common() -> dict[str, JsonObject]:
         "enabled": BOOLEAN,
         "fullnameOverride": {"type": "string", "maxLength": 63},
         "replicas": {"type": "integer", "minimum": 0},
-        "image": _closed(image),
-        "serviceAccount": _closed({"annotations": TEXTS}),
+        "image": closed(image),
+        "serviceAccount": closed({"annotations": TEXTS}),
         "podLabels": LABELS,
         "podAnnotations": TEXTS,
         "priorityClassName": STRING,
@@ -250,7 +151,7 @@ def _common() -> dict[str, JsonObject]:
         "tolerations": OBJECTS,
         "affinity": OBJECT,
         "topologySpreadConstraints": {"type": ["array", "null"], "items": OBJECT},
-        "podDisruptionBudget": _closed({"enabled": BOOLEAN}),
+        "podDisruptionBudget": closed({"enabled": BOOLEAN}),
         "env": OBJECTS,
         "envFrom": OBJECTS,
         "extraVolumes": OBJECTS,
@@ -261,8 +162,13 @@ def _common() -> dict[str, JsonObject]:
 
 def component_schema(component: str) -> JsonObject:
     """Return the schema of one component's values."""
-    settings, shared = _closed(SETTINGS[component]), let_pass(_global(), names_below_global())
-    values = _closed({"global": shared, **_common(), "settings": settings, **OWN[component]})
+    return schema_of(component, SETTINGS[component], OWN[component])
+
+
+def schema_of(component: str, settings: dict[str, JsonObject], own: dict[str, JsonObject]) -> JsonObject:
+    """Return the schema of a component with these settings and own values. It need not be built in."""
+    shared = let_pass(_global(component), names_below_global())
+    values = closed({"global": shared, **_common(), "settings": closed(settings), **own})
     return {"$schema": DRAFT, "title": f"Values of the component {component}", **let_pass(values, OTHER_NAMES)}
 
 
@@ -275,27 +181,27 @@ def umbrella_schema() -> JsonObject:
     properties = {**_umbrella(), "global": let_pass(_global(), names_below_global())}
     for component, own in OWN.items():
         names = {"global", "settings", *_common(), *own}
-        properties[component] = let_pass(_closed({}), dict.fromkeys([*sorted(names), *OTHER_NAMES], ""))
-    values = let_pass(_closed(properties), names_at_the_top())
+        properties[component] = let_pass(closed({}), dict.fromkeys([*sorted(names), *OTHER_NAMES], ""))
+    values = let_pass(closed(properties), names_at_the_top())
     return {"$schema": DRAFT, "title": "Values of the chart dnsapi", **values}
 
 
 def names_below_global() -> dict[str, str]:
     """Return what people may look for below `global`, with the names that it has."""
-    return elsewhere(_closed({**_common(), "settings": OBJECT}), _global())
+    return elsewhere(closed({**_common(), "settings": OBJECT}), _global())
 
 
 def names_at_the_top() -> dict[str, str]:
     """Return what people may look for at the top of the umbrella's values, with the names that it has."""
-    return elsewhere(_closed({**_common(), "settings": OBJECT}), _closed(_umbrella()))
+    return elsewhere(closed({**_common(), "settings": OBJECT}), closed(_umbrella()))
 
 
 def _umbrella() -> dict[str, JsonObject]:
     return {
         "global": _global(),
-        "rbac": _closed(dict.fromkeys(("aggregateToDefaultRoles", "zonesForAdmins", "platformRole"), BOOLEAN)),
-        "uninstall": _closed({"release": BOOLEAN}),
-        "tests": _closed({"enabled": BOOLEAN}),
+        "rbac": closed(dict.fromkeys(("aggregateToDefaultRoles", "zonesForAdmins", "platformRole"), BOOLEAN)),
+        "uninstall": closed({"release": BOOLEAN}),
+        "tests": closed({"enabled": BOOLEAN}),
         **dict.fromkeys(SETTINGS, OBJECT),
     }
 

@@ -8,12 +8,14 @@ import sys
 from pathlib import Path
 
 from libdnsapi import __version__
+from libdnsapi.api._providers import BUILT_IN
 from tools.generated import ROOT, run
 
 CHARTS = ROOT / "charts"
 PAGES = (ROOT / "README.md", *sorted((ROOT / "docs").rglob("*.md")))
 _OF_A_CHART = re.compile(r'^( *(?:version|appVersion): "?)[\w.+-]+', re.MULTILINE)
-_ON_A_PAGE = re.compile(r"(\bdnsapi-(?:(?:core|route53|cloudflare|rfc2136|webhook|cli):)?)\d+\.\d+\.\d+[\w.]*")
+_IMAGES = "|".join(("core", "webhook", "cli", *(row.name for row in BUILT_IN)))
+_ON_A_PAGE = re.compile(rf"(\bdnsapi-(?:(?:{_IMAGES}):)?)\d+\.\d+\.\d+[\w.]*")
 """The tag of an image, or the version in the name of a wheel."""
 
 

@@ -8,8 +8,8 @@ import sys
 from pathlib import Path
 from typing import cast
 
+from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.names import CLOUDFLARE_PROVIDER, RFC2136_PROVIDER, ROUTE53_PROVIDER
 from tools.generated import ROOT, run
 from webhook.configuration import TIMEOUT_SECONDS, configuration, service_client, to_yaml
 
@@ -42,10 +42,10 @@ REPLACEMENTS = {
     f"timeoutSeconds: {TIMEOUT_SECONDS}\n": "timeoutSeconds: {{ .Values.timeoutSeconds }}\n",
 }
 
-_BUILT_IN = f"['{ROUTE53_PROVIDER}', '{CLOUDFLARE_PROVIDER}', '{RFC2136_PROVIDER}']"
-BUILT_IN: JsonObject = {
+_NAMES = [row.group for row in BUILT_IN]
+NOT_BUILT_IN: JsonObject = {
     "name": "not-the-built-in-provider",
-    "expression": f"request.operation != 'CREATE' || !(request.name in {_BUILT_IN})",
+    "expression": f"request.operation != 'CREATE' || !(request.name in {_NAMES})",
 }
 """The chart creates the built-in Providers in the same breath as this configuration, when nobody answers yet."""
 
@@ -57,7 +57,7 @@ def template() -> str:
         cast("JsonObject", hook["clientConfig"])["caBundle"] = _BUNDLE
         rules = cast("list[dict[str, list[str]]]", hook["rules"])
         if "providers" in rules[0]["resources"] and "CREATE" in rules[0]["operations"]:
-            cast("list[JsonObject]", hook["matchConditions"]).append(BUILT_IN)
+            cast("list[JsonObject]", hook["matchConditions"]).append(NOT_BUILT_IN)
     text = to_yaml(document)
     for found, replacement in REPLACEMENTS.items():
         if found not in text:

@@ -2,6 +2,8 @@
 
 from dataclasses import dataclass, field
 
+from libdnsapi.api._providers import BUILT_IN
+
 Series = dict[str, str]
 """Values by series, in promtool's notation: `0+1x60` grows by one a minute, `_x30 1x30` is born after half an hour."""
 HERE = 'namespace="dns-system"'
@@ -63,9 +65,7 @@ def others_of(component: str) -> Series:
 
 ABSENT = {
     "core": ("core", "Zones and RecordSets are not processed"),
-    "route53": ("route53", "no change reaches Route 53"),
-    "cloudflare": ("cloudflare", "no change reaches Cloudflare"),
-    "rfc2136": ("rfc2136", "no change reaches DNS servers"),
+    **{row.name: (row.name, f"no change reaches {row.title}") for row in BUILT_IN},
     "webhook": ("the webhook", "nobody can create or change Zones and RecordSets"),
     "sources": ("the sources", "records do not follow routes, Services and Ingresses"),
 }
@@ -284,6 +284,13 @@ CASES: dict[str, Case] = {
         _IDENTITY,
         "Cloudflare denies calls of team/main.",
         _cloudflare("AccessDenied", "0 1 2 3x90") | _cloudflare("Success", "0+60x90"),
+    ),
+    "DnsapiCloudflareUnavailable": Case(
+        _cloudflare("UnknownOutcome", "0+6x90") | _cloudflare("Success", "0+6x90"),
+        40,
+        _IDENTITY,
+        "50% of the calls of team/main get no answer.",
+        _cloudflare("Unavailable", "0+1x90") | _cloudflare("Success", "0+9x90"),
     ),
     "DnsapiCloudflareTokenExpires": Case(
         {f'cloudflare_token_expiry_timestamp_seconds{{{HERE},identity="team/main"}}': "600000x90"},

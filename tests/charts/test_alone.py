@@ -11,7 +11,7 @@ import yaml
 
 from e2e.kube import Document
 from tests.charts.conftest import CHART, Render, RenderError
-from tests.charts.values import COMPONENTS, VALUES, of_kind, pods
+from tests.charts.values import COMPONENTS, PROVIDERS, VALUES, of_kind, pods
 
 FOREIGN = {"apiVersion": "v2", "name": "platform", "type": "application", "version": "1.0.0"}
 
@@ -100,5 +100,5 @@ def test_it_says_the_next_step(helm: Path, alone: Path) -> None:
     notes = json.loads(answer.stdout)["info"]["notes"]
 
     assert "chart dnsapi-crds" in notes
-    own = {one: f"{{dns:own-{one}}}" for one in ("core", "cloudflare", "rfc2136", "route53")}
+    own = {one: f"{{dns:own-{one}}}" for one in ("core", *PROVIDERS)}
     assert (own | {"webhook": "serviceaccount:dns:own-core"}).get(alone.name, "DNSProvider") in notes

@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from libdnsapi.api._providers import BUILT_IN
 from tests.charts.conftest import Render
 from tests.charts.values import OPTIONAL, VALUES, arguments, deployed
 from tools.values_durations import SERVICES, snake
@@ -13,9 +14,7 @@ from webhook.server import SHUTDOWN_SECONDS
 
 MODULES = {
     "core": "core_controller",
-    "cloudflare": "cloudflare_controller",
-    "rfc2136": "rfc2136_controller",
-    "route53": "route53_controller",
+    **{row.name: row.package for row in BUILT_IN},
     "webhook": "webhook",
     "sources": "core_controller",
 }

@@ -2,11 +2,11 @@
 
 from e2e.pages import commands, words
 from tests.charts.conftest import CHART, Render
-from tests.charts.values import COMPONENTS, of_kind, pods
+from tests.charts.values import COMPONENTS, OPTIONAL, of_kind, pods
 
 PAGE = CHART.parents[1] / "docs" / "how-to" / "images.md"
 REGISTRY = "registry.example/dns"
-WITH_COMMANDS = [one for one in COMPONENTS if one not in {"cloudflare", "rfc2136"}]
+WITH_COMMANDS = [one for one in COMPONENTS if one not in OPTIONAL - {"sources"}]
 """The page has commands for an installation with Route 53, and names the other image."""
 
 

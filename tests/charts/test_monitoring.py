@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 import yaml
 
+from libdnsapi.api._providers import BUILT_IN, ProviderRow
 from tests.charts.conftest import ALERTS_ON, CHART, Render
 from tests.charts.values import COMPONENTS, VALUES, named, of_kind
 from tools.metrics import names
@@ -32,13 +33,14 @@ def asked(expression: str) -> set[str]:
     return set(_METRIC.findall(without_labels)) - WORDS | of_all_providers
 
 
-def queries() -> Iterator[str]:
+def queries(provider: str) -> Iterator[str]:
+    """Yield the queries of the dashboard when a provider is chosen."""
     for panel in DASHBOARD["panels"]:
         for target in panel.get("targets", []):
-            yield target["expr"]
+            yield target["expr"].replace("${provider}", provider)
     for variable in DASHBOARD["templating"]["list"]:
         if variable["type"] == "query":
-            yield variable["query"].rpartition(",")[0]
+            yield variable["query"].rpartition(",")[0].replace("${provider}", provider)
 
 
 @pytest.mark.parametrize("alert", ALERTS, ids=lambda alert: alert["alert"])
@@ -65,9 +67,18 @@ def test_every_section_and_every_linked_file_is_of_an_alert() -> None:
 
 
 def test_the_dashboard_asks_for_metrics_that_are_served() -> None:
-    for query in queries():
+    for query in queries("route53"):
         assert asked(query), query
         assert asked(query) <= names(), query
+
+
+@pytest.mark.parametrize("row", BUILT_IN, ids=lambda row: row.name)
+def test_the_dashboard_shows_calls_and_zones_of_the_chosen_provider(row: ProviderRow) -> None:
+    """Only the panels of budgets may stay empty, because not every provider limits its requests."""
+    for query in queries(row.name):
+        if "budget" not in query:
+            assert asked(query), query
+            assert asked(query) <= names(), query
 
 
 def test_panels_of_the_dashboard_do_not_cover_each_other() -> None:

@@ -3,6 +3,7 @@
 import pytest
 
 from e2e.kube import Document
+from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS, ProviderRow
 from tests.charts.conftest import Render, RenderError
 from tests.charts.values import VALUES, named, of_kind
 from tools.kinds import KINDS
@@ -10,8 +11,7 @@ from tools.kinds import KINDS
 Right = tuple[str, str, str]
 READ = "get list watch"
 DNS, ROUTE53, LEASES = "dns.appthrust.io", "route53.dns.appthrust.io", "coordination.k8s.io"
-CLOUDFLARE = "cloudflare.dns.appthrust.io"
-RFC2136 = "rfc2136.dns.appthrust.io"
+OTHER_PIPELINES = [row for row in PIPELINE_PROVIDERS.values() if row.group != ROUTE53]
 EXTERNALDNS, GATEWAY = "externaldns.k8s.io", "gateway.networking.k8s.io"
 EVENTS = ("events.k8s.io", "events", "create patch")
 FOLLOW = "list watch"
@@ -76,8 +76,7 @@ SOURCES: set[Right] = {
     (DNS, "zones", FOLLOW),
     (DNS, "zoneclasses", "get"),
     (ROUTE53, "route53identities", READ),
-    (CLOUDFLARE, "cloudflareidentities", FOLLOW),
-    (RFC2136, "rfc2136identities", FOLLOW),
+    *((row.group, row.identity_plural, FOLLOW) for row in OTHER_PIPELINES),
     ("", "namespaces", FOLLOW),
     ("apiextensions.k8s.io", "customresourcedefinitions", FOLLOW),
     (DNS, "recordsets", "create delete get list patch watch"),
@@ -130,22 +129,15 @@ def test_secrets_are_readable_only_in_the_named_namespaces(render: Render) -> No
     assert found["route53"] == EXPECTED["route53"]
 
 
-def test_cloudflares_controller_has_the_rights_of_route_53s_on_its_own_kind(render: Render) -> None:
-    found = rights(render({"cloudflare": {"enabled": True, "settings": {"secretNamespaces": ["team-a"]}}}))
+@pytest.mark.parametrize("row", BUILT_IN, ids=lambda row: row.name)
+def test_a_providers_controller_has_the_rights_of_route_53s_on_its_own_kind(render: Render, row: ProviderRow) -> None:
+    found = rights(render({row.name: {"enabled": True, "settings": {"secretNamespaces": ["team-a"]}}}))
 
-    own = {(CLOUDFLARE, "cloudflareidentities", READ_PATCH), (CLOUDFLARE, "cloudflareidentities/status", "update")}
-    assert found["cloudflare"] == own | {right for right in EXPECTED["route53"] if right[0] != ROUTE53}
-    assert found["cloudflare in dns-system"] == leases("cloudflare")
-    assert found["cloudflare in team-a"] == {("", "secrets", FOLLOW)}
-
-
-def test_the_controller_of_dns_servers_has_the_rights_of_route_53s_on_its_own_kind(render: Render) -> None:
-    found = rights(render({"rfc2136": {"enabled": True, "settings": {"secretNamespaces": ["team-a"]}}}))
-
-    own = {(RFC2136, "rfc2136identities", READ_PATCH), (RFC2136, "rfc2136identities/status", "update")}
-    assert found["rfc2136"] == own | {right for right in EXPECTED["route53"] if right[0] != ROUTE53}
-    assert found["rfc2136 in dns-system"] == leases("rfc2136")
-    assert found["rfc2136 in team-a"] == {("", "secrets", FOLLOW)}
+    own = {(row.group, row.identity_plural, READ_PATCH), (row.group, f"{row.identity_plural}/status", "update")}
+    own |= {(one.group, name, " ".join(sorted(one.verbs))) for one in row.extra_rights for name in one.resources}
+    assert found[row.name] == own | {right for right in EXPECTED["route53"] if right[0] != ROUTE53}
+    assert found[f"{row.name} in dns-system"] == leases(row.name)
+    assert found[f"{row.name} in team-a"] == {("", "secrets", FOLLOW)}
 
 
 def test_without_a_certificate_of_its_own_the_webhook_writes_nothing(render: Render) -> None:
@@ -178,8 +170,7 @@ def test_managed_pipelines_take_rights_of_their_own(render: Render) -> None:
         (DNS, "zones", "get"),
         (DNS, "zones", "create patch"),
         (ROUTE53, "route53identities", "create patch"),
-        (CLOUDFLARE, "cloudflareidentities", "create get patch"),
-        (RFC2136, "rfc2136identities", "create get patch"),
+        *((row.group, row.identity_plural, "create get patch") for row in OTHER_PIPELINES),
     }
 
 
@@ -238,9 +229,7 @@ def test_the_platform_role_is_nobodys_and_writes_no_ledger(render: Render) -> No
         "zones",
         "recordsets",
         "zoneclasses",
-        "route53identities",
-        "cloudflareidentities",
-        "rfc2136identities",
+        *(row.identity_plural for row in BUILT_IN),
         "dnsproviders",
         "clusterdnsproviders",
     }

@@ -5,7 +5,7 @@ import pytest
 import yaml
 
 from tests.charts.conftest import CHART, Render, RenderError
-from tests.charts.values import VALUES, arguments, deployed, named, of_kind, pods
+from tests.charts.values import COMPONENTS, VALUES, arguments, deployed, named, of_kind, pods
 
 
 @pytest.mark.parametrize("values", VALUES.values(), ids=VALUES.keys())
@@ -121,21 +121,16 @@ def test_common_labels_are_on_every_object_and_pod_and_its_own_win(render: Rende
 
     assert {one["cost-centre"] for one in labels} == {"dns"}
     teams = [one["metadata"]["labels"]["team"] for one in templates]
-    assert teams == [*["platform"] * 3, "dns", *["platform"] * 3]
+    assert teams == [*("dns" if one == "route53" else "platform" for one in sorted(COMPONENTS)), "platform"]
 
 
 def test_images_come_from_the_registry_by_tag_or_digest(render: Render) -> None:
     documents = of_kind(render(VALUES["everything set"]), "Deployment")
     images = [pod["containers"][0]["image"] for pod in pods(documents)]
 
-    assert images == [
-        "registry.example/dns/dnsapi-cloudflare:1.2.3",
-        "registry.example/dns/dnsapi-core:1.2.3",
-        "registry.example/dns/dnsapi-rfc2136:1.2.3",
-        "registry.example/dns/dnsapi-route53@sha256:" + "a" * 64,
-        "registry.example/dns/dnsapi-core:1.2.3",
-        "registry.example/dns/dnsapi-webhook:1.2.3",
-    ]
+    expected = {one: f"registry.example/dns/dnsapi-{one}:1.2.3" for one in COMPONENTS}
+    expected |= {"route53": "registry.example/dns/dnsapi-route53@sha256:" + "a" * 64, "sources": expected["core"]}
+    assert images == [expected[one] for one in sorted(COMPONENTS)]
 
 
 def test_a_registry_may_end_with_a_slash(render: Render) -> None:

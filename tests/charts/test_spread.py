@@ -1,5 +1,5 @@
 from tests.charts.conftest import Render
-from tests.charts.values import VALUES, deployed, of_kind
+from tests.charts.values import PROVIDERS, VALUES, deployed, of_kind
 
 
 def test_replicas_are_spread_over_nodes_and_zones(render: Render) -> None:
@@ -52,5 +52,5 @@ def test_a_budget_can_be_switched_off(render: Render) -> None:
     budgets = of_kind(render(VALUES["everything set"]), "PodDisruptionBudget")
 
     assert {one["metadata"]["name"] for one in budgets} == {
-        f"dnsapi-{one}" for one in ("cloudflare", "rfc2136", "route53", "sources", "webhook")
+        f"dnsapi-{one}" for one in (*PROVIDERS, "sources", "webhook")
     }

@@ -1,5 +1,6 @@
 import pytest
 
+from libdnsapi.api._providers import BUILT_IN
 from tests.charts.conftest import Render, RenderError
 from tests.charts.values import VALUES, arguments, named, of_kind
 
@@ -11,9 +12,8 @@ def test_controllers_are_skipped_by_the_names_of_their_accounts(render: Render) 
     documents = render(VALUES["everything set"])
     expected = (
         "!(request.userInfo.username in ['system:serviceaccount:dns-system:own-core',"
-        " 'system:serviceaccount:dns-system:dnsapi-route53',"
-        " 'system:serviceaccount:dns-system:dnsapi-cloudflare', 'system:serviceaccount:dns-system:dnsapi-rfc2136',"
-        " 'system:serviceaccount:other:provider'])"
+        + "".join(f" 'system:serviceaccount:dns-system:{row.process}'," for row in BUILT_IN)
+        + " 'system:serviceaccount:other:provider'])"
     )
 
     for hook in named(documents, KIND, NAME)["webhooks"]:
@@ -75,8 +75,7 @@ def test_the_chart_can_create_its_provider_before_anybody_answers(render: Render
     }
 
     assert conditions["not-the-built-in-provider"] == (
-        "request.operation != 'CREATE'"
-        " || !(request.name in ['route53.dns.appthrust.io', 'cloudflare.dns.appthrust.io', 'rfc2136.dns.appthrust.io'])"
+        f"request.operation != 'CREATE' || !(request.name in {[row.group for row in BUILT_IN]})"
     )
 
 

@@ -3,9 +3,12 @@
 from typing import Any
 
 from e2e.kube import Document
+from libdnsapi.api._providers import BUILT_IN
+from tools.providers.package import PACKAGES
 
-COMPONENTS = ("core", "route53", "cloudflare", "rfc2136", "webhook", "sources")
-OPTIONAL = frozenset({"cloudflare", "rfc2136", "sources"})
+PROVIDERS = tuple(row.name for row in BUILT_IN)
+COMPONENTS = ("core", *PROVIDERS, "webhook", "sources")
+OPTIONAL = frozenset({"sources", *(package.row.name for package in PACKAGES if not package.packaging.enabled)})
 """Components that are off by default."""
 VALUES: dict[str, dict[str, Any]] = {
     "defaults": {},
@@ -14,6 +17,7 @@ VALUES: dict[str, dict[str, Any]] = {
         "webhook": {"tls": {"mode": "secret", "secretName": "tls", "caBundle": "Q0E="}},
     },
     "everything set": {
+        **{one: {"enabled": True} for one in PROVIDERS},
         "global": {
             "image": {"registry": "registry.example/dns", "tag": "1.2.3"},
             "imagePullSecrets": [{"name": "registry"}],
@@ -89,8 +93,7 @@ VALUES: dict[str, dict[str, Any]] = {
         },
     },
     "sources": {"sources": {"enabled": True}},
-    "Cloudflare": {"cloudflare": {"enabled": True}},
-    "DNS servers": {"rfc2136": {"enabled": True}},
+    **{row.title: {row.name: {"enabled": True}} for row in BUILT_IN if row.name in OPTIONAL},
     "static keys": {"route53": {"aws": {"region": "eu-central-1", "secretName": "aws-keys"}}},
     "IRSA": {"route53": {"aws": {"roleARN": "arn:aws:iam::123456789012:role/dnsapi"}}},
     "IPv6 only": {"global": {"bindAddress": "[::]"}},

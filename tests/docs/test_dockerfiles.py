@@ -8,12 +8,18 @@ import pytest
 import yaml
 
 from e2e.cluster.images import KUBECTL
+from libdnsapi.api._providers import BUILT_IN
 
 ROOT = Path(__file__).parents[2]
-MODULES = {one: f"{one}_controller" for one in ("cloudflare", "core", "rfc2136", "route53")} | {"webhook": "webhook"}
+OWN_FILE = [row for row in BUILT_IN if (ROOT / f"Dockerfile.{row.name}").is_file()]
+"""The providers that were released with a Dockerfile of their own. Others use providers/Dockerfile."""
+MODULES = {"core": "core_controller", "webhook": "webhook"} | {row.name: row.package for row in OWN_FILE}
 SOURCES = "COPY sources_controller /app/sources_controller\n"
 """Core's image runs the sources, too."""
 STARTS = {one: f'["python", "-m", "{module}"]' for one, module in MODULES.items()} | {"cli": '["kubectl-dns"]'}
+FILES = {ROOT / f"Dockerfile.{one}": start for one, start in STARTS.items()}
+FILES[ROOT / "providers" / "Dockerfile"] = '["python", "-m", "provider"]'
+each_file = pytest.mark.parametrize("file", FILES, ids=lambda file: file.name)
 
 
 def recipe(component: str) -> str:
@@ -23,34 +29,48 @@ def recipe(component: str) -> str:
     return re.sub(rf"\b({MODULES[component]}|{component})\b", "COMPONENT", text)
 
 
-@pytest.mark.parametrize("component", ["cloudflare", "rfc2136", "route53", "webhook"])
+@pytest.mark.parametrize("component", [one for one in MODULES if one != "core"])
 def test_they_differ_in_names_alone(component: str) -> None:
     assert recipe(component).replace("COPY providers/", "COPY ") == recipe("core").replace(SOURCES, "", 1)
 
 
-@pytest.mark.parametrize("component", STARTS)
-def test_an_image_runs_as_a_number_without_a_shell_and_from_the_lock(component: str) -> None:
-    build, _, final = (ROOT / f"Dockerfile.{component}").read_text().rpartition("FROM ")
+@each_file
+def test_an_image_runs_as_a_number_without_a_shell_and_from_the_lock(file: Path) -> None:
+    build, _, final = file.read_text().rpartition("FROM ")
 
     assert "uv sync --frozen --no-dev" in build
     assert "\nUSER 65532:65532\n" in final
-    assert f"\nENTRYPOINT {STARTS[component]}\n" in final
+    assert f"\nENTRYPOINT {FILES[file]}\n" in final
 
 
-@pytest.mark.parametrize("component", STARTS)
-def test_nothing_has_to_be_compiled_at_a_start(component: str) -> None:
-    build, _, final = (ROOT / f"Dockerfile.{component}").read_text().rpartition("FROM ")
+@each_file
+def test_nothing_has_to_be_compiled_at_a_start(file: Path) -> None:
+    build, _, final = file.read_text().rpartition("FROM ")
 
     assert "UV_COMPILE_BYTECODE=1" in build
     assert "compileall -q /app" in build or "uv pip install" in build
     assert 'sysconfig.get_path("stdlib")' in final
 
 
+def test_the_file_for_any_provider_is_the_same_recipe() -> None:
+    lines = (ROOT / "providers" / "Dockerfile").read_text().splitlines()
+    own = re.compile(r"core|sources|^#|uv sync|compileall -q /app|image.description")
+
+    assert [
+        line
+        for line in (ROOT / "Dockerfile.core").read_text().splitlines()
+        if line not in lines and not own.search(line)
+    ] == []
+
+
 def test_every_image_is_released() -> None:
     """A Dockerfile without a row in the workflow would never be built."""
     workflow = yaml.safe_load((ROOT / ".github/workflows/release.yaml").read_text())
 
-    assert set(workflow["jobs"]["images"]["strategy"]["matrix"]["component"]) == set(STARTS)
+    assert set(workflow["jobs"]["images"]["strategy"]["matrix"]["component"]) == {
+        *STARTS,
+        *(row.name for row in BUILT_IN),
+    }
     assert {file.suffix.removeprefix(".") for file in ROOT.glob("Dockerfile.*")} == set(STARTS)
 
 

@@ -8,6 +8,7 @@ import pytest
 import yaml
 
 from dnsapi.command import main
+from libdnsapi.api._providers import BUILT_IN
 
 
 @pytest.mark.parametrize("name", ["zones", "zones.dns.appthrust.io"])
@@ -24,7 +25,7 @@ def test_single_definitions_can_be_chosen(name: str, capfdbinary: pytest.Capture
         ([], "required: COMMAND"),
         (["crd"], "invalid choice: 'crd'"),
         (["crds", "zone"], "there is no zone; there are "),
-        (["providers", "bind"], "there is no bind; there are cloudflare, rfc2136, route53"),
+        (["providers", "bind"], f"there is no bind; there are {', '.join(sorted(row.name for row in BUILT_IN))}"),
     ],
 )
 def test_wrong_usage_is_told(arguments: list[str], told: str, capsys: pytest.CaptureFixture[str]) -> None:

@@ -7,15 +7,11 @@ from pathlib import Path
 import pytest
 
 from libdnsapi import __version__
+from libdnsapi.api._providers import BUILT_IN
 from tests.package.installed import ROOT, Done, Environment, build, install, repository, run
 
-MODULES = {"dnsapi": "dnsapi", "dnsapi-core": "core_controller", "dnsapi-route53": "route53_controller"}
-MODULES |= {
-    "dnsapi-cloudflare": "cloudflare_controller",
-    "dnsapi-rfc2136": "rfc2136_controller",
-    "dnsapi-webhook": "webhook",
-    "kubectl-dns": "dnsapi",
-}
+MODULES = {"dnsapi": "dnsapi", "dnsapi-core": "core_controller", "dnsapi-webhook": "webhook", "kubectl-dns": "dnsapi"}
+MODULES |= {row.process: row.package for row in BUILT_IN}
 CHARTS = ROOT / "charts"
 
 
@@ -44,11 +40,11 @@ def installed(request: pytest.FixtureRequest) -> Environment:
 
 def test_it_prints_the_definitions_and_providers_of_the_charts(installed: Environment) -> None:
     for command, files in {
-        "crds": (CHARTS / "dnsapi-crds/templates").glob("*.yaml"),
-        "providers": (CHARTS / "dnsapi/charts").glob("*/files/provider.yaml"),
+        "crds": sorted((CHARTS / "dnsapi-crds/templates").glob("*.yaml")),
+        "providers": [ROOT / row.folder / "provider.yaml" for row in sorted(BUILT_IN, key=lambda row: row.name)],
     }.items():
         printed = installed.run("dnsapi", command)
-        expected = b"".join(b"---\n" + file.read_bytes() for file in sorted(files)).decode()
+        expected = b"".join(b"---\n" + file.read_bytes() for file in files).decode()
 
         assert printed == Done(0, expected, "")
 

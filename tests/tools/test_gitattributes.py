@@ -12,8 +12,8 @@ import pytest
 
 from tools.generated import ROOT
 
-NO_WHOLE_FILES = {"__init__", "generated", "versions"}
-"""Modules that mention `--check` and own no file. `versions` only sets a number in hand-written files."""
+NO_WHOLE_FILES = {"__init__", "generated", "provider_lists", "versions"}
+"""Modules that mention `--check` and own no file. `provider_lists` and `versions` write parts of hand-written files."""
 
 
 @pytest.fixture(scope="module")

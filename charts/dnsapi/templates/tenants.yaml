@@ -35,15 +35,11 @@ rules:
 - apiGroups: [dns.appthrust.io]
   resources: [zones, recordsets, zoneclasses]
   verbs: {{ include "dnsapi.writeVerbs" . }}
-- apiGroups: [route53.dns.appthrust.io]
-  resources: [route53identities]
+{{- range include "dnsapi.providers" . | fromYamlArray }}
+- apiGroups: [{{ .group }}]
+  resources: [{{ .identities }}]
   verbs: {{ include "dnsapi.writeVerbs" . }}
-- apiGroups: [cloudflare.dns.appthrust.io]
-  resources: [cloudflareidentities]
-  verbs: {{ include "dnsapi.writeVerbs" . }}
-- apiGroups: [rfc2136.dns.appthrust.io]
-  resources: [rfc2136identities]
-  verbs: {{ include "dnsapi.writeVerbs" . }}
+{{- end }}
 - apiGroups: [externaldns.k8s.io]
   resources: [dnsproviders, clusterdnsproviders]
   verbs: {{ include "dnsapi.writeVerbs" . }}
@@ -51,15 +47,11 @@ rules:
 - apiGroups: [dns.appthrust.io]
   resources: [zones, recordsets, zoneclasses, providers, zoneunits, zoneunitslices]
   verbs: [get, list, watch]
-- apiGroups: [route53.dns.appthrust.io]
-  resources: [route53identities]
+{{- range include "dnsapi.providers" . | fromYamlArray }}
+- apiGroups: [{{ .group }}]
+  resources: [{{ .identities }}]
   verbs: [get, list, watch]
-- apiGroups: [cloudflare.dns.appthrust.io]
-  resources: [cloudflareidentities]
-  verbs: [get, list, watch]
-- apiGroups: [rfc2136.dns.appthrust.io]
-  resources: [rfc2136identities]
-  verbs: [get, list, watch]
+{{- end }}
 - apiGroups: [externaldns.k8s.io]
   resources: [dnsproviders, clusterdnsproviders]
   verbs: [get, list, watch]

@@ -23,15 +23,11 @@ rules:
   - apiGroups: [dns.appthrust.io]
     resources: [recordsets, zones, zoneunitslices, zoneunits, zoneclasses]
     verbs: [list, patch]
-  - apiGroups: [route53.dns.appthrust.io]
-    resources: [route53identities]
+{{- range include "dnsapi.providers" $ | fromYamlArray }}
+  - apiGroups: [{{ .group }}]
+    resources: [{{ .identities }}]
     verbs: [list, patch]
-  - apiGroups: [cloudflare.dns.appthrust.io]
-    resources: [cloudflareidentities]
-    verbs: [list, patch]
-  - apiGroups: [rfc2136.dns.appthrust.io]
-    resources: [rfc2136identities]
-    verbs: [list, patch]
+{{- end }}
 {{- else if eq $kind "ClusterRoleBinding" }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io

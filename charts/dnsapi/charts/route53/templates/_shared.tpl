@@ -230,6 +230,28 @@ least:
 most: 31622400.0
 {{- end }}
 
+{{/* The built-in providers, with the API group and resource of their identities. */}}
+{{- define "dnsapi.providers" -}}
+- group: route53.dns.appthrust.io
+  identities: route53identities
+  name: route53
+  pipelineType: aws
+- group: cloudflare.dns.appthrust.io
+  identities: cloudflareidentities
+  name: cloudflare
+  pipelineType: cloudflare
+- group: rfc2136.dns.appthrust.io
+  identities: rfc2136identities
+  name: rfc2136
+  pipelineType: rfc2136
+{{- end }}
+
+{{- define "dnsapi.providerNames" -}}
+- route53
+- cloudflare
+- rfc2136
+{{- end }}
+
 {{/*
 A component that is installed alone, or below another umbrella, gets the defaults of `global` here; ours gives them all.
 Each template of a component starts with this; nothing is printed.

@@ -13,6 +13,8 @@ istio-gateway: {networking.istio.io: [gateways], "": [services]}
 istio-virtualservice: {networking.istio.io: [gateways, virtualservices], "": [services]}
 {{- end }}
 {{- define "sources.rules" -}}
+{{- /* Of the identities, only Route 53's are read one by one without managed pipelines. */ -}}
+{{- $alwaysRead := list "route53" -}}
 # Where records may go: pipelines, Zones and what they admit.
 - apiGroups: [externaldns.k8s.io]
   resources: [dnsproviders, clusterdnsproviders]
@@ -26,15 +28,13 @@ istio-virtualservice: {networking.istio.io: [gateways, virtualservices], "": [se
 - apiGroups: [dns.appthrust.io]
   resources: [zoneclasses]
   verbs: [get]
-- apiGroups: [route53.dns.appthrust.io]
-  resources: [route53identities]
-  verbs: [get, list, watch]
-- apiGroups: [cloudflare.dns.appthrust.io]
-  resources: [cloudflareidentities]
-  verbs: [list, watch]
-- apiGroups: [rfc2136.dns.appthrust.io]
-  resources: [rfc2136identities]
-  verbs: [list, watch]
+{{- range include "dnsapi.providers" . | fromYamlArray }}
+{{- if .pipelineType }}
+- apiGroups: [{{ .group }}]
+  resources: [{{ .identities }}]
+  verbs: [{{ if has .name $alwaysRead }}get, {{ end }}list, watch]
+{{- end }}
+{{- end }}
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [list, watch]
@@ -75,15 +75,13 @@ istio-virtualservice: {networking.istio.io: [gateways, virtualservices], "": [se
 - apiGroups: [dns.appthrust.io]
   resources: [zoneclasses, zones]
   verbs: [create, patch]
-- apiGroups: [route53.dns.appthrust.io]
-  resources: [route53identities]
-  verbs: [create, patch]
-- apiGroups: [cloudflare.dns.appthrust.io]
-  resources: [cloudflareidentities]
-  verbs: [get, create, patch]
-- apiGroups: [rfc2136.dns.appthrust.io]
-  resources: [rfc2136identities]
-  verbs: [get, create, patch]
+{{- range include "dnsapi.providers" . | fromYamlArray }}
+{{- if .pipelineType }}
+- apiGroups: [{{ .group }}]
+  resources: [{{ .identities }}]
+  verbs: [{{ if not (has .name $alwaysRead) }}get, {{ end }}create, patch]
+{{- end }}
+{{- end }}
 {{- end }}
 {{ include "dnsapi.eventRules" . }}
 {{- end }}

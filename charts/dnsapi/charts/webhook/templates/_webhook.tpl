@@ -6,7 +6,7 @@
 {{- define "webhook.accounts" -}}
 {{- $accounts := list }}
 {{- $root := . }}
-{{- range $component := list "core" "route53" "cloudflare" "rfc2136" }}
+{{- range $component := prepend (include "dnsapi.providerNames" . | fromYamlArray) "core" }}
 {{- $name := include "dnsapi.accountOf" (dict "root" $root "component" $component) }}
 {{- $accounts = append $accounts (printf "system:serviceaccount:%s:%s" $root.Release.Namespace $name) }}
 {{- end }}

@@ -1,0 +1,50 @@
+# What the chart, the CRD and the alerts need beyond the code. tools/providers/packaging.py explains the fields.
+service: Amazon Route 53
+enabled: true
+metrics: route53_controller.aws.metrics:AwsMetrics
+shortName: r53id
+columns: {Account: .spec.accountID, Region: .spec.region}
+nextStep: a Route53Identity, a ZoneClass and a Zone (examples/quickstart)
+warning: '{{ include "dnsapi.keysAndRole" . | trim }}'
+hints:
+  serviceAccount.annotations: For IRSA, set aws.roleARN instead.
+  resources: "Measured memory: 85 MiB, plus 2.5 KB for each RecordSet in the cluster."
+  settings.requestsPerSecond: AWS allows 10 for all tools together.
+  settings.requestBurst: AWS allows 50 for all tools together.
+  settings.changesPerSecond: AWS allows 100 for all tools together.
+  settings.changeBurst: AWS allows 1500 for all tools together.
+  settings.runtimeIdentityNamespaces: "Empty: all. Set this if teams may create ZoneClasses or Route53Identities."
+  settings.allowedRoleArns: "They may be patterns. Empty: all."
+values:
+  aws:
+    description: >-
+      The controller's own AWS credentials. Identities with `credentials.runtime` use them. Leave this empty for EKS Pod
+      Identity, and if all identities have their own Secret.
+    texts:
+      region: {pattern: "^[a-z0-9-]*$", description: "AWS region of the STS endpoint. Empty: the region of each identity."}
+      roleARN:
+        pattern: ^(arn:aws[a-z-]*:iam::[0-9]{12}:role/.+)?$
+        description: "IRSA: the role of the service account (annotation eks.amazonaws.com/role-arn)."
+      secretName:
+        pattern: ^[a-z0-9.-]*$
+        description: >-
+          Static keys: a Secret in the release's namespace with aws_access_key_id and aws_secret_access_key. Pods read
+          it only when they start.
+alerts:
+  Throttled: {outcomes: Throttled|PriorRequestNotComplete}
+  Denied:
+    outcomes: AccessDenied|CredentialsUnavailable
+    summary: "AWS refuses calls of {{ $labels.identity }} ({{ $labels.outcome }}): its zones do not change."
+  LimitReached:
+    expr: sum by (namespace, identity) (increase(route53_api_calls_total{outcome="LimitExceeded"}[1h])) > 0
+    summary: An AWS quota of {{ $labels.identity }} is used up.
+  BudgetShort:
+    expr: |
+      histogram_quantile(0.95,
+        sum by (namespace, budget, le) (rate(route53_budget_wait_seconds_bucket{priority="user"}[10m]))) > 10
+    for: 15m
+    summary: Changes wait {{ $value | humanizeDuration }} because of the request rate of {{ $labels.budget }}.
+  DnsapiChangePendingLong:
+    expr: max by (namespace, zone) (route53_zone_pending_change_age_seconds) > 900
+    for: 5m
+    summary: Route 53 has not published a change in {{ $labels.zone }} for {{ $value | humanizeDuration }}.

@@ -1,0 +1,85 @@
+"""The alerts of a provider: those that every provider has, and its own."""
+
+from libdnsapi.api.meta import JsonObject
+from tools.providers.package import ProviderPackage
+from tools.providers.packaging import Alert
+
+_IDENTITY = "{{ $labels.identity }}"
+_OUTCOMES = {"Throttled": "Throttled", "Denied": "AccessDenied", "Unavailable": "Unavailable|UnknownOutcome"}
+
+
+def alert_group(package: ProviderPackage) -> JsonObject:
+    """Return the group of rules. It has the placeholders NAMESPACE and RUNBOOKS/. Raises ValueError."""
+    common, own = _common(package), package.packaging.alerts
+    rules = []
+    for name in common | own:
+        changes = own.get(name, Alert())
+        if changes is not None:
+            alert = common.get(name, Alert()).model_copy(update=changes.model_dump(exclude_unset=True))
+            rules.append(_rule(name if name.startswith("Dnsapi") else package.row.alert_prefix + name, alert))
+    return {"name": f"dnsapi.{package.row.name}", "rules": [*rules]}
+
+
+def _common(package: ProviderPackage) -> dict[str, Alert]:
+    """Return the alerts that every provider has, as far as it serves their metrics."""
+    row = package.row
+    alerts = {
+        "Absent": _alert(
+            f'absent(leader_election_master_status{{namespace="NAMESPACE",name="{row.process}"}})',
+            "5m",
+            f"No pod of {row.name} in {{{{ $labels.namespace }}}} reports metrics: no change reaches {row.title}.",
+            "critical",
+        )
+    }
+    if package.calls_metric:
+        alerts |= _about_calls(package)
+    expiry = f"{row.name}_token_expiry_timestamp_seconds"
+    if expiry in package.metric_names:
+        alerts["TokenExpires"] = _alert(
+            f"min by (namespace, identity) ({expiry}) - time() < 604800",
+            "1h",
+            f"The API token of {_IDENTITY} expires within a week.",
+        )
+    return alerts
+
+
+def _about_calls(package: ProviderPackage) -> dict[str, Alert]:
+    title, all_calls = package.row.title, f"sum by (namespace, identity) (rate({package.calls_metric}[10m]))"
+    return {
+        "Throttled": _alert(
+            f"{_rate(package, 'Throttled')} > 0.1",
+            "20m",
+            f"{title} limits the requests of {_IDENTITY}: changes are late.",
+        ),
+        "Denied": _alert(f"{_rate(package, 'Denied')} > 0", "15m", f"{title} denies calls of {_IDENTITY}.", "critical"),
+        "Unavailable": _alert(
+            f"{_rate(package, 'Unavailable')} / {all_calls} > 0.25",
+            "15m",
+            f"{{{{ $value | humanizePercentage }}}} of the calls of {_IDENTITY} get no answer.",
+        ),
+    }
+
+
+def _rate(package: ProviderPackage, name: str) -> str:
+    """Return the rate of the calls that count for an alert. It keeps the outcome if the summary shows it."""
+    own = package.packaging.alerts.get(name) or Alert()
+    outcomes = own.outcomes or _OUTCOMES[name]
+    labels = "namespace, identity, outcome" if "$labels.outcome" in own.summary else "namespace, identity"
+    match = "=~" if "|" in outcomes else "="
+    return f'sum by ({labels}) (rate({package.calls_metric}{{outcome{match}"{outcomes}"}}[10m]))'
+
+
+def _alert(expr: str, wait: str, summary: str, severity: str = "warning") -> Alert:
+    return Alert.model_validate({"expr": expr, "for": wait, "summary": summary, "severity": severity})
+
+
+def _rule(name: str, alert: Alert) -> JsonObject:
+    if not (alert.expr and alert.summary):
+        raise ValueError(f"the alert {name} needs expr and summary in packaging.yaml")
+    return {
+        "alert": name,
+        "expr": alert.expr,
+        **({"for": alert.wait} if alert.wait else {}),
+        "labels": {"severity": alert.severity},
+        "annotations": {"summary": alert.summary, "runbook_url": f"RUNBOOKS/{name}.md"},
+    }

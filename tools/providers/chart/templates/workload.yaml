@@ -1,0 +1,2 @@
+{{- include "dnsapi.globals" . }}
+{{ include "dnsapi.workload" (dict "root" . "args" (include "dnsapi.leaseArgs" .)) }}

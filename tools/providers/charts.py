@@ -1,0 +1,66 @@
+"""The chart of a provider: the files in `chart/`, with each `@name@` filled in."""
+
+import json
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+from libdnsapi import __version__
+from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.dns.identity import Identity
+from tools.providers.package import ProviderPackage
+from tools.providers.values import comment, group_lines, setting_lines, setting_schemas
+
+TEMPLATE = Path(__file__).parent / "chart"
+_NO_SECRETS = (
+    "{{ if not .Values.settings.secretNamespaces }}the controller reads Secrets in no namespace. "
+    "Set settings.secretNamespaces to those of your identities{{ end }}"
+)
+_COMMENTS = {
+    "serviceAccount.annotations": ("Annotations of the service account.", 2),
+    "resources": ("CPU and memory. The need grows with the number of RecordSets.", 0),
+}
+"""The common values that take a hint: their description and indentation."""
+
+
+def chart_files(package: ProviderPackage, origin: str) -> dict[str, str]:
+    """Return the files by their path in the chart. `origin` is the sentence that says where they come from."""
+    fillings = _fillings(package)
+    found = {}
+    for file in sorted(path for path in TEMPLATE.rglob("*") if path.is_file()):
+        header = f"{{{{- /* {origin} */ -}}}}\n" if file.parent.name == "templates" else f"# {origin}\n"
+        text = re.sub(r"@([\w.]+)@", lambda name: fillings[name[1]], file.read_text())
+        found[file.relative_to(TEMPLATE).as_posix()] = header + text
+    return found
+
+
+def _fillings(package: ProviderPackage) -> dict[str, str]:
+    row, packaging, identities = package.row, package.packaging, package.controller.identities
+    known = {"enabled", *_COMMENTS, *(f"settings.{name}" for name in setting_schemas(package))}
+    if unknown := sorted(packaging.hints.keys() - known):
+        raise ValueError(f"packaging.yaml of {row.name} has a hint for {unknown[0]}, which takes none")
+    reads_secrets = identities.model.secret_name is not Identity.secret_name
+    comments = {
+        path: comment(text, packaging.hints.get(path, ""), indent=indent) for path, (text, indent) in _COMMENTS.items()
+    }
+    return comments | {
+        "name": row.name,
+        "partOf": " Part of the chart dnsapi, and installable alone." if row in BUILT_IN else "",
+        "version": __version__,
+        "service": packaging.service or row.title,
+        "controller": package.controller_title,
+        "controllerName": package.settings.model_fields["controller_name"].default,
+        "group": identities.resource.group,
+        "identities": identities.resource.plural,
+        "extraRights": "".join(_extra_rights(package)),
+        "nextStep": packaging.next_step or f"an identity ({row.identity_kind}), a ZoneClass and a Zone",
+        "warning": packaging.warning or (_NO_SECRETS if reads_secrets else ""),
+        "groups": "".join(f"{line}\n" for line in group_lines(package)),
+        "settings": "\n".join(setting_lines(package)),
+    }
+
+
+def _extra_rights(package: ProviderPackage) -> Iterator[str]:
+    for right in (*package.row.extra_rights, *package.packaging.rights):
+        yield f"- apiGroups: {json.dumps([right.group])}\n"
+        yield f"  resources: {json.dumps(right.resources)}\n  verbs: {json.dumps(right.verbs)}\n"
