@@ -8,9 +8,7 @@ from datetime import timedelta
 # What counts as many
 
 SMALL = 20
-"""Up to this number, the waiting record sets of a namespace count as a small change."""
-BULK = 100
-"""A namespace with more pending record sets in one zone has a bulk."""
+"""Up to this number, the changing record sets of a namespace are a small change. More in one zone are a bulk."""
 FEW = 50
 """A zone with at most this many waiting changes goes before other zones in the account's budget."""
 

@@ -3,13 +3,12 @@
 from collections import Counter
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from libdnsapi.api.conditions import ConditionType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._pacing_limits import (
     A_CHANGE,
-    BULK,
     COLLECTING,
     COLLECTING_EDITS,
     COLLECTING_END,
@@ -113,8 +112,12 @@ def unreported(snapshot: ZoneSnapshot, observation: Observation) -> Unreported:
     sizes = Counter([key.namespace for key, item in snapshot.restless.items() if item.hash in pending])
     in_bulk, due = [], []
     for item in new:
-        if item.hash in pending and not item.leaving and sizes[item.key.namespace] > BULK:
+        if item.hash in pending and not item.leaving and sizes[item.key.namespace] > SMALL:
             in_bulk.append(item.key)
         else:
             due.append(item.name)
     return Unreported(frozenset(in_bulk), frozenset(due))
+
+
+if TYPE_CHECKING:  # an earlier name, which libdnsapi.moved serves at run time
+    BULK = SMALL

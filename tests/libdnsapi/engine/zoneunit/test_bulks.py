@@ -6,13 +6,13 @@ import pytest
 
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine._pacing_limits import BULK, OVERDUE
+from libdnsapi.engine._pacing_limits import OVERDUE, SMALL
 from libdnsapi.engine.errors import Failure
 from libdnsapi.engine.zoneunit.polling import pause_after
 from tests.libdnsapi.engine.zoneunit.test_sending import SLICE, with_slice
 from tests.libdnsapi.engine.zoneunit.world import SETTINGS, World, a, leaving
 
-ITEMS = [a(f"n{number}") for number in range(BULK + 1)]
+ITEMS = [a(f"n{number}") for number in range(SMALL + 1)]
 SLICE_WRITES = ("replace", "zoneunitslices/status")
 PENDING = "False ProviderChangePending"
 
@@ -39,7 +39,7 @@ async def test_only_the_unit_says_that_a_bulk_is_pending(*, restarts: bool) -> N
 
 
 async def test_fewer_record_sets_are_no_bulk() -> None:
-    world = await pending(*ITEMS[:BULK])
+    world = await pending(*ITEMS[:SMALL])
     assert world.programmed("n0") == PENDING
 
 
@@ -60,7 +60,7 @@ async def test_a_record_set_that_is_deleted_before_its_first_status_leaves_the_p
     await world.set_items(leaving(ITEMS[0]), *ITEMS[1:], resource=ZONE_UNIT_SLICES, key=SLICE)
     world.route53.auto_insync = True
     await world.run()
-    assert len(world.route53.records(world.zone_id)) == BULK
+    assert len(world.route53.records(world.zone_id)) == SMALL
     assert world.item_status("n0").deletion_completed
 
 
@@ -85,5 +85,5 @@ async def test_a_deletion_without_a_status_is_not_complete_while_the_provider_ca
     world.route53.faults.clear()
     world.route53.auto_insync = True
     await world.run()
-    assert len(world.route53.records(world.zone_id)) == BULK
+    assert len(world.route53.records(world.zone_id)) == SMALL
     assert world.item_status("n0").deletion_completed
