@@ -15,6 +15,7 @@ from dns.rdtypes.txtbase import TXTBase
 
 from kubectl_dns.claims import ClaimedRecord, Document
 from kubectl_dns.explain.explanation import ExplanationResult, Step
+from libdnsapi.dns import _quoting
 
 SECONDS = 2.0
 """How long one server has to answer."""
@@ -72,8 +73,8 @@ def step(record: ClaimedRecord, answers: Sequence[DnsAnswer]) -> Step:
     wrong = next((answer for answer in heard if not _right(record, answer)), None)
     if wrong is None:
         return Step("answer", ExplanationResult.OK, f"{len(heard)} of {len(answers)} name servers answer as asked")
-    told = ", ".join(wrong.values) or "nothing"
-    return Step("answer", ExplanationResult.WAIT, f"{wrong.server} answers {told}")
+    values = ", ".join(wrong.values) or "nothing"
+    return Step("answer", ExplanationResult.WAIT, f"{wrong.server} answers {values}")
 
 
 def delegation(domain: str, servers: Sequence[str], resolver: dns.resolver.Resolver | None = None) -> Step:
@@ -81,12 +82,12 @@ def delegation(domain: str, servers: Sequence[str], resolver: dns.resolver.Resol
     wanted = {server.rstrip(".").lower() for server in servers}
     remedy = f"enter these name servers in the parent zone or at the registrar: {', '.join(sorted(wanted))}"
     try:
-        told = (resolver or dns.resolver.get_default_resolver()).resolve(f"{domain}.", "NS", lifetime=SECONDS)
+        answer = (resolver or dns.resolver.get_default_resolver()).resolve(f"{domain}.", "NS", lifetime=SECONDS)
     except (dns.resolver.NXDOMAIN, dns.resolver.NoAnswer):
         return Step("delegation", ExplanationResult.FAIL, f"{domain} is not delegated yet: {remedy}")
     except (OSError, dns.exception.DNSException):
         return Step("delegation", ExplanationResult.UNKNOWN, "no resolver answered")
-    found = {_text(one) for one in told}
+    found = {_text(one) for one in answer}
     if found & wanted:
         return Step("delegation", ExplanationResult.OK, f"{domain} is delegated to the Zone's name servers")
     return Step("delegation", ExplanationResult.FAIL, f"{domain} is delegated to {', '.join(sorted(found))}: {remedy}")
@@ -95,22 +96,22 @@ def delegation(domain: str, servers: Sequence[str], resolver: dns.resolver.Resol
 def caches(record: ClaimedRecord, resolver: dns.resolver.Resolver | None = None) -> Step:
     """Return what this machine's resolver answers, and for how many seconds it may repeat that at most."""
     try:
-        told = _resolved(resolver or dns.resolver.get_default_resolver(), record)
+        cached = _resolved(resolver or dns.resolver.get_default_resolver(), record)
     except (OSError, dns.exception.DNSException):
         return Step("caches", ExplanationResult.UNKNOWN, "no resolver answered: is DNS blocked here?")
-    most = "" if told.ttl is None else f", for up to {told.ttl} s"
-    if _right(record, told):
-        return Step("caches", ExplanationResult.OK, f"{told.server} answers as asked{most}")
+    most = "" if cached.ttl is None else f", for up to {cached.ttl} s"
+    if _right(record, cached):
+        return Step("caches", ExplanationResult.OK, f"{cached.server} answers as asked{most}")
     return Step(
-        "caches", ExplanationResult.INFO, f"{told.server} still answers {', '.join(told.values) or 'nothing'}{most}"
+        "caches", ExplanationResult.INFO, f"{cached.server} still answers {', '.join(cached.values) or 'nothing'}{most}"
     )
 
 
 def _resolved(resolver: dns.resolver.Resolver, record: ClaimedRecord) -> DnsAnswer:
     """Ask a resolver; the TTL of "nothing" is that of the zone's SOA record, None where the answer has none."""
     try:
-        told = resolver.resolve(f"{record.name}.", record.type, raise_on_no_answer=False, lifetime=SECONDS)
-        values, chain = tuple(sorted(map(_text, told.rrset or ()))), told.chaining_result
+        resolved = resolver.resolve(f"{record.name}.", record.type, raise_on_no_answer=False, lifetime=SECONDS)
+        values, chain = tuple(sorted(map(_text, resolved.rrset or ()))), resolved.chaining_result
     except dns.resolver.NXDOMAIN as error:
         (response,) = error.kwargs["responses"].values()
         values, chain = (), response.resolve_chaining()
@@ -150,8 +151,7 @@ def _text(rdata: Rdata) -> str:
 
 def _words(rdata: Rdata) -> Iterator[str]:
     if isinstance(rdata, TXTBase):
-        text = b"".join(rdata.strings).decode("latin-1").replace("\\", "\\\\").replace('"', '\\"')
-        yield f'"{text}"'
+        yield _quoting.display(b"".join(rdata.strings).decode("latin-1"))
         return
     for word in rdata.to_text().split(" "):
         yield word if word.startswith('"') or word == "." else word.rstrip(".").lower()

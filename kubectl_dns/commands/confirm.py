@@ -33,8 +33,8 @@ def command(  # noqa: PLR0913 — one argument an option
     key = key_of(zone, connection)
     with connection.open() as cluster:
         found = cluster.get("zones", key[1], key[0])
-        held = (found.get("status") or {}).get("heldDeletions")
-        if not held:
+        deletions = (found.get("status") or {}).get("heldDeletions")
+        if not deletions:
             if shape == "json":
                 none: claims.Document = {
                     "zone": "/".join(key),
@@ -49,23 +49,25 @@ def command(  # noqa: PLR0913 — one argument an option
         listed, _ = claims.widest(cluster, "recordsets", key[0])
         going = [one for one in listed if one["metadata"].get("deletionTimestamp") and claims.zone_of(one) == key]
         records = claims.records(going, claims.domains([found]))
-        _show(held, records, "/".join(key), shape, everything=everything)
+        _show(deletions, records, "/".join(key), shape, everything=everything)
         if dry_run:
             return ExitCode.DONE
-        if not _agreed(held["token"], token, held["count"], yes=yes):
+        if not _agreed(deletions["token"], token, deletions["count"], yes=yes):
             output.say("Nothing was confirmed.")
             return ExitCode.NO
-        annotate(cluster, "zones", key, {CONFIRM_DELETIONS_ANNOTATION: held["token"]})
-    output.say(f"{output.count(held['count'], 'deletion')} confirmed.")
+        annotate(cluster, "zones", key, {CONFIRM_DELETIONS_ANNOTATION: deletions["token"]})
+    output.say(f"{output.count(deletions['count'], 'deletion')} confirmed.")
     return ExitCode.DONE
 
 
-def _show(held: dict[str, str], records: list[ClaimedRecord], zone: str, shape: str, *, everything: bool) -> None:
+def _show(deletions: dict[str, str], records: list[ClaimedRecord], zone: str, shape: str, *, everything: bool) -> None:
     if shape == "json":
-        fields = {"zone": zone, "token": held["token"], "since": held["since"], "count": held["count"]}
+        fields = {"zone": zone, "token": deletions["token"], "since": deletions["since"], "count": deletions["count"]}
         output.document("HeldDeletions", {**fields, "recordSets": [one.as_json() for one in records]})
         return
-    output.line(f"{output.count(int(held['count']), 'deletion')} held since {held['since']}, token {held['token']}")
+    output.line(
+        f"{output.count(int(deletions['count']), 'deletion')} held since {deletions['since']}, token {deletions['token']}"
+    )
     shown = records if everything else records[:SHOWN]
     for one in shown:
         output.line(f"  {one.name}  {one.type}  {', '.join(one.values)}  {'/'.join(one.owner)}")

@@ -79,13 +79,13 @@ def notices(zone: Document) -> list[str]:
     """Return what waits for a person, from the Zone's public status."""
     status = zone.get("status") or {}
     found = []
-    if held := status.get("heldDeletions"):
-        deletions = output.count(held["count"], "deletion")
+    if hold := status.get("heldDeletions"):
+        deletions = output.count(hold["count"], "deletion")
         found.append(f"{deletions} held: kubectl dns confirm {'/'.join(claims.key_of(zone))}")
     if paused := status.get("paused"):
         found.append(f"paused since {paused['since']}")
-    told = (one["reason"] for one in status.get("warnings") or ())
-    return [*found, *(reason for reason in told if reason not in _TOLD)]
+    reasons = (one["reason"] for one in status.get("warnings") or ())
+    return [*found, *(reason for reason in reasons if reason not in _TOLD)]
 
 
 def _row(zone: Document) -> tuple[str, ...]:

@@ -97,11 +97,11 @@ def steps(claim: Document, record: ClaimedRecord, zone: Document | None) -> Iter
 
 
 def _deletion(zone: Document | None) -> Step:
-    held = ((zone or {}).get("status") or {}).get("heldDeletions")
-    if not held:
+    deletions = ((zone or {}).get("status") or {}).get("heldDeletions")
+    if not deletions:
         return Step("deletion", ExplanationResult.WAIT, "the RecordSet is being deleted")
-    told = f"{held['count']} deletions in this Zone are held until its owner confirms them: kubectl dns confirm"
-    return Step("deletion", ExplanationResult.WAIT, told, Reason.PROVIDER_CHANGE_DEFERRED)
+    message = f"{deletions['count']} deletions in this Zone are held until its owner confirms them: kubectl dns confirm"
+    return Step("deletion", ExplanationResult.WAIT, message, Reason.PROVIDER_CHANGE_DEFERRED)
 
 
 def _zone(record: ClaimedRecord, zone: Document | None) -> Step:

@@ -31,8 +31,8 @@ def _noted(
     answer = dns_queries.ask(named[0], after)
     if not answer.values:
         return change
-    told = (
+    message = (
         f"{named[0]} already answers {', '.join(answer.values)}. Unless this is a wildcard, somebody else's record "
         "exists: take it over with spec.adoption, or delete it at the provider"
     )
-    return replace(change, notes=(*change.notes, told))
+    return replace(change, notes=(*change.notes, message))

@@ -33,25 +33,25 @@ def lasting_advice(mine: Published, seen: Visibility, domain: str, reader: Reade
     elif seen.belongs_to is not None:
         other = seen.belongs_to
         there = f" {other.key}" if reader.may_know_zone(other, mine) else ""
-        told = (
+        message = (
             f"{full} belongs to the Zone{there} of {other.domain}: create it there. Once {other.domain} is delegated, "
         )
-        told += "resolvers do not see it here."
-        yield Advice(WarningReason.BELONGS_TO_OTHER_ZONE, told)
+        message += "resolvers do not see it here."
+        yield Advice(WarningReason.BELONGS_TO_OTHER_ZONE, message)
     if seen.delegates_past is not None:
         other = seen.delegates_past
         there = f"Zone {other.key}" if reader.may_know_zone(other, mine) else "its Zone"
-        told = f"{full} is delegated to servers that do not have {there}. That has: {', '.join(other.name_servers)}."
-        yield Advice(WarningReason.DELEGATION_OUTDATED, told)
+        message = f"{full} is delegated to servers that do not have {there}. That has: {', '.join(other.name_servers)}."
+        yield Advice(WarningReason.DELEGATION_OUTDATED, message)
 
 
 def abandoned_advice(mine: Published, domain: str) -> Advice:
     """Return the warning about a delegation whose Zone no longer exists."""
-    told = (
+    message = (
         f"{fqdn(mine.name, domain)} is still delegated to the name servers of a Zone that is gone: nobody answers, "
         "and whoever gets a zone on these servers can. Delete this RecordSet, or enter the new zone's name servers."
     )
-    return Advice(WarningReason.DELEGATION_OUTDATED, told)
+    return Advice(WarningReason.DELEGATION_OUTDATED, message)
 
 
 def passing_advice(mine: Published, seen: Visibility, domain: str, reader: Reader) -> Iterator[Advice]:
@@ -63,8 +63,10 @@ def passing_advice(mine: Published, seen: Visibility, domain: str, reader: Reade
         names = ", ".join(_named(one, domain, reader) for one in seen.hides)
         more = f" and {seen.hidden - LISTED} more" if seen.hidden > LISTED else ""
         sets = "1 record set" if seen.hidden == 1 else f"{seen.hidden} record sets"
-        told = f"This delegation hides {sets} from resolvers: {names}{more}. Create them at the new name servers first."
-        yield Advice(WarningReason.HIDES_RECORD_SETS, told)
+        message = (
+            f"This delegation hides {sets} from resolvers: {names}{more}. Create them at the new name servers first."
+        )
+        yield Advice(WarningReason.HIDES_RECORD_SETS, message)
     if seen.ends is not None:
         yield Advice(WarningReason.ENDS_WILDCARD, _ended(mine, seen.ends, domain, reader))
 

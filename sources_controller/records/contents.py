@@ -61,10 +61,10 @@ class Merged:
 
     def refuse(self, sources: Iterable[SourceKey], type_: RecordType, reason: str, note: str) -> None:
         """Note that objects ask for a record set that cannot be made; what they have instead of it is to be kept."""
-        told = tuple(sources)
-        self.tell(told, reason, note)
+        refused = tuple(sources)
+        self.tell(refused, reason, note)
         types = TARGET_TYPES if type_ in TARGET_TYPES else (type_,)
-        self.refused |= {(source, one) for source in told for one in types}
+        self.refused |= {(source, one) for source in refused for one in types}
 
 
 def merge(

@@ -117,15 +117,15 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
     kept = snapshot.unseen | {str(source) for source in wanted.held}
     existing = {record_set.key: record_set for record_set in snapshot.existing}
     ages = {**snapshot.ages, **{str(one.source): one.created for one in snapshot.endpoints if one.created is not None}}
-    held = {key: held_by(found, wanted, snapshot.table) for key, found in existing.items()}
-    plan.held = {one for some in held.values() for one in some}
-    stay = {key: {*kept, *(str(source) for source, _ in some - snapshot.lapsed)} for key, some in held.items()}
+    holding = {key: held_by(found, wanted, snapshot.table) for key, found in existing.items()}
+    plan.held = {one for some in holding.values() for one in some}
+    stay = {key: {*kept, *(str(source) for source, _ in some - snapshot.lapsed)} for key, some in holding.items()}
     staying = {key: {*stay[key], *_lasting(found, wanted, pipeline_key(found))} for key, found in existing.items()}
     pinned = [one for key, one in existing.items() if not one.metadata.deleting and _is_pinned(one, staying[key])]
     for one in wanted.record_sets:
         in_the_way = [record_set for record_set in pinned if _excludes(record_set, one)]
         if in_the_way:
-            plan.findings += _waiting(one, in_the_way, set().union(*(staying[held.key] for held in in_the_way)))
+            plan.findings += _waiting(one, in_the_way, set().union(*(staying[old.key] for old in in_the_way)))
         else:
             _plan_wanted(plan, one, existing.get(one.key), stay.get(one.key, kept), wanted, ages)
     _plan_unwanted(plan, snapshot, wanted, stay)
@@ -185,12 +185,12 @@ def _waiting(
     wanted: DesiredRecordSet, in_the_way: Iterable[RecordSet], kept: Collection[str]
 ) -> list[tuple[SourceKey, SourceFinding]]:
     """Tell objects that wait for a held one what they wait for; all of them are of one namespace."""
-    held = sorted({one for record_set in in_the_way for one in contributors_of(record_set) if one in kept})
+    keepers = sorted({one for record_set in in_the_way for one in contributors_of(record_set) if one in kept})
     note = (
-        f"{wanted.spec['type']} {wanted.spec['name']} waits for {', '.join(held[:HELD_SHOWN])}, whose record of this"
+        f"{wanted.spec['type']} {wanted.spec['name']} waits for {', '.join(keepers[:HELD_SHOWN])}, whose record of this"
         " name must stay for now; see the events there"
     )
-    waits = (source for source in wanted.contributors if str(source) not in held)
+    waits = (source for source in wanted.contributors if str(source) not in keepers)
     return [(source, SourceFinding("WaitsForHeldObject", note, patient=True)) for source in waits]
 
 

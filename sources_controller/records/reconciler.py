@@ -66,11 +66,11 @@ class HostReconciler:
         snapshot = self._gather(key)
         plan = plan_host(snapshot)
         ends = self._grace.ends(key, plan.held)
-        lapsed = frozenset(held for held, end in ends.items() if end.is_over)
+        lapsed = frozenset(holding for holding, end in ends.items() if end.is_over)
         if lapsed:
             plan = plan_host(replace(snapshot, lapsed=lapsed))
-        waits = {held: end for held, end in ends.items() if not end.is_over}
-        plan.findings += [self._kept(key, held, end) for held, end in waits.items()]
+        waits = {holding: end for holding, end in ends.items() if not end.is_over}
+        plan.findings += [self._kept(key, holding, end) for holding, end in waits.items()]
         refused = await self._publication.carry_out(plan)
         self._tell(key, plan, refused)
         if refused:
@@ -79,9 +79,9 @@ class HostReconciler:
             self._wait(key)
         return Result(requeue_after=min((end.left for end in waits.values()), default=None))
 
-    def _kept(self, key: HostKey, held: Held, end: End) -> tuple[SourceKey, SourceFinding]:
+    def _kept(self, key: HostKey, holding: Held, end: End) -> tuple[SourceKey, SourceFinding]:
         """Tell an object that its record stays for a while, why, and until when."""
-        source, cause = held
+        source, cause = holding
         note = f"{key.hostname}: {cause.ended or cause.note}; its record is kept {self._grace.until(end)}"
         return source, SourceFinding(cause.reason, note)
 

@@ -88,8 +88,8 @@ class Succession:
 def progress(record_set: RecordSet) -> tuple[object, ...]:
     """Return all that `Succession` reads of what core writes; when it changes, the name must be planned again."""
     cause = _obstacle(record_set)
-    said = cause and (cause.reason, cause.message)
-    return has_record(record_set), _is_admitted(record_set), is_live(record_set), said
+    reason = cause and (cause.reason, cause.message)
+    return has_record(record_set), _is_admitted(record_set), is_live(record_set), reason
 
 
 def _is_admitted(record_set: RecordSet | None) -> bool:

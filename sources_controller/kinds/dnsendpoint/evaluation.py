@@ -94,9 +94,11 @@ def _untold(
     """Return endpoints that keep existing records of the types of entries whose names are mistyped."""
     nameless = [entry for entry in source.spec.endpoints if not legal_hostnames((entry.dns_name,))[0]]
     lost = {type_ for entry in nameless for type_ in _types(entry)}
-    told = {(one.name, one.type) for one in endpoints}
+    covered = {(one.name, one.type) for one in endpoints}
     key, created = claimant.key, claimant.created
-    missing = ((name, type_) for name in {name for name, _ in told} for type_ in lost if (name, type_) not in told)
+    missing = (
+        (name, type_) for name in {name for name, _ in covered} for type_ in lost if (name, type_) not in covered
+    )
     return [one for name, type_ in sorted(missing) for one in unpublished(name, (type_,), key, created, options)]
 
 

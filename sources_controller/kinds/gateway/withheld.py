@@ -42,10 +42,10 @@ def _without_targets(
 
 def _not_served(view: RouteView, name: str, served: Named, refused: Named, rules: Rules) -> Iterable[SourceEndpoint]:
     """Yield a name for each Gateway that accepts the route and has no listener for the name."""
-    told = {one.gateway.key for one in (*_of(name, served), *_of(name, refused))}
+    reported = {one.gateway.key for one in (*_of(name, served), *_of(name, refused))}
     for one, _ in served:
-        if one.gateway.key not in told:
-            told.add(one.gateway.key)
+        if one.gateway.key not in reported:
+            reported.add(one.gateway.key)
             cause = WithheldCause("NameNotServed", f"no listener of Gateway {one.gateway.key} serves it")
             yield from _at(view, one, (name,), cause, rules)
 

@@ -123,8 +123,8 @@ def evaluate_virtual_service(view: VirtualServiceView, rules: Rules) -> SourceEv
     wanted: dict[str, Targets] = {}
     lacking: list[SourceHold] = []
     for name in names:
-        wanted[name], held = _targets(view, name)
-        lacking += held
+        wanted[name], name_holds = _targets(view, name)
+        lacking += name_holds
     hold = lost or next(iter(lacking), None)
     without = tuple(one for name in names if not wanted[name] for one in claimant.withheld((name,), _cause(view, name)))
     without += claimant.left_out(wanted, rules)

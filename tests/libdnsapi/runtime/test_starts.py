@@ -13,7 +13,8 @@ try:
     runpy.run_module({module!r}, run_name="__main__")
 except SystemExit as end:
     print()
-    print(json.dumps([end.code or 0, gc.isenabled(), gc.get_freeze_count() > 10000, "typer" in sys.modules]))
+    has_release = "core_controller.release" in sys.modules
+    print(json.dumps([end.code or 0, gc.isenabled(), gc.get_freeze_count() > 10000, has_release]))
 """
 
 
