@@ -20,7 +20,7 @@ def test_single_definitions_can_be_chosen(name: str, capfdbinary: pytest.Capture
 
 
 @pytest.mark.parametrize(
-    ("arguments", "told"),
+    ("arguments", "problem"),
     [
         ([], "required: COMMAND"),
         (["crd"], "invalid choice: 'crd'"),
@@ -28,12 +28,12 @@ def test_single_definitions_can_be_chosen(name: str, capfdbinary: pytest.Capture
         (["providers", "bind"], f"there is no bind; there are {', '.join(sorted(row.name for row in BUILT_IN))}"),
     ],
 )
-def test_wrong_usage_is_told(arguments: list[str], told: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_wrong_usage_is_told(arguments: list[str], problem: str, capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit) as ended:
         main(arguments)
 
     assert ended.value.code == 2
-    assert told in capsys.readouterr().err
+    assert problem in capsys.readouterr().err
 
 
 def test_output_that_cannot_be_written_is_a_failure() -> None:

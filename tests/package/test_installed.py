@@ -92,6 +92,6 @@ def test_the_extras_that_are_asked_for_come_along(from_git: Environment) -> None
 def test_type_checkers_see_the_library(from_git: Environment, tmp_path: Path) -> None:
     python = str(from_git.commands / "python")
     program = "from libdnsapi.api.names import VERSION\nreveal_type(VERSION)"
-    told = run(tmp_path, sys.executable, "-m", "mypy", "--config-file=", "--python-executable", python, "-c", program)
+    mypy = run(tmp_path, sys.executable, "-m", "mypy", "--config-file=", "--python-executable", python, "-c", program)
 
-    assert 'Revealed type is "str"' in told.out
+    assert 'Revealed type is "str"' in mypy.out

@@ -13,8 +13,8 @@ istio-gateway: {networking.istio.io: [gateways], "": [services]}
 istio-virtualservice: {networking.istio.io: [gateways, virtualservices], "": [services]}
 {{- end }}
 {{- define "sources.rules" -}}
-{{- /* Of the identities, only Route 53's are read one by one without managed pipelines. */ -}}
-{{- $alwaysRead := list "route53" -}}
+{{- /* The verb get comes with managed pipelines. For Route 53, released charts always granted it. */ -}}
+{{- $alwaysGet := list "route53" -}}
 # Where records may go: pipelines, Zones and what they admit.
 - apiGroups: [externaldns.k8s.io]
   resources: [dnsproviders, clusterdnsproviders]
@@ -32,7 +32,7 @@ istio-virtualservice: {networking.istio.io: [gateways, virtualservices], "": [se
 {{- if .pipelineType }}
 - apiGroups: [{{ .group }}]
   resources: [{{ .identities }}]
-  verbs: [{{ if has .name $alwaysRead }}get, {{ end }}list, watch]
+  verbs: [{{ if has .name $alwaysGet }}get, {{ end }}list, watch]
 {{- end }}
 {{- end }}
 - apiGroups: [""]
@@ -79,7 +79,7 @@ istio-virtualservice: {networking.istio.io: [gateways, virtualservices], "": [se
 {{- if .pipelineType }}
 - apiGroups: [{{ .group }}]
   resources: [{{ .identities }}]
-  verbs: [{{ if not (has .name $alwaysRead) }}get, {{ end }}create, patch]
+  verbs: [{{ if not (has .name $alwaysGet) }}get, {{ end }}create, patch]
 {{- end }}
 {{- end }}
 {{- end }}

@@ -1,0 +1,123 @@
+"""Shared code that people write names no provider, so that a new provider needs no edit there."""
+
+import ast
+import re
+from collections.abc import Iterator
+from fnmatch import fnmatch
+from pathlib import Path
+
+import pytest
+
+from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
+from tools.generated import ROOT
+from tools.provider_lists import BLOCK
+
+SHARED = (
+    *("libdnsapi", "core_controller", "sources_controller", "webhook", "dnsapi", "kubectl_dns"),
+    *("tools", "charts", ".github"),
+)
+SINGLE_FILES = (".dockerignore", ".gitattributes", "Makefile", "providers/Dockerfile")
+"""pyproject.toml is not among them: it has the extras and the import contracts of single providers."""
+NAME = re.compile("|".join(re.sub(r"(?<=[a-z])(?=\d)", " ?", row.name) for row in BUILT_IN), re.IGNORECASE)
+"""Also finds `Route 53` and `RFC 2136`."""
+REASONS = {
+    "The table itself.": ("libdnsapi/api/_providers.py",),
+    "Public names of the library that were released.": (
+        "libdnsapi/api/names.py",
+        "libdnsapi/api/reasons.py",
+        "libdnsapi/dns/exclusions.py",
+        "libdnsapi/moved.py",
+    ),
+    "Route 53 is the default provider, with its package at the root and its emulator in CI.": (
+        ".dockerignore",
+        ".github/workflows/e2e.yaml",
+        "Makefile",
+        "charts/dnsapi*/Chart.yaml",
+        "charts/dnsapi/*/NOTES.txt",
+    ),
+    "A message has Route 53 as its example.": (
+        "libdnsapi/api/advice.py",
+        "libdnsapi/api/dns/zoneclass.py",
+        "libdnsapi/dns/records/__init__.py",
+    ),
+    "Reference pages explain the Events, reasons, labels and limits of single providers.": (
+        "tools/*_advice.py",
+        "tools/limits.py",
+        "tools/metrics.py",
+        "tools/reference.py",
+    ),
+    "Route 53's listings are a format to import, whatever the provider of the Zone.": ("kubectl_dns/imports/*.py",),
+    "The flags of ExternalDNS in a pipeline's config are named after providers, and have their rules.": (
+        "libdnsapi/api/externaldns/dnsprovider.py",
+        "webhook/routes.py",
+        "webhook/validators/pipelineconfig.py",
+    ),
+    "The sources serve the annotations of ExternalDNS for Route 53's aliases and Cloudflare's proxy.": (
+        "sources_controller/kinds/dnsendpoint/evaluation.py",
+        "sources_controller/objects/annotations.py",
+        "sources_controller/objects/endpoints.py",
+        "sources_controller/pipelines/model.py",
+        "sources_controller/records/contents.py",
+    ),
+    "Released charts always let the sources get Route 53's identities.": (
+        "charts/dnsapi/charts/sources/templates/rbac.yaml",
+    ),
+    "The webhook warns about proxied records at Cloudflare. A Provider's rules can only refuse.": (
+        "webhook/validators/recordset.py",
+    ),
+}
+"""Why files may name a provider. A new provider needs none of them, unless its pipelines take `config`."""
+ALLOWED = [pattern for patterns in REASONS.values() for pattern in patterns]
+
+
+def code(name: str, text: str) -> str:
+    """Return a file without its comments, docstrings and generated parts."""
+    if name.endswith(".py"):
+        tree = ast.parse(text)
+        for node in ast.walk(tree):
+            if isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant):
+                node.value.value = ""
+        return ast.unparse(tree)
+    return re.sub(r"(?m:^\s*#.*$)|(?s:/\* .*?\*/)", "", BLOCK.sub("", text))
+
+
+def shared_files() -> Iterator[Path]:
+    """Yield the files of the product and its tools, except pages, data and the own files of a provider."""
+    yield from (ROOT / name for name in SINGLE_FILES)
+    for folder in SHARED:
+        for file in (ROOT / folder).rglob("*"):
+            is_own = NAME.search(str(file.relative_to(ROOT))) or file.stem.lstrip("_") in PIPELINE_PROVIDERS
+            if file.suffix in {".py", ".yaml", ".yml", ".tpl", ".txt"} and not is_own:
+                yield file
+
+
+@pytest.fixture(scope="module")
+def naming() -> list[str]:
+    """The shared, hand-written files that name a provider."""
+    texts = {str(file.relative_to(ROOT)): file.read_text() for file in shared_files()}
+    written = {name: text for name, text in texts.items() if "do not edit" not in text[:200].lower()}
+    return sorted(name for name, text in written.items() if NAME.search(text) and NAME.search(code(name, text)))
+
+
+def test_shared_code_names_no_provider(naming: list[str]) -> None:
+    found = [name for name in naming if not any(fnmatch(name, pattern) for pattern in ALLOWED)]
+
+    assert found == [], "derive it from libdnsapi/api/_providers.py, or ask the Provider objects"
+
+
+def test_every_exception_is_still_needed(naming: list[str]) -> None:
+    assert [pattern for pattern in ALLOWED if not any(fnmatch(name, pattern) for name in naming)] == []
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "is_found"),
+    [
+        ("a.py", 'KINDS = ["CloudflareIdentity"]', True),
+        ("a.py", "from libdnsapi.api.names import RFC2136_GROUP", True),
+        ("a.py", '"""Such as Route 53."""\nLIMIT = 1  # as at Cloudflare', False),
+        ("a.yaml", '{{- range list "core" "route53" }}', True),
+        ("a.yaml", "# As at Route 53.\n{{/* Or Cloudflare. */}}", False),
+    ],
+)
+def test_names_count_in_code_and_not_in_comments(name: str, text: str, is_found: bool) -> None:
+    assert bool(NAME.search(code(name, text))) is is_found
