@@ -65,9 +65,8 @@ def _show(deletions: dict[str, str], records: list[ClaimedRecord], zone: str, sh
         fields = {"zone": zone, "token": deletions["token"], "since": deletions["since"], "count": deletions["count"]}
         output.document("HeldDeletions", {**fields, "recordSets": [one.as_json() for one in records]})
         return
-    output.line(
-        f"{output.count(int(deletions['count']), 'deletion')} held since {deletions['since']}, token {deletions['token']}"
-    )
+    count = output.count(int(deletions["count"]), "deletion")
+    output.line(f"{count} held since {deletions['since']}, token {deletions['token']}")
     shown = records if everything else records[:SHOWN]
     for one in shown:
         output.line(f"  {one.name}  {one.type}  {', '.join(one.values)}  {'/'.join(one.owner)}")
