@@ -97,6 +97,8 @@ class Judge:
             self.last_write = self.objects.now
             self.ownership.written_at[part.key].append(self.objects.now)
             self.ownership.wrote(part.added, part.writers)
+            if self._provider.has_ids:
+                self.ownership.without_ids |= {(each.key, each.ttl, each.value) for each in part.added}
             if part.deletes and not self.ownership.ours_at(part.key):
                 self.ownership.give_up(part.key)
                 self.ownership.unanswered[part.key] = set() if self._provider.has_ids else {content(part.removed)}
@@ -151,6 +153,8 @@ class Judge:
         self._unit, status = unit, unit.get("status", {})
         changes = status.get("provider", {}).get("state", {}).get("pendingRecordSetChanges", ())
         self._unanswered = [_sent_at(each) for each in changes if each["id"] in ("", "partly")]
+        if not changes:
+            self.ownership.without_ids.clear()
         held = status.get("zone", {}).get("heldDeletions")
         for claim in self.objects.claims.values():
             if held and claim.deleting:

@@ -38,6 +38,8 @@ class Ownership:
         """The ids of records that we wrote or adopted, and that no stranger has touched. We must clean them up."""
         self.unanswered: dict[Key, set[Content]] = defaultdict(set)
         """Contents that cannot be told from ours while a call has no answer."""
+        self.without_ids: set[tuple[Key, int, str]] = set()
+        """What we wrote while the ledger has had stored changes. It may know these records only by their values."""
 
     @property
     def shown(self) -> Records:
@@ -74,6 +76,8 @@ class Ownership:
                 touched = set(at(write.before, key)) - (set(at(write.after, key)) if self._has_ids else set())
                 self.ours -= {record.id for record in touched}
                 self._note_drift(key)
+                twins = (each for each in at(write.after, key) if (key, each.ttl, each.value) in self.without_ids)
+                self.writable.update(each.id for each in twins if each.id not in write.before)
 
     def wrote(self, records: Iterable[Record], writers: Iterable[Claim]) -> None:
         for record in records:
@@ -87,6 +91,7 @@ class Ownership:
         self.writable -= ids
         self.ours -= ids
         self.owners.pop(key, None)
+        self.without_ids = {each for each in self.without_ids if each[0] != key}
 
     def read(self, shown: Records, names: Collection[str] | None, *, in_doubt: bool) -> None:
         kept = {id_: each for id_, each in self.shown.items() if names is not None and each.key.name not in names}
