@@ -39,19 +39,19 @@ def told(text: str) -> Told:
     """Read the comments of a values file."""
     found: Told = {}
     path: list[tuple[int, str]] = []
-    said, last = "", -1
+    comments, last = "", -1
     for line in text.splitlines():
         key = _KEY.fullmatch(line)
         if key is None:
             comment = line.strip().removeprefix("#").strip() if line.lstrip().startswith("#") else ""
-            said, last = (f"{said} {comment}".strip() if comment and last < 0 else comment), -1
+            comments, last = (f"{comments} {comment}".strip() if comment and last < 0 else comment), -1
             continue
         indent = len(key["indent"])
         path = [(depth, name) for depth, name in path if depth < indent] + [(indent, key["name"])]
         shares = last == -1 or (last == indent and key["value"].strip() != "")
-        said = said if shares else ""
-        if said:
-            found[".".join(name for _, name in path)] = said
+        comments = comments if shares else ""
+        if comments:
+            found[".".join(name for _, name in path)] = comments
         last = indent
     return found
 
@@ -62,21 +62,21 @@ def rows(file: Path) -> Rows:
     return dict(_rows("", yaml.safe_load(text), told(text)))
 
 
-def _rows(path: str, value: object, said: Told) -> Iterator[tuple[str, tuple[str, str]]]:
-    inner = [one for one in said if one.startswith(f"{path}.")] if path else [*said]
+def _rows(path: str, value: object, comments: Told) -> Iterator[tuple[str, tuple[str, str]]]:
+    inner = [one for one in comments if one.startswith(f"{path}.")] if path else [*comments]
     if isinstance(value, dict) and value and inner:
-        if path in said:
-            yield path, ("", said[path])
+        if path in comments:
+            yield path, ("", comments[path])
         for name, child in value.items():
-            yield from _rows(f"{path}.{name}" if path else name, child, said)
+            yield from _rows(f"{path}.{name}" if path else name, child, comments)
     else:
-        yield path, ("" if value is None else f"`{json.dumps(value)}`", _description(path, said))
+        yield path, ("" if value is None else f"`{json.dumps(value)}`", _description(path, comments))
 
 
-def _description(path: str, said: Told) -> str:
-    while path and path not in said:
+def _description(path: str, comments: Told) -> str:
+    while path and path not in comments:
         path = path.rpartition(".")[0]
-    return said.get(path, "")
+    return comments.get(path, "")
 
 
 def _sections() -> Iterator[str]:

@@ -103,15 +103,15 @@ class Annotations:
     def disagreements(self) -> tuple[SourceFinding, ...]:
         """Name the annotations whose two prefixes say different things."""
         first, second = ANNOTATION_PREFIXES
-        said = {key: text.strip() for key, text in self._annotations.items() if text.strip()}
-        names = sorted(key.removeprefix(first) for key in said if key.startswith(first))
+        given = {key: text.strip() for key, text in self._annotations.items() if text.strip()}
+        names = sorted(key.removeprefix(first) for key in given if key.startswith(first))
         return tuple(
             SourceFinding(
                 "AnnotationsDisagree",
                 f"{first}{name} and {second}{name} differ; the first one is used. Remove the second.",
             )
             for name in names
-            if said.get(second + name, said[first + name]) != said[first + name]
+            if given.get(second + name, given[first + name]) != given[first + name]
         )
 
     def unsupported(self) -> tuple[SourceFinding, ...]:
@@ -123,14 +123,14 @@ class Annotations:
 
     def meaningless(self) -> tuple[SourceFinding, ...]:
         """Name the options whose values mean nothing."""
-        said = ((name, self.get(name)) for name in CHOICES)
-        return tuple(found for name, text in said if text is not None and (found := choice_problem(name, name, text)))
+        given = ((name, self.get(name)) for name in CHOICES)
+        return tuple(found for name, text in given if text is not None and (found := choice_problem(name, name, text)))
 
     @property
     def dualstack(self) -> bool:
         """Whether the object says that its load balancer has IPv6 addresses too."""
-        if (said := self.flag("dualstack")) is not None:
-            return said
+        if (given := self.flag("dualstack")) is not None:
+            return given
         return any(self._annotations.get(key, "").strip() in values for key, values in DUALSTACK)
 
     @property

@@ -113,11 +113,11 @@ def _listed(pipelines: list[Pipeline]) -> str:
 def _joined(routes: list[Routing]) -> Routing:
     """Return all routes as one: a pipeline that cannot take the name keeps what is its own, and holds up no other."""
     placements = tuple(placement for one in routes for placement in one.placements)
-    held = any(one.held for one in routes)
+    is_held = any(one.held for one in routes)
     return Routing(
         placements,
-        held and not placements,
-        held or any(one.kept for one in routes),
+        is_held and not placements,
+        is_held or any(one.kept for one in routes),
         tuple(finding for one in routes for finding in one.findings),
         tuple(pipeline for one in routes for pipeline in one.unselected),
     )

@@ -37,8 +37,8 @@ def _warnings(kind: str, review: Review) -> Iterator[str]:
 def _token_warnings(zone: JsonObject) -> Iterator[str]:
     """Yield a warning for a token that confirms nothing, because it was used, is outdated or never existed."""
     given = text_at(object_at(zone, "metadata", "annotations"), CONFIRM_DELETIONS_ANNOTATION)
-    held = object_at(zone, "status", "heldDeletions")
-    token = text_at(held, "token")
+    deletions = object_at(zone, "status", "heldDeletions")
+    token = text_at(deletions, "token")
     if not given or given == token:
         return
     if not token:
@@ -47,7 +47,7 @@ def _token_warnings(zone: JsonObject) -> Iterator[str]:
             "status.heldDeletions names none now."
         )
     else:
-        count = value_at(held, "count")
+        count = value_at(deletions, "count")
         yield (
             f"Annotation {CONFIRM_DELETIONS_ANNOTATION} has another token than the deletions that wait: "
             f"to let these {count} go, write {token}."

@@ -184,8 +184,8 @@ def _owner_problems(review: Review, spec: PipelineSpec, known: Iterable[KnownPip
         return
     rival = next((other for other in known if other.owner_id == own and other.key != review.key), None)
     if rival is not None:
-        told = review.namespace in {"", rival.key.namespace}
-        whose = f"{rival.kind} {rival.key}" if told else "another pipeline"
+        may_be_named = review.namespace in {"", rival.key.namespace}
+        whose = f"{rival.kind} {rival.key}" if may_be_named else "another pipeline"
         yield Problem(_OWNER, f'"{own}" is already the owner id of {whose}; choose another one')
 
 

@@ -35,8 +35,8 @@ def preview_zone_update(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     if not lost:
         return ALLOWED
     least = "At least " if len(foreign) > seen else ""
-    told = f"{least}{_counted(lost)} will no longer be allowed by this Zone (DNS stays as it is): {_named(lost)}"
-    return AdmissionAnswer(warnings=(told,))
+    message = f"{least}{_counted(lost)} will no longer be allowed by this Zone (DNS stays as it is): {_named(lost)}"
+    return AdmissionAnswer(warnings=(message,))
 
 
 def preview_zone_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
@@ -67,10 +67,10 @@ def preview_record_set(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     if refusal:
         way_out = f"The owner of Zone {snapshot.zone.key} can add a rule for it to spec.allowedRecordSets."
         return AdmissionAnswer(warnings=(f"{NOT_ACCEPTED_NOW}{refusal}. {way_out}",))
-    told = [f"{NOT_ACCEPTED_NOW}{reason}" for reason in _refusals(record_set, known, snapshot.zone, snapshot)]
+    warnings = [f"{NOT_ACCEPTED_NOW}{reason}" for reason in _refusals(record_set, known, snapshot.zone, snapshot)]
     hints = name_advice(record_set.spec, snapshot.zone.spec.domain_name)
-    around = () if told else surroundings(review, known, snapshot.zone, snapshot)
-    return AdmissionAnswer(warnings=(*told, *hints, *around))
+    around = () if warnings else surroundings(review, known, snapshot.zone, snapshot)
+    return AdmissionAnswer(warnings=(*warnings, *hints, *around))
 
 
 def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> list[str]:
