@@ -200,7 +200,7 @@ def _umbrella() -> dict[str, JsonObject]:
     return {
         "global": _global(),
         "rbac": closed(dict.fromkeys(("aggregateToDefaultRoles", "zonesForAdmins", "platformRole"), BOOLEAN)),
-        "uninstall": closed({"release": BOOLEAN}),
+        "uninstall": closed({"release": BOOLEAN, "extraRules": OBJECTS}),
         "tests": closed({"enabled": BOOLEAN}),
         **dict.fromkeys(SETTINGS, OBJECT),
     }

@@ -93,6 +93,8 @@ uninstall:
   # After `helm uninstall`, run a Job that removes the finalizers of all dnsapi objects, so that you can delete them and
   # their namespaces. Hosted zones and records stay at the provider without an owner.
   release: false
+  # More rules for the Job's ClusterRole. It needs `list` and `patch` on the identity kind of each outside provider.
+  extraRules: []
 
 # `helm test` starts a pod that sends a wrong Zone to the webhook and expects a refusal.
 tests:

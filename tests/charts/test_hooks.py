@@ -30,6 +30,16 @@ def test_finalizers_are_released_after_an_uninstall_only_where_somebody_asked_fo
     assert {verb for rule in rules for verb in rule["verbs"]} == {"list", "patch"}
 
 
+def test_the_job_may_list_providers_and_release_the_identities_of_an_outside_one(render: Render) -> None:
+    rule = {"apiGroups": ["zonefiles.example.com"], "resources": ["zonefolders"], "verbs": ["list", "patch"]}
+    documents = render({"uninstall": {"release": True, "extraRules": [rule]}})
+
+    assert named(documents, "ClusterRole", "dnsapi-release")["rules"][-2:] == [
+        {"apiGroups": ["dns.appthrust.io"], "resources": ["providers"], "verbs": ["list"]},
+        rule,
+    ]
+
+
 def test_the_account_of_the_release_is_there_before_its_job(render: Render) -> None:
     documents = render({"uninstall": {"release": True}})
     hooks = [one for one in documents if one["metadata"]["name"] == "dnsapi-release"]

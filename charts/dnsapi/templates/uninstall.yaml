@@ -28,6 +28,12 @@ rules:
     resources: [{{ .identities }}]
     verbs: [list, patch]
 {{- end }}
+  - apiGroups: [dns.appthrust.io]
+    resources: [providers]
+    verbs: [list]
+{{- with $.Values.uninstall.extraRules }}
+  {{- toYaml . | nindent 2 }}
+{{- end }}
 {{- else if eq $kind "ClusterRoleBinding" }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
