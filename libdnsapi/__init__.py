@@ -1,6 +1,16 @@
-"""What the three services share: wire models, DNS semantics, the Provider contract and the Kubernetes runtime.
+"""What the services of dnsapi share, and what an outside provider builds on.
 
-It is not a framework: it knows no controller, no provider and no webhook rule.
+Each layer imports only those below it:
+
+    testing   fakes, and the conformance suite for providers
+    engine    the controllers that every provider needs; a provider adds an adapter (`engine.adapter`)
+    ledger    reads and writes ZoneUnits and their slices
+    contract  compiled Provider objects: versions, schemas, CEL, conversion
+    runtime   Kubernetes client, caches, queues, leases, events, metrics
+    dns       DNS rules without Kubernetes: names, ownership, policies, record types
+    api       the models of all kinds, also those of the built-in providers' identities
+
+Names without a leading underscore stay importable in later releases; `moved` lists those that have a new place.
 """
 
 from libdnsapi.moved import MOVED, install

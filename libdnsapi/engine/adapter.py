@@ -339,7 +339,7 @@ class Service(Protocol):
         ...
 
     async def is_over(self, zone_id: str, change_id: str, *, priority: Priority = Priority.USER) -> bool:
-        """Return True if a change has reached all name servers. The engine asks only if `Traits.propagates` is set."""
+        """Return True if a change has reached all name servers. The engine asks only about changes with an id."""
         del zone_id, change_id, priority
         return True
 
