@@ -8,9 +8,13 @@ _SIGNALS = (signal.SIGTERM, signal.SIGHUP)
 
 
 def make_orderly() -> None:
-    """Have SIGTERM and SIGHUP leave through every `finally`; the exit status is the shell's, 128 and the number."""
+    """Have SIGTERM and SIGHUP leave through every `finally`; the exit status is the shell's, 128 and the number.
+
+    A signal that the caller ignores stays ignored, so that a run under `nohup` survives the end of its terminal.
+    """
     for number in _SIGNALS:
-        signal.signal(number, _leave)
+        if signal.getsignal(number) != signal.SIG_IGN:
+            signal.signal(number, _leave)
 
 
 def _leave(number: int, _frame: FrameType | None) -> None:

@@ -46,8 +46,11 @@ def test_a_stopped_program_is_ended_without_waiting_for_the_end_of_its_grace(tmp
 
 
 ORDERLY = """
-import pathlib, sys, time
+import pathlib, signal, sys, time
 from e2e.toolchain import endings
+# A child inherits ignored signals: SIGHUP from nohup, SIGINT from a shell's `&`. So the test sets both itself.
+signal.signal(signal.SIGINT, signal.default_int_handler)
+signal.signal(signal.SIGHUP, signal.Handlers[sys.argv[2]])
 endings.make_orderly()
 folder = pathlib.Path(sys.argv[1])
 try:
@@ -58,15 +61,23 @@ finally:
 """
 
 
+def exit_status(folder: Path, *numbers: signal.Signals, on_hangup: signal.Handlers = signal.SIG_DFL) -> int:
+    command = [sys.executable, "-c", ORDERLY, str(folder), on_hangup.name]
+    with subprocess.Popen(command, cwd=ROOT, stderr=subprocess.DEVNULL) as program:  # noqa: S603 — our own text
+        eventually((folder / "began").exists, what="a program at work")
+        for number in numbers:
+            program.send_signal(number)
+        return program.wait(10)
+
+
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGHUP, signal.SIGINT])
 def test_a_program_that_is_asked_to_end_cleans_up_first(tmp_path: Path, number: signal.Signals) -> None:
-    command = [sys.executable, "-c", ORDERLY, str(tmp_path)]
-    with subprocess.Popen(command, cwd=ROOT, stderr=subprocess.DEVNULL) as program:  # noqa: S603 — our own text
-        eventually((tmp_path / "began").exists, what="a program at work")
-        program.send_signal(number)
-        program.wait(10)
+    assert exit_status(tmp_path, number) in (128 + number, -number)
     assert (tmp_path / "cleaned").exists()
-    assert program.returncode in (128 + number, -number)
+
+
+def test_a_program_under_nohup_survives_a_hangup(tmp_path: Path) -> None:
+    assert exit_status(tmp_path, signal.SIGHUP, signal.SIGTERM, on_hangup=signal.SIG_IGN) == 128 + signal.SIGTERM
 
 
 def test_a_program_that_ended_before_it_was_seen_counts_as_ended() -> None:
