@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from e2e.claims import is_true
+from e2e.emulators import client
 from e2e.emulators.cloudflare.remote import Remote
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
@@ -68,8 +69,8 @@ def start(stack: Stack, kube: Kube) -> Remote:
     port_file = layout.ports(EMULATOR)
     if not daemons.running(EMULATOR, layout.pids):
         port_file.unlink(missing_ok=True)
-        command = [sys.executable, "-m", "e2e.emulators.cloudflare", "--port-file", str(port_file), "--token", TOKEN]
-        daemons.start(EMULATOR, [*command, "--plan", "pro"], layout.pids, log=layout.log(EMULATOR), cwd=ROOT)
+        command = client.command("cloudflare", port_file, "--token", TOKEN, "--plan", "pro")
+        daemons.start(EMULATOR, command, layout.pids, log=layout.log(EMULATOR), cwd=ROOT)
     eventually(port_file.exists, what="the Cloudflare emulator")
     remote = Remote(json.loads(port_file.read_text())["http"])
     if not daemons.running(CONTROLLER, layout.pids):

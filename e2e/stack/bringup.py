@@ -3,7 +3,6 @@
 import json
 import os
 import shutil
-import sys
 import time
 from base64 import b64encode
 from collections.abc import Callable, Mapping, Sequence
@@ -12,6 +11,7 @@ from pathlib import Path
 
 from e2e.controlplane import ControlPlane, ControlPlaneError, find_binaries
 from e2e.controlplane.authority import LOCAL_HOSTS, Authority
+from e2e.emulators import client
 from e2e.emulators.route53.remote import Remote
 from e2e.kube import Document, Kube
 from e2e.stack import charts, installation
@@ -136,14 +136,8 @@ class _Bringup:
         self._layout.emulator_ports.unlink(missing_ok=True)
         if self._plane:
             self._say("the Route 53 emulator had ended, and its hosted zones are gone: each Zone says what to do")
-        options = ["--port", "0", "--dns-port", "0", "--port-file", str(self._layout.emulator_ports)]
-        daemons.start(
-            EMULATOR,
-            [sys.executable, "-m", "e2e.emulators.route53", *options, "--account-id", ACCOUNT_ID],
-            self._layout.pids,
-            log=self._layout.log(EMULATOR),
-            cwd=ROOT,
-        )
+        command = client.command("route53", self._layout.emulator_ports, "--account-id", ACCOUNT_ID)
+        daemons.start(EMULATOR, command, self._layout.pids, log=self._layout.log(EMULATOR), cwd=ROOT)
 
     def _emulator(self) -> Remote:
         await_daemon(self._layout, EMULATOR, self._layout.emulator_ports.exists)

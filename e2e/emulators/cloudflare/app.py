@@ -8,8 +8,8 @@ from aiohttp import web
 from e2e.emulators.cloudflare.api import Request, answer
 from e2e.emulators.cloudflare.control import add_control
 from e2e.emulators.cloudflare.world import World
+from e2e.emulators.program import HOST
 
-HOST = "127.0.0.1"
 ROOT = "/client/v4"
 
 

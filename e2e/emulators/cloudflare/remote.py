@@ -1,19 +1,13 @@
 """A client of the control API, and the emulator as a process of its own."""
 
 import json
-import subprocess
-import sys
-import urllib.request
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
-from urllib.parse import urlsplit
 
-from e2e.polling import eventually
-
-ROOT = Path(__file__).resolve().parents[3]
+from e2e.emulators.client import control, launched
 
 
 @dataclass(frozen=True)
@@ -46,24 +40,11 @@ class Remote:
         self._request("DELETE", f"/zones/{zone_id}/records/{record_id}")
 
     def _request(self, method: str, path: str, body: object = None) -> Any:  # noqa: ANN401 — JSON
-        parts = urlsplit(self.api)
-        data = None if body is None else json.dumps(body).encode()
-        url = f"{parts.scheme}://{parts.netloc}/_control{path}"
-        request = urllib.request.Request(url, data, {"Content-Type": "application/json"}, method=method)  # noqa: S310 — loopback
-        with urllib.request.urlopen(request, timeout=60) as answer:  # noqa: S310 — loopback
-            return json.load(answer)
+        return json.loads(control(self.api, method, path, body))
 
 
 @contextmanager
 def emulator(directory: Path, *options: str) -> Iterator[Remote]:
-    """Run an emulator; its port file and log go into `directory`."""
-    port_file = directory / "cloudflare.json"
-    command = [sys.executable, "-m", "e2e.emulators.cloudflare", "--port-file", str(port_file), *options]
-    with (directory / "cloudflare.log").open("wb") as log:
-        running = subprocess.Popen(command, cwd=ROOT, stdout=log, stderr=subprocess.STDOUT)  # noqa: S603 — our own module
-    try:
-        eventually(lambda: running.poll() is not None or port_file.exists(), what="an emulator that serves")
-        yield Remote(json.loads(port_file.read_text())["http"])
-    finally:
-        running.terminate()
-        running.wait(15)
+    """Run an emulator; its port file and log go into `directory`. Raises LaunchError."""
+    with launched("cloudflare", directory, *options) as addresses:
+        yield Remote(addresses["http"])

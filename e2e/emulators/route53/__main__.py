@@ -1,23 +1,16 @@
 """`python -m e2e.emulators.route53` runs the emulator on loopback; `--help` lists its options."""
 
-import argparse
-import asyncio
-import contextlib
 import sys
-from pathlib import Path
 
+from e2e.emulators import program
 from e2e.emulators.route53.profiles import PROFILES, QUICK
 from e2e.emulators.route53.server import Options, run
 
 
 def options(arguments: list[str] | None = None) -> Options:
     """Read the command line."""
-    parser = argparse.ArgumentParser(
-        prog="python -m e2e.emulators.route53", description="Route 53 and STS emulator for tests"
-    )
-    parser.add_argument("--port", type=int, default=0, help="HTTP port, 0 for any free one")
+    parser = program.command_line("route53", "Route 53 and STS emulator for tests")
     parser.add_argument("--dns-port", type=int, default=0, help="DNS port (UDP and TCP), 0 for any free one")
-    parser.add_argument("--port-file", type=Path, default=None, help="where to write the addresses as JSON")
     parser.add_argument("--account-id", default="123456789012", help="account of access keys that are not set up")
     parser.add_argument(
         "--profile", choices=list(PROFILES), default=QUICK, help="aws: the pace and all limits of a real account"
@@ -26,16 +19,5 @@ def options(arguments: list[str] | None = None) -> Options:
     return Options(parsed.port, parsed.dns_port, parsed.port_file, parsed.account_id, PROFILES[parsed.profile])
 
 
-def main() -> int:
-    """Run until a signal; 1 if a port is taken."""
-    try:
-        with contextlib.suppress(KeyboardInterrupt):
-            asyncio.run(run(options()))
-    except OSError as error:
-        print(f"route53 emulator: cannot listen: {error}", file=sys.stderr)
-        return 1
-    return 0
-
-
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(program.main("route53", run(options())))

@@ -12,6 +12,7 @@ import dns.rcode
 import dns.rdatatype
 import dns.rrset
 
+from e2e.emulators.program import HOST
 from e2e.emulators.route53.errors import SyntaxProblemError
 from e2e.emulators.route53.lookup import Answer, find, zone_for
 from e2e.emulators.route53.model import RecordSet
@@ -20,7 +21,6 @@ from e2e.emulators.route53.rdata import to_decimal_escapes
 from e2e.emulators.route53.world import World
 from e2e.emulators.route53.zone import HostedZone
 
-HOST: Final = "127.0.0.1"
 UDP_PAYLOAD: Final = 512
 PORT_ATTEMPTS: Final = 20
 _MAX_MESSAGE: Final = 65_535

@@ -1,28 +1,21 @@
 """A synchronous client of the control API, for tests and the local stack. It makes no Route 53 call."""
 
-import http.client
 import json
-from collections.abc import Mapping, Sequence
 from typing import Final
-from urllib.parse import urlsplit
 
 from pydantic import JsonValue, TypeAdapter
 
+from e2e.emulators.client import control
 from e2e.emulators.route53.edits import BatchDocument, RecordDocument, RecordEdits
 from e2e.emulators.route53.faults import Fault
 from e2e.emulators.route53.journal import CallDocument
 from e2e.emulators.route53.profiles import settings_of
 from e2e.emulators.route53.settings import Settings
 
-TIMEOUT_SECONDS: Final = 60
 _BATCHES: Final = TypeAdapter(list[BatchDocument])
 _CALLS: Final = TypeAdapter(list[CallDocument])
 _RECORDS: Final = TypeAdapter(list[RecordDocument])
 _ZONES: Final = TypeAdapter(list[dict[str, JsonValue]])
-
-
-class ControlError(RuntimeError):
-    """The control API refused; the message says why."""
 
 
 class Remote:
@@ -99,21 +92,8 @@ class Remote:
         """Delete a zone with all it holds. Raises ControlError for an unknown zone."""
         self._request("DELETE", f"/zones/{_bare(zone_id)}")
 
-    def _request(
-        self, method: str, path: str, body: Mapping[str, JsonValue] | Sequence[JsonValue] | None = None
-    ) -> bytes:
-        address = urlsplit(self.http)
-        connection = http.client.HTTPConnection(address.hostname or "", address.port, timeout=TIMEOUT_SECONDS)
-        try:
-            content = None if body is None else json.dumps(body)
-            connection.request(method, f"/_control{path}", content, {"Content-Type": "application/json"})
-            answer = connection.getresponse()
-            read = answer.read()
-        finally:
-            connection.close()
-        if answer.status >= 400:
-            raise ControlError(f"{method} {path}: {answer.status} {read.decode(errors='replace')}")
-        return read
+    def _request(self, method: str, path: str, body: object = None) -> bytes:
+        return control(self.http, method, path, body)
 
 
 def _bare(zone_id: str) -> str:

@@ -1,6 +1,5 @@
 """Both listeners of one emulator process, and the file that says where they are."""
 
-import json
 import socket
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -8,13 +7,13 @@ from typing import Final
 
 import uvicorn
 
+from e2e.emulators.program import HOST, announce
 from e2e.emulators.route53.app import create_app
 from e2e.emulators.route53.connection import CuttableProtocol
 from e2e.emulators.route53.dns_server import DnsServer
 from e2e.emulators.route53.settings import Settings
 from e2e.emulators.route53.world import World
 
-HOST: Final = "127.0.0.1"
 BACKLOG: Final = 128
 
 
@@ -41,16 +40,7 @@ class _AnnouncingServer(uvicorn.Server):
     async def startup(self, sockets: list[socket.socket] | None = None) -> None:
         """Start, then announce."""
         await super().startup(sockets)
-        print(" ".join(f"{name}={address}" for name, address in self._addresses.items()), flush=True)
-        if self._port_file is not None:
-            write_port_file(self._port_file, self._addresses)
-
-
-def write_port_file(path: Path, addresses: dict[str, str]) -> None:
-    """Write the addresses as JSON, whole or not at all."""
-    partial = path.with_name(f".{path.name}.partial")
-    partial.write_text(json.dumps(addresses) + "\n")
-    partial.replace(path)
+        announce(self._addresses, self._port_file)
 
 
 async def run(options: Options) -> None:

@@ -12,9 +12,10 @@ from botocore.exceptions import (
     ReadTimeoutError,
 )
 
+from e2e.emulators.client import ControlError
 from e2e.emulators.route53.edits import RecordDocument, RecordEdits
 from e2e.emulators.route53.faults import Fault, FaultKind
-from e2e.emulators.route53.remote import ControlError, Remote
+from e2e.emulators.route53.remote import Remote
 from e2e.polling import eventually
 
 if TYPE_CHECKING:

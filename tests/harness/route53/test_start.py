@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from e2e.emulators.route53.launch import LaunchError, emulator
+from e2e.emulators.client import LaunchError
+from e2e.emulators.route53.launch import emulator
 
 
 def test_the_port_file_appears_whole_once_both_ports_serve(tmp_path: Path) -> None:
