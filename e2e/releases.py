@@ -17,18 +17,20 @@ from e2e.kube import Document
 from e2e.stack import charts, installation
 from e2e.stack.bringup import await_service
 from e2e.stack.layout import ROOT, SYSTEM_NAMESPACE
-from e2e.stack.services import CORE, SERVICES, WEBHOOK, Service
+from e2e.stack.services import CORE, ROUTE53, SERVICES, WEBHOOK, Service
 from e2e.stack.stack import Stack, StackError
 from e2e.toolchain import daemons
 from e2e.toolchain.helm import find_helm
 from e2e.toolchain.ports import free_ports
+from libdnsapi.api._providers import BUILT_IN
 
 FIRST = "65311bd1cc4a0df499a124597df850675374bcce"
 """0.1.0, the earliest version whose clusters every later one takes over."""
 SECOND = "5a42bef409f9adb91bbe87be016ca023c0151c95"
 """0.2.0, the first version with Cloudflare and DNS servers."""
-CLOUDFLARE = Service("cloudflare", "cloudflare_controller")
-RFC2136 = Service("rfc2136", "rfc2136_controller")
+OPTIONAL = {one.name: Service(one.name, one.package) for one in BUILT_IN if one.name != ROUTE53.component}
+"""The providers' controllers that a stack starts without."""
+CLOUDFLARE, RFC2136 = OPTIONAL["cloudflare"], OPTIONAL["rfc2136"]
 
 
 class HistoryMissingError(RuntimeError):
@@ -103,7 +105,7 @@ def hand_over(stack: Stack) -> Stack:
 
 def services_of(stack: Stack) -> list[Service]:
     """Return the services that are installed in a stack."""
-    return [one for one in (*SERVICES, CLOUDFLARE, RFC2136) if one.name in stack.runner.chart_arguments]
+    return [one for one in (*SERVICES, *OPTIONAL.values()) if one.name in stack.runner.chart_arguments]
 
 
 def start_services(stack: Stack, but: Service | None = None) -> None:

@@ -12,6 +12,7 @@ from e2e.kube import Document, Kube, load_documents
 from e2e.polling import eventually
 from e2e.route53_records import Route53Reader
 from e2e.stack.layout import ROOT
+from libdnsapi.api._providers import BUILT_IN
 
 QUICKSTART = ROOT / "examples" / "quickstart"
 WITHIN_SECONDS = 180.0
@@ -74,7 +75,7 @@ def remove(kube: Kube, manifests: list[Document], say: Say) -> None:
     for kinds in (
         ("RecordSet",),
         ("Zone",),
-        ("ZoneClass", "Route53Identity", "CloudflareIdentity", "Rfc2136Identity"),
+        ("ZoneClass", *(provider.identity_kind for provider in BUILT_IN)),
         ("Namespace",),
     ):
         some = [one for one in left if one["kind"] in kinds]

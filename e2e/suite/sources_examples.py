@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
-from e2e.claims import DNS, ROUTE53
+from e2e.claims import DNS
 from e2e.emulators.route53.edits import RecordDocument
 from e2e.kube import Document, load_documents
 from e2e.polling import eventually
@@ -12,6 +12,7 @@ from e2e.stack.layout import ROOT
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources import Implementer
+from libdnsapi.api._providers import BUILT_IN
 
 FOLDER = ROOT / "examples" / "sources"
 HOME = "dns-platform"
@@ -20,13 +21,7 @@ PUBLISHES = {"dns.example.com/publishes": "true"}
 TENANTS = ("team-a", "team-b", "ingress")
 NAMESPACES = (HOME, *TENANTS)
 MANAGED = {"app.kubernetes.io/managed-by": "dnsapi-sources"}
-_MADE = (
-    (DNS, "Zone"),
-    (DNS, "ZoneClass"),
-    (ROUTE53, "Route53Identity"),
-    ("cloudflare.dns.appthrust.io/v1alpha1", "CloudflareIdentity"),
-    ("rfc2136.dns.appthrust.io/v1alpha1", "Rfc2136Identity"),
-)
+_MADE = ((DNS, "Zone"), (DNS, "ZoneClass"), *((one.api_version, one.identity_kind) for one in BUILT_IN))
 _WITHDRAWN_FIRST = ("DNSEndpoint", "HTTPRoute", "VirtualService", "Ingress", "Service", "Gateway", "FrontDoor")
 _COLUMNS = 6
 
