@@ -1,8 +1,10 @@
 """A real cluster of one node without Docker, for the charts and images: pods, probes, Services, rolling updates.
 
+Every built-in provider runs in it, and `firewall` enforces the chart's NetworkPolicies.
+
 Everything runs in one network namespace of its own, which no packet leaves, and under one directory. It takes root, and
-on Debian the packages of `PACKAGES`; Kubernetes comes from its Go modules. `python -m e2e.cluster up`, then `images`,
-`install` and `suite`; `down` ends only what was started. What it is not: a cluster to keep anything in.
+on Debian the packages of `PACKAGES`; Kubernetes comes from conda-forge, or with `DNSAPI_PINNED=1` from its Go modules.
+`python -m e2e.cluster up`, then `images`, `install` and `suite`; `down` ends only what was started. Keep nothing in it.
 """
 
 PACKAGES = ("containerd", "runc", "containernetworking-plugins", "podman", "debootstrap", "nftables", "iproute2")

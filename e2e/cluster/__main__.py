@@ -9,7 +9,7 @@ from typing import Annotated
 import typer
 
 from e2e.cluster import images, network, node, release
-from e2e.cluster.layout import EMULATOR_PORT, Layout
+from e2e.cluster.layout import ROUTE53_PORT, Layout
 from e2e.cluster.programs import ClusterError, find
 from e2e.controlplane import BinariesMissingError
 from e2e.polling import DeadlineError
@@ -48,19 +48,19 @@ def install(directory: DirectoryOption = DEFAULT) -> None:
 
 @app.command()
 def uninstall(directory: DirectoryOption = DEFAULT) -> None:
-    """Uninstall the chart; the job after it releases what is left."""
+    """Uninstall the chart; the job after it must remove every finalizer that is left."""
     release.uninstall(Layout(directory.absolute()), typer.echo)
 
 
 @app.command(context_settings={"allow_extra_args": True, "ignore_unknown_options": True})
 def suite(context: typer.Context, directory: DirectoryOption = DEFAULT) -> None:
-    """Run the end-to-end suite, inside of the network namespace; further arguments are pytest's."""
+    """Run the end-to-end suite and the tests of pods in the network namespace; further arguments are pytest's."""
     layout = Layout(directory.absolute())
-    url = f"http://127.0.0.1:{EMULATOR_PORT}"
+    url = f"http://127.0.0.1:{ROUTE53_PORT}"
     environment = dict(os.environ) | DUMMY_CREDENTIALS | dict(endpoints(url))
     environment |= {"KUBECONFIG": str(layout.kubeconfig("admin")), "ROUTE53_EMULATOR_URL": url}
-    environment |= {"AWS_ACCOUNT_ID": ACCOUNT_ID}
-    command = [sys.executable, "-m", "pytest", "-q", *(context.args or ["e2e/suite"])]
+    environment |= {"AWS_ACCOUNT_ID": ACCOUNT_ID, "DNSAPI_CLUSTER": str(layout.directory)}
+    command = [sys.executable, "-m", "pytest", "-q", *(context.args or ["e2e/suite", "e2e/cluster"])]
     answer = subprocess.run(network.inside(command), env=environment, cwd=ROOT, check=False)  # noqa: S603 — composed here
     raise typer.Exit(answer.returncode)
 

@@ -1,5 +1,7 @@
 """The command lines of the cluster's programs, in the order in which they start (pure)."""
 
+import sys
+
 from e2e.cluster.layout import ADDRESS, NODE, PORT, SERVICES, Layout
 from e2e.cluster.programs import Programs
 
@@ -47,6 +49,7 @@ def node(programs: Programs, layout: Layout) -> dict[str, list[str]]:
         ],
         "dns": [programs["dns"], "-conf", str(layout.config("Corefile"))],
         "kube-proxy": [programs["kube-proxy"], f"--config={layout.config('kube-proxy.json')}"],
+        "firewall": [sys.executable, "-m", "e2e.cluster.firewall", str(layout.kubeconfig("admin"))],
     }
 
 

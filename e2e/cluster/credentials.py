@@ -21,6 +21,7 @@ def write(layout: Layout) -> None:
     write_signing_key(layout.pki)
     names = ("kubernetes", "kubernetes.default", "kubernetes.default.svc")
     authority.issue("server", "kube-apiserver", hosts=(*LOCAL_HOSTS, ADDRESS, KUBERNETES, *names))
+    authority.issue("forwarder", "forwarder", hosts=(ADDRESS,))
     authority.issue("etcd", "etcd", hosts=LOCAL_HOSTS)
     for name, (common_name, groups) in _USERS.items():
         pair = authority.issue(name, common_name, groups=groups)

@@ -2,7 +2,7 @@
 
 import json
 
-from e2e.cluster.layout import ADDRESS, DOMAIN, NODE, PAUSE, PODS, Layout
+from e2e.cluster.layout import ADDRESS, BRIDGE, DOMAIN, NODE, PAUSE, PODS, Layout
 from e2e.cluster.programs import PLUGINS
 
 
@@ -38,7 +38,7 @@ def cni(layout: Layout) -> str:
     """One bridge, addresses from one range, hairpins for a pod that calls its own Service."""
     bridge = {
         "type": "bridge",
-        "bridge": "cni0",
+        "bridge": BRIDGE,
         "isGateway": True,
         "hairpinMode": True,
         "ipam": {

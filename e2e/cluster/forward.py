@@ -1,20 +1,27 @@
-"""`python -m e2e.cluster.forward <address> <port>`: pass connections on to the same port of the loopback address."""
+"""`python -m e2e.cluster.forward <folder of certificates>`: pass connections from the node's address to loopback."""
 
 import asyncio
 import contextlib
+import ssl
 import sys
+from functools import partial
+from pathlib import Path
+
+from e2e.cluster.layout import ADDRESS, BIND_PORT, CLOUDFLARE_PORT, HTTPS_PORT, ROUTE53_PORT
 
 _CHUNK = 64 * 1024
 
 
-async def serve(address: str, port: int) -> None:
+async def serve(pki: Path) -> None:
     """Serve until cancelled."""
-    server = await asyncio.start_server(lambda reader, writer: _forward(reader, writer, port), address, port)
-    async with server:
-        await server.serve_forever()
+    tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+    tls.load_cert_chain(pki / "forwarder.crt", pki / "forwarder.key")
+    servers = [await asyncio.start_server(partial(_forward, one), ADDRESS, one) for one in (ROUTE53_PORT, BIND_PORT)]
+    servers.append(await asyncio.start_server(partial(_forward, CLOUDFLARE_PORT), ADDRESS, HTTPS_PORT, ssl=tls))
+    await asyncio.gather(*(server.serve_forever() for server in servers))
 
 
-async def _forward(reader: asyncio.StreamReader, writer: asyncio.StreamWriter, port: int) -> None:
+async def _forward(port: int, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
     try:
         there, back = await asyncio.open_connection("127.0.0.1", port)
     except OSError:
@@ -33,4 +40,4 @@ async def _copy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> N
 
 if __name__ == "__main__":
     with contextlib.suppress(KeyboardInterrupt):
-        asyncio.run(serve(sys.argv[1], int(sys.argv[2])))
+        asyncio.run(serve(Path(sys.argv[1])))

@@ -1,4 +1,4 @@
-"""Build the images with podman and hand those of the services to containerd.
+"""Build the images with podman and hand them to containerd.
 
 Where no image registry can be reached, the base image is made of a Debian tree and this machine's Python, and named as
 in the Dockerfiles: then it proves the Dockerfiles, not the base.
@@ -15,11 +15,12 @@ from e2e.cluster.layout import PAUSE, Layout
 from e2e.cluster.node import Say, ctr
 from e2e.cluster.programs import ClusterError, pause_program
 from e2e.stack.layout import ROOT
+from libdnsapi.api._providers import BUILT_IN
 
 BASE = "docker.io/library/python:3.13-slim-bookworm"
 KUBECTL = "registry.k8s.io/kubectl:v1.36.3"
 """Where Dockerfile.cli copies kubectl from."""
-COMPONENTS = ("core", "route53", "webhook")
+COMPONENTS = ("core", "webhook", *(provider.name for provider in BUILT_IN))
 CLI = "cli"
 """The image of the command line: no pod of the charts runs it."""
 TAG = "e2e"
@@ -32,6 +33,14 @@ _UNUSED = ("test", "idlelib", "tkinter", "turtledemo", "lib2to3")
 def name(component: str) -> str:
     """Return the name that the chart's default values give to an image, with our tag."""
     return f"docker.io/library/dnsapi-{component}:{TAG}"
+
+
+def recipe(component: str) -> list[str]:
+    """Return the options that select a component's Dockerfile: its own, or the one for all other providers."""
+    own = f"Dockerfile.{component}"
+    if (ROOT / own).exists():
+        return [f"--file={own}"]
+    return ["--file=providers/Dockerfile", f"--build-arg=PROVIDER={component}"]
 
 
 def build(layout: Layout, say: Say) -> None:
@@ -47,13 +56,13 @@ def build(layout: Layout, say: Say) -> None:
     for component in (*COMPONENTS, CLI):
         say(f"building {name(component)}")
         options = ["--isolation=chroot", "--network=host", "--format=docker", *_mounts()]
-        _podman(layout, "build", *options, "--file", f"Dockerfile.{component}", "--tag", name(component), ".")
+        _podman(layout, "build", *options, *recipe(component), "--tag", name(component), ".")
 
 
 def load(layout: Layout, say: Say) -> None:
     """Import all images into the cluster's containerd. Raises ClusterError."""
     archive = layout.storage / "images.tar"
-    images = [PAUSE, *(name(component) for component in COMPONENTS)]
+    images = [PAUSE, *(name(component) for component in (*COMPONENTS, CLI))]
     archive.unlink(missing_ok=True)
     _podman(layout, "save", "--multi-image-archive", "--output", str(archive), *images)
     ctr(layout, "images", "import", str(archive))
@@ -155,8 +164,8 @@ def remove(layout: Layout, table: Path = Path("/proc/mounts")) -> list[Path]:
     kept = [path for path in (layout.directory, layout.storage, layout.runtime) if path.exists()]
     mounts = [line.split()[1] for line in table.read_text().splitlines()]
     for path in kept:
-        if held := [mount for mount in mounts if Path(mount).is_relative_to(path)]:
-            raise ClusterError(f"{held[0]} is still mounted; end what uses it, or unmount it")
+        if below := [mount for mount in mounts if Path(mount).is_relative_to(path)]:
+            raise ClusterError(f"{below[0]} is still mounted; end what uses it, or unmount it")
     for path in kept:
         shutil.rmtree(path)
     return kept

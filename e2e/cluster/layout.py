@@ -16,7 +16,10 @@ PODS = "10.244.0.0/24"
 DOMAIN = "cluster.local"
 PAUSE = "dnsapi.local/pause:1"
 """The image that holds a pod's network namespace."""
-EMULATOR_PORT = 8053
+BRIDGE = "cni0"
+ROUTE53_PORT, CLOUDFLARE_PORT, BIND_PORT = 8053, 8054, 8055
+HTTPS_PORT = 443
+"""Where pods reach Cloudflare's emulator: the controller sends its token only over TLS."""
 SYSTEM = "dns-system"
 
 
@@ -48,11 +51,6 @@ class Layout:
     def socket(self) -> Path:
         """Where containerd listens."""
         return self.runtime / "containerd.sock"
-
-    @property
-    def emulator_ports(self) -> Path:
-        """The emulator's port file."""
-        return self.directory / "route53.json"
 
     @property
     def storage(self) -> Path:

@@ -21,6 +21,7 @@ def create() -> None:
     _run(inside(["ip", "address", "add", f"{ADDRESS}/32", "dev", "lo"]))
     _run(inside(["ip", "route", "add", SERVICES, "dev", "lo"]))  # else ClusterIPs are unreachable from the node itself
     _run(inside(["sysctl", "-qw", "net.ipv4.ip_forward=1"]))
+    _run(inside(["sysctl", "-qw", "net.bridge.bridge-nf-call-iptables=1"]))  # else pod to pod passes no packet filter
 
 
 def remove() -> None:

@@ -7,25 +7,23 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from e2e.cluster import commands, credentials, files, network
-from e2e.cluster.layout import ADDRESS, EMULATOR_PORT, NODE, Layout
-from e2e.cluster.programs import ClusterError, Programs
-from e2e.controlplane.binaries import kubernetes_version
+from e2e.cluster import backends, commands, credentials, files, network
+from e2e.cluster.layout import NODE, Layout
+from e2e.cluster.programs import ClusterError, Programs, version_of
 from e2e.polling import eventually
-from e2e.stack.layout import ACCOUNT_ID, ROOT
+from e2e.stack.layout import ROOT
 from e2e.toolchain import daemons
 
 READY_SECONDS = 120.0
-EMULATOR, FORWARDER = "route53-emulator", "route53-forwarder"
 _CONTROL_PLANE = ("etcd", "kube-apiserver")
-_NODE = ("containerd", "kube-controller-manager", "kube-scheduler", "kubelet", "dns", "kube-proxy")
-_ENDS = ("kubelet", "dns", "kube-proxy", "kube-scheduler", "kube-controller-manager", FORWARDER, EMULATOR)
+_NODE = ("containerd", "kube-controller-manager", "kube-scheduler", "kubelet", "dns", "kube-proxy", "firewall")
+_ENDS = ("kubelet", "dns", "kube-proxy", "kube-scheduler", "kube-controller-manager", "firewall", *backends.NAMES)
 
 Say = Callable[[str], None]
 
 
 def up(layout: Layout, programs: Programs, say: Say) -> None:
-    """Start what does not run, and wait until the node is Ready. Raises ClusterError, DeadlineError."""
+    """Start what does not run, and wait until the node is Ready. Raises ClusterError, DeadlineError, MissingError."""
     began = time.monotonic()
     network.create()
     if not daemons.running("kube-apiserver", layout.pids):
@@ -33,10 +31,10 @@ def up(layout: Layout, programs: Programs, say: Say) -> None:
     for name, command in commands.control_plane(programs, layout).items():
         _start(layout, name, command)
     eventually(lambda: api_is_ready(layout), within=READY_SECONDS, what="the API server")
-    say(f"{time.monotonic() - began:5.1f} s  Kubernetes {kubernetes_version()} on {credentials.SERVER}")
-    for name, command in commands.node(programs, layout).items():
+    version = version_of(programs.paths["kube-apiserver"])
+    say(f"{time.monotonic() - began:5.1f} s  Kubernetes {version} on {credentials.SERVER}")
+    for name, command in (commands.node(programs, layout) | backends.prepare(layout)).items():
         _start(layout, name, command)
-    _emulator(layout)
     eventually(lambda: node_is_ready(layout), within=READY_SECONDS, what="the node Ready")
     say(f"{time.monotonic() - began:5.1f} s  node {NODE} Ready")
 
@@ -55,7 +53,7 @@ def down(layout: Layout) -> list[str]:
 
 def status(layout: Layout) -> dict[str, bool]:
     """Return which programs run."""
-    names = (*_CONTROL_PLANE, *_NODE, EMULATOR, FORWARDER)
+    names = (*_CONTROL_PLANE, *_NODE, *backends.NAMES)
     return {name: daemons.running(name, layout.pids) is not None for name in names}
 
 
@@ -99,14 +97,6 @@ def _prepare(layout: Layout) -> None:
 def _start(layout: Layout, name: str, command: list[str]) -> None:
     if not daemons.running(name, layout.pids):
         daemons.start(name, network.inside(command), layout.pids, log=layout.log(name), cwd=ROOT)
-
-
-def _emulator(layout: Layout) -> None:
-    """Start Route 53 on the loopback address of the namespace, and what lets pods reach it by the node's address."""
-    options = ["--port", str(EMULATOR_PORT), "--dns-port", "0", "--account-id", ACCOUNT_ID]
-    options += ["--port-file", str(layout.emulator_ports)]
-    _start(layout, EMULATOR, [sys.executable, "-m", "e2e.emulators.route53", *options])
-    _start(layout, FORWARDER, [sys.executable, "-m", "e2e.cluster.forward", ADDRESS, str(EMULATOR_PORT)])
 
 
 def _inside_python(layout: Layout, question: str) -> str:

@@ -1,7 +1,8 @@
-"""The programs of a node: from the control plane's cache, from Go modules, and from Debian's packages."""
+"""The programs of a node: those of the control plane, more of Kubernetes, and Debian's packages."""
 
 import re
 import shutil
+import subprocess
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -9,10 +10,12 @@ from e2e.cluster import PACKAGES
 from e2e.controlplane import find_binaries
 from e2e.controlplane.binaries import kubernetes_version
 from e2e.toolchain.cache import cache_root, digest
+from e2e.toolchain.conda import CondaPackage
 from e2e.toolchain.gobuild import GoProgram, build, go_command
 
 _HERE = Path(__file__).parent
-BUILT = ("kube-scheduler", "kube-proxy", "kubelet")
+KUBERNETES = {"kube-scheduler": "kubernetes-server", "kube-proxy": "kubernetes-node", "kubelet": "kubernetes-node"}
+"""The programs that the control plane lacks, and their packages at conda-forge."""
 DEBIAN = {"containerd": "containerd", "ctr": "containerd", "runc": "runc", "podman": "podman", "nft": "nftables"}
 PLUGINS = Path("/usr/lib/cni")
 _DNS = GoProgram("dns", _HERE / "dns", ".")
@@ -40,12 +43,22 @@ def find() -> Programs:
         raise ClusterError(f"install these packages first: apt-get install --yes {' '.join(PACKAGES)}")
     go = go_command()
     if go is None:
-        raise ClusterError("the Go tool is needed to build a kubelet: https://go.dev/doc/install")
+        raise ClusterError("the Go tool is needed to build the cluster's DNS: https://go.dev/doc/install")
     plane = find_binaries()
     found = {"etcd": plane.etcd, "kube-apiserver": plane.apiserver, "kube-controller-manager": plane.controller_manager}
     found |= {name: Path(shutil.which(name) or name) for name in DEBIAN}
-    found |= {program.name: build(program, _cache(program) / program.name, go) for program in (*_built(), _DNS)}
+    found["dns"] = build(_DNS, _cache(_DNS) / _DNS.name, go)
+    version = version_of(plane.apiserver)  # a kubelet must not be newer than its API server
+    if version == kubernetes_version():
+        found |= {program.name: build(program, _cache(program) / program.name, go) for program in _built()}
+    else:
+        found |= {name: CondaPackage(name, package, f"=={version[1:]}").get() for name, package in KUBERNETES.items()}
     return Programs(found)
+
+
+def version_of(program: Path) -> str:
+    """Return the version of a program of Kubernetes, such as v1.36.3."""
+    return subprocess.check_output([program, "--version"], text=True).split()[-1]  # noqa: S603 — found by us
 
 
 def pause_program() -> Path:
@@ -64,7 +77,7 @@ def _built() -> tuple[GoProgram, ...]:
         raise ClusterError(f"e2e/cluster/kubernetes/go.mod pins another Kubernetes than {version}")
     flags = f"-s -w -X k8s.io/component-base/version.gitVersion={version}"
     module = _HERE / "kubernetes"
-    return tuple(GoProgram(name, module, f"k8s.io/kubernetes/cmd/{name}", flags) for name in BUILT)
+    return tuple(GoProgram(name, module, f"k8s.io/kubernetes/cmd/{name}", flags) for name in KUBERNETES)
 
 
 def _cache(program: GoProgram) -> Path:

@@ -18,16 +18,15 @@ from e2e.cluster.layout import SYSTEM, Layout
 from e2e.cluster.node import ctr
 from e2e.cluster.programs import ClusterError
 from e2e.stack.layout import DUMMY_CREDENTIALS
+from libdnsapi.api._providers import BUILT_IN
 
 PORT = 18080
 TIMES = 5
 WITHIN_SECONDS = 60.0
 _POLL_SECONDS = 0.01
 USER = 65532
-_MODULES = {"core": "core_controller", "route53": "route53_controller", "webhook": "webhook"}
-_ARGUMENTS = {
-    "core": [f"--lease-namespace={SYSTEM}"],
-    "route53": [f"--lease-namespace={SYSTEM}"],
+_MODULES = {"core": "core_controller", "webhook": "webhook"} | {one.name: one.package for one in BUILT_IN}
+_ARGUMENTS = {name: [f"--lease-namespace={SYSTEM}"] for name in _MODULES} | {
     "webhook": [
         "--no-leader-elect",
         "--address=127.0.0.1:19443",
@@ -111,7 +110,7 @@ def main(directory: str) -> int:
     for component in images.COMPONENTS:
         start = measured(Layout(Path(directory)), component)
         times = f"healthy {start.healthy:.2f} s, ready {start.ready:.2f} s, processor {start.processor:.2f} s"
-        sys.stdout.write(f"{component:8} {times} (median of {TIMES})\n")
+        sys.stdout.write(f"{component:10} {times} (median of {TIMES})\n")
     return 0
 
 

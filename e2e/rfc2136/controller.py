@@ -65,7 +65,7 @@ def controller(stack: Stack, *options: str) -> Iterator[str]:
         daemons.stop_recorded(NAME, stack.layout.pids)
 
 
-def platform(server: NameServer, name: str = CLASS) -> list[Document]:
+def platform(server: NameServer, name: str = CLASS, host: str = HOST) -> list[Document]:
     """Return the key, the identity and the class of a server, for Zones of all namespaces; all have one name."""
     reference = {"name": name, "key": "secret"}
     tsig = {"keyName": server.key.name, "algorithm": server.key.algorithm, "secretRef": reference}
@@ -78,7 +78,7 @@ def platform(server: NameServer, name: str = CLASS) -> list[Document]:
     }
     return [
         {"apiVersion": "v1", "kind": "Secret", **_named(name), "stringData": {"secret": server.key.secret}},
-        _document(RFC2136, "Rfc2136Identity", name, {"server": f"{HOST}:{server.port}", "tsig": tsig}),
+        _document(RFC2136, "Rfc2136Identity", name, {"server": f"{host}:{server.port}", "tsig": tsig}),
         _document(DNS, "ZoneClass", name, parts),
     ]
 

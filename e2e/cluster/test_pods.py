@@ -1,0 +1,146 @@
+# ruff: noqa: D103 — the name of a test is the sentence that it proves
+"""Every image in a pod, under the chart's rights and NetworkPolicies. `python -m e2e.cluster suite` runs this.
+
+The Zones stay, so that the uninstall has finalizers of these providers to remove.
+"""
+
+import json
+import os
+import socket
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from e2e.cloudflare import demo as cloudflare
+from e2e.cluster import backends, images
+from e2e.cluster.layout import ADDRESS, BIND_PORT, CLOUDFLARE_PORT, SYSTEM, Layout
+from e2e.cluster.release import DEPLOYED, kubectl
+from e2e.conditions import has_condition
+from e2e.emulators.cloudflare.remote import Remote
+from e2e.emulators.program import HOST
+from e2e.kube import Document, Kube
+from e2e.polling import eventually
+from e2e.rfc2136 import controller as dns_servers
+from e2e.rfc2136.demo import ask
+from e2e.stack import demo
+from e2e.suite import manifests
+
+HEALTH_PORT, UNUSED_PORT = 8080, 8099
+CONNECT = """
+import socket, sys
+try:
+    socket.create_connection((sys.argv[1], int(sys.argv[2])), timeout=5).close()
+    print("connected")
+except TimeoutError:
+    print("dropped")
+except ConnectionRefusedError:
+    print("refused")
+"""
+
+
+@pytest.fixture(scope="module")
+def layout() -> Layout:
+    return Layout(Path(os.environ["DNSAPI_CLUSTER"]))
+
+
+@pytest.fixture
+def kube(layout: Layout) -> Iterator[Kube]:
+    with closing(Kube(layout.kubeconfig("admin"))) as client:
+        yield client
+
+
+@pytest.fixture(scope="module")
+def visitor(layout: Layout) -> Iterator[Document]:
+    """Yield a pod of the command line's image. It has the role `view` and no NetworkPolicy."""
+    with closing(Kube(layout.kubeconfig("admin"))) as kube:
+        name = "visitors"
+        kube.apply(manifests.namespace(name))
+        eventually(lambda: kube.get("v1", "ServiceAccount", name, "default"), what="the namespace's account")
+        binding = {
+            "apiVersion": "rbac.authorization.k8s.io/v1",
+            "kind": "RoleBinding",
+            "metadata": {"namespace": name, "name": "view"},
+            "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "view"},
+            "subjects": [{"kind": "ServiceAccount", "namespace": name, "name": "default"}],
+        }
+        container = {"name": "cli", "image": images.name(images.CLI), "imagePullPolicy": "Never"}
+        spec = {"containers": [container | {"command": ["sleep", "infinity"]}], "terminationGracePeriodSeconds": 1}
+        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": name, "name": "cli"}, "spec": spec}
+        kube.apply_all([binding, pod])
+        yield eventually(lambda: kube.get("v1", "Pod", name, "cli"), is_ready, what="a pod of the command line")
+        kube.delete("v1", "Pod", name, "cli")
+
+
+def is_ready(pod: Document) -> bool:
+    return has_condition(pod, "Ready")
+
+
+def pods(kube: Kube, component: str) -> list[Document]:
+    label = "app.kubernetes.io/component"
+    return [one for one in kube.list("v1", "Pod", SYSTEM) if one["metadata"]["labels"].get(label) == component]
+
+
+def output(layout: Layout, pod: Document, *command: str) -> str:
+    return kubectl(layout, "exec", "--namespace", pod["metadata"]["namespace"], pod["metadata"]["name"], "--", *command)
+
+
+def connection(layout: Layout, pod: Document, address: str, port: int) -> str:
+    return output(layout, pod, "python", "-c", CONNECT, address, str(port)).strip()
+
+
+def test_records_reach_cloudflare_through_its_pod(kube: Kube) -> None:
+    result = cloudflare.run(kube, Remote(f"http://{HOST}:{CLOUDFLARE_PORT}"))
+
+    assert result.missing == ()
+    assert ("api.example.com", "AAAA", ("2001:db8::10",)) in [(row.name, row.type, row.values) for row in result.rows]
+
+
+def test_a_record_reaches_bind_through_its_pod(layout: Layout, kube: Kube) -> None:
+    server, namespace = backends.bind(layout), dns_servers.NAMESPACE
+    zone = manifests.zone(namespace, "zone", server.zones[0])
+    zone["spec"] |= {"provider": dns_servers.PROVIDER, "zoneClassRef": {"name": dns_servers.CLASS}}
+    record = manifests.a_record(namespace, "www", "zone", ["192.0.2.7"])
+    record["spec"]["provider"] = dns_servers.PROVIDER
+
+    demo.apply_and_wait(kube, [*dns_servers.platform(server, host=ADDRESS), zone, record])
+
+    assert ask(server, f"www.{server.zones[0]}.", "A") == ("192.0.2.7",)
+
+
+def test_the_command_line_asks_the_cluster_with_the_account_of_its_pod(layout: Layout, visitor: Document) -> None:
+    answer = json.loads(output(layout, visitor, "kubectl", "dns", "zones", "--output", "json"))
+
+    assert (answer["apiVersion"], answer["items"]) == ("cli.dns.appthrust.io/v1", [])
+
+
+@pytest.mark.parametrize("component", DEPLOYED)
+def test_pods_are_ready_and_never_restarted_or_lacked_a_right(layout: Layout, kube: Kube, component: str) -> None:
+    found = pods(kube, component)
+
+    assert [is_ready(pod) for pod in found] == [True, True]
+    for pod in found:
+        assert pod["status"]["containerStatuses"][0]["restartCount"] == 0
+        assert "is forbidden" not in kubectl(layout, "logs", "--namespace", SYSTEM, pod["metadata"]["name"])
+
+
+@pytest.mark.parametrize("component", DEPLOYED)
+def test_a_pod_connects_only_where_its_policy_allows(
+    layout: Layout, kube: Kube, visitor: Document, component: str
+) -> None:
+    pod = pods(kube, component)[0]
+    with socket.create_server((ADDRESS, UNUSED_PORT)):
+        assert connection(layout, visitor, ADDRESS, UNUSED_PORT) == "connected"
+        assert connection(layout, pod, ADDRESS, UNUSED_PORT) == "dropped"
+    assert connection(layout, pod, ADDRESS, BIND_PORT) == "connected"
+
+
+@pytest.mark.parametrize("component", DEPLOYED)
+def test_a_pod_is_reached_only_where_its_policy_allows(
+    layout: Layout, kube: Kube, visitor: Document, component: str
+) -> None:
+    address = pods(kube, component)[0]["status"]["podIP"]
+
+    assert connection(layout, visitor, address, HEALTH_PORT) == "connected"
+    assert connection(layout, visitor, address, UNUSED_PORT) == "dropped"  # without a policy: refused
