@@ -103,7 +103,7 @@
   provider: route53
 - rule: A stored change spares no adoption its read
   story: test_a_change_of_an_earlier_record_set_with_the_same_name_spares_no_adoption_its_read
-  function: engine.stale_reads:doubtful_claims
+  function: engine.stale_reads:_doubtful_items
   old: ' or (item.adopts and item.name in records)'
   new: ''
   provider: no-promises

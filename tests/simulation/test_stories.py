@@ -333,3 +333,15 @@ def test_a_zone_is_not_deleted_with_a_record_that_came_after_the_last_comparison
         s.owner.delete_zone(with_ledger=False)
         s.time.wait(90)
         assert len(answers(s, "shop")) == 1
+
+
+def test_a_read_that_began_for_another_record_set_does_not_serve_an_adoption() -> None:
+    with Simulation("rfc2136") as s:
+        s.tenants.create("dns", "shop", "A", series=3, size=12)
+        s.tenants.create("dns", "shop", "AAAA", twin="-b")
+        s.stranger.write("put", "shop", "A", new_version=False)
+        s.time.wait(7200)
+        s.tenants.move("dns/shop-aaaa-b", "team-a")
+        s.tenants.edit("dns/shop-a", series=3, size=1, ttl=300)
+        s.time.wait(5)
+        assert status(s, "team-a/shop-aaaa").startswith("Programmed")

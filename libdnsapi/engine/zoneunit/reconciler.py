@@ -29,7 +29,7 @@ from libdnsapi.engine.zoneunit.plan.cleanup import needs_provider
 from libdnsapi.engine.zoneunit.plan.planner import make_plan
 from libdnsapi.engine.zoneunit.plan.sending import allowance, submit
 from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot, ZoneUnitSettings, earliest
-from libdnsapi.engine.zoneunit.stale_reads import doubtful_claims
+from libdnsapi.engine.zoneunit.stale_reads import doubtful_claims, were_read
 from libdnsapi.engine.zoneunit.stores import BY_UNIT, Stores
 from libdnsapi.engine.zoneunit.writes import LedgerWriter
 from libdnsapi.runtime.backoff import Random
@@ -144,8 +144,7 @@ class ZoneUnitReconciler:
         if unit is None or not self._gatherer.is_outdated(snapshot, memory):
             return replace(snapshot, now=now)
         newest = await self._gatherer.gather(unit, memory, now)
-        records = memory.records or {}
-        is_read = doubtful_claims(newest, records) <= doubtful_claims(snapshot, records)
+        is_read = were_read(newest, snapshot, memory.records or {})
         return newest if is_read and _basis(newest) == _basis(snapshot) else replace(snapshot, now=now)
 
     def _memory(self, unit: ZoneUnit) -> ZoneMemory:

@@ -17,15 +17,30 @@ Owned = Container[tuple[str, RecordSetKey]]
 
 def doubtful_claims(snapshot: ZoneSnapshot, records: Records) -> set[str]:
     """Return the names of new items that the known records would refuse, or that would adopt them."""
+    return {item.name for item in _doubtful_items(snapshot, records)}
+
+
+def were_read(newest: ZoneSnapshot, observed: ZoneSnapshot, records: Records) -> bool:
+    """Return True if the reads for the `observed` snapshot also serve the newest one.
+
+    They do not serve an item that came meanwhile, even if its name was read for another item.
+    """
+    late, read = (
+        {(item.key, item.generation) for item in _doubtful_items(each, records)} for each in (newest, observed)
+    )
+    return late <= read
+
+
+def _doubtful_items(snapshot: ZoneSnapshot, records: Records) -> list[Item]:
     new = [item for item in snapshot.restless.values() if _is_new(item)]
     if not new:
-        return set()
+        return []
     marks = (item.facts.mark for item in snapshot.restless.values())
     owned = {(mark.record_name, mark.set_key) for mark in marks if mark is not None}
     changing = snapshot.state.changing
     # A stored change may be that of an earlier RecordSet with the same name, so it spares no adoption its read.
     undecided = (item for item in new if item.hash not in changing or (item.adopts and item.name in records))
-    return {item.name for item in undecided if _meets_records(item, records, owned, snapshot.dialect)}
+    return [item for item in undecided if _meets_records(item, records, owned, snapshot.dialect)]
 
 
 def _is_new(item: Item) -> bool:
