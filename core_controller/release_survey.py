@@ -85,6 +85,9 @@ def remainders(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], names
         pieces = [unit.status.record_sets, *(s.status.record_sets for s in slices if s.unit_key == unit.key)]
         output = unit.status.zone.provider if unit.status.zone is not None else None
         data = (output.data if output is not None else None) or {}
+        state = (unit.status.provider.state if unit.status.provider is not None else None) or {}
+        if not data and (zone_id := state.get("hostedZoneID")):  # not every provider publishes data
+            data = {"zoneID": zone_id}
         own = namespace in ("", unit.key.namespace)
         programmed = [status for piece in pieces for status in piece if _is_programmed(status)]
         count = sum(own or status.record_set_namespace == namespace for status in programmed)

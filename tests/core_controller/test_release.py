@@ -11,12 +11,12 @@ import pytest
 from pydantic import JsonValue
 
 from core_controller import release
-from core_controller.release_survey import Held, Remainder, survey
+from core_controller.release_survey import Held, Remainder, remainders, survey
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
-from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
@@ -293,3 +293,11 @@ async def test_a_provider_name_that_is_no_group_is_not_looked_up(api: FakeKubern
     found = await survey(api, "team", discover)
 
     assert (len(found.blocked), discover.call_count) == (len(HELD), 0)
+
+
+def test_a_provider_that_publishes_no_data_is_shown_by_its_zones_id() -> None:
+    status = {"provider": {"state": {"hostedZoneID": "files.example"}}}
+    metadata = {"namespace": "team", "name": "example-com"}
+    unit = ZoneUnit.model_validate({"metadata": metadata, "spec": SPECS[ZONE_UNITS], "status": status})
+
+    assert [one.data for one in remainders([unit], [], "")] == [{"zoneID": "files.example"}]
