@@ -144,9 +144,10 @@ def _payload_sections() -> Iterator[str]:
         for path, schema in _payloads(provider):
             if schema.get("properties"):
                 yield from field_rows(path, schema, required=False)
-        yield "\nRules:\n\n"
-        for kind, declared in _declared(provider):
-            yield from (f"- {kind}: {cell(rule.message or rule.rule)}\n" for rule in declared.rules)
+        rules = [(kind, rule) for kind, declared in _declared(provider) for rule in declared.rules]
+        if rules:
+            yield "\nRules:\n\n"
+            yield from (f"- {kind}: {cell(rule.message or rule.rule)}\n" for kind, rule in rules)
 
 
 def _payloads(provider: Provider) -> Iterator[tuple[str, JsonObject]]:

@@ -38,7 +38,10 @@ def _fillings(package: ProviderPackage) -> dict[str, str]:
     row, packaging, identities = package.row, package.packaging, package.controller.identities
     known = {"enabled", *_COMMENTS, *(f"settings.{name}" for name in setting_schemas(package))}
     if unknown := sorted(packaging.hints.keys() - known):
-        raise ValueError(f"packaging.yaml of {row.name} has a hint for {unknown[0]}, which takes none")
+        names = ", ".join(sorted(known))
+        raise ValueError(
+            f"packaging.yaml of {row.name} has a hint for {unknown[0]}, but only these values take one: {names}"
+        )
     reads_secrets = identities.model.secret_name is not Identity.secret_name
     comments = {
         path: comment(text, packaging.hints.get(path, ""), indent=indent) for path, (text, indent) in _COMMENTS.items()

@@ -8,14 +8,17 @@ from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any, cast
 
+import yaml
 from prometheus_client import CollectorRegistry
 
 from libdnsapi.api._providers import BUILT_IN, ProviderRow
+from libdnsapi.api.dns.provider import Provider
 from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.engine.rest.settings import RestSettings
 from libdnsapi.engine.settings import EngineSettings
 from tools.generated import ROOT
+from tools.providers.agreement import check_provider_object, check_row
 from tools.providers.packaging import Packaging, read_packaging
 
 Register = Callable[[CollectorRegistry], object]
@@ -33,6 +36,7 @@ class ProviderPackage:
     """The module that has `CONTROLLER`."""
     settings_module: str
     """The module that has its subclass of `EngineSettings`."""
+    is_built_in: bool = True
 
     @property
     def controller_title(self) -> str:
@@ -41,8 +45,13 @@ class ProviderPackage:
 
     @cached_property
     def controller(self) -> ProviderController[Any, Any]:
-        """The description of its controller."""
-        return cast("ProviderController[Any, Any]", import_module(self.main_module).CONTROLLER)
+        """The description of its controller. Raises ValueError if its row or its Provider object say otherwise."""
+        controller = cast("ProviderController[Any, Any]", import_module(self.main_module).CONTROLLER)
+        identities, names = controller.identities.resource, controller.names
+        if self.is_built_in:
+            check_row(self.row, identities, names.process)
+        check_provider_object(Provider.model_validate(provider_object(self.provider_file)), identities, names.group)
+        return controller
 
     @cached_property
     def settings(self) -> type[EngineSettings]:
@@ -76,6 +85,16 @@ class ProviderPackage:
         """The counter of its `CallMetrics`, or "". It is the counter that has a histogram of durations beside it."""
         stems = {name.removesuffix("_duration_seconds") for name in self.metric_names}
         return min({f"{stem}s_total" for stem in stems} & self.metric_names, default="")
+
+
+def provider_object(file: Path) -> dict[str, Any]:
+    """Return the Provider object among the documents of a file. Raises ValueError unless there is exactly one."""
+    with file.open() as stream:  # errors then name the file
+        documents = list(yaml.safe_load_all(stream))
+    found = [one for one in documents if isinstance(one, dict) and one.get("kind") == "Provider" and "spec" in one]
+    if len(found) != 1:
+        raise ValueError(f"{file} must have one Provider object, but has {len(found)}")
+    return found[0]
 
 
 def _built_in(row: ProviderRow) -> ProviderPackage:

@@ -1,13 +1,18 @@
 """`packaging.yaml` in a provider's folder: what its row and its code do not say. All of it is optional."""
 
 from pathlib import Path
-from typing import Literal
+from typing import Annotated, Literal
 
 import yaml
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, ConfigDict, Field, ValidationError, field_validator
 from pydantic.alias_generators import to_camel
+from pydantic_core import ErrorDetails
 
 from libdnsapi.api._providers import Right
+
+VERBS = ("get", "list", "watch", "create", "update", "patch", "delete", "deletecollection")
+SPECIAL_VERBS = ("*", "approve", "attest", "bind", "escalate", "impersonate", "sign", "use")
+JsonPath = Annotated[str, Field(pattern=r"^\.")]
 
 
 class _Closed(BaseModel):
@@ -50,11 +55,11 @@ class Packaging(_Closed):
     """True if the chart dnsapi installs it by default."""
     metrics: str = ""
     """The class that registers its metrics of calls, as `module:Class`. With `RestSettings` none is needed."""
-    short_name: str = ""
+    short_name: str = Field("", pattern=r"^([a-z]([-a-z0-9]*[a-z0-9])?)?$")
     """The short name of its identities for kubectl. Default: `<name>id`."""
-    columns: dict[str, str] = {}
+    columns: dict[str, JsonPath] = {}
     """The first columns of `kubectl get`, each with its JSON path."""
-    wide_columns: dict[str, str | None] = {}
+    wide_columns: dict[str, JsonPath | None] = {}
     """Further columns for `-o wide`. null removes a common one."""
     next_step: str = ""
     """What the user creates after the installation."""
@@ -70,7 +75,28 @@ class Packaging(_Closed):
     alerts: dict[str, Alert | None] = {}
     """Alerts by the end of their name, or by a whole name that begins with Dnsapi. null removes a common one."""
 
+    @field_validator("rights")
+    @classmethod
+    def _has_known_verbs(cls, rights: tuple[Right, ...]) -> tuple[Right, ...]:
+        """Kubernetes accepts any verb in a role, so a typo would show only as a refused request."""
+        if unknown := {verb for right in rights for verb in right.verbs}.difference(VERBS, SPECIAL_VERBS):
+            raise ValueError(f"{min(unknown)} is not a verb (known: {', '.join(VERBS)})")
+        return rights
+
 
 def read_packaging(file: Path) -> Packaging:
     """Return the content of the file, or the defaults if it does not exist. Raises ValueError."""
-    return Packaging.model_validate(yaml.safe_load(file.read_text()) or {}) if file.is_file() else Packaging()
+    if not file.is_file():
+        return Packaging()
+    try:
+        with file.open() as stream:  # errors then name the file
+            return Packaging.model_validate(yaml.safe_load(stream) or {})
+    except ValidationError as error:
+        raise ValueError(f"{file}: {'; '.join(map(_problem, error.errors()))}") from None
+
+
+def _problem(error: ErrorDetails) -> str:
+    path = ".".join(map(str, error["loc"])) or "the file"
+    if error["type"] == "extra_forbidden" and len(error["loc"]) == 1:
+        return f"{path}: is not a known field (known: {', '.join(map(to_camel, Packaging.model_fields))})"
+    return f"{path}: {error['msg']}"
