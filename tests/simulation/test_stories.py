@@ -345,3 +345,17 @@ def test_a_read_that_began_for_another_record_set_does_not_serve_an_adoption() -
         s.tenants.edit("dns/shop-a", series=3, size=1, ttl=300)
         s.time.wait(5)
         assert status(s, "team-a/shop-aaaa").startswith("Programmed")
+
+
+def test_retain_that_is_taken_back_too_late_deletes_nothing_and_can_be_set_again() -> None:
+    with Simulation("cloudflare") as s:
+        publish(s, "www")
+        s.tenants.delete(WWW)
+        s.tenants.retain(WWW)
+        s.time.wait(0.03)
+        s.tenants.retain(WWW, policy=None)
+        s.time.wait(200)
+        assert (s.claims, answers(s)) == ([WWW], ["192.0.1.1"])
+        s.tenants.retain(WWW)
+        s.time.wait(5)
+        assert (s.claims, answers(s)) == ([], ["192.0.1.1"])
