@@ -359,3 +359,15 @@ def test_retain_that_is_taken_back_too_late_deletes_nothing_and_can_be_set_again
         s.tenants.retain(WWW)
         s.time.wait(5)
         assert (s.claims, answers(s)) == ([], ["192.0.1.1"])
+
+
+def test_a_deletion_that_has_left_its_hold_and_the_ledger_does_not_say_that_it_is_held() -> None:
+    with Simulation("cloudflare") as s:
+        publish(s, "www", "api", "mail")
+        s.tenants.delete(*s.claims)
+        s.time.wait(5)
+        s.tenants.retain(WWW)
+        s.time.wait(0.03)
+        s.tenants.retain(WWW, policy=None)
+        s.time.wait(5)
+        assert status(s).startswith("ProviderChangePending")
