@@ -75,14 +75,15 @@ def _at(value: object, *path: str) -> Any:  # noqa: ANN401 — plain JSON
 async def served_kinds(transport: Transport, group: str) -> list[ResourceType]:
     """Return the namespaced kinds of a group from API discovery, which needs no rights. A Provider has no plurals."""
     found: dict[str, ResourceType] = {}
-    try:
-        versions = orjson.loads(await transport.request(HttpRequest("GET", f"/apis/{group}")))["versions"]
-        for version in (one["version"] for one in versions):
-            for one in orjson.loads(await transport.request(HttpRequest("GET", f"/apis/{group}/{version}")))[
-                "resources"
-            ]:
-                if one["namespaced"] and "list" in one["verbs"]:
-                    found.setdefault(one["kind"], ResourceType(group, version, one["kind"], one["name"]))
-    except NotFoundError:
-        pass  # the group is not installed, so it has no objects
+    for version in (one["version"] for one in await _discovered(transport, f"/apis/{group}", "versions")):
+        for one in await _discovered(transport, f"/apis/{group}/{version}", "resources"):
+            if one["namespaced"] and "list" in one["verbs"]:
+                found.setdefault(one["kind"], ResourceType(group, version, one["kind"], one["name"]))
     return list(found.values())
+
+
+async def _discovered(transport: Transport, path: str, member: str) -> list[dict[str, Any]]:
+    try:
+        return list(orjson.loads(await transport.request(HttpRequest("GET", path)))[member])
+    except NotFoundError:
+        return []  # this group or version is not installed, so it has no objects
