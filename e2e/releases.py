@@ -82,6 +82,13 @@ def with_providers(stack: Stack, controllers: Iterable[Service], secret_namespac
     return replace(stack, runner=replace(runner, ports=replace(runner.ports, health=health), chart_arguments=arguments))
 
 
+def install_today(stack: Stack) -> charts.Rendered:
+    """Apply today's definitions, rights and Providers, as Helm does before it replaces the first pod."""
+    with closing(stack.kube()) as kube:
+        installation.definitions(kube, charts.custom_resource_definitions())
+    return _install(replace(stack, runner=replace(stack.runner, source=ROOT)), {})
+
+
 def hand_over(stack: Stack) -> Stack:
     """Have today's services go on with a stack, by its own values and command lines, and return it.
 
@@ -92,10 +99,9 @@ def hand_over(stack: Stack) -> Stack:
     stop_services(stack)
     today = replace(stack, runner=replace(stack.runner, source=ROOT))
     with closing(stack.kube()) as kube:
-        installation.definitions(kube, charts.custom_resource_definitions())
         stack.runner.start(WEBHOOK)
         await_service(stack.runner, WEBHOOK)
-        rendered = _install(today, {})
+        rendered = install_today(stack)
         stop_services(stack)
         start_services(today, but=CORE)
         start_services(today)

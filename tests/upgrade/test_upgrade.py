@@ -75,8 +75,22 @@ def writes(kube: Kube) -> int:
     return sum(count for name, count in found if name.split()[1].partition("/")[0] in {"zones", "recordsets"})
 
 
+def work_during_the_upgrade(released: Released) -> None:
+    """The old pods still run when today's definitions and Providers arrive: they send nothing, and still take edits."""
+    kube, changes = released.kube, released.changes()
+    before = verdicts(at_rest(kube))
+    releases.install_today(released.stack)
+    assert verdicts(at_rest(kube)) == before
+    assert released.changes() == changes
+    for site in released.sites:
+        edited = kube.merge_patch(DNS, "RecordSet", "app", f"{site.prefix}host-4", {"spec": {"ttl": 120}})
+        await_word(kube, edited, "True/Programmed")
+        assert site.backend.ttls()["host-4"] == 120
+
+
 def test_todays_services_go_on_with_what_an_earlier_version_settled(released: Released) -> None:
     kube = released.kube
+    work_during_the_upgrade(released)
     before = at_rest(kube)
     releases.stop_services(released.stack)
     changes, reads, written = released.changes(), released.reads(), writes(kube)
