@@ -15,7 +15,7 @@ from dns.rdtypes.txtbase import TXTBase
 
 from kubectl_dns.claims import ClaimedRecord, Document
 from kubectl_dns.explain.explanation import ExplanationResult, Step
-from libdnsapi.dns import _quoting
+from libdnsapi.dns import _generic, _quoting, _rdata, presentation
 
 SECONDS = 2.0
 """How long one server has to answer."""
@@ -121,6 +121,9 @@ def _resolved(resolver: dns.resolver.Resolver, record: ClaimedRecord) -> DnsAnsw
 
 def _right(record: ClaimedRecord, answer: DnsAnswer) -> bool:
     """Return whether an answer has the expected values. For an alias, any address is right."""
+    if _rdata.is_generic(record.type):
+        wanted = presentation.meaning(record.type, record.values)
+        return wanted is not None and wanted == presentation.meaning(record.type, answer.values)
     return bool(answer.values) if record.alias else set(answer.values) == {_plain(one) for one in record.values}
 
 
@@ -146,7 +149,7 @@ def _is_address(host: str) -> bool:
 
 def _text(rdata: Rdata) -> str:
     """Return a value as `kubectl dns records` shows it."""
-    return " ".join(_words(rdata))
+    return _generic.text_of(rdata) if _rdata.is_generic(rdata.rdtype.name) else " ".join(_words(rdata))
 
 
 def _words(rdata: Rdata) -> Iterator[str]:

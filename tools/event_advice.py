@@ -130,7 +130,10 @@ SOURCES: dict[str, Advice] = {
     "RoutingPolicyNotSupported": Advice(
         f"`set-identifier` is not supported. {_KEPT}", "Remove it to publish one record."
     ),
-    "RecordTypeNotSupported": Advice("dnsapi does not support this record type.", "Remove the entry."),
+    "RecordTypeNotSupported": Advice(
+        "The record type is unknown, or the pipeline does not list it in spec.rdataTypes.",
+        "Correct or remove the entry, or ask the pipeline's owner to list the type.",
+    ),
     "RecordTypesConflict": Advice(
         "Some objects need an address and others a CNAME at the same name.",
         "Give all objects of the name the same kind of target.",

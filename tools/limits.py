@@ -12,7 +12,7 @@ from libdnsapi.contract.admission import MAX_WORDS
 from libdnsapi.contract.cel import budget
 from libdnsapi.contract.cel.syntax import scan
 from libdnsapi.contract.schema.structural import MAX_DEPTH
-from libdnsapi.dns import patterns
+from libdnsapi.dns import _generic, patterns
 from libdnsapi.runtime.conversion import ANSWER_LIMIT
 from rfc2136_controller.transfers import TransferLimits
 from route53_controller.aws.wire import sizes
@@ -73,6 +73,7 @@ TABLES: dict[str, tuple[Limit, ...]] = {
         ),
         Limit("values in `parameters`, `options` or `adoption`", f"{payload.MAX_VALUES:,}", "refused"),
         Limit("levels of nesting in `parameters`, `options` or `adoption`", str(nesting.DEEPEST), "refused"),
+        Limit("characters in all `rdata.values` of a RecordSet", f"{_generic.MAX_CHARACTERS:,}", "refused"),
         Limit("entries of `records` in all rules of a Zone's `allowedRecordSets`", f"{zone.MAX_ENTRIES:,}", "refused"),
         Limit("one RE2 pattern, compiled", _mebibytes(patterns.MAX_MEMORY), "refused: not a valid expression"),
         Limit(

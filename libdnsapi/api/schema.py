@@ -77,6 +77,8 @@ def spoken(pattern: str, words: str) -> JsonDict:
 
 
 _LABEL = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?"
+_CLASSLESS = f"(({_LABEL}|[0-9]+/[0-9]+)[.])+in-addr[.]arpa"
+"""A reverse zone for a part of a network, such as 0/26.2.0.192.in-addr.arpa (RFC 2317)."""
 _CANONICAL = "(self.endsWith('.') ? self.substring(0, self.size() - 1) : self).lowerAscii()"
 DOMAIN_NAME: JsonDict = validations(
     rule("self == self.lowerAscii()", "must be lower case", words=f"'must be lower case: write ' + {_CANONICAL}"),
@@ -86,7 +88,7 @@ DOMAIN_NAME: JsonDict = validations(
         words=f"'must not end with a dot: write ' + {_CANONICAL}",
     ),
     rule(
-        f"self.lowerAscii().matches('^{_LABEL}([.]{_LABEL})*[.]?$')",
+        f"self.lowerAscii().matches('^({_LABEL}([.]{_LABEL})*|{_CLASSLESS})[.]?$')",
         "must be a domain name: labels of up to 63 letters, digits and hyphens (IDN as Punycode), dots between them",
     ),
 )

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordType
 from libdnsapi.api.dns.provider import Provider, ProviderVersion
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.reasons import is_known
@@ -71,7 +71,10 @@ class VersionContract:
     @cached_property
     def supported_types(self) -> frozenset[RecordType]:
         """The supported record types. Empty without a recordSet section."""
-        return frozenset(self.declared.record_set.supported_types if self.declared.record_set else ())
+        declared = self.declared.record_set
+        if declared is None:
+            return frozenset()
+        return frozenset((*declared.supported_types, *(t for t in RDATA_TYPES if t in (declared.rdata_types or ()))))
 
     @property
     def has_zone_class(self) -> bool:

@@ -33,6 +33,8 @@ class Field(StrEnum):
     """One string of any length. It may contain spaces, so it is the last field."""
     STRINGS = auto()
     """A text that DNS sends as several short strings."""
+    RDATA = auto()
+    """A whole record as a zone file has it. `_generic` reads it."""
 
 
 Converters = Mapping[Field, Callable[[Any], Any]]
@@ -49,6 +51,8 @@ class Row:
     """The one field of a value, or the members of a value in zone-file order."""
     single: bool = False
     """True if the body has one value in place of a list."""
+    example: str = ""
+    """A valid value, for the messages about `rdata`."""
 
     def write(self, value: Any, converters: Converters) -> str:  # noqa: ANN401 — a value as a manifest has it
         """Return the text of one value."""
@@ -85,6 +89,11 @@ class Row:
         return {self.key: list(values)}
 
 
+def _rdata_row(example: str) -> Row:
+    return Row("values", Field.RDATA, example=example)
+
+
+_SHA256 = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"
 TYPES: Mapping[str, Row] = MappingProxyType(
     {
         "A": Row("addresses", Field.IPV4),
@@ -94,13 +103,31 @@ TYPES: Mapping[str, Row] = MappingProxyType(
         "MX": Row("records", {"preference": Field.UINT16, "exchange": Field.NAME_OR_ROOT}),
         "CAA": Row("records", {"flags": Field.UINT8, "tag": Field.TAG, "value": Field.STRING}),
         "NS": Row("nameServers", Field.NAME),
+        "SRV": _rdata_row("10 5 5060 sip.example.com."),
+        "PTR": _rdata_row("host.example.com."),
+        "DS": _rdata_row(f"12345 13 2 {_SHA256}"),
+        "HTTPS": _rdata_row('1 . alpn="h2,h3"'),
+        "SVCB": _rdata_row('1 svc.example.com. port="8443"'),
+        "TLSA": _rdata_row(f"3 1 1 {_SHA256}"),
+        "SSHFP": _rdata_row(f"4 2 {_SHA256}"),
+        "NAPTR": _rdata_row('100 10 "S" "SIP+D2U" "" _sip._udp.example.com.'),
+        "CERT": _rdata_row("3 0 0 bWFrZSBhIGtleQ=="),
+        "LOC": _rdata_row("52 22 23.000 N 4 53 32.000 E 2.00m"),
+        "OPENPGPKEY": _rdata_row("bWFrZSBhIGtleQ=="),
+        "SMIMEA": _rdata_row(f"3 1 1 {_SHA256}"),
+        "URI": _rdata_row('10 1 "https://example.com/"'),
     }
 )
 
 
 def body_field(type_: str) -> str:
     """Return the field of a RecordSet's spec that has the body of a type."""
-    return type_.lower()
+    return "rdata" if is_generic(type_) else type_.lower()
+
+
+def is_generic(type_: str) -> bool:
+    """Return True if a type has no body of its own, but `rdata`."""
+    return type_ in TYPES and TYPES[type_].fields is Field.RDATA
 
 
 def is_text(type_: str) -> bool:

@@ -8,6 +8,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.dns import _generic
 from libdnsapi.dns.names import fqdn, is_subdomain
 from libdnsapi.dns.policy_texts import policy_text_advice
 
@@ -18,6 +19,8 @@ ESCAPED = re.compile(r'\\[;"]')
 
 SHARED = frozenset({RecordType.TXT, RecordType.MX, RecordType.CAA})
 """Types for which several teams often need values at the same name, such as site verifications."""
+_HOST_TYPES = frozenset({RecordType.A, RecordType.AAAA, RecordType.MX})
+"""BIND's `check-names` wants host names in these, and host names have no underscores."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,11 +39,18 @@ def content_advice(spec: RecordSetSpec) -> Iterator[str]:
             yield f"spec.{path}: the quotes are published too; values are written without quotes"
         if ESCAPED.search(value):
             yield f"spec.{path}: the backslashes are published too; values are written without escapes"
-    for path, target in _targets(spec):
+    yield from _underscore_advice(spec)
+    for path, target in (*spec.targets(), *_rdata_targets(spec)):
         if "." not in target:
             yield f'spec.{path}: "{target}" is a full name of one label, not relative to the Zone; is the rest missing?'
     if spec.txt is not None:
         yield from policy_text_advice(spec.name, spec.txt.values)
+
+
+def _underscore_advice(spec: RecordSetSpec) -> Iterator[str]:
+    for path, name in (("name", spec.name), *spec.targets()) if spec.type in _HOST_TYPES else ():
+        if "_" in name:
+            yield f'spec.{path}: host names have no "_"; BIND refuses one by default, and so do some clients'
 
 
 def _tag_advice(spec: RecordSetSpec) -> Iterator[str]:
@@ -74,11 +84,9 @@ def _texts(spec: RecordSetSpec) -> Iterator[tuple[str, str]]:
         yield f"caa.records[{position}].value", record.value
 
 
-def _targets(spec: RecordSetSpec) -> Iterator[tuple[str, str]]:
-    """Yield the names that a record set refers to, with their paths."""
-    if spec.cname is not None:
-        yield "cname.target", spec.cname.target
-    for position, record in enumerate(spec.mx.records if spec.mx else ()):
-        yield f"mx.records[{position}].exchange", record.exchange
-    for position, server in enumerate(spec.ns.name_servers if spec.ns else ()):
-        yield f"ns.nameServers[{position}]", server
+def _rdata_targets(spec: RecordSetSpec) -> Iterator[tuple[str, str]]:
+    """Yield the names in valid values of `rdata`, with their paths. A final dot stays, for it shows what was meant."""
+    texts = spec.rdata.values if spec.rdata and spec.type.has_rdata else ()
+    for position, text in enumerate(() if _generic.size_problem(texts) else texts):
+        if _generic.problem(spec.type, text) is None and (name := _generic.target(_generic.parse(spec.type, text))):
+            yield f"rdata.values[{position}]", f"{name}." if f"{name}." in text.lower().split() else name

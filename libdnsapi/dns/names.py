@@ -15,7 +15,21 @@ APEX = "@"
 WILDCARD = "*"
 LABEL_MAX_LENGTH = 63
 UNDERSCORE_TYPES = frozenset({RecordType.TXT, RecordType.CNAME})
-"""Types whose owner names may have labels such as `_acme-challenge`."""
+"""Types with a body of their own for which tenants may use labels such as `_acme-challenge`."""
+_CLASSLESS_TYPES = frozenset({RecordType.NS, RecordType.DS, RecordType.CNAME, RecordType.PTR})
+_CLASSLESS_LABEL = re.compile(r"(?<![^.])[0-9]+/[0-9]+(?![^.])")
+"""A label such as `0/26`, which names a part of a reverse zone (RFC 2317)."""
+_EXPLICIT_NAME = {
+    RecordType.NS: (
+        "the provider manages the apex name servers, see Zone.status.nameServers",
+        "a delegation is for one explicit name such as team-a",
+    ),
+    RecordType.DS: (
+        "a zone's DS belongs in its parent zone, beside the NS record set that delegates it",
+        "it belongs to the delegation of one explicit name such as team-a",
+    ),
+}
+"""The types of a delegation, with the reasons why their name is neither the apex nor a wildcard."""
 
 _MISPLACED = {
     "\\": "must not have a backslash: names are written without escapes, a wildcard as * or *.name",
@@ -23,7 +37,7 @@ _MISPLACED = {
     APEX: '"@" stands alone, for the zone apex',
 }
 """Characters with a meaning, and the message if they appear inside a name."""
-_LABEL = re.compile(r"[a-z0-9](?:[a-z0-9-]*[a-z0-9])?")
+_LABEL = re.compile(r"[a-z0-9_](?:[a-z0-9_-]*[a-z0-9_])?")
 
 
 def domain_name_problem(text: str) -> str | None:
@@ -33,36 +47,37 @@ def domain_name_problem(text: str) -> str | None:
     """
     if is_address(text.removesuffix(".")):
         return "must be a DNS name, not an IP address; a reverse zone is named like 2.0.192.in-addr.arpa"
-    return _dns_name_problem(text, underscores=False)
+    return _dns_name_problem(text, underscores=False, classless=_is_reverse(text))
 
 
 def target_name_problem(text: str, *, underscores: bool = False) -> str | None:
     """Return the problem of a name that a record refers to. It must be a domain name, not an address or URL.
 
-    `underscores` allows labels such as `_x2`, which CNAME targets may have.
+    `underscores` allows them anywhere in a label.
     """
     if is_address(text.removesuffix(".")):
         return "must be a DNS name, not an IP address"
-    return _dns_name_problem(text, underscores=underscores)
+    return _dns_name_problem(text, underscores=underscores, classless=_is_reverse(text))
 
 
 def record_name_problem(name: str, type_: RecordType) -> str | None:
     """Return the problem of a record name relative to its zone, as far as name and type decide.
 
-    This covers the syntax, the position of a wildcard, underscores by type, and where NS is allowed. A Provider can
+    This covers the syntax, the position of a wildcard, and where NS and DS are allowed. A Provider can
     switch off the rule for a CNAME at the apex, so `content_problems` checks that.
     """
+    at_apex, at_wildcard = _EXPLICIT_NAME.get(type_, ("", ""))
     if name == APEX:
-        return _apex_problem(type_)
+        return f"must not be @ when type is {type_}: {at_apex}" if at_apex else None
     relative = name.removeprefix("*.") if name != WILDCARD else ""
-    if relative != name and type_ is RecordType.NS:
-        return "must not be a wildcard when type is NS: a delegation is for one explicit name such as team-a"
+    if relative != name and at_wildcard:
+        return f"must not be a wildcard when type is {type_}: {at_wildcard}"
     if not relative and name == WILDCARD:
         return None
     for sign, problem in _MISPLACED.items():
         if sign in relative:
             return problem
-    return _dns_name_problem(relative, underscores=type_ in UNDERSCORE_TYPES)
+    return _dns_name_problem(relative, underscores=True, classless=type_ in _CLASSLESS_TYPES)
 
 
 def fqdn(record_name: str, domain: str) -> str:
@@ -98,26 +113,24 @@ def is_address(text: str) -> bool:
     return True
 
 
-def _apex_problem(type_: RecordType) -> str | None:
-    if type_ is RecordType.NS:
-        return "must not be @ when type is NS: the provider manages the apex name servers, see Zone.status.nameServers"
-    return None
+def _is_reverse(name: str) -> bool:
+    return name.lower().removesuffix(".").endswith(".in-addr.arpa")
 
 
-def _dns_name_problem(text: str, *, underscores: bool) -> str | None:
+def _dns_name_problem(text: str, *, underscores: bool, classless: bool) -> str | None:
     """Check a whole name. The most helpful message comes first."""
-    problem = _kind_problem(text) or _spelling_problem(text, underscores=underscores) or _length_problem(text)
-    if problem is not None:
-        return problem
-    return _labels_problem(text, underscores=underscores)
+    problem = _kind_problem(text, classless=classless) or _spelling_problem(text, underscores=underscores)
+    return problem or _length_problem(text) or _labels_problem(text, underscores=underscores)
 
 
-def _kind_problem(text: str) -> str | None:
+def _kind_problem(text: str, *, classless: bool) -> str | None:
     """Return why the text is not a name at all."""
     if not text:
         return "must not be empty"
-    if "/" in text or ":" in text:
+    if ":" in text or "/" in _CLASSLESS_LABEL.sub("", text):
         return "must be a DNS name, not a URL"
+    if "/" in text and not classless:
+        return "may have a label such as 0/26 only in a reverse zone, for NS, DS, CNAME and PTR"
     if any(c.isspace() for c in text):
         return "must not contain white space"
     return "must not be the root" if text == "." else None
@@ -167,18 +180,10 @@ def _label_problem(label: str, *, underscores: bool) -> str | None:
         return "must not have an empty label: two dots in a row, or one at the start"
     if len(label) > LABEL_MAX_LENGTH:
         return f"must have labels of at most {LABEL_MAX_LENGTH} characters, one has {len(label)}"
-    body = label.removeprefix("_") if underscores else label
-    if _LABEL.fullmatch(body):
+    if "_" in label and not underscores:
+        return f'label "{label}" must not have "_"'
+    if _LABEL.fullmatch(label) or _CLASSLESS_LABEL.fullmatch(label):
         return None
-    return _bad_label(label, underscores=underscores)
-
-
-def _bad_label(label: str, *, underscores: bool) -> str:
-    shown = f'label "{label}"'
     if label.startswith("-") or label.endswith("-"):
-        return f"{shown} must start and end with a letter or a digit"
-    if "_" not in label:
-        return f"{shown} may have letters, digits and hyphens only"
-    if underscores:
-        return f'{shown} may have "_" only as its first character, before a letter or a digit: write _name'
-    return f'{shown} must not have "_": underscore labels are for the names of TXT and CNAME records'
+        return f'label "{label}" must start and end with a letter or a digit'
+    return f'label "{label}" may have letters, digits{", underscores" if underscores else ""} and hyphens only'

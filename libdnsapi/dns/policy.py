@@ -8,11 +8,16 @@ from collections.abc import Iterable, Mapping
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule, Zone
+from libdnsapi.dns.names import UNDERSCORE_TYPES
 from libdnsapi.dns.patterns import matches_fully
 
 NAMESPACE_NOT_ALLOWED = "RecordSet namespace is not allowed by the referenced Zone"
 NAME_NOT_ALLOWED = "RecordSet name is not allowed by the referenced Zone"
 TYPE_NOT_ALLOWED = "RecordSet type is not allowed for this RecordSet name by the referenced Zone"
+UNDERSCORE_NOT_ALLOWED = (
+    'RecordSet name has a label that begins with "_", which only the Zone\'s own namespace may use with this type'
+)
+"""Otherwise a rule that lets a team delegate names would give it `_acme-challenge`, and with that certificates."""
 
 
 def policy_refusal(
@@ -29,7 +34,10 @@ def policy_refusal(
     named = [entry for entry in records if matches_fully(entry.name.pattern, name)]
     if not named:
         return NAME_NOT_ALLOWED
-    return None if any(type_.value in entry.types for entry in named) else TYPE_NOT_ALLOWED
+    if not any(type_.value in entry.types for entry in named):
+        return TYPE_NOT_ALLOWED
+    reserved = "._" in f".{name}" and not (type_ in UNDERSCORE_TYPES or type_.has_rdata)
+    return UNDERSCORE_NOT_ALLOWED if reserved else None
 
 
 def zone_refusal(

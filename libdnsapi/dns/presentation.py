@@ -2,6 +2,7 @@
 
 import ipaddress
 from collections.abc import Callable, Iterable, Mapping
+from functools import partial
 from types import MappingProxyType
 from typing import TYPE_CHECKING, cast
 
@@ -10,8 +11,8 @@ import dns.rdata
 from dns.rdataclass import IN
 from dns.rdatatype import RdataType
 
-from libdnsapi.api.dns.bodies import RecordContent, RecordType
-from libdnsapi.dns import _quoting, _rdata
+from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordContent, RecordType
+from libdnsapi.dns import _generic, _quoting, _rdata
 
 if TYPE_CHECKING:
     from dns.rdtypes.ANY.CAA import CAA
@@ -27,9 +28,18 @@ def write(type_: RecordType, content: RecordContent) -> tuple[str, ...]:
 
 
 def spell(type_: RecordType, content: RecordContent, name: Spelling) -> tuple[str, ...]:
-    """Return the values of a record set's body in its own order. `name` writes the names in them, except the root."""
+    """Return the values of a record set's body in its own order.
+
+    `name` writes the names in them, except the root. Values of `rdata` get their canonical text instead, and there are
+    none if one is invalid.
+    """
     body = getattr(content, _rdata.body_field(type_))
-    return () if body is None else _rdata.TYPES[type_].texts(body.model_dump(by_alias=True), _writer(name))
+    if body is None:
+        return ()
+    if _rdata.is_generic(type_):
+        invalid = any(_generic.problem(type_, text) for text in body.values)
+        return () if invalid else tuple(_generic.canonical(type_, text) for text in body.values)
+    return _rdata.TYPES[type_].texts(body.model_dump(by_alias=True), _writer(name))
 
 
 def _writer(name: Spelling | None = None) -> _rdata.Converters:
@@ -91,5 +101,6 @@ _READERS: Mapping[str, Callable[[str], str]] = MappingProxyType(
         "MX": _read_mx,
         "CAA": _read_caa,
         "NS": str.lower,
+        **{type_.value: partial(_generic.meaning, type_) for type_ in RDATA_TYPES},
     }
 )

@@ -21,6 +21,8 @@ from libdnsapi.dns.names import APEX, WILDCARD, fqdn
 LISTED = 5
 """The maximum number of hidden record sets that are named. All are counted."""
 _ADDRESSES = frozenset({RecordType.A, RecordType.AAAA})
+_PARENT_SIDE = frozenset({RecordType.NS, RecordType.DS})
+"""The types at a delegated name that belong to this zone, not to the child (RFC 4035, 2.4)."""
 _REACH = _ADDRESSES | {RecordType.CNAME}
 """Each of these types leads to a host. A name that has one of them does not need the others from a wildcard."""
 
@@ -155,7 +157,7 @@ def ancestors(name: str) -> Iterator[str]:
 
 def _delegation_above(mine: Published, zone: ZoneView) -> Published | None:
     """Return the delegation nearest to the apex, because resolvers do not get past it."""
-    own = () if mine.type is RecordType.NS or mine.name == APEX else (mine.name,)
+    own = () if mine.type in _PARENT_SIDE or mine.name == APEX else (mine.name,)
     for name in reversed((*own, *ancestors(mine.name))):
         for found in zone.at(name):
             if found.type is RecordType.NS and found.key != mine.key and not _is_glue(mine, found, zone.domain):
@@ -173,7 +175,7 @@ def _other_zone(mine: Published, zone: ZoneView) -> OtherZone | None:
 
     The delegation to that Zone and the addresses of its name servers belong here.
     """
-    own = () if mine.type is RecordType.NS or mine.name == APEX else (mine.name,)
+    own = () if mine.type in _PARENT_SIDE or mine.name == APEX else (mine.name,)
     for name in reversed((*own, *ancestors(mine.name))):
         found = zone.zone_of(fqdn(name, zone.domain))
         if found is not None:
@@ -192,7 +194,7 @@ def _same_servers(mine: Published, other: OtherZone) -> bool:
 
 def _beside(mine: Published, zone: ZoneView) -> list[Published]:
     """Return the other record sets at the delegated name."""
-    return [one for one in zone.at(mine.name) if one.key != mine.key and one.type is not RecordType.NS]
+    return [one for one in zone.at(mine.name) if one.key != mine.key and one.type not in _PARENT_SIDE]
 
 
 def _glue(mine: Published, zone: ZoneView) -> Iterator[Published]:
@@ -236,7 +238,7 @@ def _ends(mine: Published, zone: ZoneView) -> EndedWildcard | None:
 
 def _missing(mine: Published, wildcard: Iterable[Published]) -> tuple[RecordType, ...]:
     """Return the types that the wildcard has and the name itself lacks. A CNAME or delegation covers all types."""
-    if mine.type in {RecordType.CNAME, RecordType.NS}:
+    if mine.type is RecordType.CNAME or mine.type in _PARENT_SIDE:
         return ()
     answered = _REACH if mine.type in _REACH else {mine.type}
     return tuple(sorted({one.type for one in wildcard} - answered))

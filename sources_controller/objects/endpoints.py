@@ -12,6 +12,7 @@ from libdnsapi.dns.names import is_subdomain, target_name_problem
 from sources_controller.objects.annotations import Annotations, SourceFinding, ttl_seconds, yes_or_no
 from sources_controller.objects.cloudflare import NOTHING, CloudflareWish
 from sources_controller.objects.hostnames import canonical, hostname_problem
+from sources_controller.objects.underscores import narrow_problem
 
 ALIAS_TYPES = (RecordType.A, RecordType.AAAA)
 TARGET_TYPES = (*ALIAS_TYPES, RecordType.CNAME)
@@ -245,7 +246,7 @@ def sort_targets(values: Iterable[str]) -> tuple[Targets, tuple[SourceFinding, .
         address = _address(text)
         if address is not None:
             (ipv4 if address.version == 4 else ipv6).add(str(address))  # noqa: PLR2004 — the protocol's version
-        elif target_name_problem(text, underscores=True) is None and not _ends_in_number(text):
+        elif _is_host_name(text):
             names.add(text)
         else:
             findings.append(
@@ -306,6 +307,11 @@ def _address(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
         return address
     # An IPv4 address in IPv6 clothes, as some load balancers show beside the plain one, is that IPv4 address.
     return None if address.scope_id is not None else address.ipv4_mapped or address
+
+
+def _is_host_name(text: str) -> bool:
+    wrong = target_name_problem(text, underscores=True) or narrow_problem(text, underscores=True)
+    return wrong is None and not _ends_in_number(text)
 
 
 def _ends_in_number(text: str) -> bool:

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.dnsprovider import (
@@ -72,6 +73,7 @@ class Pipeline:
     evaluate_target_health: bool = True
     cloudflare: CloudflareWish = NOTHING
     selection: PipelineSelection = field(default_factory=PipelineSelection)
+    rdata_types: frozenset[str] = frozenset()
 
     @property
     def kind(self) -> str:
@@ -93,6 +95,10 @@ class Pipeline:
         bare = name.removeprefix(WILDCARD)
         included = self.include or tuple(zone.domain for zone in self.zones)
         return _below_any(bare, included) and not _below_any(bare, self.exclude)
+
+    def publishes(self, type_: RecordType) -> bool:
+        """Whether it publishes a type. Those with `rdata` must be listed, so that no upgrade starts to publish them."""
+        return not type_.has_rdata or type_ in self.rdata_types
 
     def leads_into(self, zone: TargetZone, name: str) -> bool:
         """Whether a name lies in this Zone, and in none of the pipeline's Zones below it."""
@@ -144,6 +150,7 @@ def pipeline_of(source: PipelineObject, zones: Iterable[Zone], namespaces: Mappi
         evaluate_target_health=config.get("aws-evaluate-target-health", "true") == "true",
         cloudflare=CloudflareWish.read(config.get),
         selection=selection_of(spec, source.metadata.namespace),
+        rdata_types=frozenset(spec.rdata_types or ()),
     )
 
 

@@ -31,7 +31,8 @@ class Routing:
 
     `held` says that what its object has published under the name is to be left as it is; `kept` that it is not to be
     withdrawn, for a pipeline that the object names cannot take it. `unselected` are the pipelines that would have the
-    name, and select nothing of the endpoint.
+    name, and select nothing of the endpoint. `unlisted` says that a pipeline does not publish the type; what it has
+    published of that type stays.
     """
 
     placements: tuple[ZonePlacement, ...] = ()
@@ -39,10 +40,15 @@ class Routing:
     kept: bool = False
     findings: tuple[SourceFinding, ...] = ()
     unselected: tuple[Pipeline, ...] = ()
+    unlisted: bool = False
 
 
 def route(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
     """Return where one endpoint is published, and what to tell about it."""
+    if endpoint.type.has_rdata and not any(
+        one.publishes(endpoint.type) for one in table.candidates(endpoint.source.namespace)
+    ):
+        return _unlisted(endpoint, "the pipeline")
     wish = endpoint.options.wish
     if not wish.is_explicit:
         return _by_domain(endpoint, table)
@@ -63,7 +69,7 @@ def _named(endpoint: SourceEndpoint, key: ObjectKey, table: PipelineTable) -> Ro
         return Routing(kept=True, findings=(SourceFinding("OutsideDomainFilter", note),))
     if pipeline.selection.taken(endpoint) is None:
         return Routing(unselected=(pipeline,))
-    return _placed(name, pipeline)
+    return _placed(endpoint, pipeline)
 
 
 def _by_domain(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
@@ -83,7 +89,7 @@ def _by_domain(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
         return Routing(
             held=True, findings=(SourceFinding(AMBIGUOUS, note, pipelines=_listed([one for one, _ in takers])),)
         )
-    found = [_placed(name, one) for one, _ in takers]
+    found = [_placed(endpoint, one) for one, _ in takers]
     return replace(found[0] if len(found) == 1 else _joined(found), unselected=unselected)
 
 
@@ -93,9 +99,17 @@ def _meet(values: list[set[str]]) -> bool:
     return len(values) > 1 and (not known or sum(map(len, values)) > len(known))
 
 
-def _placed(name: str, pipeline: Pipeline) -> Routing:
+def _unlisted(endpoint: SourceEndpoint, pipeline: str) -> Routing:
+    note = f"{endpoint.name}: record type {endpoint.type} is not published until {pipeline} lists it in spec.rdataTypes"
+    return Routing(unlisted=True, findings=(SourceFinding("RecordTypeNotSupported", note),))
+
+
+def _placed(endpoint: SourceEndpoint, pipeline: Pipeline) -> Routing:
+    name = endpoint.name
     zones = pipeline.zones_of(name)
     shown = f"{pipeline.kind} {pipeline.key.name}"
+    if not pipeline.publishes(endpoint.type):
+        return _unlisted(endpoint, shown)
     if not zones:
         note = f"{name}: {shown} has no Zone for it"
         return Routing(kept=True, findings=(SourceFinding("ZoneNotFound", note, pipelines=_listed([pipeline])),))
@@ -120,4 +134,5 @@ def _joined(routes: list[Routing]) -> Routing:
         is_held or any(one.kept for one in routes),
         tuple(finding for one in routes for finding in one.findings),
         tuple(pipeline for one in routes for pipeline in one.unselected),
+        any(one.unlisted for one in routes),
     )

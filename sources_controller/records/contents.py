@@ -18,6 +18,7 @@ from libdnsapi.dns.validations import RecordSetValidation
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.cloudflare import with_options
 from sources_controller.objects.endpoints import TARGET_TYPES, EndpointOptions, SourceEndpoint, SourceKey
+from sources_controller.objects.underscores import owner_problem, target_problems
 from sources_controller.pipelines.model import Pipeline
 from sources_controller.pipelines.routing import ZonePlacement
 from sources_controller.records.aliases import AliasZone, alias_zone, hosted_zone_id
@@ -317,7 +318,8 @@ def _add(
 def _problem(
     merged: Merged, name: str, type_: RecordType, fields: JsonObject, disabled: frozenset[str] = frozenset()
 ) -> str | None:
-    return record_name_problem(name, type_) or _content_problem(merged, name, type_, fields, disabled)
+    wrong = record_name_problem(name, type_) or owner_problem(name, type_)
+    return wrong or _content_problem(merged, name, type_, fields, disabled)
 
 
 def _content_problem(
@@ -330,7 +332,11 @@ def _content_problem(
     except ValueError:
         return "its values do not have the form of this type, or there are too many of them"
     stored = (one.spec for one in merged.live)
-    problems = (*content_problems(name, type_, content, disabled), *new_value_problems(content, stored))
+    problems = (
+        *content_problems(name, type_, content, disabled),
+        *target_problems(content),
+        *new_value_problems(content, stored),
+    )
     return str(problems[0]) if problems else None
 
 

@@ -25,7 +25,7 @@ from libdnsapi.dns.names import APEX
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceEndpoint, SourceKey, WithheldCause
 from sources_controller.pipelines.model import Pipeline, PipelineTable, hashed
-from sources_controller.pipelines.routing import ZonePlacement, route
+from sources_controller.pipelines.routing import Routing, ZonePlacement, route
 from sources_controller.records.contents import Content, merge
 from sources_controller.records.object_names import RecordIdentity, object_name
 from sources_controller.records.precedence import rejoined
@@ -119,10 +119,7 @@ def desired(
             result.kept.add((endpoint.source, endpoint.type))
             continue
         found = route(endpoint, table)
-        result.findings += [(endpoint.source, finding) for finding in found.findings]
-        if found.kept:
-            result.placed[endpoint.source] = frozenset(placement.pipeline.key for placement in found.placements)
-        result.withheld += [(_unselected(endpoint, one), one.key) for one in found.unselected]
+        _note(result, endpoint, found)
         if found.held:
             result.held.add(endpoint.source)
             continue
@@ -137,6 +134,16 @@ def desired(
         result.kept |= merged.refused
         result.record_sets += [_record_set(host, placement, content, existing, naming) for content in merged.contents]
     return result
+
+
+def _note(result: Desired, endpoint: SourceEndpoint, found: Routing) -> None:
+    """Note what routing has to tell about an endpoint, and what is kept because pipelines do not take it."""
+    result.findings += [(endpoint.source, finding) for finding in found.findings]
+    if found.unlisted:
+        result.kept.add((endpoint.source, endpoint.type))
+    if found.kept:
+        result.placed[endpoint.source] = frozenset(placement.pipeline.key for placement in found.placements)
+    result.withheld += [(_unselected(endpoint, one), one.key) for one in found.unselected]
 
 
 def _unselected(endpoint: SourceEndpoint, pipeline: Pipeline) -> SourceEndpoint:

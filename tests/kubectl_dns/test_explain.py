@@ -96,6 +96,13 @@ def test_a_zone_that_is_refused_stops_all_names_in_it() -> None:
         ),
         ({"type": "A", "a": {"addresses": ["192.0.2.1"]}}, ["192.0.2.9"], Result.WAIT),
         ({"type": "A", "a": {"addresses": ["192.0.2.1"]}}, [], Result.WAIT),
+        (
+            {"type": "HTTPS", "rdata": {"values": ["1 A.example port=1 alpn=h2"]}},
+            ["1 a.Example. alpn=h2 port=1"],
+            Result.OK,
+        ),
+        ({"type": "SRV", "rdata": {"values": ["1 2 3 a.example"]}}, ["1 2 4 a.example."], Result.WAIT),
+        ({"type": "DS", "rdata": {"values": ["1 13 2 " + "AB" * 32]}}, ["1 13 2 " + "ab" * 32], Result.OK),
         ({"type": "TXT", "txt": {"values": ['a "b"; c']}}, ['"a \\"b\\"" "; c"'], Result.OK),
         (
             {"type": "MX", "mx": {"records": [{"preference": 10, "exchange": "m.example"}]}},

@@ -187,7 +187,7 @@ def published_values(evaluation: SourceEvaluation) -> dict[str, tuple[str, ...]]
 def values_of(spec: Document) -> list[str]:
     if "options" in spec:
         return [f"alias {spec['options']['alias']['dnsName']}"]
-    body = spec[spec["type"].lower()]
+    body = spec.get("rdata") or spec[spec["type"].lower()]
     return [body["target"]] if "target" in body else list(next(iter(body.values())))
 
 

@@ -6,7 +6,7 @@ The sources controller checks whether Zones, Secrets and identities exist.
 from collections.abc import Iterable, Iterator
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
-from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordType
 from libdnsapi.api.externaldns.dnsprovider import (
     ClusterDNSProvider,
     ClusterDNSProviderSpec,
@@ -95,11 +95,19 @@ def _common_problems(review: Review, spec: PipelineSpec, snapshot: Snapshot) -> 
         )
     yield from _selection_problems(spec.zones, cluster=not review.namespace)
     yield from filter_problems(spec.domain_filter)
+    yield from _rdata_type_problems(spec)
     yield from config_problems(spec)
     if spec.credentials_ref is not None:
         yield from reference_problems("spec.credentialsRef", spec.credentials_ref)
     yield from _registry_problems(spec.registry)
     yield from _owner_problems(review, spec, snapshot.pipelines)
+
+
+def _rdata_type_problems(spec: PipelineSpec) -> Iterator[Problem]:
+    for position, name in enumerate(spec.rdata_types or ()):
+        if name not in RDATA_TYPES:
+            wrong = "is published without being listed" if name in list(RecordType) else "is no record type"
+            yield Problem(f"spec.rdataTypes[{position}]", f'"{name}" {wrong}; write one of {", ".join(RDATA_TYPES)}')
 
 
 def _selection_problems(zones: ZoneSelection | None, *, cluster: bool) -> Iterator[Problem]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from libdnsapi.api.dns.bodies import RDATA_TYPES
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.contract.admission import provider_problems
@@ -21,9 +22,19 @@ MAX_VALUES = 10_000
 def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     """Check a new or edited Provider. An edit must not remove anything that other objects use."""
     problems = _outline_problems(review) or provider_problems(review.object) or _shape_problems(review)
-    if review.operation is not Operation.UPDATE:
-        return AdmissionAnswer(problems)
-    return AdmissionAnswer((*problems, *_version_problems(review, snapshot), *_storage_problems(review, snapshot)))
+    warnings = () if problems else tuple(_unknown_types(review.object))
+    if review.operation is Operation.UPDATE:
+        problems = (*problems, *_version_problems(review, snapshot), *_storage_problems(review, snapshot))
+    return AdmissionAnswer(problems, warnings)
+
+
+def _unknown_types(provider: JsonObject) -> Iterator[str]:
+    """Yield a warning for entries of `rdataTypes` that have no effect. A later release may know them."""
+    for position, version in enumerate(_versions(provider).values()):
+        listed = value_at(version, "recordSet", "rdataTypes")
+        if unknown := [str(one) for one in (listed if isinstance(listed, list) else ()) if one not in RDATA_TYPES]:
+            path = f"spec.versions[{position}].recordSet.rdataTypes"
+            yield f"{path}: ignored: {', '.join(unknown)}; this release knows {', '.join(RDATA_TYPES)}"
 
 
 def _outline_problems(review: Review) -> tuple[Problem, ...]:

@@ -271,6 +271,15 @@ spec:
                     type: array
                     description: Networks whose addresses are not published.
                 type: object
+              rdataTypes:
+                items:
+                  maxLength: 16
+                  minLength: 1
+                  type: string
+                maxItems: 64
+                type: array
+                description: 'Types with the body rdata, such as SRV, whose DNSEndpoint entries are published; omitted:
+                  none.'
               config:
                 additionalProperties:
                   maxLength: 2048
@@ -415,7 +424,7 @@ spec:
                       maxLength: 16
                       minLength: 1
                       type: string
-                    maxItems: 16
+                    maxItems: 64
                     minItems: 1
                     type: array
                     description: 'Which record types; omitted: A, AAAA and CNAME.'

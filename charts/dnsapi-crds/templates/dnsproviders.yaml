@@ -272,6 +272,15 @@ spec:
                     type: array
                     description: Networks whose addresses are not published.
                 type: object
+              rdataTypes:
+                items:
+                  maxLength: 16
+                  minLength: 1
+                  type: string
+                maxItems: 64
+                type: array
+                description: 'Types with the body rdata, such as SRV, whose DNSEndpoint entries are published; omitted:
+                  none.'
               config:
                 additionalProperties:
                   maxLength: 2048

@@ -379,9 +379,8 @@ spec:
                       description: The contract for RecordSets.
                       properties:
                         supportedTypes:
-                          description: The record types that the provider takes.
+                          description: The record types with a body of their own that the provider takes.
                           items:
-                            description: The record types that have a core body.
                             enum:
                             - A
                             - AAAA
@@ -397,6 +396,15 @@ spec:
                           x-kubernetes-validations:
                           - message: a record type is listed only once
                             rule: self.all(x, self.exists_one(y, x == y))
+                        rdataTypes:
+                          items:
+                            maxLength: 16
+                            minLength: 1
+                            type: string
+                          maxItems: 64
+                          type: array
+                          description: The record types with the body rdata that the provider takes, such as SRV.
+                            Unknown ones are ignored.
                         schemas:
                           description: Payload and status schemas.
                           properties:

@@ -199,6 +199,22 @@ spec:
                 required:
                 - nameServers
                 type: object
+              rdata:
+                description: The body of all other types, such as SRV, PTR, DS or HTTPS.
+                properties:
+                  values:
+                    description: 'One record each, as in a zone file: "10 5 5060 sip.example.com." for SRV. Names
+                      in them are full names.'
+                    items:
+                      maxLength: 4000
+                      minLength: 1
+                      type: string
+                    maxItems: 400
+                    minItems: 1
+                    type: array
+                required:
+                - values
+                type: object
               options:
                 type: object
                 description: Provider-specific options, in the shape that the Provider version declares.
@@ -256,6 +272,19 @@ spec:
                 - MX
                 - CAA
                 - NS
+                - SRV
+                - PTR
+                - DS
+                - HTTPS
+                - SVCB
+                - TLSA
+                - SSHFP
+                - NAPTR
+                - CERT
+                - LOC
+                - OPENPGPKEY
+                - SMIMEA
+                - URI
                 type: string
                 x-kubernetes-validations:
                 - message: 'type is immutable: create another object and delete this one'
@@ -309,9 +338,17 @@ spec:
             - fieldPath: .ns
               message: ns is required when type is NS
               rule: self.type != 'NS' || has(self.ns)
+            - fieldPath: .rdata
+              message: rdata is required for every type but A, AAAA, TXT, CNAME, MX, CAA, NS, which have bodies
+                of their own
+              rule: has(self.rdata) != (self.type in ['A', 'AAAA', 'TXT', 'CNAME', 'MX', 'CAA', 'NS'])
             - fieldPath: .name
               message: 'an NS record set delegates a child name: neither @ nor a wildcard'
               rule: self.type != 'NS' || !(self.name == '@' || self.name.startsWith('*'))
+            - fieldPath: .name
+              message: 'a DS record set belongs in the parent zone, at the name of a delegation: neither @ nor a
+                wildcard'
+              rule: self.type != 'DS' || !(self.name == '@' || self.name.startsWith('*'))
           status:
             description: What became of the record set.
             properties:

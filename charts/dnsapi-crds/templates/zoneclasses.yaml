@@ -160,7 +160,7 @@ spec:
                         rule: self.size() < 2 || !self.endsWith('.')
                       - message: 'must be a domain name: labels of up to 63 letters, digits and hyphens (IDN as
                           Punycode), dots between them'
-                        rule: self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*[.]?$')
+                        rule: self.lowerAscii().matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*|(([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?|[0-9]+/[0-9]+)[.])+in-addr[.]arpa)[.]?$')
                     maxItems: 100
                     minItems: 1
                     type: array

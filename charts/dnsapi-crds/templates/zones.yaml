@@ -56,7 +56,7 @@ spec:
                   rule: self.size() < 2 || !self.endsWith('.')
                 - message: 'must be a domain name: labels of up to 63 letters, digits and hyphens (IDN as Punycode),
                     dots between them'
-                  rule: self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*[.]?$')
+                  rule: self.lowerAscii().matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*|(([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?|[0-9]+/[0-9]+)[.])+in-addr[.]arpa)[.]?$')
               zoneClassRef:
                 description: The ZoneClass; its namespace defaults to the Zone's. Immutable.
                 properties:
@@ -176,7 +176,7 @@ spec:
                               maxLength: 16
                               minLength: 1
                               type: string
-                            maxItems: 16
+                            maxItems: 64
                             minItems: 1
                             type: array
                         required:

@@ -98,7 +98,7 @@ spec:
                       rule: self.size() < 2 || !self.endsWith('.')
                     - message: 'must be a domain name: labels of up to 63 letters, digits and hyphens (IDN as Punycode),
                         dots between them'
-                      rule: self.lowerAscii().matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*[.]?$')
+                      rule: self.lowerAscii().matches('^([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*|(([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?|[0-9]+/[0-9]+)[.])+in-addr[.]arpa)[.]?$')
                   zoneClassRef:
                     description: The resolved ZoneClass.
                     properties:
@@ -276,6 +276,22 @@ spec:
                       required:
                       - nameServers
                       type: object
+                    rdata:
+                      description: The body of all other types, such as SRV, PTR, DS or HTTPS.
+                      properties:
+                        values:
+                          description: 'One record each, as in a zone file: "10 5 5060 sip.example.com." for SRV.
+                            Names in them are full names.'
+                          items:
+                            maxLength: 4000
+                            minLength: 1
+                            type: string
+                          maxItems: 400
+                          minItems: 1
+                          type: array
+                      required:
+                      - values
+                      type: object
                     options:
                       type: object
                       description: Provider-specific options, in the shape that the Provider version declares.
@@ -317,6 +333,19 @@ spec:
                       - MX
                       - CAA
                       - NS
+                      - SRV
+                      - PTR
+                      - DS
+                      - HTTPS
+                      - SVCB
+                      - TLSA
+                      - SSHFP
+                      - NAPTR
+                      - CERT
+                      - LOC
+                      - OPENPGPKEY
+                      - SMIMEA
+                      - URI
                       type: string
                       x-kubernetes-validations:
                       - message: 'type is immutable: create another object and delete this one'

@@ -201,6 +201,22 @@ spec:
                       required:
                       - nameServers
                       type: object
+                    rdata:
+                      description: The body of all other types, such as SRV, PTR, DS or HTTPS.
+                      properties:
+                        values:
+                          description: 'One record each, as in a zone file: "10 5 5060 sip.example.com." for SRV.
+                            Names in them are full names.'
+                          items:
+                            maxLength: 4000
+                            minLength: 1
+                            type: string
+                          maxItems: 400
+                          minItems: 1
+                          type: array
+                      required:
+                      - values
+                      type: object
                     options:
                       type: object
                       description: Provider-specific options, in the shape that the Provider version declares.
@@ -242,6 +258,19 @@ spec:
                       - MX
                       - CAA
                       - NS
+                      - SRV
+                      - PTR
+                      - DS
+                      - HTTPS
+                      - SVCB
+                      - TLSA
+                      - SSHFP
+                      - NAPTR
+                      - CERT
+                      - LOC
+                      - OPENPGPKEY
+                      - SMIMEA
+                      - URI
                       type: string
                       x-kubernetes-validations:
                       - message: 'type is immutable: create another object and delete this one'

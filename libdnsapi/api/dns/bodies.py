@@ -1,7 +1,8 @@
-"""The seven record bodies, which RecordSets and ledger items share."""
+"""The record bodies, which RecordSets and ledger items share."""
 
+from collections.abc import Iterator
 from enum import StrEnum
-from typing import Annotated
+from typing import Annotated, Literal, get_args
 
 from pydantic import ConfigDict, Field
 from pydantic.config import JsonDict
@@ -12,6 +13,7 @@ from libdnsapi.api.schema import OPEN_OBJECT, claim_validations, rule, spoken
 MAX_VALUES = 400
 """The maximum number of values in one record set. It is Route 53's limit and applies to every provider."""
 MAX_TXT_OCTETS = 4000
+_MAX_RDATA_LENGTH = 4000
 DOMAIN_NAME_MAX_LENGTH = 253
 TTL_MAX = 2147483647
 _TAG_PATTERN = "^[a-z0-9]+$"
@@ -19,7 +21,7 @@ TAG_WORDS = "must be lower-case letters and digits, such as issue"
 
 
 class RecordType(StrEnum):
-    """The record types that have a core body."""
+    """The record types. The first seven have a body of their own, and the others share `rdata`."""
 
     A = "A"
     AAAA = "AAAA"
@@ -28,11 +30,36 @@ class RecordType(StrEnum):
     MX = "MX"
     CAA = "CAA"
     NS = "NS"
+    SRV = "SRV"
+    PTR = "PTR"
+    DS = "DS"
+    HTTPS = "HTTPS"
+    SVCB = "SVCB"
+    TLSA = "TLSA"
+    SSHFP = "SSHFP"
+    NAPTR = "NAPTR"
+    CERT = "CERT"
+    LOC = "LOC"
+    OPENPGPKEY = "OPENPGPKEY"
+    SMIMEA = "SMIMEA"
+    URI = "URI"
+
+    @property
+    def has_rdata(self) -> bool:
+        """True if the type's body is `rdata`."""
+        return self not in TYPES_WITH_OWN_BODY
 
     @property
     def body(self) -> str:
-        """The name of the body's field: the type in lower case."""
-        return self.value.lower()
+        """The name of the body's field: `rdata`, or the type in lower case."""
+        return "rdata" if self.has_rdata else self.value.lower()
+
+
+TypeWithOwnBody = Literal[
+    RecordType.A, RecordType.AAAA, RecordType.TXT, RecordType.CNAME, RecordType.MX, RecordType.CAA, RecordType.NS
+]
+TYPES_WITH_OWN_BODY: tuple[RecordType, ...] = get_args(TypeWithOwnBody)
+RDATA_TYPES = tuple(type_ for type_ in RecordType if type_.has_rdata)
 
 
 def _address(family: int, example: str) -> JsonDict:
@@ -140,6 +167,15 @@ class NSBody(WireModel):
     """The child zone's name servers without a final dot."""
 
 
+class RdataBody(WireModel):
+    """The body of every type that has none of its own, such as SRV, PTR, DS or HTTPS."""
+
+    values: tuple[Annotated[str, Field(min_length=1, max_length=_MAX_RDATA_LENGTH)], ...] = Field(
+        min_length=1, max_length=MAX_VALUES
+    )
+    """One record each, as in a zone file: "10 5 5060 sip.example.com." for SRV. Names in them are full names."""
+
+
 class RecordContent(WireModel):
     """The content of a record set: TTL, one body, provider options and adoption."""
 
@@ -159,14 +195,26 @@ class RecordContent(WireModel):
     """The body when type is CAA."""
     ns: NSBody | None = None
     """The body when type is NS: a delegation to a child zone."""
+    rdata: RdataBody | None = None
+    """The body of all other types, such as SRV, PTR, DS or HTTPS."""
     options: JsonObject | None = Field(default=None, json_schema_extra=OPEN_OBJECT)
     """Provider-specific options, in the shape that the Provider version declares."""
     adoption: JsonObject | None = Field(default=None, json_schema_extra=OPEN_OBJECT)
     """Provider-specific instruction to take over an existing external record set."""
 
     def bodies(self) -> frozenset[RecordType]:
-        """Return the types of the bodies that are present."""
-        return frozenset(t for t in RecordType if getattr(self, t.body) is not None)
+        """Return the types of the bodies that are present. `rdata` stands for all types that share it."""
+        own = frozenset(t for t in TYPES_WITH_OWN_BODY if getattr(self, t.body) is not None)
+        return own if self.rdata is None else own.union(RDATA_TYPES)
+
+    def targets(self) -> Iterator[tuple[str, str]]:
+        """Yield the names that a body of CNAME, MX or NS refers to, each after its path."""
+        if self.cname is not None:
+            yield "cname.target", self.cname.target
+        for position, record in enumerate(self.mx.records if self.mx else ()):
+            yield f"mx.records[{position}].exchange", record.exchange
+        for position, server in enumerate(self.ns.name_servers if self.ns else ()):
+            yield f"ns.nameServers[{position}]", server
 
 
 CONTENT_FIELDS = tuple(RecordContent.model_fields)

@@ -1,9 +1,11 @@
 """Provider: a cluster-scoped object in which a provider's package declares what it supports."""
 
+from typing import Annotated
+
 from pydantic import ConfigDict, Field
 from pydantic.config import JsonDict
 
-from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.bodies import TypeWithOwnBody
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
 from libdnsapi.api.schema import OPEN_OBJECT, list_map, rule, validations
@@ -216,14 +218,18 @@ class RecordSetContract(WireModel):
 
     model_config = ConfigDict(json_schema_extra=_only_known(RECORD_SET_VALIDATIONS))
 
-    supported_types: tuple[RecordType, ...] = Field(
+    supported_types: tuple[TypeWithOwnBody, ...] = Field(
         min_length=1,
         max_length=7,
         json_schema_extra=validations(
             rule("self.all(x, self.exists_one(y, x == y))", "a record type is listed only once")
         ),
     )
-    """The record types that the provider takes."""
+    """The record types with a body of their own that the provider takes."""
+    rdata_types: tuple[Annotated[str, Field(min_length=1, max_length=16)], ...] | None = Field(
+        default=None, max_length=64
+    )
+    """The record types with the body rdata that the provider takes, such as SRV. Unknown ones are ignored."""
     schemas: RecordSetSchemas | None = None
     """Payload and status schemas."""
     validation_rules: tuple[ValidationRule, ...] = Field(default=(), max_length=100)

@@ -3,7 +3,7 @@
 from pydantic import ConfigDict, Field
 
 from libdnsapi.api.conditions import Condition
-from libdnsapi.api.dns.bodies import RecordContent, RecordType
+from libdnsapi.api.dns.bodies import TYPES_WITH_OWN_BODY, RecordContent, RecordType
 from libdnsapi.api.dns.notices import MAX_WARNINGS, Delegation, StatusWarning
 from libdnsapi.api.dns.references import FullRef, LocalRef, ProviderPublic, ProviderRef
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType, WireModel
@@ -15,19 +15,28 @@ RECORD_SETS = ResourceType(GROUP, VERSION, "RecordSet", "recordsets")
 
 _ONLY_OWN_BODY = [
     rule(f"!has(self.{t.body}) || self.type == '{t.value}'", f"{t.body} may be set only when type is {t.value}", t.body)
-    for t in RecordType
+    for t in TYPES_WITH_OWN_BODY
 ]
 _BODY_REQUIRED = [
     rule(f"self.type != '{t.value}' || has(self.{t.body})", f"{t.body} is required when type is {t.value}", t.body)
     for t in (RecordType.CNAME, RecordType.MX, RecordType.CAA, RecordType.NS)
 ]
 """A Provider can make the TTL and the other three bodies optional, so only admission can require them."""
-
+_RDATA = rule(
+    f"has(self.rdata) != (self.type in {[t.value for t in TYPES_WITH_OWN_BODY]})",
+    f"rdata is required for every type but {', '.join(TYPES_WITH_OWN_BODY)}, which have bodies of their own",
+    "rdata",
+)
 
 _DELEGATION = [
     rule(
         "self.type != 'NS' || !(self.name == '@' || self.name.startsWith('*'))",
         "an NS record set delegates a child name: neither @ nor a wildcard",
+        "name",
+    ),
+    rule(
+        "self.type != 'DS' || !(self.name == '@' || self.name.startsWith('*'))",
+        "a DS record set belongs in the parent zone, at the name of a delegation: neither @ nor a wildcard",
         "name",
     ),
 ]
@@ -36,7 +45,7 @@ _DELEGATION = [
 class RecordSetSpec(RecordContent):
     """Which record set, in which zone, with what content."""
 
-    model_config = ConfigDict(json_schema_extra=validations(*_ONLY_OWN_BODY, *_BODY_REQUIRED, *_DELEGATION))
+    model_config = ConfigDict(json_schema_extra=validations(*_ONLY_OWN_BODY, *_BODY_REQUIRED, _RDATA, *_DELEGATION))
 
     zone_ref: LocalRef = Field(json_schema_extra=immutable_field("zoneRef"))
     """The Zone; its namespace defaults to the RecordSet's. Immutable."""

@@ -45,7 +45,7 @@ class AllowedRecords(WireModel):
 
     name: NamePattern
     """Which record names."""
-    types: tuple[Annotated[str, Field(min_length=1, max_length=16)], ...] = Field(min_length=1, max_length=16)
+    types: tuple[Annotated[str, Field(min_length=1, max_length=16)], ...] = Field(min_length=1, max_length=64)
     """Which record types."""
 
 

@@ -201,7 +201,7 @@ class PublishedRecords(WireModel):
     name: NamePattern | None = None
     """Which record names; omitted: ordinary names, neither the apex nor wildcards."""
     types: tuple[Annotated[str, Field(min_length=1, max_length=16)], ...] | None = Field(
-        default=None, min_length=1, max_length=16
+        default=None, min_length=1, max_length=64
     )
     """Which record types; omitted: A, AAAA and CNAME."""
 
@@ -246,6 +246,10 @@ class PipelineSpec(WireModel):
     """Ingresses of which classes are published; omitted: of all. Other kinds of sources are not restricted by it."""
     target_net_filter: TargetNetFilter | None = None
     """Which addresses are published, of all kinds of sources; omitted: all."""
+    rdata_types: tuple[Annotated[str, Field(min_length=1, max_length=16)], ...] | None = Field(
+        default=None, max_length=64
+    )
+    """Types with the body rdata, such as SRV, whose DNSEndpoint entries are published; omitted: none."""
     config: dict[str, Annotated[str, Field(max_length=2048)]] | None = Field(
         default=None, json_schema_extra={"maxProperties": 16}
     )

@@ -1,13 +1,14 @@
 """The record types: checks of a record set's content, and its meaning for comparisons.
 
-To add a type, add a file here, a line in REGISTRY and a body in `libdnsapi.api.dns.bodies`.
+A new type needs no file here: it shares the body `rdata`.
 """
 
 from collections.abc import Hashable, Iterator, Mapping
 
-from libdnsapi.api.dns.bodies import RecordContent, RecordType
+from libdnsapi.api.dns.bodies import RDATA_TYPES, TYPES_WITH_OWN_BODY, RecordContent, RecordType
 from libdnsapi.dns.names import APEX
 from libdnsapi.dns.problems import Problem
+from libdnsapi.dns.records._generic import Generic
 from libdnsapi.dns.records.a import A
 from libdnsapi.dns.records.aaaa import AAAA
 from libdnsapi.dns.records.caa import CAA
@@ -22,7 +23,8 @@ APEX_CNAME = (
     "a CNAME cannot stand at the zone apex. Use type A with addresses, or with the provider's alias where it has one "
     "(options.alias of Route 53)"
 )
-_KINDS: tuple[RecordKind, ...] = (A(), AAAA(), TXT(), CNAME(), MX(), CAA(), NS())
+_KINDS: tuple[RecordKind, ...] = (A(), AAAA(), TXT(), CNAME(), MX(), CAA(), NS(), *map(Generic, RDATA_TYPES))
+_BODIES = (*(type_.body for type_ in TYPES_WITH_OWN_BODY), "rdata")
 REGISTRY: Mapping[RecordType, RecordKind] = {kind.type: kind for kind in _KINDS}
 
 
@@ -41,8 +43,8 @@ def content_problems(
 def canonical_values(type_: RecordType, content: RecordContent) -> frozenset[Hashable]:
     """Return the values in a form in which equal meanings compare equal. Empty without a body of this type.
 
-    Addresses are parsed. MX values are (preference, exchange), CAA values are (flags, tag, value), and the others are
-    texts.
+    Addresses are parsed. MX values are (preference, exchange), CAA values are (flags, tag, value), values of `rdata`
+    are their wire form, and the others are texts.
     """
     return frozenset(REGISTRY[type_].values(content))
 
@@ -52,11 +54,11 @@ def _findings(name: str, kind: RecordKind, content: RecordContent, disabled: fro
         yield Problem("name", f"must not be @ when type is CNAME: {APEX_CNAME}")
     if content.ttl is None and RecordSetValidation.REQUIRE_TTL not in disabled:
         yield Problem("ttl", "is required: seconds that resolvers may keep the answer, such as 300")
-    present = content.bodies()
-    for other in RecordType:
-        if other in present and other is not kind.type:
-            yield Problem(other.body, f"must be absent when type is {kind.type}")
-    if kind.type in present:
+    own = kind.type.body
+    for body in _BODIES:
+        if body != own and getattr(content, body) is not None:
+            yield Problem(body, f"must be absent when type is {kind.type}")
+    if getattr(content, own) is not None:
         yield from kind.problems(content, disabled)
     elif kind.required_by is None or kind.required_by not in disabled:
-        yield Problem(kind.type.body, f"is required when type is {kind.type}")
+        yield Problem(own, f"is required when type is {kind.type}")

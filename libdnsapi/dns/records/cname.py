@@ -1,4 +1,4 @@
-"""CNAME: one target name. It may have labels with underscores, which verifications need (RFC 1035)."""
+"""CNAME: one target name (RFC 1035)."""
 
 from collections.abc import Iterator
 

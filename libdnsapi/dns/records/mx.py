@@ -32,7 +32,7 @@ class MX:
 
 def _exchange_message(record: MXRecord, *, alone: bool) -> str | None:
     if record.exchange != NULL_EXCHANGE:
-        return target_name_problem(record.exchange)
+        return target_name_problem(record.exchange, underscores=True)
     if record.preference != 0:
         return 'may be "." only with preference 0 (null MX)'
     return None if alone else 'may be "." only in the one and only record: a null MX says that there is no mail'

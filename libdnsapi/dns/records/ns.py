@@ -18,7 +18,7 @@ class NS:
         """Yield invalid and repeated names of name servers."""
         names = content.ns.name_servers if content.ns else ()
         for index, name in enumerate(names):
-            message = target_name_problem(name)
+            message = target_name_problem(name, underscores=True)
             if message is not None:
                 yield Problem(f"ns.nameServers[{index}]", message)
         yield from repeats("ns.nameServers", names)

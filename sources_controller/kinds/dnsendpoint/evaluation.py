@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry
+from libdnsapi.dns import _generic
 from sources_controller.objects.annotations import NOTE_MAX_LENGTH, TTL_MAX, SourceFinding, choice_problem, yes_or_no
 from sources_controller.objects.claimant import Claimant, Rules
 from sources_controller.objects.cloudflare import COMMENT, PROXIED, TAGS, CloudflareWish
@@ -24,8 +25,6 @@ from sources_controller.objects.hostnames import canonical
 
 ADDRESS_TYPES = frozenset({"", "A", "AAAA", "CNAME"})
 TYPES = frozenset(RecordType)
-TYPES_OF_OTHERS = frozenset({"SRV", "PTR", "NAPTR"})
-"""Types that ExternalDNS has beside ours; all others are mistakes."""
 CLOUDFLARE = "external-dns.alpha.kubernetes.io/"
 """What ExternalDNS puts before the names of Cloudflare's properties."""
 OPTIONS = {
@@ -106,9 +105,7 @@ def _types(entry: EndpointEntry) -> tuple[RecordType, ...]:
     """Return the types under which an entry may have been published; a mistyped one may have been of any."""
     if entry.record_type in ADDRESS_TYPES:
         return TARGET_TYPES
-    if entry.record_type in TYPES:
-        return (RecordType(entry.record_type),)
-    return () if entry.record_type in TYPES_OF_OTHERS else tuple(RecordType)
+    return (RecordType(entry.record_type),) if entry.record_type in TYPES else tuple(RecordType)
 
 
 def _fits(endpoint: SourceEndpoint, entry: EndpointEntry) -> bool:
@@ -183,6 +180,12 @@ def _options(entry: EndpointEntry, options: EndpointOptions) -> EndpointOptions:
 
 
 def _texts(type_: RecordType, targets: tuple[str, ...]) -> tuple[str, ...]:
-    """Return the record texts, each once; names of name servers in canonical form."""
-    texts = (canonical(target) if type_ is RecordType.NS else target.strip() for target in targets)
-    return tuple(dict.fromkeys(texts))
+    """Return the record texts, each once."""
+    return tuple(dict.fromkeys(_text(type_, target.strip()) for target in targets))
+
+
+def _text(type_: RecordType, target: str) -> str:
+    """Return name servers and valid `rdata` in canonical form, so that two spellings of a value are one."""
+    if type_.has_rdata and _generic.problem(type_, target) is None:
+        return _generic.canonical(type_, target)
+    return canonical(target) if type_ is RecordType.NS else target

@@ -76,9 +76,10 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
     (RecordSet, "status"): {"fqdn", "delegation", "warnings"},
     (ZoneUnit, "status.zone"): {"heldDeletions", "handledReconcileRequest"},
     (ZoneUnit, "status.recordSets[]"): {"warnings"},
-    (ZoneUnit, "spec.recordSets[]"): {"replacedBy"},
+    (ZoneUnit, "spec.recordSets[]"): {"replacedBy", "rdata"},
+    (RecordSet, "spec"): {"rdata"},
 }
-"""Optional fields of ours: for people who look at an object whose conditions are True, and for handovers."""
+"""Optional fields of ours: for people who look at a healthy object, for handovers, and for more types."""
 
 
 def schema_at(model: type[KubernetesObject], path: str) -> JsonObject:

@@ -5,7 +5,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.bodies import TYPES_WITH_OWN_BODY, RecordType
 from libdnsapi.dns.names import (
     domain_name_problem,
     fqdn,
@@ -16,7 +16,7 @@ from libdnsapi.dns.names import (
     target_name_problem,
 )
 
-A, AAAA, TXT, CNAME, MX, CAA, NS = RecordType
+A, AAAA, TXT, CNAME, MX, CAA, NS = TYPES_WITH_OWN_BODY
 LABEL_63 = "a" * 63
 
 
@@ -29,6 +29,7 @@ LABEL_63 = "a" * 63
         "local",
         "1.0.10.in-addr.arpa",
         f"{LABEL_63}.example",
+        "0/26.2.0.192.in-addr.arpa",
         "a--b.c",
         "a." * 126 + "a",
     ],
@@ -50,7 +51,8 @@ def test_a_canonical_domain_name_is_accepted(name: str) -> None:
         (".a", "must not have an empty label: two dots in a row, or one at the start"),
         ("-a.b", 'label "-a" must start and end with a letter or a digit'),
         ("a-.b", 'label "a-" must start and end with a letter or a digit'),
-        ("_a.b", 'label "_a" must not have "_": underscore labels are for the names of TXT and CNAME records'),
+        ("_a.b", 'label "_a" must not have "_"'),
+        ("0/26.example", "may have a label such as 0/26 only in a reverse zone, for NS, DS, CNAME and PTR"),
         ("a b.c", "must not contain white space"),
         ("a$b.c", 'label "a$b" may have letters, digits and hyphens only'),
         ("https://example.com/", "must be a DNS name, not a URL"),
@@ -86,6 +88,9 @@ def test_a_domain_name_that_is_not_canonical_is_refused_and_the_message_says_how
         ("_a.b", TXT),
         ("_acme-challenge", TXT),
         ("_0123456789abcdef", CNAME),
+        *((name, type_) for name in ("_", "a_b", "foo_", "__a", "_acme-challenge.docs") for type_ in (A, TXT, NS)),
+        *(("0/26", type_) for type_ in (NS, RecordType.DS)),
+        *(("1.0/26", type_) for type_ in (CNAME, RecordType.PTR)),
         ("dev.platform", NS),
     ],
 )
@@ -99,12 +104,10 @@ def test_a_record_name_of_the_grammar_is_accepted(name: str, type_: RecordType) 
 @pytest.mark.parametrize(
     ("name", "type_", "part"),
     [
-        ("_", TXT, '"_" only as its first character, before a letter or a digit'),
-        ("a_b", TXT, '"_" only as its first character'),
-        ("foo_", TXT, '"_" only as its first character'),
-        ("__a", TXT, '"_" only as its first character'),
-        ("_a_b", CNAME, '"_" only as its first character'),
-        ("_acme-challenge.docs", A, "underscore labels are for the names of TXT and CNAME records"),
+        ("0/26", A, "may have a label such as 0/26 only in a reverse zone"),
+        ("a/26", NS, "must be a DNS name, not a URL"),
+        ("@", RecordType.DS, "belongs in its parent zone"),
+        ("*.a", RecordType.DS, "must not be a wildcard when type is DS"),
         ("foo.*", A, 'may have "*" only as its whole first label'),
         ("*foo", A, 'may have "*" only as its whole first label'),
         ("*.*", A, 'may have "*" only as its whole first label'),

@@ -42,7 +42,7 @@ def read(type_: str, texts: tuple[str, ...], converters: Converters, *, exact: b
 
 def test_every_record_type_has_a_row_and_an_example() -> None:
     assert {type_: body_field(type_) for type_ in TYPES} == {type_: type_.body for type_ in RecordType}
-    assert {type_ for type_, _, _ in EXAMPLES} == set(TYPES)
+    assert {type_ for type_, _, _ in EXAMPLES} == {type_ for type_, row in TYPES.items() if not row.example}
 
 
 @pytest.mark.parametrize(("type_", "body", "texts"), EXAMPLES)
@@ -116,8 +116,8 @@ def drawn(row: Row, draw: random.Random) -> Value:
     return {name: DRAWN[kind](draw) for name, kind in row.fields.items()}
 
 
-@pytest.mark.parametrize("type_", TYPES)
-def test_any_body_comes_back_from_its_texts(type_: str) -> None:
+@pytest.mark.parametrize("type_", [type_ for type_ in TYPES if body_field(type_) != "rdata"])
+def test_any_typed_body_comes_back_from_its_texts(type_: str) -> None:
     row, draw = TYPES[type_], random.Random(type_)  # noqa: S311 — the same bodies in every run
     for _ in range(200):
         body = row.body(drawn(row, draw) for _ in range(1 if row.single else draw.randint(1, 3)))

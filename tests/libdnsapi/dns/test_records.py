@@ -8,10 +8,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from libdnsapi.api.dns.bodies import RecordContent, RecordType
+from libdnsapi.api.dns.bodies import TYPES_WITH_OWN_BODY, RecordContent, RecordType
+from libdnsapi.dns._rdata import TYPES
 from libdnsapi.dns.records import REGISTRY, canonical_values, content_problems
 
-A, AAAA, TXT, CNAME, MX, CAA, NS = RecordType
+A, AAAA, TXT, CNAME, MX, CAA, NS = TYPES_WITH_OWN_BODY
 NULL_MX = {"preference": 0, "exchange": "."}
 
 
@@ -141,11 +142,12 @@ def test_bodies_of_other_types_are_forbidden(type_: RecordType) -> None:
         mx=mx((1, "a.example")),
         caa=caa((0, "issue", "x")),
         ns={"nameServers": ["ns.example"]},
+        rdata={"values": [TYPES[type_].example or "x"]},
     )
 
     found = content_problems("www", type_, every)
 
-    assert {p.path for p in found} == {t.body for t in RecordType if t is not type_}
+    assert {p.path for p in found} == {t.body for t in RecordType} - {type_.body}
     assert all(p.message == f"must be absent when type is {type_}" for p in found)
 
 

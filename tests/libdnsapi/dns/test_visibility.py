@@ -209,3 +209,14 @@ def test_the_cost_of_a_question_does_not_grow_with_the_zone() -> None:
             visibility(mine, names)
         counts.append(names.asked)
     assert counts[0] == counts[1]
+
+
+def test_a_ds_belongs_to_the_parent_side_of_its_delegation() -> None:
+    signed, delegation = Record("child", RecordType.DS), Record("child", NS, ("ns.example.net",))
+    deeper = Record("a.child", RecordType.DS)
+    child = {"child.example.com": OtherZone(ObjectKey("dns", "child"), "child.example.com")}
+
+    assert visibility(signed, Names((Record("*"),), child)) == Visibility()
+    assert visibility(signed, Names((signed, delegation), child)) == Visibility()
+    assert visibility(delegation, Names((signed, delegation, deeper), child)).hides == (deeper,)
+    assert visibility(deeper, Names((signed, delegation, deeper), child)).hidden_by == delegation

@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 from pydantic import JsonValue
 
+from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordType
 from libdnsapi.api.externaldns.dnsprovider import CONFIG_KEYS
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from tests.webhook.objects import (
@@ -265,8 +266,12 @@ def test_a_registry_other_than_the_ledger_is_refused(registry: JsonObject, told:
             "spec.allowedRecords.name.pattern: is not a valid RE2 expression: missing ): (a",
         ),
         (
-            {"spec__allowedRecords": {"types": ["A", "SRV"]}},
-            'spec.allowedRecords.types[1]: "SRV" is no record type; write one of A, AAAA, TXT, CNAME, MX, CAA, NS',
+            {"spec__allowedRecords": {"types": ["A", "SPF"]}},
+            'spec.allowedRecords.types[1]: "SPF" is no record type; write one of ' + ", ".join(RecordType),
+        ),
+        (
+            {"spec__rdataTypes": ["SRV", "TXT"]},
+            'spec.rdataTypes[1]: "TXT" is published without being listed; write one of ' + ", ".join(RDATA_TYPES),
         ),
         (
             {"spec__zones": SELECTED},

@@ -37,6 +37,19 @@ def test_the_test_provider_is_valid(snapshot: Snapshot) -> None:
     assert rules.validate_spec(creation(provider()), snapshot).problems == ()
 
 
+def test_an_unknown_type_with_rdata_is_ignored_with_a_warning(snapshot: Snapshot) -> None:
+    declared: JsonObject = {"supportedTypes": ["A"], "rdataTypes": ["SRV", "DELEG", "MX"]}
+    document = provider(spec__versions=[{**STORED, "recordSet": declared}])
+
+    answer = rules.validate_spec(creation(document), snapshot)
+
+    assert answer.problems == ()
+    (warning,) = answer.warnings
+    assert warning.startswith("spec.versions[0].recordSet.rdataTypes: ignored: DELEG, MX;")
+    contract = compile_contract(Provider.model_validate(document), InterpretingEngine())
+    assert contract.versions["v1"].supported_types == {"A", "SRV"}
+
+
 def test_a_bad_provider_is_refused_with_paths(snapshot: Snapshot) -> None:
     answer = rules.validate_spec(creation(provider(spec__display={"name": ""}, spec__versions=[BETA])), snapshot)
     assert {problem.path for problem in answer.problems} >= {"spec.display.name", "spec.versions"}

@@ -74,6 +74,7 @@ spec:
                       description: Type of the zone; full means that Cloudflare's name servers alone serve it.
       recordSet:
         supportedTypes: [A, AAAA, TXT, CNAME, MX, CAA, NS]
+        rdataTypes: [SRV, PTR, DS, HTTPS, SVCB, TLSA, SSHFP, NAPTR]
         schemas:
           options:
             openAPIV3Schema:

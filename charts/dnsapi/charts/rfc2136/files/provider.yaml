@@ -40,6 +40,7 @@ spec:
               additionalProperties: false
       recordSet:
         supportedTypes: [A, AAAA, TXT, CNAME, MX, CAA, NS]
+        rdataTypes: [SRV, PTR, DS, HTTPS, SVCB, TLSA, SSHFP, NAPTR, CERT, LOC, OPENPGPKEY, SMIMEA, URI]
         schemas:
           adoption:
             openAPIV3Schema:
@@ -63,6 +64,3 @@ spec:
               type: object
               description: Public data of a RecordSet; there is none.
               additionalProperties: false
-        validationRules:
-          - rule: self.spec.type in ['A', 'AAAA', 'TXT', 'CNAME', 'MX', 'CAA', 'NS']
-            message: spec.type must be one of A, AAAA, TXT, CNAME, MX, CAA and NS

@@ -74,6 +74,7 @@ spec:
                   description: Route 53 hosted zone ID managed for this Zone.
       recordSet:
         supportedTypes: [A, AAAA, TXT, CNAME, MX, CAA, NS]
+        rdataTypes: [SRV, PTR, DS, HTTPS, SVCB, TLSA, SSHFP, NAPTR]
         schemas:
           options:
             openAPIV3Schema:
@@ -133,8 +134,6 @@ spec:
           - name: require-aaaa-addresses
             when: has(self.spec.options) && has(self.spec.options.alias)
         validationRules:
-          - rule: self.spec.type in ['A', 'AAAA', 'TXT', 'CNAME', 'MX', 'CAA', 'NS']
-            message: spec.type must be one of A, AAAA, TXT, CNAME, MX, CAA and NS
           - rule: "!has(self.spec.options) || !has(self.spec.options.alias) || self.spec.type in ['A', 'AAAA']"
             message: spec.options.alias may be set only when spec.type is A or AAAA
           - rule: "!has(self.spec.options) || !has(self.spec.options.alias) || !has(self.spec.ttl)"
