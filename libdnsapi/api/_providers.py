@@ -30,7 +30,7 @@ class ProviderRow:
     pipeline_type: str = ""
     """The `spec.type` of a DNSProvider that uses only this provider's Zones. Empty: only `dns-api` reaches them."""
     adopts_by_name: bool = False
-    """True if a RecordSet takes over a record set with `adoption.enabled`, so that a pipeline can ask for it."""
+    """True if a pipeline with `adoption: Matching` gives its RecordSets `adoption.enabled`."""
     extra_rights: tuple[Right, ...] = ()
     """What its controller needs in addition to the rights of every provider's controller."""
     parent_folder: str = "providers"

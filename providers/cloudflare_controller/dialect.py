@@ -110,7 +110,10 @@ class CloudflareDialect(ZoneFileDialect):
 
     def adoption(self, payload: JsonObject) -> Adoption:
         """Read `RecordSet.spec.adoption`; raises InvalidPayloadError."""
-        return Adoption(enabled=True, handles=tuple(sorted(parsed(CloudflareRecordSetAdoption, payload).record_ids)))
+        read = parsed(CloudflareRecordSetAdoption, payload)
+        if read.enabled is None and not read.record_ids:
+            raise InvalidPayloadError("enabled")
+        return Adoption(read.enabled is not False, read.when_missing == "Create", tuple(sorted(read.record_ids)))
 
     def zone_data(self, zone: ProviderZone) -> JsonObject:
         """Return what `Zone.status.provider.data` shows of a zone."""

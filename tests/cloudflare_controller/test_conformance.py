@@ -1,6 +1,7 @@
 """The scenarios of all adapters with Cloudflare's, against the emulator; and what only Cloudflare's plans show."""
 
 from collections.abc import AsyncIterator
+from dataclasses import replace
 
 import pytest
 
@@ -8,7 +9,7 @@ from e2e.emulators.cloudflare.world import PLANS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.testing.conformance import *  # noqa: F403
-from libdnsapi.testing.conformance import ProviderSetup, TestedZone
+from libdnsapi.testing.conformance import ProviderSetup, TestAdoption, TestedZone
 from libdnsapi.testing.items import a, cname
 from tests.cloudflare_controller.builders import DIALECT, Cloudflare, cloudflare
 
@@ -26,11 +27,17 @@ async def emulated() -> AsyncIterator[Cloudflare]:
 
 @pytest.fixture
 def provider(emulated: Cloudflare) -> ProviderSetup:
-    return ProviderSetup(DIALECT, emulated.service, deleting={"zoneDeletionPolicy": "Delete"}, adopts=adoption_of)
+    return ProviderSetup(DIALECT, emulated.service, deleting={"zoneDeletionPolicy": "Delete"})
 
 
 def adoption_of(found: RecordSet | None) -> JsonObject:
     return {"recordIDs": list(found.handles) if found else [NOT_THERE]}
+
+
+class TestAdoptionByIds(TestAdoption):
+    @pytest.fixture
+    def provider(self, provider: ProviderSetup) -> ProviderSetup:
+        return replace(provider, adopts=adoption_of)
 
 
 async def test_a_thousand_new_record_sets_take_five_calls_at_most(

@@ -6,6 +6,7 @@ import pytest
 
 from cloudflare_controller.records import ApiRecord, Meta, bodies, record_sets
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Adoption, InvalidPayloadError, RecordSet, UnwritableError, ZonePolicy
 from tests.cloudflare_controller.builders import DIALECT, DOMAIN, a, item
 
@@ -178,11 +179,33 @@ def test_a_cname_stands_beside_txt_mx_and_caa_and_ns_beside_ds(one: str, other: 
     assert DIALECT.excludes(other, one) is excludes
 
 
-def test_payloads_of_classes_and_adoption_are_read() -> None:
+def test_payloads_of_classes_and_zones_are_read() -> None:
     assert DIALECT.policy({}) == ZonePolicy(creates=True, deletes=False)
     assert DIALECT.policy({"zoneCreationPolicy": "Deny", "zoneDeletionPolicy": "Delete"}) == ZonePolicy(deletes=True)
     assert DIALECT.adopted_zone({"zoneID": ID}) == ID
-    assert DIALECT.adoption({"recordIDs": [ID]}) == Adoption(enabled=True, handles=(ID,))
+
+
+@pytest.mark.parametrize(
+    ("payload", "means"),
+    [
+        ({"enabled": True}, Adoption(enabled=True)),
+        ({"enabled": False}, Adoption()),
+        ({"enabled": True, "whenMissing": "Create"}, Adoption(enabled=True, creates_missing=True)),
+        ({"recordIDs": [ID]}, Adoption(enabled=True, handles=(ID,))),
+        ({"enabled": True, "recordIDs": [ID]}, Adoption(enabled=True, handles=(ID,))),
+        ({"enabled": False, "recordIDs": [ID]}, Adoption(handles=(ID,))),
+    ],
+)
+def test_a_record_set_adopts_by_name_or_by_ids(payload: JsonObject, means: Adoption) -> None:
+    assert DIALECT.adoption(payload) == means
+
+
+@pytest.mark.parametrize(
+    "payload", [{}, {"whenMissing": "Create"}, {"enabled": True, "recordIDs": []}, {"enabled": True, "zoneID": ID}]
+)
+def test_an_adoption_that_does_not_say_what_to_adopt_is_refused(payload: JsonObject) -> None:
+    with pytest.raises(InvalidPayloadError):
+        DIALECT.adoption(payload)
 
 
 @pytest.mark.parametrize("payload", [{}, {"zoneID": "Z1"}, {"zoneID": ID.upper()}, {"zoneID": ID, "more": 1}])

@@ -177,6 +177,26 @@ async def test_a_record_with_a_tag_without_value_is_adopted() -> None:
     assert here.cf.world.calls["change_records"] == 0
 
 
+async def test_adoption_by_name_owns_only_the_records_that_it_found() -> None:
+    here = await adopted(*({"name": "www", "type": "A", "content": f"192.0.2.{last}"} for last in (1, 2)))
+    www = a("www", "192.0.2.2", "192.0.2.1", adoption={"enabled": True})
+    await here.publish(www)
+    here.world.check_programmed(www)
+    assert here.cf.world.calls["change_records"] == 0
+    here.cf.stranger("198.51.100.9")
+    await here.world.pass_time(timedelta(minutes=15))
+    await here.publish(leaving(www))
+    assert here.contents() == [("A", "198.51.100.9")]
+
+
+@pytest.mark.parametrize("theirs", [{"proxied": True}, {"comment": "theirs"}, {"meta": {"read_only": True}}])
+async def test_adoption_by_name_never_changes_a_record_that_differs(theirs: Record) -> None:
+    here = await adopted({"name": "www", "type": "A", "content": "192.0.2.1", "ttl": 1, **theirs})
+    await here.publish(a("www", ttl=None, options={"ttl": "Auto"}, adoption={"enabled": True}))
+    assert here.world.programmed("www").startswith("False")
+    assert here.cf.world.calls["change_records"] == 0
+
+
 @pytest.mark.parametrize("tags", [["flag"], ["flag:"], ["a:b", "a:b"], ["Team:x", "team:x"]])
 async def test_tags_that_cloudflare_lists_in_another_form_are_still_ours(tags: list[str]) -> None:
     here = await adopted()

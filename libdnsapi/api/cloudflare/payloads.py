@@ -46,5 +46,9 @@ class CloudflareRecordSetOptions(ClosedModel):
 class CloudflareRecordSetAdoption(ClosedModel):
     """RecordSet.spec.adoption."""
 
-    record_ids: tuple[ObjectID, ...] = Field(alias="recordIDs", min_length=1)
-    """The ids of all records of the record set to take over."""
+    enabled: bool | None = None
+    """Whether an existing, equal record set may be taken over. Omitted means true if there are `record_ids`."""
+    when_missing: Literal["Fail", "Create"] = "Fail"
+    """What happens when there is no record set to take over."""
+    record_ids: tuple[ObjectID, ...] = Field(default=(), alias="recordIDs", min_length=1)
+    """The ids of all records of the record set to take over. Omitted means any ids."""

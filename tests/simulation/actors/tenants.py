@@ -25,7 +25,8 @@ class Tenants:
     def adopt(self, namespace: str, name: str, type_: str, *, twin: str = "") -> None:
         """Create a RecordSet that adopts what the provider has."""
         if found := at(self._world.zone.records, contents.key(name, type_)):
-            by_id = self._world.provider.chart == "cloudflare"
+            # Cloudflare has both forms. The names choose one, so that a story can be repeated.
+            by_id = self._world.provider.chart == "cloudflare" and sum(f"{namespace}{name}{type_}".encode()) % 2 == 0
             adoption = {"recordIDs": [record.id for record in found]} if by_id else {"enabled": True}
             body = contents.body(type_, found[0].ttl, [record.value for record in found])
             self._create(namespace, name, type_, {**body, "adoption": adoption}, twin)

@@ -107,17 +107,27 @@ spec:
           adoption:
             openAPIV3Schema:
               type: object
-              description: The existing records to adopt.
+              description: How existing records are adopted. It needs enabled or recordIDs.
               additionalProperties: false
-              required: [recordIDs]
               properties:
+                enabled:
+                  type: boolean
+                  description: >-
+                    Whether the records of this name and type are taken over if they are equal to this RecordSet.
+                    Omitted means true if there are recordIDs.
+                whenMissing:
+                  type: string
+                  enum: [Fail, Create]
+                  description: >-
+                    What happens when there is no record set to adopt: Fail reports it, Create creates it. Omitted means
+                    Fail.
                 recordIDs:
                   type: array
                   minItems: 1
                   maxItems: 400
                   description: >-
-                    IDs of all records of this name and type at Cloudflare. They are taken over where they are equal to
-                    this RecordSet.
+                    IDs of all records of this name and type at Cloudflare. Equal records with other IDs are not taken
+                    over. Omitted means any IDs.
                   items:
                     type: string
                     pattern: "^[0-9a-f]{32}$"
@@ -169,8 +179,10 @@ spec:
               !has(self.spec.options) || !has(self.spec.options.tags)
               || self.spec.options.tags.all(tag, tag.matches('^[\\pL\\pN_-]+(:|$)'))
             message: spec.options.tags must be name or name:value; a name has only letters, digits, - and _
+          - rule: "!has(self.spec.adoption) || has(self.spec.adoption.enabled) || has(self.spec.adoption.recordIDs)"
+            message: spec.adoption needs enabled or recordIDs
           - rule: >-
-              !has(self.spec.adoption) || self.spec.adoption.recordIDs.all(one,
+              !has(self.spec.adoption) || !has(self.spec.adoption.recordIDs) || self.spec.adoption.recordIDs.all(one,
               self.spec.adoption.recordIDs.exists_one(other, other == one))
             message: spec.adoption.recordIDs must not name a record twice
       zoneUnit:
