@@ -11,6 +11,7 @@ from datetime import UTC, datetime
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.dns._alias_zones import AliasZone, alias_zone, hosted_zone_id
 from libdnsapi.dns.names import APEX, fqdn, record_name_problem
 from libdnsapi.dns.records import content_problems
 from libdnsapi.dns.records._new_values import new_value_problems
@@ -21,7 +22,6 @@ from sources_controller.objects.endpoints import TARGET_TYPES, EndpointOptions, 
 from sources_controller.objects.underscores import owner_problem, target_problems
 from sources_controller.pipelines.model import Pipeline
 from sources_controller.pipelines.routing import ZonePlacement
-from sources_controller.records.aliases import AliasZone, alias_zone, hosted_zone_id
 from sources_controller.records.precedence import precedence
 from sources_controller.records.texts import body_of
 

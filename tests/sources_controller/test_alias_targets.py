@@ -7,10 +7,10 @@ import pytest
 
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns._alias_zones import alias_zone
 from sources_controller.objects.annotations import Annotations
 from sources_controller.objects.endpoints import read_options
 from sources_controller.pipelines.routing import ZonePlacement
-from sources_controller.records.aliases import alias_zone
 from tests.sources_controller.services import ELB, named, service
 from tests.sources_controller.services import endpoint as dns_endpoint
 from tests.sources_controller.test_contents import alias, endpoint, merged

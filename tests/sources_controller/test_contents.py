@@ -9,9 +9,9 @@ import pytest
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.names import RFC2136_PROVIDER, ROUTE53_PROVIDER
+from libdnsapi.dns._alias_zones import AliasZone, alias_zone
 from sources_controller.objects.endpoints import EndpointOptions, SourceEndpoint, SourceKey
 from sources_controller.pipelines.routing import ZonePlacement
-from sources_controller.records.aliases import AliasZone, alias_zone
 from sources_controller.records.contents import merge
 from sources_controller.records.texts import body_of
 from tests.sources_controller.test_routing import pipeline, zone

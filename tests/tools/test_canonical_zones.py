@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from sources_controller.records.canonical_zones import LOAD_BALANCERS
+from libdnsapi.dns._alias_zones._canonical import LOAD_BALANCERS
 from tools.canonical_zones import PATH, main, rewritten, rows_of
 
 PAGE = """

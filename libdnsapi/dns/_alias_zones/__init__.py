@@ -3,8 +3,8 @@
 import re
 from dataclasses import dataclass
 
-from sources_controller.records.canonical_zones import CLOUDFRONT, CLOUDFRONT_CHINA, GLOBAL_ACCELERATOR, LOAD_BALANCERS
-from sources_controller.records.endpoint_zones import API_GATEWAYS, VPC_ENDPOINTS
+from libdnsapi.dns._alias_zones._canonical import CLOUDFRONT, CLOUDFRONT_CHINA, GLOBAL_ACCELERATOR, LOAD_BALANCERS
+from libdnsapi.dns._alias_zones._endpoints import API_GATEWAYS, VPC_ENDPOINTS
 
 DUALSTACK = "dualstack"
 _API_GATEWAYS = {f"execute-api.{region}.amazonaws.com": zone for region, zone in API_GATEWAYS}
