@@ -13,7 +13,7 @@ from dns.rdataclass import IN
 from dns.rdtypes.ANY.CERT import CERT
 
 from libdnsapi.dns import _rdata
-from libdnsapi.dns.names import target_name_problem
+from libdnsapi.dns.names import is_address, target_name_problem
 
 MAX_CHARACTERS = 150_000
 """A DNS message has at most 65,535 octets, and an octet takes two hex digits. Parsing more would only waste time."""
@@ -115,6 +115,8 @@ def _value_problem(type_: str, text: str) -> str | None:
         faithful = _syntax_problem(written) is None and parse(type_, written) == _lowered(rdata)
     except ValueError as error:
         return f"cannot be read: {str(error).rstrip('.')}"
-    if (name := target(rdata)) and (wrong := target_name_problem(name, underscores=True)):
+    name = target(rdata)
+    # Real zones have PTR records to names that look like addresses. Nothing connects to the target of a PTR.
+    if name and not (type_ == "PTR" and is_address(name)) and (wrong := target_name_problem(name, underscores=True)):
         return f"its target {wrong}"
     return None if faithful else "has data that cannot be written as printable text"

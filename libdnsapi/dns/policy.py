@@ -36,8 +36,12 @@ def policy_refusal(
         return NAME_NOT_ALLOWED
     if not any(type_.value in entry.types for entry in named):
         return TYPE_NOT_ALLOWED
-    reserved = "._" in f".{name}" and not (type_ in UNDERSCORE_TYPES or type_.has_rdata)
-    return UNDERSCORE_NOT_ALLOWED if reserved else None
+    return UNDERSCORE_NOT_ALLOWED if is_reserved(name, type_) else None
+
+
+def is_reserved(name: str, type_: RecordType) -> bool:
+    """Return True if only the Zone's own namespace may have this type at this name, whatever the rules say."""
+    return "._" in f".{name}" and not (type_ in UNDERSCORE_TYPES or type_.has_rdata)
 
 
 def zone_refusal(

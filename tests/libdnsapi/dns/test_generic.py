@@ -39,6 +39,7 @@ def test_the_example_of_each_type_is_valid(type_: RecordType) -> None:
         ("SRV", "10  5 5060 SIP.Example.com", "10 5 5060 sip.example.com."),
         ("SRV", "0 0 0 .", "0 0 0 ."),
         ("PTR", "_my_host.example.com", "_my_host.example.com."),
+        ("PTR", "192.0.2.1", "192.0.2.1."),
         ("PTR", "1.0/26.2.0.192.in-addr.arpa", "1.0/26.2.0.192.in-addr.arpa."),
         ("DS", f"1 ECDSAP256SHA256 2 {HEX[:32].upper()} {HEX[32:]}", f"1 13 2 {HEX}"),
         ("TLSA", f"3 0 0 {HEX * 9}", f"3 0 0 {HEX * 9}"),
