@@ -1,6 +1,7 @@
 """Sends batches. Cloudflare runs deletions, then patches, then creations, all or none."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 
 import msgspec
@@ -10,7 +11,7 @@ from cloudflare_controller.dialect import DIALECT
 from cloudflare_controller.records import bodies
 from cloudflare_controller.refusals import OF_RECORDS, batch_error
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine.adapter import NameChange
+from libdnsapi.engine.adapter import NameChange, RecordKey
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.records import RecordChange, RecordOperation, in_calls, send_in_order
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
@@ -30,6 +31,7 @@ async def send(api: RestClient, zone_id: str, batch: Sequence[NameChange], limit
 
 
 async def _send(api: RestClient, zone_id: str, changes: Sequence[RecordChange]) -> None:
+    changes = _in_order(changes)
     lists = {name: [each for each in changes if each.operation is operation] for name, operation in _LISTS.items()}
     body: JsonObject = {name: [_body(each) for each in part] for name, part in lists.items() if part}
     keys = {f"/{name}/{index}": each.record.key for name, part in lists.items() for index, each in enumerate(part)}
@@ -42,6 +44,25 @@ async def _send(api: RestClient, zone_id: str, changes: Sequence[RecordChange]) 
         if len(changes) > SMALL_BATCH and error.failure is Failure.BATCH_REFUSED and not explained:
             raise PerhapsTooLargeError(error.failure, error.message, error.code) from None
         raise
+
+
+def _in_order(changes: Sequence[RecordChange]) -> list[RecordChange]:
+    """Put the deletions of DS records first and their creations last, because they need an NS record at their name.
+
+    Patches run before creations. So where NS records are created, a DS record is replaced instead of patched.
+    """
+    created = {each.record.key for each in changes if each.operation is RecordOperation.CREATE}
+    first, others, last = [], [], []
+    for each in changes:
+        key = each.record.key
+        if key.type != "DS":
+            others.append(each)
+        elif each.operation is RecordOperation.UPDATE and RecordKey(key.name, "NS") in created:
+            first.append(replace(each, operation=RecordOperation.DELETE))
+            last.append(RecordChange(RecordOperation.CREATE, each.record))
+        else:
+            (first if each.operation is RecordOperation.DELETE else last).append(each)
+    return [*first, *others, *last]
 
 
 def _body(change: RecordChange) -> JsonObject:

@@ -57,7 +57,7 @@ class CloudflareDialect(ZoneFileDialect):
         ttl = _ttl(item, options)
         values = spell(item.type, item, str)
         if not values:
-            raise UnwritableError(f"spec.{item.type.body} is missing")
+            raise UnwritableError(f"spec.{item.type.body} is missing or invalid")
         if sum(map(len, values)) > LONGEST_CONTENT:
             raise UnwritableError(f"its values are longer than {LONGEST_CONTENT} characters in all")
         key = RecordKey(sys.intern(fqdn(item.name, domain)), item.type.value)

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
+from cloudflare_controller.data import FIELDS, data_of, value_of, with_dot, without_dot
 from cloudflare_controller.tags import distinct, in_digest, meaning
 from libdnsapi.api.cloudflare.payloads import CloudflareRecordSetOptions
 from libdnsapi.api.meta import JsonObject
@@ -30,14 +31,14 @@ class Meta(msgspec.Struct, frozen=True, gc=False):
 
 
 class ApiRecord(msgspec.Struct, frozen=True):
-    """One record as it is listed; fields that nobody reads are left out."""
+    """One record as it is listed; fields that nobody reads are left out. The API schema allows floats for numbers."""
 
     id: str
     name: str
     type: str
     content: str = ""
-    ttl: int = AUTOMATIC
-    priority: int | None = None
+    ttl: float = AUTOMATIC
+    priority: float | None = None
     proxied: bool | None = None
     comment: str | None = None
     tags: tuple[str, ...] | None = None
@@ -83,7 +84,7 @@ def record_sets(records: Iterable[ApiRecord]) -> tuple[RecordSet, ...]:
 
 def _record_set(key: RecordKey, members: list[ApiRecord]) -> RecordSet:
     members.sort(key=lambda record: record.id)
-    parts = tuple((record.ttl, attributes(record)) for record in members)
+    parts = tuple((int(record.ttl), attributes(record)) for record in members)
     uniform = len(set(parts)) == 1
     return RecordSet(
         key,
@@ -98,9 +99,13 @@ def _record_set(key: RecordKey, members: list[ApiRecord]) -> RecordSet:
 def _value(record: ApiRecord) -> str:
     match record.type, record.data:
         case "MX", _:
-            return f"{record.priority or 0} {record.content}"
+            return f"{int(record.priority or 0)} {record.content}"
         case "CAA", {"flags": int() | float() as flags, "tag": str() as tag, "value": str() as value}:
             return caa_text(int(flags), tag, value)
+        case "PTR", _:
+            return with_dot(record.content)
+        case type_, dict() as data if type_ in FIELDS:
+            return value_of(type_, data) or record.content
         case _:
             return record.content
 
@@ -139,5 +144,9 @@ def _content(type_: str, value: str) -> JsonObject:
         case "CAA":
             flags, tag, text = caa_parts(value)
             return {"data": {"flags": flags, "tag": tag, "value": text.decode()}}
+        case "PTR":
+            return {"content": without_dot(value)}
+        case _ if type_ in FIELDS:
+            return {"data": data_of(type_, value)}
         case _:
             return {"content": value}

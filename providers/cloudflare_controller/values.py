@@ -1,5 +1,6 @@
 """Reads the values that Cloudflare spells differently from a zone file. Stored digests contain the results. Pure."""
 
+from libdnsapi.dns import _generic
 from libdnsapi.dns.presentation import caa_parts, txt_octets
 
 
@@ -23,4 +24,11 @@ def _caa(text: str) -> str:
     return f"{flags} {tag} {value.decode('latin-1')}"
 
 
-READERS = {"TXT": _txt, "CNAME": _name, "MX": _mx, "CAA": _caa, "NS": _name}
+def _srv(text: str) -> str:
+    """Read only a value that was made from `data`, and so ends with a dot. `content` may leave out the priority."""
+    if not text.endswith("."):
+        raise ValueError(text)
+    return _generic.meaning("SRV", text)
+
+
+READERS = {"TXT": _txt, "CNAME": _name, "MX": _mx, "CAA": _caa, "NS": _name, "SRV": _srv}

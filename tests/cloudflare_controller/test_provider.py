@@ -6,6 +6,7 @@ import pytest
 import yaml
 from pydantic import JsonValue
 
+from cloudflare_controller.data import FIELDS
 from cloudflare_controller.dialect import CloudflareDialect
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -31,6 +32,7 @@ TUNNEL = "00000000-0000-0000-0000-000000000000.cfargotunnel.com"
 AUTO: JsonObject = {"ttl": "Auto"}
 PROXIED: JsonObject = {"ttl": "Auto", "proxied": True}
 TXT: JsonObject = {"spec__type": "TXT", "spec__a": None, "spec__txt": {"values": ["x"]}}
+HTTPS: JsonObject = {"spec__type": "HTTPS", "spec__a": None, "spec__rdata": {"values": ["1 . alpn=h2"]}}
 CNAME: JsonObject = {"spec__type": "CNAME", "spec__a": None, "spec__cname": {"target": "x.example.net"}}
 
 
@@ -68,6 +70,8 @@ def test_the_provider_passes_its_own_admission(document: JsonObject) -> None:
         ({"spec__ttl": None, "spec__options": PROXIED, **TXT}, "only when spec.type is A, AAAA or CNAME"),
         ({"spec__ttl": None, "spec__options": PROXIED, **CNAME}, ""),
         ({**CNAME, "spec__name": "@"}, ""),
+        ({"spec__ttl": None, "spec__options": AUTO, **HTTPS}, ""),
+        ({"spec__ttl": None, "spec__options": PROXIED, **HTTPS}, "only when spec.type is A, AAAA or CNAME"),
         ({"spec__options": {"comment": "x" * 100}}, ""),
         ({"spec__options": {"comment": "x" * 101}}, "spec.options.comment"),
         ({"spec__options": {"tags": ["team:dns"] * 20}}, ""),
@@ -167,6 +171,9 @@ def test_a_cname_that_cannot_work_is_admitted_with_a_warning(
         ("CNAME", "CAA", True),
         ("CNAME", "A", False),
         ("AAAA", "CNAME", False),
+        ("CNAME", "SSHFP", True),
+        ("NAPTR", "CNAME", True),
+        ("NS", "SRV", False),
         ("NS", "TXT", False),
         ("A", "NS", False),
         ("NS", "DS", True),
@@ -180,6 +187,11 @@ def test_what_may_stand_at_one_name(one: str, other: str, allowed: bool, cloudfl
     exclusive = "CNAME" in {one, other} and not storage.coexistence_allowed(*items, {})
     assert (not exclusive and not storage.pair_problems(*items, {})) is allowed
     assert CloudflareDialect().excludes(one, other) is not allowed
+
+
+def test_the_dialect_has_fields_for_each_declared_type(document: JsonObject) -> None:
+    (version,) = Provider.model_validate(document).spec.versions
+    assert set(version.record_set.rdata_types) == {"PTR", *FIELDS}
 
 
 def test_ns_records_at_the_apex_exclude_nothing(cloudflare: Snapshot) -> None:

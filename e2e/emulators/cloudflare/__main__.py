@@ -17,12 +17,13 @@ def options(arguments: list[str] | None = None) -> argparse.Namespace:
     parser = program.command_line("cloudflare", "Cloudflare emulator for tests")
     parser.add_argument("--token", default="emulated", help="API token of the one account")
     parser.add_argument("--plan", choices=list(PLANS), default="free", help="plan of zones that are created")
+    parser.add_argument("--respell", action="store_true", help="list values in another spelling")
     return parser.parse_args(arguments)
 
 
 async def run(parsed: argparse.Namespace) -> None:
     """Serve until a signal."""
-    world = World(plan=PLANS[parsed.plan])
+    world = World(plan=PLANS[parsed.plan], respells=parsed.respell)
     world.add_token(parsed.token, ACCOUNT)
     async with serving(world, parsed.port) as url:
         program.announce({"http": url}, parsed.port_file)

@@ -10,6 +10,7 @@ from pydantic import JsonValue
 from e2e.emulators.cloudflare import batch
 from e2e.emulators.cloudflare.errors import CloudflareError
 from e2e.emulators.cloudflare.records import punycode
+from e2e.emulators.cloudflare.respelling import respelled
 from e2e.emulators.cloudflare.world import Token, World, Zone
 
 
@@ -118,7 +119,7 @@ def _list_records(world: World, call: Call) -> Reply:
     name = call.query.get("name.exact", "").lower()
     found = [record for record in zone.records.values() if name in {"", record["name"]}]
     found.sort(key=lambda record: str(record["name"]))
-    return _paged(found, call, world.per_page)
+    return _paged(list(map(respelled, found)) if world.respells else found, call, world.per_page)
 
 
 def _change_records(world: World, call: Call) -> Reply:

@@ -1,6 +1,5 @@
 """What a record must be like, and what may stand beside it. Pure, but for new ids."""
 
-import ipaddress
 import re
 import uuid
 from collections.abc import Collection, Mapping
@@ -8,6 +7,7 @@ from dataclasses import dataclass
 
 from pydantic import JsonValue
 
+from e2e.emulators.cloudflare.contents import content_of
 from e2e.emulators.cloudflare.errors import CloudflareError, invalid
 
 Record = dict[str, JsonValue]
@@ -16,7 +16,6 @@ DATES: Record = {"created_on": "2026-01-01T00:00:00Z", "modified_on": "2026-01-0
 """The API schema requires them. Our provider does not read them, so they never change."""
 _HOSTS = {"A", "AAAA", "CNAME"}
 _TAG = re.compile(r"[\w-]{1,32}(:[^\r\n]{0,100})?")
-_DS = ("key_tag", "algorithm", "digest_type", "digest")
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,7 +60,7 @@ def normal(fields: Mapping[str, JsonValue], domain: str, plan: Plan, identifier:
         "settings": fields.get("settings") or {},
         **DATES,
     }
-    return record | _content(type_, fields)
+    return record | content_of(type_, fields)
 
 
 def punycode(name: str) -> str:
@@ -101,52 +100,6 @@ def _tags(fields: Mapping[str, JsonValue], plan: Plan) -> list[JsonValue]:
         raise invalid(9301, "A tag is invalid.")
     parts = (str(tag).partition(":") for tag in tags)
     return list({(name.lower(), value): f"{name}:{value}" if value else name for name, _, value in parts}.values())
-
-
-def _content(type_: str, fields: Mapping[str, JsonValue]) -> Record:
-    content, data = str(fields.get("content") or ""), fields.get("data")
-    match type_:
-        case "A" | "AAAA":
-            return {"content": _address(type_, content)}
-        case "CNAME" | "NS":
-            return {"content": _target(type_, content)}
-        case "TXT":
-            return {"content": content if content.startswith('"') else f'"{content}"'}
-        case "MX":
-            if not isinstance(fields.get("priority"), int):
-                raise invalid(9100, "priority is a required field.")
-            # A null MX is listed with its dot. Source: DNSControl/dnscontrol#703.
-            return {"content": content if content == "." else _target(type_, content), "priority": fields["priority"]}
-        case "CAA" if isinstance(data, dict) and {"flags", "tag", "value"} <= data.keys():
-            return {"content": f"{data['flags']} {data['tag']} {_quoted(str(data['value']))}", "data": data}
-        case "DS" if isinstance(data, dict) and set(_DS) <= data.keys():
-            return {"content": " ".join(str(data[field]) for field in _DS), "data": data}
-        case _:
-            raise invalid(9000, f"{type_} records need other fields.")
-
-
-def _quoted(text: str) -> str:
-    """Return a text of the JSON body as a zone file writes it. Assumed: DNS gets its UTF-8 octets."""
-    plain = set(range(0x20, 0x7F)) - set(b'"\\')
-    return '"' + "".join(chr(octet) if octet in plain else f"\\{octet:03}" for octet in text.encode()) + '"'
-
-
-def _address(type_: str, content: str) -> str:
-    version = ipaddress.IPv4Address if type_ == "A" else ipaddress.IPv6Address
-    try:
-        return str(version(content))
-    except ValueError:
-        kind = "IPv4" if type_ == "A" else "IPv6"
-        raise invalid(
-            9005 if type_ == "A" else 9006, f"Content for {type_} record must be a valid {kind} address."
-        ) from None
-
-
-def _target(type_: str, content: str) -> str:
-    name = content.lower().removesuffix(".")
-    if not name or " " in name:
-        raise invalid(9007, f"Content for {type_} record is invalid.")
-    return name
 
 
 def check_neighbours(record: Record, others: Collection[Record], domain: str) -> None:

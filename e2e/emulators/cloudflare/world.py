@@ -80,6 +80,8 @@ class World:
     """How many zones of an account may wait for their delegation. Source: "Add multiple sites via automation"."""
     points: bool = False
     """Whether errors of a batch say which operation failed."""
+    respells: bool = False
+    """Whether lists show values in another spelling than they were written in."""
     monotonic: Callable[[], float] = time.monotonic
     ids: Callable[[], str] = new_id
     """Makes the ids of tokens, zones and records. Replace it to repeat a run exactly."""

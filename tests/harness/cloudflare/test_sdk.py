@@ -15,6 +15,7 @@ from e2e.emulators.cloudflare.endpoints import ROUTES
 from e2e.emulators.cloudflare.errors import CloudflareError
 from e2e.emulators.cloudflare.world import World, Zone
 from tests.cloudflare_controller.builders import ACCOUNT, DOMAIN, TOKEN
+from tests.cloudflare_controller.test_types import DS, EXAMPLES, SERVER, Example
 
 WWW = f"www.{DOMAIN}"
 A = {"name": WWW, "type": "A", "ttl": 300, "content": "192.0.2.1"}
@@ -89,6 +90,28 @@ async def test_every_type_is_created_listed_changed_and_deleted(fields: dict[str
     assert await here.records() == []
 
 
+@pytest.mark.parametrize("example", EXAMPLES, ids=lambda example: example.type)
+async def test_the_fields_of_data_are_those_of_the_schema_in_both_spellings(example: Example, here: Session) -> None:
+    if example.type == "DS":
+        here.world.put(here.zone, **SERVER)
+    (created,) = (await here.batch(posts=[example.record()])).posts
+    here.world.respells = True
+    (listed,) = (record for record in await here.records() if record.id == created.id)
+    assert created.to_dict().items() >= example.fields.items()
+    for record in (created, listed):
+        assert type(record).__name__ == f"{example.type}Record"
+        if "data" in example.fields:
+            assert record.data.to_dict().keys() == type(record.data).model_fields.keys()
+
+
+async def test_a_list_can_show_other_spellings(here: Session) -> None:
+    data = {"priority": 1, "target": "lb.example.net.", "value": 'alpn="h2,h3" key667="a b"'}
+    await here.batch(posts=[{**A, "type": "HTTPS", "data": data}])
+    here.world.respells = True
+    (listed,) = await here.records()
+    assert listed.data.to_dict() == {"priority": 1.0, "target": "LB.EXAMPLE.NET", "value": 'key667="a b" alpn=h2,h3'}
+
+
 async def test_the_sdk_finds_the_end_of_a_list_over_several_pages(here: Session) -> None:
     await here.batch(posts=[{**A, "name": f"n{number}"} for number in range(12)])
     assert len({record.id for record in await here.records(per_page=5, order="name")}) == 12
@@ -114,6 +137,9 @@ def codes(error: cloudflare.APIStatusError) -> list[int]:
         ({"posts": [{**A, "content": "192.0.2.256"}]}, cloudflare.BadRequestError, 9005),
         ({"posts": [A, A]}, cloudflare.BadRequestError, 81058),
         ({"posts": [A, {**A, "type": "CNAME", "content": "x.example.net"}]}, cloudflare.BadRequestError, 81053),
+        ({"posts": [DS.record(), SERVER]}, cloudflare.BadRequestError, 9999),
+        ({"posts": [{**A, "type": "SRV", "content": "1 2 3 x.example.net"}]}, cloudflare.BadRequestError, 9000),
+        ({"posts": [{**A, "type": "SRV", "data": {"port": 1}}]}, cloudflare.BadRequestError, 9101),
         ({"deletes": [{"id": "0" * 32}]}, cloudflare.NotFoundError, 81044),
     ],
 )
