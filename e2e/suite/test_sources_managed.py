@@ -1,7 +1,7 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """One DNSProvider and a Secret are enough to publish at Cloudflare or on a DNS server."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -30,8 +30,17 @@ NAME = f"www.{DOMAIN}"
 
 
 @contextmanager
-def published(cluster: Cluster, namespace: str, spec: Document, keys: dict[str, str]) -> Iterator[None]:
-    """Publish a Service through a managed pipeline, whose Secret is misspelt at first. Then remove everything."""
+def published(
+    cluster: Cluster,
+    namespace: str,
+    spec: Document,
+    keys: dict[str, str],
+    unblock: Callable[[Document], None] = lambda _: None,
+) -> Iterator[None]:
+    """Publish a Service through a managed pipeline, whose Secret is misspelt at first. Then remove everything.
+
+    `unblock` gets the generated RecordSet before it must be programmed.
+    """
     metadata = {"namespace": namespace, "name": "keys"}
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": keys}
     misspelt, pipeline = (
@@ -45,7 +54,9 @@ def published(cluster: Cluster, namespace: str, spec: Document, keys: dict[str, 
         cluster.apply(pipeline)
         cluster.having(pipeline, "Ready", "True/ProviderInitialized")
         (record,) = eventually(lambda: cluster.kube.list(DNS, "RecordSet", namespace), what="a RecordSet")
-        cluster.programmed({**record, "apiVersion": DNS, "kind": "RecordSet"})
+        generated = {**record, "apiVersion": DNS, "kind": "RecordSet"}
+        unblock(generated)
+        cluster.programmed(generated)
         yield
     finally:
         cluster.delete(service)
@@ -87,3 +98,24 @@ def test_one_object_publishes_at_cloudflare_and_leaves_the_zone_as_it_was(cluste
         (zone,) = emulator.zones()
         assert [(one["content"], one["proxied"]) for one in zone["records"] if one["name"] == NAME] == [(ADDRESS, True)]
     assert emulator.zones() == [before]
+
+
+def test_a_record_at_cloudflare_is_adopted_moved_and_handed_to_a_pipeline_without_a_write(
+    cluster: Cluster, emulator: Remote
+) -> None:
+    emulator.put(emulator.add_zone(DOMAIN), name=NAME, type="A", content=ADDRESS, proxied=True)
+    namespace = cloudflare.NAMESPACES[0]
+    spec = {"type": "cloudflare", "domainFilter": {"include": [DOMAIN]}, "config": {"cloudflare-proxied": "true"}}
+
+    def hand_over(generated: Document) -> None:
+        cluster.having(generated, "Programmed", "False/ProviderConflict")
+        adopting = {**generated["spec"], "adoption": {"enabled": True}}
+        own = document(DNS, "RecordSet", namespace, "own", adopting)
+        cluster.apply(own)
+        cluster.kube.delete(DNS, "RecordSet", namespace, generated["metadata"]["name"])
+        cluster.programmed(own)
+        cluster.having(generated, "Accepted", "False/RecordSetConflict")
+        cluster.delete(own)
+
+    with published(cluster, namespace, spec, {"token": cloudflare.TOKEN}, hand_over):
+        assert "change_records" not in emulator.calls()

@@ -1,7 +1,6 @@
 """Values that Cloudflare splits into fields: how they are written, and that they keep their meaning."""
 
 import asyncio
-from base64 import b64encode
 
 import pytest
 from hypothesis import given, settings
@@ -11,9 +10,9 @@ from cloudflare_controller.data import FIELDS
 from cloudflare_controller.records import ApiRecord, bodies, record_sets
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns import _generic
-from libdnsapi.dns._quoting import display
 from libdnsapi.engine.adapter import RecordSet, UnwritableError
 from tests.cloudflare_controller.builders import DIALECT, DOMAIN, item, without_sockets
+from tests.dialects.rdata_values import VALUES, meant
 
 HASH = "ab" * 32
 SRV = {"priority": 10, "weight": 5, "port": 5060, "target": "sip.example.com"}
@@ -95,47 +94,6 @@ def test_what_cloudflare_cannot_hold_is_said_before_a_call(type_: str, values: l
         desired(type_, *values)
 
 
-def words(*parts: st.SearchStrategy[object]) -> st.SearchStrategy[str]:
-    return st.tuples(*parts).map(lambda found: " ".join(map(str, found)))
-
-
-def octets(least: int, most: int) -> st.SearchStrategy[str]:
-    return st.binary(min_size=least, max_size=most).map(lambda found: found.hex(" ", 16))
-
-
-BYTE, SHORT = st.integers(0, 255), st.integers(0, 65535)
-NAMES = st.just(".") | st.builds(
-    "{}{}".format,
-    st.lists(st.sampled_from(["a", "Sip", "_tcp", "x_1", "7", "com"]), min_size=1, max_size=4).map(".".join),
-    st.sampled_from(["", ".", ".0/26.2.0.192.in-addr.arpa"]),
-)
-STRINGS = (st.text(st.characters(min_codepoint=32, max_codepoint=126)) | st.text(' \\"1;,=')).map(display)
-PARAMETERS = st.fixed_dictionaries(
-    {},
-    optional={
-        "alpn": st.sampled_from(["h2", '"h3,h2"', r'"a\\,b,c"', '"a b"']),
-        "port": SHORT,
-        "ipv4hint": st.ip_addresses(v=4),
-        "ipv6hint": st.ip_addresses(v=6),
-        "ech": st.binary(min_size=1, max_size=90).map(lambda found: b64encode(found).decode()),
-        "dohpath": st.just('"/q{?dns}"'),
-        "key667": STRINGS,
-    },
-).map(lambda found: " ".join(f"{key}={value}" for key, value in found.items()))
-FLAGS = st.sampled_from(["", "ohttp", "no-default-alpn", "mandatory=port"])
-BINDINGS = words(st.just(0), NAMES) | words(SHORT, NAMES, PARAMETERS, FLAGS)
-VALUES = {
-    "SRV": words(SHORT, SHORT, SHORT, NAMES),
-    "PTR": NAMES,
-    "DS": words(SHORT, BYTE, st.just(2), octets(32, 32)) | words(SHORT, st.just("ED25519"), BYTE, octets(1, 99)),
-    "HTTPS": BINDINGS,
-    "SVCB": BINDINGS,
-    "TLSA": words(BYTE, BYTE, BYTE, octets(1, 300)),
-    "SSHFP": words(BYTE, st.just(2), octets(32, 32)) | words(BYTE, BYTE, octets(1, 99)),
-    "NAPTR": words(SHORT, SHORT, STRINGS, STRINGS, STRINGS, NAMES),
-}
-
-
 @pytest.mark.parametrize("type_", ["PTR", *FIELDS])
 @settings(max_examples=50, deadline=None)
 @given(data=st.data())
@@ -151,7 +109,7 @@ async def read_back(type_: str, value: str) -> None:
     await cf.create(wanted)
     (stored,) = (record for record in cf.zone.records.values() if record["type"] == type_)
     served = f"{stored.get('priority', '')} {stored['content']}"
-    assert _generic.meaning(type_, served) == _generic.meaning(type_, value)
+    assert meant(type_, served) == meant(type_, value)
     for cf.world.respells in (False, True):
         listed = (await cf.read())[wanted.key.name, type_]
         assert DIALECT.matches(wanted, listed), listed
