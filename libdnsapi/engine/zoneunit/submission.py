@@ -15,6 +15,7 @@ from libdnsapi.engine.adapter import Dialect, Guard, Priority, Service
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
+from libdnsapi.engine.zoneunit.plan._delegations import without_orphans
 from libdnsapi.engine.zoneunit.plan.actions import Notice, SubmitChanges
 from libdnsapi.engine.zoneunit.plan.deletions import counted, unconfirmed
 from libdnsapi.engine.zoneunit.plan.isolation import Isolation, Offence, all_wait, denied, give_up, is_denied, isolate
@@ -120,7 +121,7 @@ class Submission:
     async def _send(self, batch: Batch, queue: deque[Batch], service: Service) -> bool:
         """Send one batch. Return True if the submission can continue."""
         try:
-            batch = await self._as_read(batch, service)
+            batch = await self._as_read(without_orphans(batch), service)
         except ServiceError as error:
             return self._failed((), error, queue)
         if not batch:

@@ -80,8 +80,8 @@ def _cut_above(item: Item, domain: str, records: Records) -> RecordSet | None:
 
 
 def _belongs_to(item: Item, delegation: RecordSet) -> bool:
-    """Return True if the item is the delegation itself, or the address of one of its name servers."""
-    if item.type == "NS":
+    """Return True if the item is the delegation itself, its DS, or the address of one of its name servers."""
+    if item.type in {"NS", "DS"}:
         return item.name == delegation.key.name
     return item.type in {"A", "AAAA"} and any(value.rstrip(".").lower() == item.name for value in delegation.values)
 

@@ -180,7 +180,9 @@ class ChangeGroup:
     def steps(self) -> tuple["ChangeGroup", ...]:
         """The changes of each record set, in an order in which they can be sent one after the other."""
         going = {record_set.key.set_key for record_set in self.before}
-        return tuple(map(self._part, sorted(self.set_keys, key=lambda key: self.bound and key not in going)))
+        signers = {record_set.key.set_key for record_set in self.after if record_set.key.type == "DS"}
+        keys = sorted(self.set_keys, key=lambda key: (self.bound and key not in going, key in signers))
+        return tuple(map(self._part, keys))
 
     def _part(self, key: RecordSetKey) -> "ChangeGroup":
         before = tuple(record_set for record_set in self.before if record_set.key.set_key == key)
@@ -242,11 +244,11 @@ class NameDraft:
     def group(self, dialect: Dialect) -> ChangeGroup | None:
         """Return the changes of the name, or None if there are none.
 
-        An alias may refer to another type of the same name. It is deleted before that record set and created after it.
+        A record set that needs another type of the same name is deleted before it and created after it.
         """
-        before = tuple(sorted(self.deletes.values(), key=lambda record_set: not dialect.targets(record_set)))
+        before = tuple(sorted(self.deletes.values(), key=lambda record_set: not _depends(record_set, dialect)))
         coming = (*self.kept.values(), *self.creates.values())
-        after = tuple(sorted(coming, key=lambda record_set: bool(dialect.targets(record_set))))
+        after = tuple(sorted(coming, key=lambda record_set: _depends(record_set, dialect)))
         if not before and not after:
             return None
         old, new = ({record_set.key.type for record_set in found} for found in (before, self.creates.values()))
@@ -254,6 +256,11 @@ class NameDraft:
         unbound = frozenset(old - excluded if excluded else ())
         beside = tuple(record_set for record_set in self.seen if record_set.key not in self.deletes)
         return ChangeGroup(self.name, before, after, tuple(self.affected.values()), beside, bool(excluded), unbound)
+
+
+def _depends(record_set: RecordSet, dialect: Dialect) -> bool:
+    """Return True if a record set may need another one of its name: DS needs NS, and an alias its target."""
+    return record_set.key.type == "DS" or bool(dialect.targets(record_set))
 
 
 def _affected(item: Item, digest: str, *, again: bool = False) -> Affected:

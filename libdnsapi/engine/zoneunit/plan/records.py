@@ -8,6 +8,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import Guard, RecordSet
 from libdnsapi.engine.zoneunit.plan import outcomes
+from libdnsapi.engine.zoneunit.plan._delegations import wait_for_delegation
 from libdnsapi.engine.zoneunit.plan._ownership import is_marked, others, own_part, owns
 from libdnsapi.engine.zoneunit.plan._successors import wait_for_successors
 from libdnsapi.engine.zoneunit.plan.names import (
@@ -87,10 +88,15 @@ def decide_name(items: Sequence[Item], draft: NameDraft, context: NameContext) -
     """Decide about the items of one name."""
     waiting = busy(items, draft.seen, context)
     decide_busy(waiting, draft, context)
-    return draft if len(waiting) == len(items) else _decide_free([i for i in items if i not in waiting], draft, context)
+    if len(waiting) < len(items):
+        free = [item for item in items if item not in waiting]
+        _decide_free(free, draft, context)
+        wait_for_delegation(free, waiting, draft, context)
+        refuse_oversized(free, draft, context.dialect)
+    return draft
 
 
-def _decide_free(items: Sequence[Item], draft: NameDraft, context: NameContext) -> NameDraft:
+def _decide_free(items: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
     live = [item for item in items if not leaves(item, context)]
     leaving = [item for item in items if leaves(item, context)]
     for item in live:
@@ -107,8 +113,6 @@ def _decide_free(items: Sequence[Item], draft: NameDraft, context: NameContext) 
             _decide_leaving(item, live, draft, context)
     refuse_blocked(live, draft, context.dialect)
     wait_for_successors(leaving, live, draft, context)
-    refuse_oversized(items, draft, context.dialect)
-    return draft
 
 
 def _decide_live(item: Item, leaving: Sequence[Item], draft: NameDraft, context: NameContext) -> None:

@@ -13,7 +13,7 @@ from libdnsapi.engine.zoneunit.plan._neighbours import note_neighbours
 from libdnsapi.engine.zoneunit.plan._pacing import unreported
 from libdnsapi.engine.zoneunit.plan._proofs import in_strangers_set, store_proofs
 from libdnsapi.engine.zoneunit.plan.actions import Notice, ReadAgain
-from libdnsapi.engine.zoneunit.plan.names import NameContext, in_place_of, simple
+from libdnsapi.engine.zoneunit.plan.names import NameContext, in_place_of, same_set
 from libdnsapi.engine.zoneunit.plan.outcomes import short_hash
 from libdnsapi.engine.zoneunit.plan.records import RecordPlan, decide_records
 from libdnsapi.engine.zoneunit.plan.sending import send
@@ -190,7 +190,7 @@ def _note_deletions(snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork
         if not there:
             note = f"The record set {item.name} {item.type} was deleted at {provider}."
             work.notices.append(Notice("RecordSet", key, "ExternalResourceDeleted", note, "Delete"))
-        elif simple(there) is None:
+        elif same_set(item, there) is None:
             work.notices.append(_retained(key, item))
 
 

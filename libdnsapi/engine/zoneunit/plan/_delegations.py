@@ -1,0 +1,57 @@
+"""Writes a DS record set only where its name has an NS record set (RFC 4035, section 2.4). Pure.
+
+BIND accepts a DS without NS and removes it in the same update. Other providers refuse it.
+"""
+
+from collections.abc import Iterable, Sequence
+
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.zoneunit.plan._successors import wait_for_successors
+from libdnsapi.engine.zoneunit.plan.names import ChangeGroup, NameContext, NameDraft
+from libdnsapi.engine.zoneunit.plan.outcomes import unprogrammed
+from libdnsapi.engine.zoneunit.plan.refusals import leaves
+from libdnsapi.engine.zoneunit.snapshot import Item
+
+NO_DELEGATION = (
+    "Waiting for an NS record at this name: a DS record is published only with its delegation. "
+    "Create the NS RecordSet, or check its status."
+)
+
+
+def wait_for_delegation(free: Sequence[Item], busy: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
+    """Take back the creation or edit of a DS if its name has no NS after the change.
+
+    `busy` are the name's items with a pending change. The deletion of an NS never waits for a DS.
+    """
+    signers = [item for item in free if item.type == "DS" and item.key in draft.creates]
+    if not signers or _stays_delegated(busy, draft, context):
+        return
+    for item in signers:
+        draft.keep(item)
+        draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, NO_DELEGATION), item.facts.mark)
+    leaving = [item for item in free if leaves(item, context)]
+    wait_for_successors(leaving, [item for item in free if item not in leaving], draft, context)
+
+
+def _stays_delegated(busy: Iterable[Item], draft: NameDraft, context: NameContext) -> bool:
+    # Reads can still show an NS whose deletion was sent.
+    pending = (context.in_flight.get(item.key) for item in busy if item.type == "NS")
+    if any(entry is not None and not entry[1] for entry in pending):
+        return False
+    remaining = (record_set for record_set in draft.seen if record_set.key not in draft.deletes)
+    return _has("NS", (*remaining, *draft.kept.values(), *draft.creates.values()))
+
+
+def without_orphans(batch: Sequence[ChangeGroup]) -> tuple[ChangeGroup, ...]:
+    """Return a part of a refused batch without each DS whose new NS is in another part, or was refused."""
+    signing = [group for group in batch if _has("DS", (each for each in group.after if not each.handles))]
+    if not signing:
+        return tuple(batch)
+    delegated = {group.name for group in batch if _has("NS", (*group.after, *group.beside))}
+    orphans = {id(group) for group in signing if group.name not in delegated}
+    return tuple(group for group in batch if id(group) not in orphans)
+
+
+def _has(type_: str, record_sets: Iterable[RecordSet]) -> bool:
+    return any(record_set.key.type == type_ for record_set in record_sets)
