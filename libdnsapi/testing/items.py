@@ -33,6 +33,17 @@ def txt(name: str, value: str = "hello", claim: str = "", **more: object) -> Jso
     return item(name, "TXT", claim=claim or f"{name}-txt", content={"ttl": 300, "txt": {"values": [value]}, **more})
 
 
+def ns(name: str, server: str = "ns.example.net", claim: str = "", **more: object) -> JsonObject:
+    """Return an NS item."""
+    return item(name, "NS", claim=claim or f"{name}-ns", content={"ttl": 300, "ns": {"nameServers": [server]}, **more})
+
+
+def rdata(name: str, type_: str, *values: str, generation: int = 1, claim: str = "", **more: object) -> JsonObject:
+    """Return an item of a type whose values are written as in a zone file."""
+    content = {"ttl": 300, "rdata": {"values": list(values)}, **more}
+    return item(name, type_, generation=generation, claim=claim or f"{name}-{type_.lower()}", content=content)
+
+
 def item(
     name: str,
     type_: str,

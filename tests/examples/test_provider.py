@@ -7,7 +7,7 @@ from types import ModuleType
 import pytest
 
 from libdnsapi.testing.conformance import *  # noqa: F403
-from libdnsapi.testing.conformance import ProviderSetup
+from libdnsapi.testing.conformance import ProviderSetup, declared_types
 
 FILE = Path(__file__).parents[2] / "examples" / "provider" / "zonefiles.py"
 
@@ -27,7 +27,8 @@ ZONEFILES = loaded()
 @pytest.fixture
 def provider(tmp_path: Path) -> ProviderSetup:
     service = ZONEFILES.ZoneFiles(tmp_path, "ns1.example.net")
-    return ProviderSetup(ZONEFILES.DIALECT, service, deleting={"deleteFiles": True})
+    types = declared_types(FILE.with_name("definitions.yaml"))
+    return ProviderSetup(ZONEFILES.DIALECT, service, deleting={"deleteFiles": True}, types=types)
 
 
 def test_it_has_fewer_than_300_lines() -> None:

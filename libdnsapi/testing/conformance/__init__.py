@@ -14,6 +14,7 @@ budget that never waits.
 """
 
 from libdnsapi.testing.conformance._traits import TestTraits
+from libdnsapi.testing.conformance._types import TestTypes, declared_types
 from libdnsapi.testing.conformance.adoption import TestAdoption
 from libdnsapi.testing.conformance.failures import TestFailures
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
@@ -28,6 +29,8 @@ __all__ = [
     "TestRecordSets",
     "TestStrangers",
     "TestTraits",
+    "TestTypes",
     "TestZones",
     "TestedZone",
+    "declared_types",
 ]

@@ -1,6 +1,6 @@
 """What the scenarios need of a provider, and a zone of it that the engine serves."""
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Collection, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Any
@@ -46,6 +46,8 @@ class ProviderSetup:
     """Writes a record set to a zone as a stranger would, whatever stands there. None: by the service itself."""
     remove_record_set: Callable[[str, RecordKey], Awaitable[None]] | None = None
     """Removes one that stands there. None: by the service itself."""
+    types: Collection[str] = ("A", "CNAME", "TXT")
+    """The record types to test. Pass those of your Provider object, with `declared_types`."""
 
 
 class TestedZone(ZoneWorld):

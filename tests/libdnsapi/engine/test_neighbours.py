@@ -7,7 +7,7 @@ import pytest
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Guard, RecordKey, RecordSet, Traits
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
-from libdnsapi.testing.items import DOMAIN, a, item, leaving, txt
+from libdnsapi.testing.items import DOMAIN, a, item, leaving, rdata, txt
 from libdnsapi.testing.memory import MemoryDialect, MemoryProvider
 
 DRIFT = timedelta(minutes=15)
@@ -42,6 +42,7 @@ def warned(world: TestedZone) -> dict[str, str]:
         (theirs("", "NS"), a("www"), False),
         (theirs("sub", "NS"), a("*.sub"), True),
         (theirs("sub", "NS"), a("sub"), True),
+        (theirs("sub", "NS"), rdata("sub", "DS", f"1 13 2 {'ab' * 32}"), False),
         (theirs("sub", "NS", f"NS.sub.{DOMAIN}."), a("ns.sub"), False),
         (theirs("sub", "NS", f"ns.sub.{DOMAIN}."), txt("ns.sub"), True),
     ],

@@ -55,6 +55,7 @@ def setup_of(traits: Traits) -> ProviderSetup:
         adoption=adoption,
         put_record_set=put,
         remove_record_set=remove,
+        types=("A", "CNAME", "NS", "DS", "SRV"),
     )
 
 
