@@ -1,13 +1,17 @@
 """The scenarios of all adapters with Route 53's, against the emulator in memory."""
 
+from pathlib import Path
+
 import pytest
 
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.testing.conformance import *  # noqa: F403
-from libdnsapi.testing.conformance import ProviderSetup
+from libdnsapi.testing.conformance import ProviderSetup, declared_types
 from route53_controller.dialect import ROUTE53
 from route53_controller.service import Route53Service
 from tests.fakes.route53 import FakeRoute53
+
+TYPES = declared_types(Path(__file__).parents[2] / "route53_controller/provider.yaml")
 
 
 @pytest.fixture
@@ -26,4 +30,5 @@ def provider() -> ProviderSetup:
         deleting={"zoneDeletionPolicy": "Delete"},
         put_record_set=put,
         remove_record_set=remove,
+        types=TYPES,
     )

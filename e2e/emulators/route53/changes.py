@@ -11,6 +11,7 @@ from typing import Final
 from e2e.emulators.route53 import changes_syntax
 from e2e.emulators.route53.errors import InvalidChangeBatchError
 from e2e.emulators.route53.model import Change, RecordSet
+from e2e.emulators.route53.spelling import respelled
 from e2e.emulators.route53.table import Node, RecordTable
 
 MAX_ELEMENTS: Final = 1000
@@ -27,6 +28,7 @@ class Batch:
     tables: Mapping[str, tuple[str, RecordTable]]
     health_checks: Container[str] = ()
     max_record_sets: int | None = None
+    respells: bool = False
 
     @property
     def table(self) -> RecordTable:
@@ -62,7 +64,8 @@ def decide(batch: Batch) -> dict[str, dict[tuple[str, str], RecordSet]]:
     for stage in (_limits, _syntax, _repetitions):
         _refuse_if(stage(batch))
     draft = Draft(batch.table)
-    _refuse_if(message for change in batch.changes for message in _apply(batch, draft, change))
+    changes = map(respelled, batch.changes) if batch.respells else batch.changes
+    _refuse_if(message for change in changes for message in _apply(batch, draft, change))
     _refuse_if(_apex(batch, draft))
     return draft.nodes
 

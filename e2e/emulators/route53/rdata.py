@@ -7,6 +7,7 @@ Source: developer guide, "Supported DNS record types". Names in values use Route
 import ipaddress
 import re
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import Final
 
 import dns.exception
@@ -19,6 +20,7 @@ from e2e.emulators.route53.names import labels
 
 MAX_STRING_OCTETS: Final = 255
 MAX_TXT_CHARACTERS: Final = 4000
+MAX_BINDING_PRIORITY: Final = 32767
 
 _STRING: Final = re.compile(r'"((?:\\[0-3][0-7]{2}|\\["\\]|[^"\\])*)"')
 _ESCAPE: Final = re.compile(r'\\([0-3][0-7]{2}|["\\])')
@@ -102,6 +104,16 @@ def _service(value: str) -> None:
     _library("SRV", value)
 
 
+def _binding(type_: str, value: str) -> None:
+    """Check an HTTPS or SVCB value. Both limits are the developer guide's; the messages are assumed."""
+    _library(type_, value)
+    priority, _, *parameters = _STRING.sub("", value).split()
+    if int(priority) > MAX_BINDING_PRIORITY:
+        raise SyntaxProblemError(f"{type_}RRDATAIllegalPriority", "Priority must be between 0 and 32767", value)
+    if any(re.match(r"key\d", each) for each in parameters):
+        raise SyntaxProblemError(f"{type_}RRDATAUnsupportedKey", "The keyNNNNN format is not supported", value)
+
+
 def _library(type_: str, value: str) -> None:
     """Check a value of any other type with dnspython."""
     try:
@@ -117,10 +129,12 @@ _CHECKS: Final[Mapping[str, Callable[[str], None]]] = {
     "AAAA": _ipv6,
     "CAA": _authorization,
     "CNAME": _name,
+    "HTTPS": partial(_binding, "HTTPS"),
     "MX": _mail_exchange,
     "NS": _name,
     "PTR": _name,
     "SPF": _text,
     "SRV": _service,
+    "SVCB": partial(_binding, "SVCB"),
     "TXT": _text,
 }

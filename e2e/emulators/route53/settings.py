@@ -46,6 +46,8 @@ class Settings(ControlModel):
     change_batch_error_form: Literal["error-response", "messages"] = "error-response"
     change_batch_messages: Literal["all", "first", "vague"] = "all"
     """Which findings InvalidChangeBatch names; `vague` names none."""
+    respell_values: bool = False
+    """Whether values of SRV, PTR, DS, HTTPS, SVCB, TLSA, SSHFP and NAPTR are stored in another spelling."""
     accounts: dict[str, str] = Field(default_factory=dict)
     """Account id by access key id."""
     strict_credentials: bool = False

@@ -2,6 +2,7 @@ import pytest
 
 from e2e.emulators.route53.errors import SyntaxProblemError
 from e2e.emulators.route53.rdata import check_value, to_decimal_escapes
+from e2e.emulators.route53.spelling import respell
 
 
 @pytest.mark.parametrize(
@@ -29,6 +30,7 @@ from e2e.emulators.route53.rdata import check_value, to_decimal_escapes
         ("SOA", "ns.example.com. host.example.com. 1 7200 900 1209600 86400"),
         ("DS", "12345 3 1 123456789abcdef67890123456789abcdef67890"),
         ("HTTPS", "1 . alpn=h2"),
+        ("SVCB", '32767 key1.example.com alpn="a key1"'),
     ],
 )
 def test_a_good_value_passes(type_: str, value: str) -> None:
@@ -59,6 +61,8 @@ def test_a_good_value_passes(type_: str, value: str) -> None:
         ("SRV", "1 2 host.example.com", "SRVRRDATANotFourFields"),
         ("SRV", "1 2 99999 host.example.com", "SRVRRDATAIllegalFormat"),
         ("SOA", "ns.example.com. host.example.com.", "SOARRDATAIllegalFormat"),
+        ("HTTPS", "32768 . alpn=h2", "HTTPSRRDATAIllegalPriority"),
+        ("SVCB", '1 . alpn=h2 key65280="a"', "SVCBRRDATAUnsupportedKey"),
         ("A", "", "EmptyValue"),
     ],
 )
@@ -66,6 +70,19 @@ def test_a_bad_value_is_named_as_route53_names_it(type_: str, value: str, messag
     with pytest.raises(SyntaxProblemError) as caught:
         check_value(type_, value)
     assert f"FATAL problem: {message}" in str(caught.value)
+
+
+@pytest.mark.parametrize(
+    ("type_", "value", "other"),
+    [
+        ("SRV", "1 2 443 host.example.com.", "1 2 443 HOST.EXAMPLE.COM"),
+        ("TLSA", "3 0 0 ab cd", "3 0 0 ABCD"),
+        ("HTTPS", '1 . alpn="h2,h3" port="443"', "1 . port=443 alpn=h2,h3"),
+        ("NAPTR", r'1 2 "u" "E2U+sip" "!(a b)!\\1!" .', r'1 2 "u" "E2U\053sip" "!(a b)!\1341!" .'),
+    ],
+)
+def test_a_value_can_be_stored_in_another_spelling(type_: str, value: str, other: str) -> None:
+    assert respell(type_, value) == other
 
 
 def test_octal_escapes_become_decimal_ones() -> None:

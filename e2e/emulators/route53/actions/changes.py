@@ -17,8 +17,8 @@ def change_records(call: Call) -> Reply:
     changes = read_batch(request)
     state.spend(zone.account_id, sum(2 if change.action == "UPSERT" else 1 for change in changes))
     tables = {other.id: (other.name, other.table) for other in state.zones_of(zone.account_id)}
-    limit = state.settings.max_record_sets_per_zone
-    nodes = decide(Batch(zone.id, zone.name, changes, tables, state.health_checks, limit))
+    limit, respells = state.settings.max_record_sets_per_zone, state.settings.respell_values
+    nodes = decide(Batch(zone.id, zone.name, changes, tables, state.health_checks, limit, respells))
     for name, node in nodes.items():
         zone.table.replace(name, node)
     change = state.submit(zone.account_id, request.text("ChangeBatch/Comment"))
