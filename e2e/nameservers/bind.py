@@ -43,7 +43,7 @@ class Bind(NameServer):
         return ["-g", "-c", f"{self.folder}/named.conf", "-n", "1"]
 
     def _role(self, zone: str) -> str:
-        return f'type primary; file "{zone}.zone"; allow-update {{ key "{self.key.name}."; }};'
+        return f'type primary; file "{self.zone_file(zone).name}"; allow-update {{ key "{self.key.name}."; }};'
 
     def forget(self) -> None:
         """Remove the journals, and the zone files into which BIND may have copied them when it stopped."""

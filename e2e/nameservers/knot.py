@@ -27,7 +27,6 @@ acl:
 template:
   - id: default
     storage: "{folder}"
-    file: "%s.zone"
     acl: writer
     zonefile-sync: -1
     zonefile-load: whole
@@ -49,7 +48,7 @@ class Knot(NameServer):
         (self.folder / "db").mkdir(exist_ok=True)
         actions = "transfer, update" if self.transfers else "update"
         text = _SETTINGS.format(folder=self.folder, host=HOST, port=self.port, key=self.key, actions=actions)
-        text += "".join(f"  - domain: {zone}\n" for zone in self.zones)
+        text += "".join(f"  - domain: {zone}\n    file: {self.zone_file(zone).name}\n" for zone in self.zones)
         (self.folder / "knot.conf").write_text(text)
         return ["-c", f"{self.folder}/knot.conf"]
 

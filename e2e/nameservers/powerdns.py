@@ -89,7 +89,7 @@ class PowerDns(NameServer):
 
     def _add(self, database: sqlite3.Connection, zone: str) -> None:
         cursor = database.execute("INSERT INTO domains (name, type) VALUES (?, 'NATIVE')", (zone,))
-        read = dns.zone.from_file(str(self.folder / f"{zone}.zone"), zone, relativize=False)
+        read = dns.zone.from_file(str(self.zone_file(zone)), zone, relativize=False)
         rows = []
         for name, ttl, rdata in read.iterate_rdatas():
             content = _stored(rdata)

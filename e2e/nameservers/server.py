@@ -89,9 +89,13 @@ class NameServer(ABC):
                 raise StartError(f"{self.program} does not answer:\n{log.read_text(errors='replace')[-3000:]}")
             time.sleep(POLL_SECONDS)
 
+    def zone_file(self, zone: str) -> Path:
+        """Return the file of a zone. A classless reverse zone has a slash in its name."""
+        return self.folder / f"{zone.replace('/', '-')}.zone"
+
     def add_zone_file(self, zone: str) -> None:
         """Write the first version of a zone, unless there is one."""
-        file = self.folder / f"{zone}.zone"
+        file = self.zone_file(zone)
         if not file.exists():
             file.write_text(ZONE)
 
@@ -118,7 +122,7 @@ class NameServer(ABC):
         """Start again from this zone file, as after an edit by hand. Other zones go back to their first version."""
         self.stop()
         self.forget()
-        (self.folder / f"{zone}.zone").write_text(text)
+        self.zone_file(zone).write_text(text)
         self.start()
 
     def _answers(self) -> bool:

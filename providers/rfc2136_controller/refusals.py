@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dns.rcode import Rcode
 
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine.adapter import NameChange
+from libdnsapi.engine.adapter import NameChange, RecordSet
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 
 CHANGED = "the record has changed since it was read"
@@ -17,7 +17,9 @@ NOT_AS_TRANSFERRED = (
     "stores the record in another spelling: then delete and add it with nsupdate"
 )
 _FORBIDDEN = frozenset({Rcode.REFUSED, Rcode.NOTAUTH, Rcode.NOTIMP})
-_HOSTS = frozenset({"A", "AAAA", "MX"})
+_HOST_OWNERS = frozenset({"A", "AAAA", "MX"})
+_HOST_FIELDS = {"NS": 0, "PTR": 0, "MX": 1, "HTTPS": 1, "SVCB": 1, "SRV": 3}
+"""Where BIND's check-names demands a host name: as the owner, and in this field of a value."""
 
 
 def read_again(changes: Iterable[NameChange], message: str = CHANGED) -> ServiceError:
@@ -54,8 +56,15 @@ def _causes(batch: Sequence[NameChange]) -> Iterator[str]:
     new = [record_set for change in batch for record_set in change.after]
     if any(each.key.type == "MX" for each in new):
         yield "the mail server has no address in the zone or is a CNAME (check-integrity, check-mx)"
-    if any(each.key.type in _HOSTS and "_" in each.key.name + "".join(each.values) for each in new):
-        yield "a host name contains an underscore (check-names)"
+    if any("_" in name for each in new for name in _host_names(each)):
+        yield "BIND refuses the underscore in a host name (remove it, or set check-names warn for the zone)"
     yield "the zone is frozen (rndc thaw)"
     yield "the server is a secondary"
     yield "its update policy denies this to the TSIG key"
+
+
+def _host_names(record_set: RecordSet) -> Iterator[str]:
+    if record_set.key.type in _HOST_OWNERS:
+        yield record_set.key.name
+    if (place := _HOST_FIELDS.get(record_set.key.type)) is not None:
+        yield from (field for value in record_set.values for field in value.split()[place : place + 1])

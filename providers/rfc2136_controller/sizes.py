@@ -3,6 +3,11 @@
 Source: RFC 1035, 4.2.2 (a message over TCP has at most 65,535 octets) and 3.2.1; RFC 2136, 2.4 and 2.5.
 """
 
+from contextlib import suppress
+from functools import lru_cache
+
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.dns import _generic, _rdata
 from libdnsapi.engine.adapter import RecordSet
 from rfc2136_controller.computed import ADDRESSES, GUARDED
 
@@ -14,16 +19,30 @@ _RECORD = 12
 """A record without its data: a pointer to its owner name, type, class, TTL and length."""
 _LONGEST_FIXED = 16
 """The data of an IPv6 address, whose text may be shorter."""
-OTHER_TYPES = 15
-"""Prerequisites of a new CNAME: no other type may stand at its name."""
+OTHER_TYPES = len(RecordType)
+"""Prerequisites of a new CNAME: none of our other types may stand at its name, and no DNAME."""
+_CONDITIONS = {"CNAME": OTHER_TYPES, "DS": 3}
+"""The types with more than two prerequisites. A DS also needs its NS."""
 
 
 def octets(record_set: RecordSet) -> int:
     """Return what a record set takes at most, as one that must stand and goes, or as one that comes."""
     owner = len(record_set.key.name) + 2
-    data = sum(_RECORD + max(len(value) + 2, _LONGEST_FIXED) for value in record_set.values)
-    conditions = OTHER_TYPES if record_set.key.type == "CNAME" else 2
-    return owner + data + conditions * _RECORD
+    data = sum(_RECORD + _data(record_set.key.type, value) for value in record_set.values)
+    return owner + data + _CONDITIONS.get(record_set.key.type, 2) * _RECORD
+
+
+def _data(type_: str, value: str) -> int:
+    if _rdata.is_generic(type_):
+        with suppress(ValueError):
+            return _wire_size(type_, value)
+    return max(len(value) + 2, _LONGEST_FIXED)
+
+
+@lru_cache(maxsize=16_384)  # each pass asks again about every change that still waits
+def _wire_size(type_: str, value: str) -> int:
+    """Return the size of a value. Its text says little: hex is longer than its data, and an IPv6 hint shorter."""
+    return len(_generic.parse(type_, value).to_wire() or b"")
 
 
 def guarded_octets(record_set: RecordSet) -> int:

@@ -10,29 +10,14 @@ import dns.name
 import dns.tsig
 import dns.update
 
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.dns.presentation import meaning
 from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
 from libdnsapi.engine.dialect import CNAME
 from rfc2136_controller.computed import ADDRESSES, GUARDED, stored_type
 from rfc2136_controller.sizes import OTHER_TYPES
 
-NEIGHBOURS = (
-    "A",
-    "AAAA",
-    "CAA",
-    "DNAME",
-    "DS",
-    "HTTPS",
-    "MX",
-    "NAPTR",
-    "NS",
-    "PTR",
-    "SRV",
-    "SSHFP",
-    "SVCB",
-    "TLSA",
-    "TXT",
-)
+NEIGHBOURS = ("DNAME", *(type_.value for type_ in RecordType if type_ != CNAME))
 """Types that must be absent where a CNAME comes to a name that has something else."""
 assert len(NEIGHBOURS) <= OTHER_TYPES  # noqa: S101 — sizes count on it
 
@@ -88,9 +73,16 @@ def _require(update: dns.update.UpdateMessage, change: NameChange, terms: Terms)
     if not change.before and not change.beside:
         update.absent(name)
         return
+    if _needs_delegation(change):
+        update.present(name, "NS")
     for type_ in _absent_types(change):
         if terms.private_types or type_ not in GUARDED:
             update.absent(name, GUARDED.get(type_, type_))
+
+
+def _needs_delegation(change: NameChange) -> bool:
+    """Return True if a DS relies on an NS that stays. If that is gone, BIND accepts the DS and removes it."""
+    return any(new.key.type == "DS" for new in change.after) and any(each.key.type == "NS" for each in change.beside)
 
 
 def _absent_types(change: NameChange) -> list[str]:
@@ -115,6 +107,8 @@ def stale(batch: Sequence[NameChange], standing: Mapping[str, Collection[RecordS
 def _holds(change: NameChange, standing: Mapping[str, RecordSet]) -> bool:
     if not change.before and not change.beside:
         return not standing
+    if _needs_delegation(change) and "NS" not in standing:
+        return False
     same = all(_same(before, standing.get(before.key.type)) for before in change.before)
     return same and set(map(stored_type, standing)).isdisjoint(_absent_types(change))
 

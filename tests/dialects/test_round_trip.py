@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
@@ -14,16 +15,20 @@ import yaml
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
+from e2e.emulators.route53.errors import SyntaxProblemError
 from e2e.emulators.route53.rdata import check_value, to_decimal_escapes
+from e2e.emulators.route53.spelling import respell
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.contract.versions import compile_contract
 from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet, UnwritableError
+from libdnsapi.testing.conformance import declared_types
 from rfc2136_controller.dialect import Rfc2136Dialect
 from route53_controller.aws import shapes
 from route53_controller.dialect import ROUTE53
 from tests.cloudflare_controller.builders import DIALECT, DOMAIN, without_sockets
+from tests.dialects import rdata_values
 from tests.dialects.contents import SPECS, STORED_CAA, meant
 from tests.webhook.objects import creation, record_set
 from webhook.validators import recordset
@@ -111,6 +116,42 @@ def test_what_admission_takes_is_read_back_as_written(provider: str, type_: str,
     spec = data.draw(SPECS[type_])
     assume(is_admitted(spec, provider))
     check_trip(spec, provider)
+
+
+@pytest.mark.parametrize(
+    ("provider", "type_"),
+    [
+        (provider, type_)
+        for provider in ("route53", "rfc2136")
+        for type_ in declared_types(CHARTS / provider / "files/provider.yaml")
+        if type_ not in SPECS
+    ],
+)
+@settings(max_examples=settings().max_examples // 2)
+@given(data=st.data())
+def test_rdata_that_admission_takes_is_read_back_with_its_meaning(
+    provider: str, type_: str, data: st.DataObject
+) -> None:
+    spec = data.draw(rdata_values.RDATA_SPECS[type_])
+    assume(is_admitted(spec, provider))
+    (dialect, through), item = PROVIDERS[provider], as_item(spec)
+    desired = dialect.desired(item, DOMAIN)
+    if provider == "route53" and any(
+        map(passes_a_limit_of_route53, (parsed(type_, each) for each in item.rdata.values))
+    ):
+        with pytest.raises(SyntaxProblemError, match=r"32767|keyNNNNN"):
+            through(desired)
+        return
+    listed, answers = through(desired)
+    assert set(map(rdata_values.carried, answers)) == {rdata_values.meant(type_, each) for each in item.rdata.values}
+    other = [respell(type_, each) for each in listed.values] if provider == "route53" else item.rdata.values
+    for found in (listed, replace(listed, values=tuple(other))):
+        assert dialect.matches(desired, found)
+        assert dialect.digest(desired) == dialect.digest(found)
+
+
+def passes_a_limit_of_route53(rdata: dns.rdata.Rdata) -> bool:
+    return rdata.rdtype.name in {"HTTPS", "SVCB"} and (rdata.priority > 32767 or 65280 in rdata.params)
 
 
 @pytest.mark.parametrize("provider", ["cloudflare", "rfc2136"])

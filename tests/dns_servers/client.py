@@ -1,6 +1,7 @@
 """The service as the engine uses it, and a stranger who edits zones on his own."""
 
 from contextlib import nullcontext
+from pathlib import Path
 
 import dns.name
 import dns.query
@@ -12,11 +13,13 @@ import dns.zone
 
 from e2e.nameservers.server import HOST, Key, NameServer
 from libdnsapi.engine.adapter import Priority, RecordSet
-from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
+from libdnsapi.testing.conformance import ProviderSetup, TestedZone, declared_types
 from rfc2136_controller.dialect import Rfc2136Dialect
 from rfc2136_controller.exchange import Server
 from rfc2136_controller.service import Rfc2136Service
 from tests.rfc2136_controller.records import DOMAIN
+
+TYPES = declared_types(Path(__file__).parents[2] / "providers/rfc2136_controller/provider.yaml")
 
 
 def tsig(key: Key) -> dns.tsig.Key:
@@ -61,6 +64,6 @@ def edit_by_hand(server: NameServer, name: str, address: str) -> None:
     assert server.serial(DOMAIN) == serial
 
 
-async def zone_on(server: NameServer) -> TestedZone:
+async def zone_on(server: NameServer, domain: str = DOMAIN) -> TestedZone:
     """Return a Zone that the engine serves on this server."""
-    return await TestedZone.open(ProviderSetup(dialect=Rfc2136Dialect(), service=service(server), domain=DOMAIN))
+    return await TestedZone.open(ProviderSetup(dialect=Rfc2136Dialect(), service=service(server), domain=domain))

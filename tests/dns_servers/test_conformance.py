@@ -8,7 +8,7 @@ from e2e.nameservers.server import NameServer, running
 from libdnsapi.testing.conformance import *  # noqa: F403 — the scenarios are classes of tests
 from libdnsapi.testing.conformance import ProviderSetup
 from rfc2136_controller.dialect import Rfc2136Dialect
-from tests.dns_servers.client import service
+from tests.dns_servers.client import TYPES, service
 from tests.dns_servers.conftest import KINDS
 
 ZONES = [f"zone-{number}.test" for number in range(100)]
@@ -26,4 +26,4 @@ def fresh(
 @pytest.fixture
 def provider(fresh: tuple[NameServer, Iterator[str]]) -> ProviderSetup:
     server, zones = fresh
-    return ProviderSetup(dialect=Rfc2136Dialect(), service=service(server), domain=next(zones))
+    return ProviderSetup(dialect=Rfc2136Dialect(), service=service(server), domain=next(zones), types=TYPES)

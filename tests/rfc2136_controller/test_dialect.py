@@ -48,7 +48,8 @@ DIGESTS = [
     (record_set("", "MX", "10 mx.example.net.", ttl=3600), "e37a50e34fcc26c7"),
     (record_set("", "CAA", '0 issue "ca.example"'), "5d4f40102f093f57"),
     (record_set("team", "NS", "ns1.example.net."), "878e402f426b3348"),
-    (record_set("sip", "SRV", "1 1 5060 sip.example.net."), "bbac26137bd535c6"),
+    (record_set("sip", "SRV", "1 1 5060 sip.example.net."), "6ccd928ca1ebd94d"),
+    (record_set("sip", "RP", "a.example.net. ."), "db40c4ddcf85bed0"),
 ]
 
 

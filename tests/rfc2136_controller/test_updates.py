@@ -16,6 +16,8 @@ KEY = dns.tsig.Key(dns.name.from_text("dnsapi"), "c2VjcmV0", "hmac-sha512")
 A = record_set("www", "A", "192.0.2.1")
 NEW_A = record_set("www", "A", "192.0.2.9")
 TXT = record_set("www", "TXT", '"x"')
+NS = record_set("www", "NS", "ns.example.net.")
+DS = record_set("www", "DS", f"1 13 2 {'ab' * 32}")
 CNAME = record_set("www", "CNAME", "lb.example.net.")
 
 PREREQUISITES: list[tuple[str, NameChange, list[str]]] = [
@@ -36,6 +38,11 @@ PREREQUISITES: list[tuple[str, NameChange, list[str]]] = [
         NameChange(A.key.name, (), (TXT,), (A,)),
         ["www.example.test. NONE CNAME", "www.example.test. NONE TXT"],
     ),
+    (
+        "a DS beside its NS",
+        NameChange(A.key.name, (), (DS,), (NS,)),
+        ["www.example.test. ANY NS", "www.example.test. NONE CNAME", "www.example.test. NONE DS"],
+    ),
 ]
 
 
@@ -47,7 +54,7 @@ def test_a_change_demands_what_was_read(_case: str, change: NameChange, expected
 
 def test_a_cname_in_the_place_of_an_address_demands_that_nothing_else_stands_there() -> None:
     prerequisites = message(DOMAIN, [replace(A, CNAME)], KEY).prerequisite
-    assert {"CNAME", "TXT", "SRV", "DS"} <= {rrset.rdtype.name for rrset in prerequisites[1:]}
+    assert {"CNAME", "TXT", "SRV", "DS", "DNAME", "URI", "LOC"} <= {rrset.rdtype.name for rrset in prerequisites[1:]}
 
 
 STALE: list[tuple[str, NameChange, tuple[object, ...], bool]] = [
@@ -60,6 +67,8 @@ STALE: list[tuple[str, NameChange, tuple[object, ...], bool]] = [
     ("a CNAME came", replace(A, NEW_A), (A, CNAME), True),
     ("another type came beside an address", replace(A, NEW_A), (A, TXT), False),
     ("another type came beside what makes way for a CNAME", replace(A, CNAME), (A, TXT), True),
+    ("the NS of a new DS stays", NameChange(A.key.name, (), (DS,), (NS,)), (NS,), False),
+    ("the NS of a new DS is gone", NameChange(A.key.name, (), (DS,), (NS,)), (), True),
 ]
 
 
@@ -75,7 +84,7 @@ def test_only_names_that_changed_meanwhile_are_stale(
     st.lists(
         st.tuples(
             st.text("abc-xyz0123456789", min_size=1, max_size=63).filter(lambda text: text.strip("-") == text),
-            st.sampled_from(["A", "AAAA", "TXT", "CNAME", "NS", "MX"]),
+            st.sampled_from(["A", "AAAA", "TXT", "CNAME", "NS", "MX", "HTTPS", "DS"]),
         ),
         min_size=1,
         max_size=60,
@@ -91,6 +100,8 @@ def test_no_message_is_larger_than_was_reckoned(names: list[tuple[str, str]], ch
         "CNAME": "a.b.example.",
         "NS": "a.",
         "MX": "10 a.b.example.",
+        "HTTPS": f'1 . ipv6hint="{",".join(f"::{number}" for number in range(20))}"',
+        "DS": DS.values[0],
     }
     sets = [record_set(name, type_, values[type_]) for name, type_ in names]
     batch = [replace(one, one) if changed else create(one) for one in sets]
