@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from kubectl_dns.errors import FORBIDDEN, RequestError
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.states import CONDITIONS, Summary, summarise
 from libdnsapi.dns import _quoting, _rdata
 
@@ -89,6 +90,11 @@ def accepted(claim: Document) -> bool:
     """Return whether the Zone has accepted any generation of a RecordSet."""
     conditions = (claim.get("status") or {}).get("conditions") or ()
     return any(one["type"] == ConditionType.ACCEPTED and one["status"] == ConditionStatus.TRUE for one in conditions)
+
+
+def has_name(claim: Document) -> bool:
+    """Return True if a RecordSet owns its name. It keeps it when an edit or a stricter policy makes it refused."""
+    return RECORDSET_FINALIZER in (claim["metadata"].get("finalizers") or ()) or accepted(claim)
 
 
 def values(spec: Mapping[str, Any]) -> tuple[str, ...]:

@@ -1,7 +1,6 @@
 """`kubectl dns plan`: what manifests would do to DNS, without doing it."""
 
 from collections.abc import Sequence
-from functools import partial
 
 import click
 
@@ -10,11 +9,13 @@ from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.options import FILE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.options import output as output_option
-from kubectl_dns.plans import changes, dry_run, manifests, markdown, successors, texts
-from kubectl_dns.plans.changes import PlannedChange
+from kubectl_dns.plans import changes, dry_run, manifests, markdown, owners, rules, texts
+from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.manifests import Key, Manifests
-from kubectl_dns.plans.offline import compared
+from kubectl_dns.plans.offline import compared, rechecked
 from kubectl_dns.plans.pairs import PairRules
+from kubectl_dns.plans.providers import ProviderContracts
+from kubectl_dns.plans.surroundings import Surroundings
 
 LIMIT = 65000
 """Characters that GitHub takes in one comment, with some to spare."""
@@ -52,18 +53,24 @@ def command(  # noqa: PLR0913 — one argument an option
 ) -> int:
     """Say what manifests would do to DNS. Nothing is written.
 
-    Each change is sent to the API server as a dry run, so you need the right to make it. Exit status: 0 all would be
-    accepted, 1 something would be refused, 2 unknown, 3 with --exit-code: accepted, and there are changes.
+    Each change is sent to the API server as a dry run, so you need the right to make it. All changes are then judged
+    together: a deletion frees its name, and a Zone's new rules apply. Values compare by meaning, and only those
+    that differ are shown. A line with ! names the file, the field and the right form.
+
+    Exit status: 0 all would be accepted, 1 something would be refused, 2 unknown, 3 with --exit-code: accepted, and
+    there are changes.
     """
     if prune and offline:
         raise CommandError("--prune asks the cluster: with --offline give --old")
     namespace = "default" if offline and not connection.namespace else namespace_of(connection)
     new = manifests.read(files, namespace, recursive=recursive)
     before = manifests.read(old, namespace, recursive=recursive)
-    if not new.objects and not before.objects:
+    if not (new.objects or new.unnamed or before.objects):
         raise CommandError(f"there are no Zones, ZoneClasses and RecordSets in these files: {', '.join(files)}")
     found, domains = _offline(new, before) if offline else _online(connection, new, before, prune, ask=ask)
     found = [one.in_file(new.files.get(one.key, "")) for one in found]
+    for one in new.unnamed:
+        found.append(PlannedChange(PlannedAction.CREATE, one.key, after=one.spec, file=one.file).refused(one.problem))
     notes = list(changes.guarded(found))
     if shape == "json":
         listed = [texts.as_json(one, domains) for one in found]
@@ -80,7 +87,9 @@ def command(  # noqa: PLR0913 — one argument an option
 
 
 def _offline(new: Manifests, old: Manifests) -> tuple[Sequence[PlannedChange], dict[ZoneKey, str]]:
-    return changes.together(compared(new, old), PairRules(zones=_zones(new))), _domains(old) | _domains(new)
+    providers, around = ProviderContracts(), Surroundings(new, old)
+    allowed = rules.judged(compared(new, old, providers), around)
+    return owners.judged(allowed, PairRules(providers, _zones(new)), around), _domains(old) | _domains(new)
 
 
 def _online(
@@ -91,9 +100,14 @@ def _online(
         zones = claims.readable(cluster, "zones", [""])
         if prune:
             gone += [key for key in dry_run.labelled(cluster, prune) if key not in new.objects and key not in gone]
-        rules = PairRules(partial(dry_run.provider, cluster), {claims.key_of(one): one for one in zones} | _zones(new))
-        tried = successors.judged(cluster, changes.together(dry_run.online(cluster, new, gone), rules), rules)
-    domains = claims.domains(zones) | _domains(old) | _domains(new)
+        around, webhook = Surroundings(new, old, cluster), dry_run.has_webhook(cluster, new)
+        providers = ProviderContracts(around.provider)
+        tried = dry_run.online(cluster, new, gone, webhook=webhook)
+        tried = rules.judged(rechecked(tried, new, providers, around, webhook=webhook), around)
+        pairs = PairRules(providers, {claims.key_of(one): one for one in zones} | _zones(new))
+        tried = owners.judged(tried, pairs, around)
+    stored = [one.stored for one in tried if one.stored and one.place]
+    domains = claims.domains(zones, stored) | _domains(old) | _domains(new)
     if ask:
         from kubectl_dns.plans import existing_records  # noqa: PLC0415 — slow imports that other plans do not need
 
@@ -108,7 +122,7 @@ def _zones(found: Manifests) -> dict[ZoneKey, Document]:
 
 def _domains(found: Manifests) -> dict[ZoneKey, str]:
     """Return the domains of Zones among manifests."""
-    named = {key: one["spec"].get("domainName") for key, one in _zones(found).items()}
+    named = {key: manifests.spec_of(one).get("domainName") for key, one in _zones(found).items()}
     return {key: domain for key, domain in named.items() if isinstance(domain, str)}
 
 

@@ -172,8 +172,13 @@ Usage: kubectl dns plan [OPTIONS]
   Say what manifests would do to DNS. Nothing is written.
 
   Each change is sent to the API server as a dry run, so you need the right to
-  make it. Exit status: 0 all would be accepted, 1 something would be refused,
-  2 unknown, 3 with --exit-code: accepted, and there are changes.
+  make it. All changes are then judged together: a deletion frees its name,
+  and a Zone's new rules apply. Values compare by meaning, and only those that
+  differ are shown. A line with ! names the file, the field and the right
+  form.
+
+  Exit status: 0 all would be accepted, 1 something would be refused, 2
+  unknown, 3 with --exit-code: accepted, and there are changes.
 
 Options:
   -f, --filename PATH             File or folder; - for standard input.

@@ -1,6 +1,7 @@
-"""Changes of a plan, and conflicts among them that a single dry run cannot find."""
+"""The changes of a plan: what happens to each object, and whether it would be accepted."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from enum import StrEnum
@@ -9,12 +10,11 @@ from kubectl_dns import claims
 from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
 from kubectl_dns.imports.found import seconds
 from kubectl_dns.plans.manifests import Key
-from kubectl_dns.plans.pairs import PairRules
-from libdnsapi.api.admission_warnings import BELONGS_TO
-from libdnsapi.api.dns.bodies import RecordType
 
 DELETIONS_AT_ONCE = 100
 """From here on the provider controller may hold deletions of one Zone, with its default settings."""
+Place = tuple[ZoneKey, str, str]
+"""Zone, name and type: only one RecordSet may have them."""
 
 
 class PlannedAction(StrEnum):
@@ -35,6 +35,16 @@ class PlanVerdict(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
+class Preview:
+    """What the cluster has against a RecordSet today. Other changes of the same plan can remove the causes."""
+
+    refusals: tuple[str, ...] = ()
+    """The reasons that concern its Zone."""
+    conflict: str = ""
+    """The message that names the owner of its name."""
+
+
+@dataclass(frozen=True, slots=True)
 class PlannedChange:
     """What becomes of one object; `before` and `after` are its specs."""
 
@@ -46,26 +56,42 @@ class PlannedChange:
     notes: tuple[str, ...] = ()
     file: str = ""
     """The file with its manifest; "" for a deletion."""
+    stored: Document | None = None
+    """The whole object before the change. Without a cluster, its old manifest."""
+    preview: Preview | None = None
+    """None if the cluster did not compare it with its Zone."""
 
     @property
-    def place(self) -> tuple[ZoneKey, str, str] | None:
-        """Zone, name and type of a RecordSet: only one may have them."""
+    def place(self) -> Place | None:
+        """The place of a RecordSet."""
         spec = self.after or self.before
-        if self.key[0] != "RecordSet" or spec is None:
-            return None
-        shown = claim(self.key, spec)
-        return claims.zone_of(shown), shown["spec"]["name"], shown["spec"]["type"]
+        return None if self.key[0] != "RecordSet" or spec is None else place_of(self.key, spec)
+
+    @property
+    def is_refused(self) -> bool:
+        """True if the API server or core would refuse it."""
+        return self.verdict is PlanVerdict.REFUSED
 
     def in_file(self, file: str) -> "PlannedChange":
-        """Return it with the file of its manifest."""
-        return replace(self, file=file)
+        """Return it with the file of its manifest, unless it has one."""
+        return replace(self, file=self.file or file)
 
-    def refused(self, note: str) -> "PlannedChange":
-        """Return it with the reason of a refusal in front."""
-        return replace(self, verdict=PlanVerdict.REFUSED, notes=(note, *self.notes))
+    def refused(self, *reasons: str) -> "PlannedChange":
+        """Return it with the reasons of a refusal before its notes."""
+        return replace(self, verdict=PlanVerdict.REFUSED, notes=(*reasons, *self.notes))
+
+    def noted(self, *notes: str) -> "PlannedChange":
+        """Return it with more notes."""
+        return replace(self, notes=tuple(dict.fromkeys((*self.notes, *notes))))
 
 
-def claim(key: Key, spec: Document) -> Document:
+def place_of(key: Key, spec: Document) -> Place:
+    """Return the place that a RecordSet's spec asks for."""
+    shown = _claim(key, spec)
+    return claims.zone_of(shown), shown["spec"]["name"], shown["spec"]["type"]
+
+
+def _claim(key: Key, spec: Document) -> Document:
     """Return an object with the fields that place a RecordSet. A manifest is not checked yet: it may hold anything."""
     reference = spec.get("zoneRef")
     zone = {field: _text(value) for field, value in reference.items()} if isinstance(reference, dict) else {}
@@ -85,69 +111,22 @@ def record(change: PlannedChange, domains: Mapping[ZoneKey, str]) -> tuple[Claim
 
 def _record(key: Key, spec: Document, domains: Mapping[ZoneKey, str]) -> ClaimedRecord:
     """Return a record without the TTL or the values where they have the wrong form. The refusal names the field."""
-    ttl, values = None, tuple[str, ...]()
+    ttl = None
     with suppress(ValueError):
         ttl = seconds(spec.get("ttl"))
+    return replace(claims.record(_claim(key, spec), domains), ttl=ttl, values=values_of(spec))
+
+
+def values_of(spec: Document) -> tuple[str, ...]:
+    """Return the values of a RecordSet's spec as texts; none if they have the wrong form."""
     with suppress(AttributeError, KeyError, TypeError):
-        values = tuple(map(_text, claims.values(spec)))
-    return replace(claims.record(claim(key, spec), domains), ttl=ttl, values=values)
-
-
-def together(changes: Sequence[PlannedChange], rules: PairRules | None = None) -> list[PlannedChange]:
-    """Judge all changes together: names that two manifests want, and names that a deletion makes free."""
-    rules = rules or PairRules()
-    leaving = {change.place: change for change in changes if change.action is PlannedAction.DELETE}
-    taken: dict[tuple[ZoneKey, str], dict[str, PlannedChange]] = {}
-    result = []
-    for change in changes:
-        judged, place = change, change.place
-        if place is not None and change.action is not PlannedAction.DELETE:
-            beside = taken.setdefault(place[:2], {})
-            if rival := next((one for one in beside.values() if _excludes(one, change, rules)), None):
-                judged = change.refused(f"RecordSet {'/'.join(rival.key[1:])} in these manifests already has this name")
-            if place[2] in RecordType.__members__:
-                beside.setdefault(place[2], change)
-            if change.action is PlannedAction.CREATE and judged is change:
-                judged = _after_deletions(change, (leaving.get((*place[:2], type_)) for type_ in RecordType))
-        result.append(judged)
-    return result
-
-
-def _excludes(one: PlannedChange, other: PlannedChange, rules: PairRules) -> bool:
-    """Whether two record sets of one name cannot both be: the same type, or a pair that the provider refuses."""
-    assert other.place is not None  # noqa: S101 — only RecordSets come here
-    return rules.exclude(other.place[0], (one.key, one.after or {}), (other.key, other.after or {}))
-
-
-def _after_deletions(change: PlannedChange, at_its_name: Iterable[PlannedChange | None]) -> PlannedChange:
-    """Return a creation as it is judged once the same plan's deletions are done. Other reasons to refuse it stay."""
-    is_refused = change.verdict is PlanVerdict.REFUSED
-    for old in filter(None, at_its_name):
-        if (_owner_in(change.notes[0]) == "/".join(old.key[1:])) if is_refused else (old.place == change.place):
-            return _moved(change, old)
-    return change
-
-
-def _owner_in(reason: str) -> str:
-    """Return the RecordSet that has the name, if that is the reason. The webhook gives all other reasons before it."""
-    return reason.partition(BELONGS_TO)[2].partition(" ")[0].removesuffix(".")
-
-
-def _moved(change: PlannedChange, before: PlannedChange) -> PlannedChange:
-    """Return a creation that waits only for a deletion of the same plan; in one namespace it follows without a gap."""
-    if change.key[1] == before.key[1]:
-        return replace(change, verdict=PlanVerdict.ACCEPTED, notes=())
-    note = f"The name moves here from {'/'.join(before.key[1:])}. DNS has no answer in between"
-    note += ": use kubectl dns move" if change.place == before.place else "."
-    return replace(change, verdict=PlanVerdict.ACCEPTED, notes=(note,))
+        return tuple(map(_text, claims.values(spec)))
+    return ()
 
 
 def guarded(changes: Iterable[PlannedChange]) -> Iterator[str]:
     """Yield a sentence for each Zone that loses unusually many record sets."""
-    counts: dict[ZoneKey, int] = {}
-    for change in changes:
-        if change.action is PlannedAction.DELETE and change.place is not None:
-            counts[change.place[0]] = counts.get(change.place[0], 0) + 1
+    counts = Counter(one.place[0] for one in changes if one.action is PlannedAction.DELETE and one.place)
     for zone, number in counts.items():
         if number > DELETIONS_AT_ONCE:
             yield f"{number} deletions in Zone {'/'.join(zone)}: its owner may have to confirm them."

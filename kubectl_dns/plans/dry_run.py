@@ -1,49 +1,55 @@
-"""Trying changes on the server, which checks them and writes nothing."""
+"""Tries changes on the server, which checks them and writes nothing."""
 
 import threading
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
+from http import HTTPStatus
 from urllib.parse import quote
 
 from kubectl_dns.admission import answers
 from kubectl_dns.claims import Document
 from kubectl_dns.cluster import Cluster, ClusterAnswer, collection
-from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, CommandError, RequestError
+from kubectl_dns.errors import NOT_FOUND, SERVER_FAULT, CommandError, RequestError
+from kubectl_dns.plans import differences, forms, replies
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
-from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests
-from kubectl_dns.plans.rules import by_rules
-from libdnsapi.api.admission_warnings import refusal
+from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests, spec_of
 
 AT_ONCE = 8
 """Trials that are under way together."""
+ATTEMPTS = 5
+"""For an edit: a controller may write the object between our read and our trial."""
 TRY = "dryRun=All&fieldValidation=Strict"
 UNANSWERED = (
     "While the webhook does not answer, nothing can be planned or applied.",
     "See docs/runbooks/DnsapiWebhookAbsent.md",
 )
+_INVALID = {HTTPStatus.BAD_REQUEST, HTTPStatus.UNPROCESSABLE_ENTITY}
 
 
-def online(cluster: Cluster, new: Manifests, gone: Sequence[Key]) -> list[PlannedChange]:
+def has_webhook(cluster: Cluster, new: Manifests) -> bool:
+    """Return False if the server stores RecordSets without asking the webhook."""
+    sendable = (key for key, one in new.objects.items() if not any(forms.head_problems(key[0], one)))
+    namespace = next((key[1] for key in sendable if key[0] == "RecordSet"), "")
+    return not namespace or answers(cluster, namespace)
+
+
+def online(cluster: Cluster, new: Manifests, gone: Sequence[Key], *, webhook: bool) -> list[PlannedChange]:
     """Try all manifests on the server, and the deletion of objects that exist."""
     local = threading.local()
     opened: list[Cluster] = []
 
-    def connected(task: Callable[[Cluster], PlannedChange | None]) -> PlannedChange | None:
+    def connected(key: Key) -> PlannedChange | None:
         if not hasattr(local, "cluster"):
             local.cluster = Cluster(cluster.path)
             opened.append(local.cluster)
-        return task(local.cluster)
+        if key in new.objects:
+            return _applied(local.cluster, key, new.objects[key], webhook=webhook)
+        return _deleted(local.cluster, key)
 
-    namespace = next((key[1] for key in new.objects if key[0] == "RecordSet"), "")
-    webhook = not namespace or answers(cluster, namespace)
-    tasks: list[Callable[[Cluster], PlannedChange | None]] = [
-        *(lambda mine, key=key: _applied(mine, key, new, webhook=webhook) for key in new.objects),
-        *(lambda mine, key=key: _deleted(mine, key) for key in gone),
-    ]
     try:
         with ThreadPoolExecutor(AT_ONCE) as pool:
-            return [change for change in pool.map(connected, tasks) if change is not None]
+            return [change for change in pool.map(connected, [*new.objects, *gone]) if change is not None]
     finally:
         for one in opened:
             one.close()
@@ -58,55 +64,64 @@ def labelled(cluster: Cluster, selector: str) -> list[Key]:
     ]
 
 
-def provider(cluster: Cluster, name: str) -> Document | None:
-    """Return a Provider object, or None if it does not exist or may not be read."""
+def _applied(cluster: Cluster, key: Key, document: Document, *, webhook: bool, left: int = ATTEMPTS) -> PlannedChange:
+    change = PlannedChange(PlannedAction.CREATE, key, None, spec_of(document))
+    if problems := list(forms.head_problems(key[0], document)):
+        return change.refused(*problems)
+    live, path = _live(cluster, key), collection(RESOURCES[key[0]], key[1])
+    method, wanted = "POST", document
+    if live is not None:
+        action = PlannedAction.NONE if live["spec"] == document["spec"] else PlannedAction.CHANGE
+        change = replace(change, action=action, before=live["spec"], stored=live)
+        method, path, wanted = "PUT", f"{path}/{quote(key[2])}", _merged(live, document)
     try:
-        return cluster.find("providers", ("", name))
+        warnings = () if wanted == live else _tried(key, lambda: cluster.request(method, f"{path}?{TRY}", wanted))
     except RequestError as error:
-        if error.status != FORBIDDEN:
-            raise
-        return None
+        if error.status == HTTPStatus.CONFLICT and left > 1:
+            return _applied(cluster, key, document, webhook=webhook, left=left - 1)
+        return _failed(change, error, forms.problems(key[0], document) if error.status in _INVALID else [])
+    change = replies.previewed(change, warnings, webhook=webhook)
+    return replace(change, action=differences.action(change.before, document["spec"]))
 
 
-def _applied(cluster: Cluster, key: Key, new: Manifests, *, webhook: bool) -> PlannedChange:
-    document, live = new.objects[key], _live(cluster, key)
-    path = collection(RESOURCES[key[0]], key[1])
-    if live is None:
-        change = PlannedChange(PlannedAction.CREATE, key, None, document["spec"])
-        judged = _judged(change, lambda: cluster.request("POST", f"{path}?{TRY}", document))
-        return by_rules(cluster, judged, new, webhook=webhook)
-    change = PlannedChange(PlannedAction.CHANGE, key, live["spec"], document["spec"])
-    if live["spec"] == document["spec"]:
-        return replace(change, action=PlannedAction.NONE)
-    wanted = {**live, "spec": document["spec"]}
-    return _judged(change, lambda: cluster.request("PUT", f"{path}/{quote(key[2])}?{TRY}", wanted))
+def _merged(live: Document, document: Document) -> Document:
+    """Return an object as `kubectl apply` leaves it, with the manifest's typos for the server to find."""
+    old = live["metadata"]
+    metadata = document["metadata"] | old
+    for name in {"labels", "annotations"} & document["metadata"].keys():
+        given = document["metadata"][name]
+        metadata[name] = (old.get(name) or {}) | given if isinstance(given, dict) else given
+    return {**document, **live, "metadata": metadata, "spec": document["spec"]}
 
 
 def _deleted(cluster: Cluster, key: Key) -> PlannedChange | None:
-    live = _live(cluster, key)
+    live = _live(cluster, key) if all(key) else None
     if live is None:
         return None
+    change = PlannedChange(PlannedAction.DELETE, key, live["spec"], stored=live)
     path = f"{collection(RESOURCES[key[0]], key[1])}/{quote(key[2])}?dryRun=All"
-    return _judged(PlannedChange(PlannedAction.DELETE, key, live["spec"]), lambda: cluster.request("DELETE", path))
+    try:
+        return change.noted(*_tried(key, lambda: cluster.request("DELETE", path)))
+    except RequestError as error:
+        return None if error.status == NOT_FOUND else _failed(change, error, [])
 
 
 def _live(cluster: Cluster, key: Key) -> Document | None:
     return cluster.find(RESOURCES[key[0]], key[1:])
 
 
-def _judged(change: PlannedChange, call: Callable[[], ClusterAnswer]) -> PlannedChange:
-    """Return a change with the server's verdict."""
+def _tried(key: Key, call: Callable[[], ClusterAnswer]) -> tuple[str, ...]:
+    """Return the server's warnings. Raises RequestError if it refuses."""
     try:
-        warnings = call().warnings
+        return call().warnings
     except RequestError as error:
         if error.status >= SERVER_FAULT:
-            problem = f"the server cannot check {'/'.join(change.key[1:])}: {error.message}"
-            raise CommandError(problem, *UNANSWERED) from error
-        if error.status == NOT_FOUND:  # the namespace
-            return replace(change, verdict=PlanVerdict.UNKNOWN, notes=(error.message,))
-        return change.refused(error.message)
-    reasons = [reason for warning in warnings if (reason := refusal(warning))]
-    notes = tuple(warning for warning in warnings if refusal(warning) is None)
-    if reasons:
-        return replace(change, verdict=PlanVerdict.REFUSED, notes=(*reasons, *notes))
-    return replace(change, notes=notes)
+            raise CommandError(f"the server cannot check {'/'.join(key[1:])}: {error.message}", *UNANSWERED) from error
+        raise
+
+
+def _failed(change: PlannedChange, error: RequestError, typos: Sequence[str]) -> PlannedChange:
+    """Return a change that the server did not take. Our own words for typos also give the right form."""
+    if error.status == NOT_FOUND:  # the namespace
+        return replace(change, verdict=PlanVerdict.UNKNOWN, notes=(error.message,))
+    return change.refused(*(typos or replies.reasons(error.message)))

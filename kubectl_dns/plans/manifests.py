@@ -1,7 +1,6 @@
 """Manifests from files and folders; kinds of others are counted."""
 
 import sys
-import unicodedata
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -11,12 +10,22 @@ from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.documents import documents
 from kubectl_dns.imports.expansion import Expansion
 from kubectl_dns.imports.files import decoded, hints
-from libdnsapi.api.names import API_VERSION
+from kubectl_dns.plans.spelling import meant_kind
 
 RESOURCES = {"RecordSet": "recordsets", "Zone": "zones", "ZoneClass": "zoneclasses"}
 ENDINGS = {".yaml", ".yml", ".json"}
 Key = tuple[str, str, str]
 """Kind, namespace and name."""
+
+
+@dataclass(frozen=True, slots=True)
+class Unnamed:
+    """A manifest without a name of its own."""
+
+    key: Key
+    spec: Document
+    file: str
+    problem: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,6 +37,7 @@ class Manifests:
     others: int = 0
     files: Mapping[Key, str] = field(default_factory=dict)
     """The file of each object."""
+    unnamed: Sequence[Unnamed] = ()
 
 
 def read(paths: Sequence[str], namespace: str, *, recursive: bool = False) -> Manifests:
@@ -35,24 +45,32 @@ def read(paths: Sequence[str], namespace: str, *, recursive: bool = False) -> Ma
     objects: dict[Key, Document] = {}
     files: dict[Key, str] = {}
     labels: dict[str, Mapping[str, str]] = {}
+    unnamed: list[Unnamed] = []
     others = 0
-    for name, one in _documents(paths, recursive=recursive):
+    for file, one in _documents(paths, recursive=recursive):
         metadata = _object(one.get("metadata"))
         if one.get("kind") == "Namespace":
-            labels[str(metadata.get("name", ""))] = _object(metadata.get("labels"))
-        if meant := _misspelt(one):
-            raise CommandError(f"{name}: there is no kind {one['kind']}", f"Write {meant}.")
-        if one.get("apiVersion") != API_VERSION or str(one.get("kind")) not in RESOURCES:
+            given = _object(metadata.get("labels"))
+            labels[str(metadata.get("name", ""))] = {name: str(value) for name, value in given.items()}
+        if not (kind := meant_kind(one, RESOURCES)):
             others += 1
             continue
-        if metadata.get("name") in (None, "") or not isinstance(one.get("spec"), dict):
-            raise CommandError(f"{name}: a {one['kind']} has no name or no spec")
-        own = namespace if metadata.get("namespace") in (None, "") else metadata["namespace"]
-        key = (one["kind"], str(own), str(metadata["name"]))
-        if key in objects:
-            raise CommandError(f"{name}: {one['kind']} {key[1]}/{key[2]} is in these files twice")
-        objects[key], files[key] = {**one, "metadata": {**metadata, "namespace": own}}, name
-    return Manifests(objects, labels, others, files)
+        own = namespace if metadata.get("namespace", "") == "" else metadata["namespace"]
+        key = (kind, str(own), str(metadata.get("name", "")))
+        if not key[2]:
+            problem = "metadata.name: is required; write metadata: {name: NAME}"
+            unnamed.append(Unnamed(key, spec_of(one), file, problem))
+        elif key in objects:
+            problem = f"metadata.name: {files[key]} already has {kind} {key[1]}/{key[2]}; give each its own name"
+            unnamed.append(Unnamed(key, spec_of(one), file, problem))
+        else:
+            objects[key], files[key] = {**one, "metadata": {**metadata, "namespace": own}}, file
+    return Manifests(objects, labels, others, files, unnamed)
+
+
+def spec_of(document: Document) -> Document:
+    """Return a manifest's spec, empty if it has none."""
+    return _object(document.get("spec"))
 
 
 def _documents(paths: Sequence[str], *, recursive: bool) -> Iterator[tuple[str, Document]]:
@@ -61,20 +79,20 @@ def _documents(paths: Sequence[str], *, recursive: bool) -> Iterator[tuple[str, 
     for name, text in _texts(paths, recursive=recursive):
         with hints(text):
             found = documents(text, name, expansion=expansion)
-        yield from ((name, one) for one in _flat(found, name))
+        yield from ((name, _without_nulls(one)) for one in _flat(found, name))
 
 
 def _object(value: object) -> Document:
     return value if isinstance(value, dict) else {}
 
 
-def _misspelt(document: Document) -> str:
-    """Return the kind that is meant where only capitals, blanks or punctuation are wrong, else ""."""
-    kind = str(document.get("kind"))
-    if document.get("apiVersion") != API_VERSION or kind in RESOURCES:
-        return ""
-    letters = "".join(filter(str.isalnum, unicodedata.normalize("NFKC", kind))).lower()
-    return next((known for known in RESOURCES if known.lower() == letters), "")
+def _without_nulls(document: Document) -> Document:
+    """Leave out fields without a value, as `kubectl apply` does."""
+    return {
+        name: _without_nulls(value) if isinstance(value, dict) else value
+        for name, value in document.items()
+        if value is not None
+    }
 
 
 def _texts(paths: Sequence[str], *, recursive: bool) -> Iterator[tuple[str, str]]:

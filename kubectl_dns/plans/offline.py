@@ -1,47 +1,51 @@
-"""Checking changes without a cluster: for pull requests that get no credentials."""
+"""Checks manifests where no server does: without a cluster, in a new namespace, or while there is no webhook."""
 
-import re
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Sequence
+from dataclasses import replace
 
-from kubectl_dns.plans.changes import PlannedAction, PlannedChange
-from kubectl_dns.plans.manifests import Key, Manifests
-from kubectl_dns.validation import checked, misread, modelled, new_value_problem
-from libdnsapi.api.dns.zone import ZoneSpec
-
-_OBJECT_NAME = re.compile(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*")
+from kubectl_dns.plans import checks, differences
+from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
+from kubectl_dns.plans.manifests import Key, Manifests, spec_of
+from kubectl_dns.plans.providers import ProviderContracts
+from kubectl_dns.plans.surroundings import Surroundings
 
 
-def compared(new: Manifests, old: Manifests) -> list[PlannedChange]:
-    """Compare manifests with older ones, and check what needs no cluster."""
-    changes = []
-    for key, document in new.objects.items():
-        before = old.objects.get(key, {}).get("spec")
-        action = (
-            PlannedAction.NONE
-            if before == document["spec"]
-            else PlannedAction.CHANGE
-            if before
-            else PlannedAction.CREATE
-        )
-        change = PlannedChange(action, key, before, document["spec"])
-        problem = _problem(key, document, before)
-        changes.append(change.refused(problem) if problem else change)
-    gone = (key for key in old.objects if key not in new.objects)
-    return [*changes, *(PlannedChange(PlannedAction.DELETE, key, old.objects[key]["spec"]) for key in gone)]
+def compared(new: Manifests, old: Manifests, providers: ProviderContracts | None = None) -> list[PlannedChange]:
+    """Return a change for each object, with the verdict of admission."""
+    providers = providers or ProviderContracts()
+    gone = [
+        PlannedChange(PlannedAction.DELETE, key, spec_of(document), stored=document)
+        for key, document in old.objects.items()
+        if key not in new.objects
+    ]
+    return [*(_change(key, new, old, providers) for key in new.objects), *gone]
 
 
-def _problem(key: Key, document: Mapping[str, Any], before: Mapping[str, Any] | None) -> str:
-    spec = document["spec"]
-    for field, name in zip(("namespace", "name"), key[1:], strict=True):
-        if not isinstance(document["metadata"][field], str):
-            return f"metadata.{field}: must be a text; write numbers and words such as `no` in quotes"
-        if not _OBJECT_NAME.fullmatch(name):
-            return f"metadata.{field}: only lower case letters, digits, dots and hyphens are allowed"
-    if key[0] == "ZoneClass":
-        return ""
-    try:
-        read = checked(spec) if key[0] == "RecordSet" else modelled(ZoneSpec, spec)
-        return next(misread(spec, read.to_json()), "") or new_value_problem(spec, before)
-    except ValueError as error:
-        return str(error)
+def rechecked(
+    tried: Sequence[PlannedChange], new: Manifests, providers: ProviderContracts, around: Surroundings, *, webhook: bool
+) -> list[PlannedChange]:
+    """Check the manifests that the webhook has not seen."""
+    result = list(tried)
+    for number, one in enumerate(tried):
+        is_edit = one.action in {PlannedAction.CREATE, PlannedAction.CHANGE} and not one.is_refused
+        if not is_edit or (webhook and one.verdict is PlanVerdict.ACCEPTED):
+            continue
+        if one.verdict is PlanVerdict.UNKNOWN and around.has_manifest(one.key[1]):
+            result[number] = replace(one, verdict=PlanVerdict.ACCEPTED, notes=())
+        if problems := checks.problems(one.key[0], new.objects[one.key], one.before, providers):
+            result[number] = result[number].refused(*problems)
+    return result
+
+
+def _change(key: Key, new: Manifests, old: Manifests, providers: ProviderContracts) -> PlannedChange:
+    document, stored = new.objects[key], old.objects.get(key)
+    before, after = stored and spec_of(stored), spec_of(document)
+    action = PlannedAction.CREATE if stored is None else PlannedAction.NONE if before == after else PlannedAction.CHANGE
+    change = PlannedChange(action, key, before, after, stored=stored)
+    # An old manifest that is invalid was never stored, so its fields may still be corrected.
+    was_stored = action is not PlannedAction.CHANGE or not checks.problems(key[0], stored or {}, before, providers)
+    if not was_stored:
+        change = replace(change, stored=None)
+    if problems := checks.problems(key[0], document, before if was_stored else None, providers):
+        return change.refused(*problems)
+    return replace(change, action=differences.action(before, after)) if was_stored else change

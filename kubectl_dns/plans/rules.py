@@ -1,59 +1,107 @@
-"""What a Zone's rules say of a RecordSet that the server cannot judge."""
+"""What the ZoneClass says of a Zone and the Zone of a RecordSet, once the whole plan is applied."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, RequestError
-from kubectl_dns.plans.changes import PlannedChange, PlanVerdict
-from kubectl_dns.plans.manifests import Manifests
-from kubectl_dns.validation import checked
-from libdnsapi.api.dns.zone import ZoneSpec
+from kubectl_dns.claims import Document
+from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
+from kubectl_dns.plans.references import References
+from kubectl_dns.plans.surroundings import NamespaceLabels, Surroundings
+from libdnsapi.api.dns.recordset import RecordSetSpec
+from libdnsapi.api.dns.zone import AllowedRecordSetsRule, ZoneSpec
+from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.selectors import LabelSelector
+from libdnsapi.dns.advice import content_advice, name_advice
+from libdnsapi.dns.names import fqdn_problem, is_subdomain
 from libdnsapi.dns.policy import policy_refusal
 
+UNSEEN = "The cluster cannot check it against its Zone, and you may not read the Zone or the namespace's labels."
 
-def by_rules(cluster: Cluster, change: PlannedChange, new: Manifests, *, webhook: bool) -> PlannedChange:
-    """Judge a RecordSet by its Zone's rules if the server cannot: Zone or namespace are new, or no webhook answers."""
-    if change.place is None or change.verdict is PlanVerdict.REFUSED:
-        return change
-    zone_key = change.place[0]
-    zone = new.objects.get(("Zone", *zone_key))
-    tried = webhook and change.verdict is not PlanVerdict.UNKNOWN
-    if tried and (zone is None or cluster.find("zones", zone_key) is not None):
-        return change
-    zone = zone or _readable(cluster, zone_key)
-    if zone is None:
-        notes = change.notes or ("No webhook answers, and you may not read the Zone.",)
-        return replace(change, verdict=PlanVerdict.UNKNOWN, notes=notes)
+
+def judged(changes: Sequence[PlannedChange], around: Surroundings) -> list[PlannedChange]:
+    """Return the changes with the verdicts of their ZoneClasses, then of their Zones."""
+    result = list(changes)
+    for kind, judge in (("Zone", _zone), ("RecordSet", _record_set)):
+        references = References(result, around)
+        for number, one in enumerate(result):
+            if one.key[0] == kind and one.after is not None and one.verdict is PlanVerdict.ACCEPTED:
+                with suppress(ValueError):  # a later release has stored what these models cannot read
+                    result[number] = judge(one, one.after, references, around)
+    return result
+
+
+def _zone(change: PlannedChange, spec: Document, references: References, around: Surroundings) -> PlannedChange:
+    zone, namespace = ZoneSpec.model_validate(spec), change.key[1]
+    key = zone.zone_class_ref.key(namespace)
+    found = references.find(("ZoneClass", *key), change)
+    if found.spec is None:
+        return change.refused(found.problem) if found.problem else change
+    zone_class = ZoneClass.model_validate({"metadata": key._asdict(), "spec": found.spec})
+    allowed, labels = zone_class.spec.allowed_zones, around.labels(namespace)
+    if zone.provider.name != zone_class.spec.provider.name:
+        return change.refused(f"spec.provider.name: ZoneClass {key} uses {zone_class.spec.provider.name}.")
+    is_known = labels.complete or allowed.namespaces.from_ != "Selector"
+    if is_known and not zone_class.allows_namespace(namespace, labels.known):
+        return change.refused(f"ZoneClass {key} does not allow Zones of namespace {namespace}.")
+    if allowed.domain_names and not any(is_subdomain(zone.domain_name, one) for one in allowed.domain_names):
+        return change.refused(f"ZoneClass {key} does not allow the domain {zone.domain_name}.")
+    return change
+
+
+def _record_set(change: PlannedChange, spec: Document, references: References, around: Surroundings) -> PlannedChange:
+    assert change.place is not None  # noqa: S101 — only RecordSets come here
+    key, namespace = ("Zone", *change.place[0]), change.key[1]
+    relabelled = around.has_manifest(namespace) and around.labels(namespace).changed
+    if change.preview is not None and not references.is_changed(key) and not relabelled:
+        return change.refused(*change.preview.refusals) if change.preview.refusals else change
+    change, found = replace(change, preview=None), references.find(key, change)
+    if found.problem:
+        return change.refused(found.problem)
+    content = RecordSetSpec.model_validate(spec)
+    if change.action is not PlannedAction.NONE:
+        change = change.noted(*content_advice(content), *filter(None, [found.note]))
+    if found.spec is None:
+        return _unseen(change, around)
+    return _in_zone(change, content, ZoneSpec.model_validate(found.spec), around)
+
+
+def _in_zone(change: PlannedChange, content: RecordSetSpec, zone: ZoneSpec, around: Surroundings) -> PlannedChange:
     namespace = change.key[1]
-    if namespace == zone_key[0]:
-        return replace(change, verdict=PlanVerdict.ACCEPTED, notes=())
-    try:
-        labels = new.labels[namespace] if namespace in new.labels else _labels(cluster, namespace)
-        rules = ZoneSpec.model_validate(zone["spec"]).allowed_record_sets or ()
-        content = checked(change.after or {})
-    except (RequestError, ValueError) as error:
-        return replace(change, verdict=PlanVerdict.UNKNOWN, notes=(str(error),))
-    refused = policy_refusal(rules, labels, content.name, content.type)
-    return change.refused(refused) if refused else replace(change, verdict=PlanVerdict.ACCEPTED, notes=())
+    key = content.zone_ref.key(namespace)
+    if change.action is not PlannedAction.NONE:
+        change = change.noted(*name_advice(content, zone.domain_name))
+    if content.provider.name != zone.provider.name:
+        return change.refused(f"spec.provider.name: Zone {key} uses {zone.provider.name}.")
+    if wrong := fqdn_problem(content.name, zone.domain_name):
+        return change.refused(f"spec.name: {wrong}")
+    if namespace == key.namespace:
+        return change
+    labels, rules = around.labels(namespace), zone.allowed_record_sets or ()
+    if refusal := policy_refusal(_at_best(rules, labels), labels.known, content.name, content.type):
+        return change.refused(f"{refusal}. The owner of Zone {key} can add a rule for it to spec.allowedRecordSets.")
+    certain = [rule for rule in rules if _is_decided(rule, labels)]
+    return _unseen(change, around) if policy_refusal(certain, labels.known, content.name, content.type) else change
 
 
-def _readable(cluster: Cluster, key: ZoneKey) -> Document | None:
-    try:
-        return cluster.find("zones", key)
-    except RequestError as error:
-        if error.status != FORBIDDEN:
-            raise
-        return None
+def _at_best(rules: Sequence[AllowedRecordSetsRule], labels: NamespaceLabels) -> Iterator[AllowedRecordSetsRule]:
+    """Yield the rules as if each one that asks for an unknown label selected the namespace."""
+    for rule in rules:
+        if _is_decided(rule, labels):
+            yield rule
+        else:
+            selecting = rule.namespaces.model_copy(update={"selector": LabelSelector(match_labels=dict(labels.known))})
+            yield rule.model_copy(update={"namespaces": selecting})
 
 
-def _labels(cluster: Cluster, namespace: str) -> Mapping[str, str] | None:
-    """Return the labels of a namespace; None where it does not exist."""
-    try:
-        found: Mapping[str, str] = cluster.get("namespaces", namespace, group="v1")["metadata"].get("labels") or {}
-    except RequestError as error:
-        if error.status in {FORBIDDEN, NOT_FOUND}:
-            raise RequestError(f"the labels of namespace {namespace} are not known", error.status) from error
-        raise
-    return found
+def _is_decided(rule: AllowedRecordSetsRule, labels: NamespaceLabels) -> bool:
+    selector = rule.namespaces.selector
+    asked = {*selector.match_labels, *(one.key for one in selector.match_expressions)}
+    return labels.complete or asked <= labels.known.keys()
+
+
+def _unseen(change: PlannedChange, around: Surroundings) -> PlannedChange:
+    """Without a cluster, nobody expects an answer about what the files do not have."""
+    if not around.is_online or change.action is PlannedAction.NONE:
+        return change
+    return replace(change, verdict=PlanVerdict.UNKNOWN).noted(UNSEEN)

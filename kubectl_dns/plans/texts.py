@@ -3,7 +3,9 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
-from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.output import count
+from kubectl_dns.plans import differences
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict, record
 
 SIGNS = {PlannedAction.CREATE: "+", PlannedAction.CHANGE: "~", PlannedAction.DELETE: "-", PlannedAction.NONE: " "}
@@ -54,6 +56,7 @@ def as_json(change: PlannedChange, domains: Domains) -> Document:
     """Return the fields that scripts read."""
     before, after = record(change, domains) if change.place else (None, None)
     either = after or before
+    differing = differences.values(change.before or {}, change.after or {}) if change.place else None
     adoption = (change.after or {}).get("adoption")
     adopts = change.action is PlannedAction.CREATE and isinstance(adoption, dict) and adoption.get("enabled")
     return {
@@ -66,6 +69,8 @@ def as_json(change: PlannedChange, domains: Domains) -> Document:
         "type": either and either.type,
         "before": before and {"ttl": before.ttl, "values": before.values},
         "after": after and {"ttl": after.ttl, "values": after.values},
+        "added": differing and differing.added,
+        "removed": differing and differing.removed,
         "notes": change.notes,
         "file": change.file or None,
     }
@@ -79,12 +84,39 @@ def described(one: PlannedChange, domains: Domains) -> str:
 
 def _what(one: PlannedChange, domains: Domains) -> str:
     owner = "/".join(one.key[1:])
-    if one.place is None:
-        return f"{one.key[0]} {owner}"
-    before, after = record(one, domains)
-    values = [f"{record.ttl or ''} {', '.join(record.values)}".strip() for record in (before, after) if record]
-    name = after or before
-    if name is None:
-        return owner
-    shown = values[:1] if one.action is PlannedAction.NONE or values[0] == values[-1] else values
-    return f"{name.name} {name.type}  {' -> '.join(shown)}  ({owner})"
+    before, after = record(one, domains) if one.place else (None, None)
+    named = after or before
+    if named is None:
+        edits = _edits(one) if one.before and one.after else []
+        return f"{one.key[0]} {owner}  {', '.join(edits)}".rstrip()
+    if before and after and one.action is PlannedAction.CHANGE:
+        content = ", ".join([*_edited_values(one, before, after), *_edits(one)])
+    else:
+        content = _content(named, one.after or one.before or {})
+    return f"{named.name} {named.type}  {content}  ({owner})"
+
+
+def _content(one: ClaimedRecord, spec: Document) -> str:
+    options = spec.get("options")
+    others = {name: value for name, value in options.items() if name != "alias"} if isinstance(options, dict) else {}
+    parts = [*one.values, *(f"options.{name} {differences.shown(value)}" for name, value in others.items())]
+    return f"{one.ttl or ''} {', '.join(parts)}".strip()
+
+
+def _edited_values(one: PlannedChange, before: ClaimedRecord, after: ClaimedRecord) -> list[str]:
+    """Return `old -> new` if no value stays. Otherwise, return the TTL and the values that differ."""
+    found = differences.values(one.before or {}, one.after or {})
+    if not found.unchanged:
+        return [f"{_content(before, {})} -> {_content(after, {})}"]
+    parts = [*(f"-{text}" for text in found.removed), *(f"+{text}" for text in found.added)]
+    parts += [f"{count(found.unchanged, 'value')} unchanged"] if parts else []
+    return [f"TTL {before.ttl or 'unset'} -> {after.ttl or 'unset'}", *parts] if before.ttl != after.ttl else parts
+
+
+def _edits(one: PlannedChange) -> list[str]:
+    """Return the fields that differ, except for those that `_edited_values` shows."""
+    return [
+        f"{path} {differences.shown(old)} -> {differences.shown(new)}"
+        for path, old, new in differences.fields(one.before or {}, one.after or {})
+        if path not in {"ttl", "options.alias.dnsName"}
+    ]

@@ -8,6 +8,8 @@ from tests.apiserver.manifests import API, Document
 FINALIZER = "example.dns.appthrust.io/zoneunit-finalizer"
 SINCE = "2026-01-01T00:00:00Z"
 KINDS = ("ZoneUnit", "ZoneUnitSlice")
+WITHOUT_HOSTED_ZONE_ID = ("cloudflare.dns.appthrust.io", "rfc2136.dns.appthrust.io")
+"""The webhook refuses data that a Provider does not declare."""
 
 
 def step(kube: Kube, namespace: str) -> None:
@@ -63,9 +65,10 @@ def _status(ledger: Document) -> Document:
         zone = ledger["spec"]["zone"]
         status["zone"] = {
             "nameServers": ["ns-1.example.net"],
-            "provider": {"data": {"hostedZoneID": "Z1"}},
             "conditions": _conditions(zone.get("observedGeneration", 0)),
         }
+        if ledger["spec"]["provider"]["name"] not in WITHOUT_HOSTED_ZONE_ID:
+            status["zone"]["provider"] = {"data": {"hostedZoneID": "Z1"}}
     return {name: value for name, value in status.items() if value != []}
 
 

@@ -2,27 +2,43 @@
 
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 import pytest
 import yaml
 
 from kubectl_dns.claims import Document
 from kubectl_dns.errors import CommandError
-from kubectl_dns.plans import changes, existing_records, manifests, markdown, offline, texts
-from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
+from kubectl_dns.plans import changes, existing_records, manifests, markdown, offline, owners, texts
+from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict, Preview
+from kubectl_dns.plans.manifests import Manifests
+from kubectl_dns.plans.pairs import PairRules
+from kubectl_dns.plans.providers import ProviderContracts
+from kubectl_dns.plans.surroundings import Surroundings
 from libdnsapi.api.admission_warnings import refusal
+from libdnsapi.api.names import RECORDSET_FINALIZER
 from tests.apiserver.manifests import PROVIDER, RECORD_SET, ZONE, changed
 from tests.kubectl_dns.name_server import serving
 
 ZONE_KEY = ("team-a", "example-com")
 DOMAINS = {ZONE_KEY: "example.com"}
+HOLDER = changed(RECORD_SET, metadata__finalizers=[RECORDSET_FINALIZER])
 
 
 def change(action: PlannedAction, name: str = "www", namespace: str = "team-a", /, **spec: object) -> PlannedChange:
     content: Document = {**RECORD_SET["spec"], "zoneRef": {"namespace": "team-a", "name": "example-com"}, **spec}
     specs = {"before": content if action is PlannedAction.DELETE else None, "after": content}
-    specs |= {"after": None} if action is PlannedAction.DELETE else {}
+    specs |= {"after": None, "stored": HOLDER} if action is PlannedAction.DELETE else {}
     return PlannedChange(action, ("RecordSet", namespace, name), **specs)
+
+
+def taken(one: PlannedChange, message: str = "it belongs to RecordSet team-a/www") -> PlannedChange:
+    """Return a change whose name has an owner, as the webhook says."""
+    return replace(one, preview=Preview(conflict=message))
+
+
+def together(found: list[PlannedChange], cluster: Any = None) -> list[PlannedChange]:  # noqa: ANN401 — a fake
+    return owners.judged(found, PairRules(ProviderContracts()), Surroundings(Manifests(), Manifests(), cluster))
 
 
 def written(folder: Path, *documents: Document) -> str:
@@ -53,11 +69,6 @@ def test_manifests_are_compared_and_checked_without_a_cluster(tmp_path: Path) ->
     assert texts.summary([*found.values()]) == "1 to change, 1 to delete, 1 refused, 1 unchanged."
 
 
-def test_an_object_that_stands_in_the_files_twice_is_refused(tmp_path: Path) -> None:
-    with pytest.raises(CommandError, match="RecordSet team-a/www is in these files twice"):
-        manifests.read([written(tmp_path, RECORD_SET, RECORD_SET)], "default")
-
-
 @pytest.mark.parametrize(
     ("second", "verdict"),
     [
@@ -68,7 +79,7 @@ def test_an_object_that_stands_in_the_files_twice_is_refused(tmp_path: Path) -> 
     ],
 )
 def test_two_manifests_that_want_one_name_are_found(second: PlannedChange, verdict: PlanVerdict) -> None:
-    first, judged = changes.together([change(PlannedAction.CREATE), second])
+    first, judged = together([change(PlannedAction.CREATE), second])
 
     assert (first.verdict, judged.verdict) == (PlanVerdict.ACCEPTED, verdict)
 
@@ -90,20 +101,20 @@ def test_the_provider_decides_which_types_share_a_name(
     ref = {"name": f"{provider}.dns.appthrust.io", "version": "v1alpha1"}
     pair = [change(PlannedAction.CREATE, type_.lower(), type=type_, provider=ref) for type_ in types]
 
-    assert changes.together(pair)[1].verdict is verdict
+    assert together(pair)[1].verdict is verdict
 
 
 def test_a_name_that_moves_to_another_namespace_is_not_refused_but_has_a_gap() -> None:
-    taken = change(PlannedAction.CREATE, "mine", "team-b").refused("it belongs to RecordSet team-a/www")
-    _, judged = changes.together([change(PlannedAction.DELETE), taken])
+    moved = taken(change(PlannedAction.CREATE, "mine", "team-b"))
+    _, judged = together([change(PlannedAction.DELETE), moved])
 
     assert judged.verdict is PlanVerdict.ACCEPTED
     assert "moves here from team-a/www. DNS has no answer in between" in judged.notes[0]
 
 
 def test_a_rename_within_a_namespace_has_no_gap() -> None:
-    taken = change(PlannedAction.CREATE, "renamed").refused("it belongs to RecordSet team-a/www")
-    _, judged = changes.together([change(PlannedAction.DELETE), taken])
+    moved = taken(change(PlannedAction.CREATE, "renamed"))
+    _, judged = together([change(PlannedAction.DELETE), moved])
 
     assert (judged.verdict, judged.notes) == (PlanVerdict.ACCEPTED, ())
 
@@ -118,8 +129,9 @@ def test_a_rename_within_a_namespace_has_no_gap() -> None:
 )
 @pytest.mark.parametrize("type_", ["A", "CNAME"])
 def test_a_deletion_ends_only_the_refusal_that_it_causes(type_: str, reason: str, verdict: PlanVerdict) -> None:
-    successor = change(PlannedAction.CREATE, "successor", type=type_).refused(reason)
-    _, judged = changes.together([change(PlannedAction.DELETE), successor])
+    successor = change(PlannedAction.CREATE, "successor", type=type_)
+    successor = successor.refused(reason) if reason.startswith("spec") else taken(successor, reason)
+    _, judged = together([change(PlannedAction.DELETE), successor])
 
     assert judged.verdict is verdict
 
@@ -128,7 +140,7 @@ def test_a_deletion_ends_only_the_refusal_that_it_causes(type_: str, reason: str
 def test_a_new_type_that_is_not_refused_keeps_its_verdict_and_notes(verdict: PlanVerdict) -> None:
     successor = replace(change(PlannedAction.CREATE, "successor", type="CNAME"), verdict=verdict, notes=("a note",))
 
-    assert changes.together([change(PlannedAction.DELETE), successor])[1] == successor
+    assert together([change(PlannedAction.DELETE), successor])[1] == successor
 
 
 def test_many_deletions_may_have_to_be_confirmed() -> None:
@@ -203,10 +215,3 @@ def test_a_manifest_that_cannot_be_read_is_told_with_its_likely_cause(tmp_path: 
         manifests.read([str(tmp_path)], "default")
 
     assert "Line 1 is a code fence of Markdown" in told.value.hints[0]
-
-
-def test_a_kind_with_wrong_capitals_is_not_passed_over(tmp_path: Path) -> None:
-    with pytest.raises(CommandError, match="there is no kind recordset") as told:
-        manifests.read([written(tmp_path, changed(RECORD_SET, kind="recordset"))], "default")
-
-    assert told.value.hints == ("Write RecordSet.",)

@@ -1,20 +1,16 @@
 """Which record sets a plan lets share a name: by the Provider's rules, and beside RecordSets that it does not touch."""
 
-from typing import TYPE_CHECKING, cast
-
 import pytest
 
 from kubectl_dns.claims import Document
 from kubectl_dns.errors import FORBIDDEN, RequestError
-from kubectl_dns.plans import changes, successors
+from kubectl_dns.plans import owners
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.plans.pairs import PairRules
+from kubectl_dns.plans.providers import ProviderContracts
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from tests.apiserver.manifests import RECORD_SET, changed
-from tests.kubectl_dns.test_plan import ZONE_KEY, change
-
-if TYPE_CHECKING:
-    from kubectl_dns.cluster import Cluster
+from tests.kubectl_dns.test_plan import ZONE_KEY, change, taken, together
 
 OUTSIDE = {"name": "dns.example.com", "version": "v1"}
 BODIES: Document = {
@@ -36,7 +32,7 @@ def provider(**rules: object) -> Document:
 
 
 def test_a_rule_sees_the_contents_of_both_record_sets_in_the_storage_version() -> None:
-    rules = PairRules(lambda _: provider(validationRules=[{"rule": "self.ttl == other.ttl"}]))
+    rules = PairRules(ProviderContracts(lambda _: provider(validationRules=[{"rule": "self.ttl == other.ttl"}])))
     older = {**OUTSIDE, "version": "v0"}
 
     assert not rules.exclude(ZONE_KEY, record_set("A"), record_set("TXT"))
@@ -48,20 +44,20 @@ def test_a_rule_about_the_zone_refuses_nothing_while_the_zone_is_not_known() -> 
     found = provider(validationRules=[{"rule": "zone.spec.domainName != 'example.com'"}])
     zones = {ZONE_KEY: {"spec": {"domainName": "example.com"}}}
 
-    assert PairRules(lambda _: found, zones).exclude(ZONE_KEY, record_set("A"), record_set("TXT"))
-    assert not PairRules(lambda _: found).exclude(ZONE_KEY, record_set("A"), record_set("TXT"))
+    assert PairRules(ProviderContracts(lambda _: found), zones).exclude(ZONE_KEY, record_set("A"), record_set("TXT"))
+    assert not PairRules(ProviderContracts(lambda _: found)).exclude(ZONE_KEY, record_set("A"), record_set("TXT"))
 
 
 @pytest.mark.parametrize("found", [None, {"spec": "of a later release"}])
 def test_without_a_usable_provider_a_cname_is_alone(found: Document | None) -> None:
-    rules = PairRules(lambda _: found)
+    rules = PairRules(ProviderContracts(lambda _: found))
 
     assert rules.exclude(ZONE_KEY, record_set("CNAME"), record_set("TXT"))
     assert not rules.exclude(ZONE_KEY, record_set("A"), record_set("TXT"))
 
 
 def test_a_provider_name_that_is_a_path_is_not_sent_to_the_server() -> None:
-    rules = PairRules(pytest.fail)
+    rules = PairRules(ProviderContracts(pytest.fail))
 
     assert not rules.exclude(ZONE_KEY, record_set("A"), record_set("TXT", provider={"name": "../zones"}))
 
@@ -69,7 +65,9 @@ def test_a_provider_name_that_is_a_path_is_not_sent_to_the_server() -> None:
 def test_cloudflare_takes_other_types_beside_ns_only_at_the_apex() -> None:
     reference = {"name": "cloudflare.dns.appthrust.io", "version": "v1alpha1"}
     excluded = [
-        PairRules().exclude(ZONE_KEY, *(record_set(type_, name=name, provider=reference) for type_ in ("NS", "TXT")))
+        PairRules(ProviderContracts()).exclude(
+            ZONE_KEY, *(record_set(type_, name=name, provider=reference) for type_ in ("NS", "TXT"))
+        )
         for name in ("@", "www")
     ]
 
@@ -90,9 +88,8 @@ class Stored:
 
 def replacement(cluster: Stored) -> PlannedChange:
     """Return the verdict on a CNAME that replaces an A record set."""
-    new = change(PlannedAction.CREATE, "new", type="CNAME").refused("it belongs to RecordSet team-a/www")
-    together = changes.together([change(PlannedAction.DELETE), new])
-    return successors.judged(cast("Cluster", cluster), together, PairRules())[1]
+    new = taken(change(PlannedAction.CREATE, "new", type="CNAME"))
+    return together([change(PlannedAction.DELETE), new], cluster)[1]
 
 
 V6 = changed(
@@ -123,4 +120,4 @@ def test_only_a_record_set_that_keeps_the_name_blocks_a_replacement(other: Docum
 def test_a_tenant_learns_that_another_namespace_can_block_a_replacement() -> None:
     found = replacement(Stored(changed(V6, metadata__namespace="team-b"), only="team-a"))
 
-    assert (found.verdict, found.notes) == (PlanVerdict.ACCEPTED, (successors.UNSEEN,))
+    assert (found.verdict, found.notes) == (PlanVerdict.ACCEPTED, (owners.UNSEEN,))

@@ -1,0 +1,94 @@
+"""Decides among the RecordSets at one name, as core does."""
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+
+from kubectl_dns.claims import ZoneKey
+from kubectl_dns.plans.changes import PlannedAction, PlannedChange
+from kubectl_dns.plans.manifests import Key
+from kubectl_dns.plans.pairs import PairRules, RecordSet
+from libdnsapi.api.admission_warnings import BELONGS_TO
+
+
+@dataclass(slots=True)
+class Contest:
+    """The RecordSets at one name."""
+
+    zone: ZoneKey
+    name: str
+    rules: PairRules
+    staying: list[RecordSet] = field(default_factory=list)
+    leaving: list[RecordSet] = field(default_factory=list)
+    asking: list[tuple[str, RecordSet]] = field(default_factory=list)
+    """Those that do not have the name yet, each with its time of creation."""
+
+    def in_the_way(self, one: RecordSet, others: Iterable[RecordSet]) -> Iterator[RecordSet]:
+        """Yield those that it cannot exist beside."""
+        return (other for other in others if other[0] != one[0] and self.rules.exclude(self.zone, other, one))
+
+    def foreign(self, one: RecordSet, others: Iterable[RecordSet]) -> RecordSet | None:
+        """Return the first in its way that is of another namespace."""
+        return next((other for other in self.in_the_way(one, others) if other[0][1] != one[0][1]), None)
+
+    def refused_successor(self, old: RecordSet) -> str:
+        """Return the RecordSet that a deleted one waits for, or ""."""
+        near = (one for _, one in self.asking if one[0][1] == old[0][1])
+        successors = list(self.in_the_way(old, near))
+        return "" if not successors or any(one in self.staying for one in successors) else _title(min(successors))
+
+
+def decide(name: Contest, result: dict[Key, PlannedChange]) -> None:
+    """Decide as core does if the deletions come last, as with `kubectl apply --prune`.
+
+    The oldest RecordSet goes first, but one that needs a deletion follows the others. A deleted record stays until a
+    successor in its namespace is admitted, and until then it blocks other namespaces.
+    """
+    for one in list(name.staying):
+        change = result.get(one[0])
+        if change is not None and change.action is PlannedAction.CHANGE and not change.is_refused:
+            _refuse(name, one, next(name.in_the_way(one, name.staying), None), result)
+    by_age = sorted(name.asking, key=lambda pair: (any(name.in_the_way(pair[1], name.leaving)), pair[0]))
+    waiting, pending = [one for _, one in by_age], list(name.leaving)
+    while True:
+        for one in (one for one in waiting if not name.foreign(one, pending)):
+            _admit(name, one, result)
+        waiting = [one for one in waiting if name.foreign(one, pending)]
+        still = [old for old in pending if name.refused_successor(old)]
+        if len(still) == len(pending):
+            break
+        pending = still
+    for one in waiting:
+        _refuse(name, one, name.foreign(one, pending), result)
+    for old in pending:
+        _note(old[0], f"The record stays until RecordSet {name.refused_successor(old)} can replace it.", result)
+
+
+def _admit(name: Contest, one: RecordSet, result: dict[Key, PlannedChange]) -> None:
+    change = result.get(one[0])
+    conflict = change.preview.conflict if change and change.preview else ""
+    named = {word.rstrip(".") for word in re.findall(r"[\w.-]+/[\w.-]+", conflict)}
+    if change and conflict and named.isdisjoint(map(_title, name.leaving)):
+        result[change.key] = change.refused(conflict)
+    elif owner := next(name.in_the_way(one, name.staying), None):
+        _refuse(name, one, owner, result)
+    else:
+        name.staying.append(one)
+        if old := name.foreign(one, name.leaving):
+            end = ": use kubectl dns move" if old[1]["type"] == one[1]["type"] else "."
+            _note(one[0], f"The name moves here from {_title(old)}. DNS has no answer in between{end}", result)
+
+
+def _refuse(name: Contest, one: RecordSet, owner: RecordSet | None, result: dict[Key, PlannedChange]) -> None:
+    if owner is not None and one[0] in result:
+        what = f"{owner[1].get('type')} {name.name} in Zone {'/'.join(name.zone)}"
+        result[one[0]] = result[one[0]].refused(f"{what} {BELONGS_TO}{_title(owner)}.")
+
+
+def _note(key: Key, note: str, result: dict[Key, PlannedChange]) -> None:
+    if key in result:
+        result[key] = result[key].noted(note)
+
+
+def _title(one: RecordSet) -> str:
+    return "/".join(one[0][1:])

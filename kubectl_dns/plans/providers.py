@@ -1,0 +1,34 @@
+"""The compiled Providers of a plan: from the cluster, or else the built-in ones."""
+
+from collections.abc import Callable
+from contextlib import suppress
+
+from kubectl_dns.claims import Document
+from kubectl_dns.generated.built_in import PROVIDERS
+from libdnsapi.api.dns.provider import Provider
+from libdnsapi.api.dns.references import is_object_name
+from libdnsapi.contract.cel import default_engine
+from libdnsapi.contract.versions import Contract, compile_contract
+
+
+class ProviderContracts:
+    """Compiles each Provider once, when it is needed."""
+
+    def __init__(self, provider_of: Callable[[str], Document | None] = lambda _: None) -> None:
+        """Take a function that reads a Provider object, or gives None."""
+        self._provider_of = provider_of
+        self._contracts: dict[str, Contract | None] = {}
+
+    def contract(self, name: str) -> Contract | None:
+        """Return None for a Provider that is unknown, or of a later release that this program cannot read."""
+        if name not in self._contracts:
+            found = self._provider_of(name) if is_object_name(name) else None  # the name becomes part of a URL
+            provider = _modelled(found) or _modelled(PROVIDERS.get(name))
+            self._contracts[name] = compile_contract(provider, default_engine()) if provider else None
+        return self._contracts[name]
+
+
+def _modelled(document: Document | None) -> Provider | None:
+    with suppress(ValueError):
+        return None if document is None else Provider.model_validate(document)
+    return None

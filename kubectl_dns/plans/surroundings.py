@@ -1,0 +1,95 @@
+"""What a plan knows beside its manifests: the cluster, as far as the user may read it, or nothing."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from enum import Enum, auto
+
+from kubectl_dns import claims
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import DNS, Cluster
+from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, RequestError
+from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests
+
+NAME_LABEL = "kubernetes.io/metadata.name"
+"""Kubernetes gives every namespace this label."""
+
+
+class Absent(Enum):
+    """Why an object is not at hand."""
+
+    MISSING = auto()
+    UNKNOWN = auto()
+
+
+@dataclass(frozen=True, slots=True)
+class NamespaceLabels:
+    """The labels of a namespace after the plan."""
+
+    known: Mapping[str, str]
+    complete: bool = True
+    changed: bool = False
+
+
+class Surroundings:
+    """Reads each object once, and only when it is needed."""
+
+    def __init__(self, new: Manifests, old: Manifests, cluster: Cluster | None = None) -> None:
+        """Without a cluster, everything outside of the manifests is unknown."""
+        self._new, self._old, self._cluster = new, old, cluster
+        self._objects: dict[tuple[str, str, str], Document | Absent] = {}
+        self._listed: dict[str, dict[tuple[ZoneKey, str], list[Document]]] = {}
+        self.sees_all = True
+        """False once a list of RecordSets had only one namespace."""
+
+    @property
+    def is_online(self) -> bool:
+        """True if there is a cluster."""
+        return self._cluster is not None
+
+    def stored(self, key: Key) -> Document | Absent:
+        """Return a Zone or ZoneClass as it is today."""
+        return self._get(RESOURCES[key[0]], key[1], key[2])
+
+    def provider(self, name: str) -> Document | None:
+        """Return a Provider object, or None if it does not exist or may not be read."""
+        found = self._get("providers", "", name)
+        return None if isinstance(found, Absent) else found
+
+    def labels(self, namespace: str) -> NamespaceLabels:
+        """Return a namespace's labels. Its manifest adds its own, and removes those that only the old one has."""
+        live, given = self._get("namespaces", "", namespace, "v1"), self._new.labels.get(namespace)
+        own = {**(given or {}), NAME_LABEL: namespace}
+        if isinstance(live, Absent):
+            return NamespaceLabels(own, complete=given is not None)
+        today = live["metadata"].get("labels") or {}
+        removed = self._old.labels.get(namespace, {}) if given is not None else {}
+        labels = {name: value for name, value in today.items() if name not in removed} | own
+        return NamespaceLabels(labels, changed=labels != today)
+
+    def has_manifest(self, namespace: str) -> bool:
+        """Return True if the files have this Namespace."""
+        return namespace in self._new.labels
+
+    def record_sets(self, zone: ZoneKey, name: str, namespace: str) -> Sequence[Document]:
+        """Return the stored RecordSets at a name: of all namespaces or, where that is forbidden, of this one."""
+        if self._cluster is None:
+            return ()
+        scope = "" if self.sees_all else namespace
+        if scope not in self._listed:
+            found, self.sees_all = claims.widest(self._cluster, "recordsets", namespace)
+            scope = "" if self.sees_all else namespace
+            by_name = self._listed[scope] = {}
+            for one in found:
+                by_name.setdefault((claims.zone_of(one), one["spec"]["name"]), []).append(one)
+        return self._listed[scope].get((zone, name), ())
+
+    def _get(self, resource: str, namespace: str, name: str, group: str = DNS) -> Document | Absent:
+        key = resource, namespace, name
+        if self._cluster is not None and key not in self._objects:
+            try:
+                self._objects[key] = self._cluster.get(resource, name, namespace, group)
+            except RequestError as error:
+                if error.status not in {FORBIDDEN, NOT_FOUND}:
+                    raise
+                self._objects[key] = Absent.MISSING if error.status == NOT_FOUND else Absent.UNKNOWN
+        return self._objects.get(key, Absent.UNKNOWN)
