@@ -37,6 +37,7 @@ nav:
       - Routes, Services and Ingresses: how-to/sources.md
       - Keep records: how-to/retain.md
       - Migrate: how-to/migrate.md
+      - Import: how-to/import.md
   - Operate:
       - kubectl dns: how-to/kubectl-dns.md
       - Monitor: how-to/monitor.md

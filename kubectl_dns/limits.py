@@ -6,6 +6,12 @@ GENERATED_CHARACTERS = 20_000_000
 GENERATED_WIDTH = 127
 """The width in a modifier such as ${0,3,d}. BIND and dnspython allow no more."""
 
+INCLUDES = 10_000
+"""Uses of $INCLUDE or !include in one import."""
+INCLUDE_DEPTH = 16
+REPEATED_CHARACTERS = 2_000_000
+"""Characters from files that were included before."""
+
 ALIASED_NODES = 250_000
 """Nodes that YAML aliases may add to any file."""
 ALIASED_PER_NODE = 50

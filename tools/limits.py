@@ -181,7 +181,10 @@ TABLES: dict[str, tuple[Limit, ...]] = {
             "refused",
         ),
         Limit("levels of nesting in YAML or JSON, with aliases expanded", f"{files.DEPTH}", "refused"),
-        Limit("aliases inside their own anchor; `!include`; `$INCLUDE`", "none", "refused"),
+        Limit("aliases inside their own anchor; `!include` in `plan`", "none", "refused"),
+        Limit("uses of `$INCLUDE` or `!include` in one import", f"{files.INCLUDES:,}", "refused"),
+        Limit("levels of included files", f"{files.INCLUDE_DEPTH}", "refused"),
+        Limit("characters from files that are included again", f"{files.REPEATED_CHARACTERS:,}", "refused"),
     ),
 }
 

@@ -16,7 +16,7 @@ from libdnsapi.api._providers import BUILT_IN
 @click.option(
     "--zone", type=ZONE, required=True, metavar="NAMESPACE/NAME", help="The Zone that the RecordSets refer to."
 )
-@click.option("--domain", default="", help="The zone's domain, where the file does not say it.")
+@click.option("--domain", default="", help="The zone's domain, if FILE does not say it.")
 @click.option(
     "-n", "--namespace", type=NAMESPACE, default="", help="Namespace of the RecordSets. Default: that of the Zone."
 )
@@ -30,16 +30,43 @@ from libdnsapi.api._providers import BUILT_IN
 @click.option(
     "--format", "form", type=click.Choice(FORMATS), help="The file's format. Default: detected from the content."
 )
-@click.option("--provider", default=BUILT_IN[0].api_version, show_default=True, help="Provider and version.")
+@click.option(
+    "--provider",
+    default="",
+    metavar="PROVIDER",
+    help=f"The Zone's provider: {', '.join(row.name for row in BUILT_IN)} or NAME/VERSION. "
+    "Default: that of the manifests in FILE, else a guess.",
+)
+@click.option(
+    "--zone-id",
+    default="",
+    metavar="ID",
+    help="The zone's id at its provider. Chooses a zone of a Terraform state, and is needed for aliases within a zone.",
+)
+@click.option(
+    "--default-ttl",
+    type=click.IntRange(1, 2**31 - 1),
+    metavar="SECONDS",
+    help="TTL of records for which FILE has none. Default: 3600 for octoDNS, 300 for DNSEndpoints.",
+)
+@click.option(
+    "--octodns-target",
+    default="",
+    metavar="NAME",
+    help="The provider's name in octoDNS's configuration, for records with `included` or `excluded`.",
+)
 @click.option("--adopt/--no-adopt", default=True, show_default=True, help="Take over the existing DNS records.")
 @click.option("--removed", type=click.Path(dir_okay=False), help="Write Terraform's `removed` blocks to this file.")
-@click.option("--all", "everything", is_flag=True, help="List all record sets that are left out.")
-@click.option("--strict", is_flag=True, help="Exit with 1 if a record set is left out.")
+@click.option("--all", "everything", is_flag=True, help="Name every record set that is changed or left out.")
+@click.option("--strict", is_flag=True, help="Exit with 1 if a record set is left out, except SOA and apex NS.")
 @output_option("yaml", "json")
 def command(**options: Any) -> int:  # noqa: ANN401 — click hands over one argument an option
     """Write RecordSets for the records of FILE (- for standard input).
 
-    FILE is a zone file, the output of `aws route53 list-resource-record-sets` or `terraform show -json`, an octoDNS
-    file, or DNSEndpoint objects.
+    FILE is a zone file (also from `dig AXFR` or Cloudflare's export), an octoDNS file, the output of `aws route53
+    list-resource-record-sets` or `terraform show -json`, DNSEndpoints, or RecordSets.
+
+    The RecordSets are checked by the provider's rules, without a cluster. A summary on standard error names what is
+    guessed, changed or left out.
     """
     return run(**options)

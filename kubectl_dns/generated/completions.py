@@ -124,17 +124,20 @@ plan|-h||Show this message and exit.
 plan|--help||Show this message and exit.
 import|0|files|
 import|--zone|zone|The Zone that the RecordSets refer to.
-import|--domain|text|The zone's domain, where the file does not say it.
+import|--domain|text|The zone's domain, if FILE does not say it.
 import|-n|namespace|Namespace of the RecordSets. Default: that of the Zone.
 import|--namespace|namespace|Namespace of the RecordSets. Default: that of the Zone.
 import|--owner|text|Names for another namespace, such as 'team-a=*.apps,www'; can be given several times.
 import|--format|bind,route53,octodns,terraform,dnsendpoint,manifests|The file's format. Default: detected from the content.
-import|--provider|text|Provider and version.
+import|--provider|text|The Zone's provider: route53, cloudflare, rfc2136 or NAME/VERSION. Default: that of the manifests in FILE, else a guess.
+import|--zone-id|text|The zone's id at its provider. Chooses a zone of a Terraform state, and is needed for aliases within a zone.
+import|--default-ttl|text|TTL of records for which FILE has none. Default: 3600 for octoDNS, 300 for DNSEndpoints.
+import|--octodns-target|text|The provider's name in octoDNS's configuration, for records with `included` or `excluded`.
 import|--adopt||Take over the existing DNS records.
 import|--no-adopt||Take over the existing DNS records.
 import|--removed|files|Write Terraform's `removed` blocks to this file.
-import|--all||List all record sets that are left out.
-import|--strict||Exit with 1 if a record set is left out.
+import|--all||Name every record set that is changed or left out.
+import|--strict||Exit with 1 if a record set is left out, except SOA and apex NS.
 import|-o|yaml,json|Output format.
 import|--output|yaml,json|Output format.
 import|-h||Show this message and exit.

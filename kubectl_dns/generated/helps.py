@@ -221,14 +221,17 @@ Usage: kubectl dns import [OPTIONS] FILE
 
   Write RecordSets for the records of FILE (- for standard input).
 
-  FILE is a zone file, the output of `aws route53 list-resource-record-sets`
-  or `terraform show -json`, an octoDNS file, or DNSEndpoint objects.
+  FILE is a zone file (also from `dig AXFR` or Cloudflare's export), an
+  octoDNS file, the output of `aws route53 list-resource-record-sets` or
+  `terraform show -json`, DNSEndpoints, or RecordSets.
+
+  The RecordSets are checked by the provider's rules, without a cluster. A
+  summary on standard error names what is guessed, changed or left out.
 
 Options:
   --zone NAMESPACE/NAME           The Zone that the RecordSets refer to.
                                   [required]
-  --domain TEXT                   The zone's domain, where the file does not
-                                  say it.
+  --domain TEXT                   The zone's domain, if FILE does not say it.
   -n, --namespace NAMESPACE       Namespace of the RecordSets. Default: that
                                   of the Zone.
   --owner NAMESPACE=NAMES         Names for another namespace, such as
@@ -237,14 +240,26 @@ Options:
   --format [bind|route53|octodns|terraform|dnsendpoint|manifests]
                                   The file's format. Default: detected from
                                   the content.
-  --provider TEXT                 Provider and version.  [default:
-                                  route53.dns.appthrust.io/v1alpha1]
+  --provider PROVIDER             The Zone's provider: route53, cloudflare,
+                                  rfc2136 or NAME/VERSION. Default: that of
+                                  the manifests in FILE, else a guess.
+  --zone-id ID                    The zone's id at its provider. Chooses a
+                                  zone of a Terraform state, and is needed for
+                                  aliases within a zone.
+  --default-ttl SECONDS           TTL of records for which FILE has none.
+                                  Default: 3600 for octoDNS, 300 for
+                                  DNSEndpoints.  [1<=x<=2147483647]
+  --octodns-target NAME           The provider's name in octoDNS's
+                                  configuration, for records with `included`
+                                  or `excluded`.
   --adopt / --no-adopt            Take over the existing DNS records.
                                   [default: adopt]
   --removed FILE                  Write Terraform's `removed` blocks to this
                                   file.
-  --all                           List all record sets that are left out.
-  --strict                        Exit with 1 if a record set is left out.
+  --all                           Name every record set that is changed or
+                                  left out.
+  --strict                        Exit with 1 if a record set is left out,
+                                  except SOA and apex NS.
   -o, --output [yaml|json]        Output format.  [default: yaml]
   -h, --help                      Show this message and exit.
 """,

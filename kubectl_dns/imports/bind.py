@@ -1,89 +1,85 @@
 """Zone files as BIND reads them (RFC 1035, section 5), also from `dig AXFR`, PowerDNS, Cloudflare and DNSControl."""
 
 import re
-from collections.abc import Iterable
-from typing import Any
+from collections.abc import Iterator, Sequence
+from itertools import groupby
 
-import dns.exception
 import dns.name
-import dns.rdataclass
-import dns.rdatatype
-import dns.tokenizer
-import dns.zonefile
-from dns.rdata import Rdata
-from dns.rdtypes.txtbase import TXTBase
 
 from kubectl_dns.errors import CommandError
-from kubectl_dns.imports import generated
-from kubectl_dns.imports.found import Found, Read, record_set
-from libdnsapi.dns._rdata import is_text
+from kubectl_dns.imports import cloudflare
+from kubectl_dns.imports.found import Found, Read, ReadOptions
+from kubectl_dns.imports.includes import Includes
+from kubectl_dns.imports.values import merged
+from kubectl_dns.imports.zone_lines import LineError, entries
+from kubectl_dns.imports.zone_reader import ZoneReader
+from kubectl_dns.imports.zone_records import name_of
+from kubectl_dns.output import count
+from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 
-ORIGIN = re.compile(r"^[ \t]*\$ORIGIN\s+(\S+)", re.MULTILINE | re.IGNORECASE)
-SOA = re.compile(r"^(\S++)\s++(?:\S++\s++){0,2}SOA\s", re.MULTILINE | re.IGNORECASE)
-Key = tuple[dns.name.Name, dns.rdatatype.RdataType]
-
-
-class _Records:
-    """Takes the records that dnspython's reader finds, in place of a zone: a zone would drop what does not fit in."""
-
-    def __init__(self, domain: dns.name.Name) -> None:
-        self.manager = self
-        self.domain = domain
-        self.sets: dict[Key, dict[Rdata, None]] = {}
-        self.ttls: dict[Key, int] = {}
-
-    def origin_information(self) -> tuple[dns.name.Name, bool, dns.name.Name]:
-        """Return the origin of relative names, and that names are to stay absolute."""
-        return self.domain, False, self.domain
-
-    def add(self, name: dns.name.Name, ttl: int, rdata: Rdata) -> None:
-        """Take one record; a record set has the lowest TTL of its records."""
-        key = (name, rdata.rdtype)
-        self.ttls[key] = min(ttl, self.ttls.get(key, ttl))
-        self.sets.setdefault(key, {}).setdefault(rdata)
-
-    def check_put_rdataset(self, _: object) -> None:
-        """Do without dnspython's check for each record, which looks at all that came before."""
-
-    def add_unicode(self, _: str) -> None:
-        """Do nothing: the reader tells of $UNICODE."""
-
-    def _set_origin(self, _: dns.name.Name) -> None:
-        """Do nothing: the reader tells of $ORIGIN."""
+_FAILED = re.compile(r"^;;? (?:Transfer failed|communications error).*", re.MULTILINE)
+_HEADER = re.compile(r"^;; Domain:[ \t]+(\S+)", re.MULTILINE)
+_COMMENTED_ALIAS = re.compile(r"^;.*(?:\sIN\s+(?:\w+_)?ALIAS\s|\(an alias of the provider)", re.MULTILINE)
+"""Tools write as comments what a zone file cannot hold."""
 
 
-def read(text: str, domain: str) -> Read:
+def read(text: str, options: ReadOptions, includes: Includes) -> Read:
     """Read a zone file; names without a final dot are relative to $ORIGIN, or to the domain."""
-    zone = domain or _own_domain(text)
-    if not zone:
+    if failed := _FAILED.search(text):
+        raise CommandError(f"the transfer is not complete; dig says: {failed[0].lstrip('; ')}")
+    is_export = cloudflare.is_export(text)
+    to_cloudflare = options.provider is not None and options.provider[0] == CLOUDFLARE_PROVIDER
+    try:
+        reader = ZoneReader(_domain(text, options.domain), includes, options.default_ttl, is_export or to_cloudflare)
+        reader.read(text)
+    except LineError as error:
+        raise CommandError(str(error), *error.hints) from error
+    domain, notes = reader.domain.to_text(omit_final_dot=True).lower(), list(_notes(text, reader))
+    ttls = _ttls(reader.records)
+    found = list(merged(reader.records, lambda one, _: ttls[one.name, one.type]))
+    return Read("BIND", found, domain, notes=notes, from_cloudflare=is_export)
+
+
+def _ttls(records: Sequence[Found]) -> dict[tuple[str, str], int | None]:
+    """Return the TTL that BIND gives each record set: the first one in the last block of lines with its name."""
+    blocks = groupby(records, lambda one: one.name)
+    return {(name, one.type): one.ttl for name, block in blocks for one in reversed(list(block))}
+
+
+def _domain(text: str, given: str) -> dns.name.Name:
+    try:
+        found = name_of(given, dns.name.root) if given else _own_domain(text)
+    except ValueError as error:
+        raise CommandError(f"{error}: give the zone's domain with --domain") from error
+    if found is None or found == dns.name.root:
         raise CommandError("the zone file does not name its domain: give it with --domain")
-    try:
-        records = _Records(dns.name.from_text(zone))
-    except (dns.exception.DNSException, ValueError) as error:
-        raise CommandError(f"{zone} is not a domain name: give the zone's domain with --domain") from error
-    taker: Any = records
-    try:
-        generated.check(text)
-        reader = dns.zonefile.Reader(dns.tokenizer.Tokenizer(text, "line"), dns.rdataclass.IN, taker)
-        reader.zone_origin = dns.name.root  # else names outside of the domain are passed over in silence
-        reader.read()
-    except (dns.exception.DNSException, ValueError) as error:
-        raise CommandError(f"the zone file cannot be read, {str(error).replace('line:', 'line ', 1)}") from error
-    return Read("BIND", [_found(key, rdatas, records.ttls[key]) for key, rdatas in records.sets.items()], zone)
+    return found
 
 
-def _own_domain(text: str) -> str:
-    """Return the name that the file gives itself: its first $ORIGIN, or the full owner name of its SOA."""
-    for pattern in (ORIGIN, SOA):
-        found = pattern.search(text)
-        if found is not None and found[1].endswith(".") and found[1] != ".":
-            return found[1].rstrip(".").lower()
-    return ""
+def _own_domain(text: str) -> dns.name.Name | None:
+    """Return the name of the SOA if it comes first, else the $ORIGIN before the first record. A later one is a part."""
+    header = _HEADER.search(text)
+    origin = name_of(header[1], dns.name.root) if header else None
+    all_entries = entries(text)
+    for entry in all_entries:
+        first, *rest = entry.words
+        if first.upper() == "$ORIGIN" and rest and (origin is not None or rest[0].endswith(".")):
+            origin = name_of(rest[0], origin or dns.name.root)
+        elif not first.startswith("$") or first.upper() in {"$GENERATE", "$INCLUDE"}:
+            is_full = first.endswith(".") or origin == dns.name.root or (origin is None and "." in first)
+            if is_full and _is_soa(rest) and not entry.indented:
+                return name_of(first, dns.name.root)
+            break
+    later = (one.words[0] for one in all_entries if one.words[0].endswith(".") and _is_soa(one.words[1:]))
+    return origin or next((name_of(name, dns.name.root) for name in later), None)
 
 
-def _found(key: Key, rdatas: Iterable[Rdata], ttl: int) -> Found:
-    name, type_ = key[0].to_text(omit_final_dot=True), dns.rdatatype.to_text(key[1])
-    if is_text(type_):
-        values = [b"".join(one.strings).decode("latin-1") for one in rdatas if isinstance(one, TXTBase)]
-        return record_set(name, type_, values, ttl=ttl, text=str)
-    return record_set(name, type_, [one.to_text() for one in rdatas], ttl=ttl)
+def _is_soa(words: list[str]) -> bool:
+    return "SOA" in map(str.upper, words[:3])
+
+
+def _notes(text: str, reader: ZoneReader) -> Iterator[str]:
+    if reader.defaulted:
+        yield f"{count(reader.defaulted, 'record')} without a TTL got {reader.default_ttl} from --default-ttl"
+    if aliases := len(_COMMENTED_ALIAS.findall(text)):
+        yield f"passed over {count(aliases, 'alias', 'aliases')} in comments"

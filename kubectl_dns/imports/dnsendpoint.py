@@ -1,31 +1,84 @@
 """ExternalDNS's DNSEndpoint objects. Their texts mean what the sources controller publishes for them."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any
 
-from kubectl_dns.imports.found import Found, Read, each, listed, record_set
+from kubectl_dns.imports import cloudflare, route53
+from kubectl_dns.imports.found import ALIAS, FieldError, Found, Read, ReadOptions, each, flag, listed, seconds
+from kubectl_dns.imports.structured import single
+from kubectl_dns.imports.values import Spelling, merged, record_set
+from kubectl_dns.imports.zone_lines import ttl_of
+from kubectl_dns.output import count
 from libdnsapi.dns import _quoting
 
 DEFAULT_TTL = 300
+Document = Mapping[str, Any]
+_PREFIXES = ("external-dns.alpha.kubernetes.io/", "external-dns.kubernetes.io/")
+_PROXIED, _COMMENT, _TAGS = "cloudflare-proxied", "cloudflare-record-comment", "cloudflare-tags"
+_KNOWN = frozenset({"ttl", "alias", _PROXIED, _COMMENT, _TAGS})
+_SPELLING = Spelling(text=_quoting.from_endpoint, rdata=route53.SPELLING.rdata)
 
 
-def read(documents: Sequence[Mapping[str, Any]], domain: str) -> Read:
-    """Read all endpoints of all objects."""
-    return Read("DNSEndpoint", list(_endpoints(documents)), domain)
+def read(documents: Sequence[Document], options: ReadOptions) -> Read:
+    """Read all endpoints of all objects. Those of one name and type are joined, with the lowest TTL."""
+    reader, records = _Reader(options.default_ttl or DEFAULT_TTL), list[Found]()
+    for one in objects(documents):
+        annotations = (one.get("metadata") or {}).get("annotations") or {}
+        shared = {_bare(name): value for name, value in annotations.items() if _bare(name) in _KNOWN - {name}}
+        records += each((one.get("spec") or {}).get("endpoints") or (), partial(reader.record, shared))
+    source = "from --default-ttl" if options.default_ttl else "as by default; --default-ttl sets another"
+    notes = [f"{count(reader.defaulted, 'endpoint')} without a TTL got {reader.default_ttl} {source}"]
+    from_cloudflare = any(one.options for one in records)
+    found = list(merged(records))
+    return Read(
+        "DNSEndpoint", found, options.domain, notes=notes * bool(reader.defaulted), from_cloudflare=from_cloudflare
+    )
 
 
-def _endpoints(documents: Sequence[Mapping[str, Any]]) -> Iterator[Found]:
+def objects(documents: Sequence[Document]) -> Iterator[Document]:
+    """Yield the DNSEndpoint objects."""
     for document in documents:
-        if document.get("kind") in {"List", "DNSEndpointList"}:
-            yield from _endpoints(document.get("items") or ())
+        if document.get("kind") in ("List", "DNSEndpointList"):
+            yield from objects(document.get("items") or ())
         elif document.get("kind") == "DNSEndpoint":
-            yield from each((document.get("spec") or {}).get("endpoints") or (), _found)
+            yield document
 
 
-def _found(one: Mapping[str, Any]) -> Found:
-    specific = {entry["name"]: entry["value"] for entry in one.get("providerSpecific") or ()}
-    left = "it has a routing policy" if one.get("setIdentifier") else ""
-    if not left and specific:
-        left = f"it has options of a provider: {', '.join(sorted(specific))}"
-    ttl, targets = one.get("recordTTL") or DEFAULT_TTL, map(str.strip, listed(one.get("targets"), "targets"))
-    return record_set(one["dnsName"], one["recordType"], targets, ttl=ttl, text=_quoting.from_endpoint, left=left)
+def _bare(name: str) -> str:
+    return name.removeprefix(_PREFIXES[0]).removeprefix(_PREFIXES[1])
+
+
+@dataclass(slots=True)
+class _Reader:
+    default_ttl: int
+    defaulted: int = 0
+
+    def record(self, annotations: Mapping[str, Any], entry: Document) -> Found:
+        """Return the record set of an entry. Its own properties go before the annotations of its object."""
+        own = {_bare(one["name"]): one["value"] for one in entry.get("providerSpecific") or ()}
+        settings, type_ = {**annotations, **own}, single(entry.get("recordType") or "").upper()
+        left = "it has a routing policy" if entry.get("setIdentifier") else ""
+        if unknown := sorted(own.keys() - _KNOWN):
+            left = left or f"it has options of a provider: {', '.join(unknown)}"
+        if type_ == "CNAME" and str(settings.get("alias")).lower() == "true":
+            type_ = ALIAS
+        ttl = seconds(entry.get("recordTTL") or None) or _annotated_ttl(settings)
+        targets = map(str.strip, listed(entry.get("targets"), "targets"))
+        one = record_set(entry["dnsName"], type_, targets, ttl=ttl or self.default_ttl, spelling=_SPELLING, left=left)
+        proxied = flag(settings.get(_PROXIED), _PROXIED) and type_ in cloudflare.PROXIABLE
+        tags = filter(None, map(str.strip, single(settings.get(_TAGS) or "").split(",")))
+        comment = single(settings.get(_COMMENT) or "").strip()
+        self.defaulted += not (ttl or proxied or one.left)
+        options = cloudflare.with_attributes(
+            replace(one, ttl=None), proxied=proxied, comment=comment, tags=tags
+        ).options
+        return replace(one, options=options)
+
+
+def _annotated_ttl(settings: Mapping[str, Any]) -> int | None:
+    try:
+        return ttl_of(single(settings["ttl"]).strip()) if "ttl" in settings else None
+    except ValueError as error:
+        raise FieldError("a TTL annotation that is not a time such as 300 or 5m") from error

@@ -7,6 +7,7 @@ import orjson
 
 from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.expansion import TOO_DEEP, Expansion
+from kubectl_dns.imports.includes import Includes
 from kubectl_dns.limits import DEPTH
 
 JSON = ("{", "[")
@@ -14,19 +15,26 @@ JSON = ("{", "[")
 
 
 def documents(
-    text: str, name: str, *, plain: bool = False, lists: bool = False, expansion: Expansion | None = None
+    text: str,
+    name: str,
+    *,
+    plain: bool = False,
+    lists: bool = False,
+    expansion: Expansion | None = None,
+    includes: Includes | None = None,
 ) -> list[Mapping[str, Any]]:
     """Return the documents of a JSON or YAML file; raises with the line that is wrong.
 
     `plain` leaves all values as they are written: to YAML, `no` is false and `1.10` is 1.1. With `lists` a document may
     be a list of records, as `aws --query` and `jq` write them. `expansion` counts for several files together.
+    With `includes`, octoDNS's `!include` works.
     """
     if text.lstrip().startswith(JSON):
         found = _json(text, name)
     else:
         from kubectl_dns.imports import yaml_input  # noqa: PLC0415 — a slow import that JSON does not need
 
-        found = yaml_input.documents(text, name, expansion or Expansion(), plain=plain)
+        found = yaml_input.documents(text, name, expansion or Expansion(), includes, plain=plain)
     if lists:
         found = [_framed(one, name) for one in found]
     if not all(isinstance(one, dict) for one in found):

@@ -1,17 +1,11 @@
-"""Reads files with any encoding and line ends, and detects their format."""
+"""Reads files with any encoding and line ends, and says what most likely keeps one from being read."""
 
 import codecs
 import contextlib
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from pathlib import PurePath
-from typing import Any
+from collections.abc import Iterator
 
 from kubectl_dns.errors import CommandError
-from kubectl_dns.imports import FORMATS, dnsendpoint, octodns, recordsets, route53, terraform
-from kubectl_dns.imports.documents import JSON, documents
-from kubectl_dns.imports.found import Read, canonical
-from libdnsapi.dns._rdata import TYPES
 
 _MARKS = (
     (codecs.BOM_UTF8, "utf-8"),
@@ -24,11 +18,6 @@ _SUSPECTS = {"\u00a0": "a no-break space, as text from web pages has", "\x1b": "
 _QUOTED = re.compile(r'"(?>.*?"").*"')
 """A line as spreadsheets save it where a cell has quotes."""
 _TABLE = re.compile(r"[^\s,;:{]+([,;])[^,;]*\1")
-_ZONE_FILE = re.compile(
-    r"^(?:\$(?:ORIGIN|TTL|GENERATE|INCLUDE)\b|[^\s:#]*[ \t]+(?:\d\w*[ \t]+)?(?:(?:IN|CH|HS)[ \t]+)?(?:\d\w*[ \t]+)?"
-    rf"(?:SOA|SRV|PTR|{'|'.join(TYPES)})[ \t]+\S)",
-    re.MULTILINE | re.IGNORECASE,
-)
 
 
 def decoded(content: bytes) -> str:
@@ -43,19 +32,6 @@ def decoded(content: bytes) -> str:
         except UnicodeDecodeError:
             text = content.decode("cp1252", errors="replace")
     return text.replace("\r\n", "\n").replace("\r", "\n")
-
-
-def read(content: bytes, name: str, domain: str, form: str | None) -> Read:
-    """Read a file of any format; `form` says which, None to look at the content."""
-    text = decoded(content)
-    if not text.strip():
-        raise CommandError(f"{name} is empty")
-    try:
-        wanted = canonical(domain)
-    except ValueError as error:
-        raise CommandError(f"--domain {domain}: this is not a domain name") from error
-    with hints(text):
-        return _read(text, name, wanted, form)
 
 
 @contextlib.contextmanager
@@ -94,65 +70,3 @@ def _suspects(text: str) -> Iterator[str]:
         yield f"Line {quoted} is in quotes, as spreadsheets save it. Remove the outer quotes and each second inner one."
     if _TABLE.match(text):
         yield "This looks like a table (CSV). Export the zone as a zone file instead."
-
-
-def _read(text: str, name: str, wanted: str, form: str | None) -> Read:
-    if form == "bind" or (form is None and not text.lstrip().startswith(JSON) and _ZONE_FILE.search(text)):
-        from kubectl_dns.imports import bind  # noqa: PLC0415 — a slow import that the other formats do not need
-
-        with named(name):
-            return bind.read(text, wanted)
-    found = documents(text, name, lists=True)
-    if not found:
-        raise CommandError(f"{name} is neither a zone file nor JSON or YAML with records")
-    reader = form or _recognised(found, name)
-    if reader == "octodns":
-        wanted = wanted or _domain_of(name)
-        found = documents(text, name, plain=True, lists=True)
-    if len(found) > 1 and reader not in {"dnsendpoint", "manifests"}:
-        raise CommandError(f"{name} has {len(found)} documents, but a {reader} file has one", "Import each by itself.")
-    try:
-        with named(name):
-            return _READERS[reader](found, wanted)
-    except ValueError as error:
-        raise CommandError(f"{name}: {error}") from error
-    except (AttributeError, KeyError, TypeError) as error:
-        raise CommandError(f"{name} does not have the structure of a {reader} file") from error
-
-
-_READERS: Mapping[str, Callable[[Sequence[Mapping[str, Any]], str], Read]] = {
-    "route53": lambda documents, domain: route53.read(documents[0], domain),
-    "octodns": lambda documents, domain: octodns.read(documents[0], domain),
-    "terraform": lambda documents, domain: terraform.read(documents[0], domain),
-    "dnsendpoint": dnsendpoint.read,
-    "manifests": recordsets.read,
-}
-
-
-def _recognised(documents: Sequence[Mapping[str, Any]], name: str) -> str:
-    """Return the format of a file, detected from its content."""
-    document = documents[0]
-    if "ResourceRecordSets" in document:
-        return "route53"
-    if "terraform_version" in document and "values" in document:
-        return "terraform"
-    if "terraform_version" in document:
-        raise CommandError(f"{name} is a raw Terraform state: use the output of `terraform show -json`")
-    if recordsets.among(documents):
-        return "manifests"
-    if str(document.get("kind")) in {"DNSEndpoint", "DNSEndpointList", "List"}:
-        return "dnsendpoint"
-    if all(isinstance(value, dict | list) for value in document.values()) and "apiVersion" not in document:
-        return "octodns"
-    raise CommandError(f"{name} has no records in a known format", f"Known are: {', '.join(FORMATS)} (--format).")
-
-
-def _domain_of(name: str) -> str:
-    """Return the domain that a file is named after: example.com.yaml."""
-    stem = PurePath(name).name
-    for ending in (".yaml", ".yml"):
-        stem = stem.removesuffix(ending)
-    try:
-        return canonical(stem) if "." in stem.rstrip(".") else ""
-    except ValueError:
-        return ""

@@ -3,12 +3,16 @@
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, TypeVar
+from typing import Any, Self, TypeVar
 
-from libdnsapi.dns import _quoting, _rdata
 from libdnsapi.dns._rdata import Body
 
 T = TypeVar("T")
+R = TypeVar("R")
+Provider = tuple[str, str]
+"""The name and the version of a Provider."""
+ALIAS = "ALIAS"
+"""Not a record type: a name that answers with the addresses of another. Its body is that of a CNAME."""
 LONGEST_NAME = 1024
 """No spelling of a name is longer. Converting a longer text to Punycode would take very long."""
 
@@ -19,7 +23,7 @@ class FieldError(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """One record set of a file; `left` says why this API cannot hold it, "" where it can."""
+    """One record set of a file; `left` says why it cannot be imported, "" if it can."""
 
     name: str
     """The full name: lower case, no final dot, * for the wildcard label."""
@@ -28,23 +32,50 @@ class Found:
     body: Body | None = None
     options: Body | None = None
     left: str = ""
-    where: str = ""
-    """Its place in the file for messages, such as a Terraform address."""
-    metadata: Mapping[str, Any] | None = None
-    """Those of the RecordSet that it comes from."""
+    addresses: tuple[str, ...] = ()
+    """The Terraform resources that it comes from."""
+    changes: tuple[str, ...] = ()
+    """How it differs from what the file says."""
+    manifest: Mapping[str, Any] | None = None
+    """The RecordSet that it comes from."""
+
+    def changed(self, how: str, **fields: Any) -> Self:  # noqa: ANN401 — any field
+        """Return a copy with other fields, and with the change noted for the summary."""
+        return replace(self, changes=(*self.changes, how), **fields)
+
+
+@dataclass(frozen=True, slots=True)
+class ReadOptions:
+    """What the command line says about a file. Empty: it says nothing."""
+
+    domain: str = ""
+    zone: tuple[str, str] | None = None
+    zone_id: str = ""
+    provider: Provider | None = None
+    default_ttl: int | None = None
+    octodns_target: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class Read:
-    """All that a file holds. `domain` is the zone's name, "" where the file does not say it."""
+    """All that a file holds. `domain` is the zone's name, "" if the file does not say it."""
 
     format: str
     found: Sequence[Found]
     domain: str = ""
+    provider: Provider | None = None
+    """The provider of the file's Zone or RecordSets."""
+    zone_id: str = ""
+    """The provider's id of the zone."""
+    notes: Sequence[str] = ()
+    """What the reader has guessed or passed over."""
+    other_addresses: Sequence[str] = ()
+    """Terraform resources with records of other zones."""
+    from_cloudflare: bool = False
 
 
-def each(entries: Iterable[T], make: Callable[[T], Found], within: str = "") -> Iterator[Found]:
-    """Yield a record set for each entry of a file. Raises ValueError that names the first entry that is broken."""
+def each(entries: Iterable[T], make: Callable[[T], R], within: str = "") -> Iterator[R]:
+    """Yield what each entry of a file holds. Raises ValueError that names the first entry that is broken."""
     for number, entry in enumerate(entries, 1):
         try:
             yield make(entry)
@@ -52,7 +83,7 @@ def each(entries: Iterable[T], make: Callable[[T], Found], within: str = "") -> 
             raise ValueError(f"{within}record {number} has no {error}") from error
         except FieldError as error:
             raise ValueError(f"{within}record {number} has {error}") from error
-        except (AttributeError, TypeError, ValueError) as error:
+        except (AttributeError, IndexError, TypeError, ValueError) as error:
             raise ValueError(f"{within}record {number} has an empty or wrong value") from error
 
 
@@ -74,6 +105,14 @@ def seconds(ttl: object) -> int | None:
     return int(str(ttl).partition(".")[0])
 
 
+def flag(value: object, field: str) -> bool:
+    """Return a truth value as YAML or JSON spells it; absent is false. Raises FieldError for anything else."""
+    word = str(value).strip().lower()
+    if word not in {"true", "yes", "on", "false", "no", "off", "none", ""}:
+        raise FieldError(f"`{field}` in the wrong form: write true or false")
+    return word in {"true", "yes", "on"}
+
+
 def canonical(name: str) -> str:
     """Return a name as this API writes it: lower case, ASCII, no final dot. Raises ValueError where it is no name."""
     bare = name.strip().rstrip(".").lower()
@@ -88,50 +127,3 @@ def canonical(name: str) -> str:
         return dns.name.from_unicode(bare, None, dns.name.IDNA_2008_Practical).to_text(omit_final_dot=True).lower()
     except (dns.exception.DNSException, UnicodeError) as error:
         raise ValueError(name) from error
-
-
-def body(type_: str, values: Iterable[str], text: Callable[[str], str]) -> Body | None:
-    """Return the body of a record set from its values, written as in a zone file; `text` reads the strings in them.
-
-    None for a type that this API does not have. Raises ValueError for a value that cannot be read.
-    """
-    row, reader = _rdata.TYPES.get(type_), _rdata.reader(name=canonical, unquote=text)
-    return None if row is None else row.body(row.read(value, reader) for value in values)
-
-
-def record_set(  # noqa: PLR0913 — one keyword a field
-    name: str,
-    type_: str,
-    values: Iterable[str],
-    *,
-    ttl: object,
-    text: Callable[[str], str] = _quoting.from_zone,
-    left: str = "",
-    where: str = "",
-) -> Found:
-    """Return a record set with the body that its values give, or why it is left."""
-    type_ = type_.upper()
-    made: Body | None = None
-    full = name.strip().rstrip(".").lower()
-    try:
-        full = canonical(name)
-    except ValueError:
-        left = left or "its name cannot be read"
-    given = list(values)
-    if not left:
-        try:
-            made = body(type_, given, text)
-            left = "" if made is not None else f"{type_} records are not supported" if type_ else "it has no type"
-            left = left or ("" if given else "it has no value")
-        except ValueError:
-            left = "a value cannot be read"
-    return Found(full, type_, seconds(ttl), made, None, left, where)
-
-
-def aliased(name: str, type_: str, options: Callable[[], Body], where: str = "") -> Found:
-    """Return a record set that is an alias, or why it is left."""
-    empty = record_set(name, type_, (), ttl=None, left="its target cannot be read", where=where)
-    try:
-        return replace(empty, options=options(), left="")
-    except ValueError:
-        return empty

@@ -1,51 +1,70 @@
-"""Adds up what the $GENERATE lines of a zone file would make, before any record is made."""
+"""BIND's $GENERATE. All lines of an import are added up before any of their records is made."""
 
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass
 
 import dns.exception
 import dns.grange
-import dns.tokenizer
 
 from kubectl_dns import limits
-from kubectl_dns.errors import CommandError
+from kubectl_dns.imports.zone_lines import Entry, LineError, bare
 
 DIRECTIVE = "$GENERATE"
+_EXAMPLE = "Example: $GENERATE 1-9 host$ 300 IN A 192.0.2.$"
 _WIDTH = re.compile(r"\$\{[+-]?\d+,(\d+)")
+_COUNTER = re.compile(r"\\.|\$\$|\$(?:\{(?P<offset>[+-]?\d+)(?:,(?P<width>\d+)(?:,(?P<base>[doxXnN]))?)?\})?")
 
 
-def check(text: str) -> None:
-    """Raise CommandError at the line where a zone file passes a limit."""
-    records = characters = 0
-    for line, (span, *words) in _directives(text):
+@dataclass(slots=True)
+class Generated:
+    """What the $GENERATE lines so far would make."""
+
+    _records: int = 0
+    _characters: int = 0
+
+    def add(self, entry: Entry) -> None:
+        """Count a line. Raises LineError if it passes a limit."""
+        span, words = _span(entry), entry.words[2:]
         try:
-            start, stop, step = dns.grange.from_text(span)
             widths = [int(width) for word in words for width in _WIDTH.findall(word)]
-        except (dns.exception.SyntaxError, AssertionError, ValueError) as error:  # dnspython asserts a step above 0
-            example = "$GENERATE 1-9 host$ 300 IN A 192.0.2.$"
-            raise CommandError(f"line {line}: a number in $GENERATE cannot be read", f"Example: {example}") from error
-        number = (stop - start) // step + 1
-        records += number
-        characters += number * (sum(widths) + sum(len(word) + word.count("$") * len(str(stop)) for word in words))
+        except ValueError as error:
+            raise LineError(entry.line, "a number in $GENERATE cannot be read", _EXAMPLE) from error
+        number, digits = (span.stop - 1 - span.start) // span.step + 1, len(str(span.stop - 1))
+        self._records += number
+        self._characters += number * (sum(widths) + sum(len(word) + word.count("$") * digits for word in words))
         for amount, most, unit in (
             (max(widths, default=0), limits.GENERATED_WIDTH, "digits in one number"),
-            (records, limits.GENERATED_RECORDS, "records"),
-            (characters, limits.GENERATED_CHARACTERS, "characters"),
+            (self._records, limits.GENERATED_RECORDS, "records"),
+            (self._characters, limits.GENERATED_CHARACTERS, "characters"),
         ):
             if amount > most:
-                raise CommandError(f"line {line}: $GENERATE makes more than the limit of {most:,} {unit}")
+                raise LineError(entry.line, f"$GENERATE makes more than the limit of {most:,} {unit}")
 
 
-def _directives(text: str) -> Iterator[tuple[int, list[str]]]:
-    """Yield the line and the words of each directive. The reader's own tokenizer finds them, so that none is missed."""
-    last = text.upper().rpartition(DIRECTIVE)[0].count("\n") + 1
-    tokens = dns.tokenizer.Tokenizer(text)
+def lines(entry: Entry) -> Iterator[str]:
+    """Yield the line of each record. Quotes around the value only keep its words together."""
+    if not entry.words[4:]:
+        raise LineError(entry.line, "$GENERATE needs a range, a name, a type and a value", _EXAMPLE)
+    value = entry.words[-1]
+    template = " ".join([*entry.words[2:-1], value if value == bare(value) else bare(value).replace('\\"', '"')])
+    for counter in _span(entry):
+        yield _COUNTER.sub(lambda found, counter=counter: _written(found, counter), template)  # type: ignore[misc]  # binds the counter
+
+
+def _span(entry: Entry) -> range:
     try:
-        while tokens.line_number <= last and not (first := tokens.get()).is_eof():
-            line, words = tokens.line_number, []
-            while not first.is_eol() and not (token := tokens.get()).is_eol_or_eof():
-                words.append(token.value)
-            if words and first.value.upper() == DIRECTIVE:
-                yield line, words
-    except dns.exception.DNSException as error:
-        raise CommandError(f"the zone file cannot be read, line {tokens.line_number}: {error}") from error
+        start, stop, step = dns.grange.from_text(bare(entry.words[1]))
+    except (dns.exception.SyntaxError, AssertionError, IndexError, ValueError) as error:  # it asserts a step above 0
+        raise LineError(entry.line, "a number in $GENERATE cannot be read", _EXAMPLE) from error
+    return range(start, stop + 1, step)
+
+
+def _written(found: re.Match[str], counter: int) -> str:
+    if found[0] == "$$" or found[0].startswith("\\"):
+        return found[0].replace("$$", "\\$")
+    number, width, base = counter + int(found["offset"] or 0), int(found["width"] or 0), found["base"] or "d"
+    if base not in "nN":
+        return format(number, base).zfill(width)
+    nibbles = ".".join(reversed(format(number, "x" if base == "n" else "X")))
+    return (nibbles + ".0" * width)[: max(width, len(nibbles))]  # the width counts the dots

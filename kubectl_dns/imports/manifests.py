@@ -1,149 +1,127 @@
 """Turns record sets of a file into valid RecordSets, and gives a reason for each one that is left out."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
-from fnmatch import fnmatchcase
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from kubectl_dns.errors import CommandError
+from kubectl_dns.imports.fitting import fitted
 from kubectl_dns.imports.found import Found
 from kubectl_dns.imports.object_names import object_names
+from kubectl_dns.imports.recordsets import provider_of
+from kubectl_dns.imports.rules import ImportRules, Spec
+from kubectl_dns.imports.target import ImportTarget
 from kubectl_dns.output import count
-from kubectl_dns.validation import checked, new_value_problem
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.names import GROUP, VERSION
-from libdnsapi.dns._rdata import body_field
-from libdnsapi.dns.names import APEX, fqdn_problem, is_subdomain, target_name_problem
+from libdnsapi.api.names import API_VERSION
+from libdnsapi.dns._rdata import TYPES, body_field
+from libdnsapi.dns.names import APEX, is_subdomain
+from libdnsapi.dns.policy import is_reserved
 
 OWNERSHIP = "heritage=external-dns"
-
-
-class _LeftError(Exception):
-    """A record set that this API cannot hold; the text says why."""
-
-
-@dataclass(frozen=True, slots=True)
-class ImportOwner:
-    """A namespace and the names that it gets: patterns relative to the zone, such as `*.apps`."""
-
-    namespace: str
-    patterns: tuple[str, ...]
-
-
-@dataclass(frozen=True, slots=True)
-class ImportTarget:
-    """Where the records go."""
-
-    domain: str
-    zone: tuple[str, str]
-    namespace: str
-    owners: Sequence[ImportOwner]
-    provider: tuple[str, str]
-    adopt: bool = True
+MANAGED = "the provider manages it"
+"""Why the SOA and the zone's own NS are left out. Nothing is lost by that."""
+_RESERVED = "only the Zone's own namespace may have this type at a label that begins with _"
+_OWN_FIELDS = frozenset({"zoneRef", "provider", "type", "name", "ttl", "options", "adoption"})
 
 
 @dataclass(frozen=True, slots=True)
 class ImportResult:
     """The manifests and the record sets that are left out. Together they are everything that was read."""
 
-    manifests: list[dict[str, Any]]
-    taken: list[Found]
-    """What the manifests are of, in the same order."""
-    left: list[Found]
+    manifests: list[dict[str, Any]] = field(default_factory=list)
+    taken: list[Found] = field(default_factory=list)
+    """What the manifests are of, as the provider takes it."""
+    left: list[Found] = field(default_factory=list)
 
 
 def make(found: Sequence[Found], target: ImportTarget) -> ImportResult:
-    """Return a manifest for each record set that this API can hold; raises where one lies outside of the domain."""
-    outside = sorted({one.name for one in found if not is_subdomain(one.name, target.domain)})
-    if outside:
-        shown = ", ".join(outside[:5]) + (", ..." if len(outside) > 5 else "")  # noqa: PLR2004 — enough to see it
-        raise CommandError(f"{count(len(outside), 'name')} outside of {target.domain}: {shown}", "Is --domain right?")
-    kept: list[tuple[Found, dict[str, Any]]] = []
-    left: list[Found] = []
-    seen: set[tuple[str, str]] = set()
-    for one in found:
+    """Return a manifest for each record set that the provider takes. Raises if the file is of another domain."""
+    _check_domain(found, target.domain)
+    apexes = {target.domain, *(one.name for one in found if one.type == "SOA")}
+    rules, result = ImportRules(target), ImportResult()
+    kept: dict[tuple[str, str], tuple[Found, Spec]] = {}
+    for one in fitted([replace(one, left=_reason(one, target, apexes)) for one in found], target):
+        twin, _ = kept.get((one.name, one.type), (None, None))
+        if twin and twin.changes and replace(one, addresses=twin.addresses, manifest=twin.manifest) == twin:
+            result.taken.append(replace(one, changes=()))  # the aliases for A and AAAA have become one CNAME
+            continue
         try:
-            spec = _checked(one, target, seen)
-        except _LeftError as reason:
-            left.append(replace(one, left=str(reason)))
-        else:
-            seen.add((one.name, one.type))
-            kept.append((one, spec))
-    names = object_names(one for one, _ in kept)
-    manifests = [
-        _manifest(one.metadata or {"namespace": _namespace(spec["name"], target), "name": name}, spec)
-        for name, (one, spec) in zip(names, kept, strict=True)
-    ]
-    return ImportResult(manifests, [one for one, _ in kept], left)
+            kept[one.name, one.type] = _admitted(one, target, rules)
+        except ValueError as reason:
+            result.left.append(replace(one, left=str(reason)))
+    for name, (one, spec) in zip(object_names(one for one, _ in kept.values()), kept.values(), strict=True):
+        metadata = {"namespace": _namespace(one, target), "name": name, **_own_metadata(one)}
+        result.manifests.append({"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": metadata, "spec": spec})
+        result.taken.append(one)
+    return result
 
 
-def _relative(name: str, domain: str) -> str:
-    return APEX if name == domain else name.removesuffix(f".{domain}")
+def _check_domain(found: Sequence[Found], domain: str) -> None:
+    """Raise if the SOA or all names are outside of the domain. Single names are only left out, as by BIND."""
+    outside = [one for one in found if not is_subdomain(one.name, domain)]
+    if outside and (len(outside) == len(found) or any(one.type == "SOA" for one in outside)):
+        names = sorted({one.name for one in outside}, key=lambda name: (len(name), name))
+        shown = ", ".join(names[:5]) + (", ..." if names[5:] else "")
+        raise CommandError(f"{count(len(names), 'name')} outside of {domain}: {shown}", "Is --domain right?")
 
 
-def _spec(one: Found, target: ImportTarget) -> dict[str, Any]:
+def _reason(one: Found, target: ImportTarget, apexes: set[str]) -> str:
+    """Return why a record set is left out, whatever the provider."""
+    if not is_subdomain(one.name, target.domain):
+        return f"it is outside of {target.domain}"
+    if one.name in apexes and one.type in {"NS", "SOA"}:
+        return MANAGED
+    if one.name == f"{APEX}.{target.domain}":
+        return 'its name has the label "@", which does not mean the apex here'
+    return one.left
+
+
+def _admitted(one: Found, target: ImportTarget, rules: ImportRules) -> tuple[Found, Spec]:
+    """Return the spec of a record set. Raises ValueError with the reason why it is left out."""
+    if one.left or one.type not in TYPES:
+        raise ValueError(one.left or f"{one.type} records are not supported")
+    if one.type == "TXT" and OWNERSHIP in str(one.body):
+        message = "it is an ownership record of ExternalDNS"
+        raise ValueError(message)
+    wanted = _own_metadata(one).get("namespace") or target.namespace_of(target.relative(one.name))
+    if wanted != target.zone[0] and _is_reserved(one, target):
+        if "namespace" in _own_metadata(one):
+            raise ValueError(_RESERVED)
+        one = one.changed(f"it goes to the namespace {target.zone[0]}: {_RESERVED}")
+    return one, rules.admit(_spec(one, target))
+
+
+def _spec(one: Found, target: ImportTarget) -> Spec:
+    own: Mapping[str, Any] = one.manifest["spec"] if one.manifest else {}
+    stays = provider_of(own) == target.provider
+    reference = {"namespace": target.zone[0], "name": target.zone[1]}
+    is_local = _namespace(one, target) == target.zone[0] and own.get("zoneRef") == {"name": target.zone[1]}
     fields = {
-        "zoneRef": {"namespace": target.zone[0], "name": target.zone[1]},
+        "zoneRef": own["zoneRef"] if is_local else reference,  # it is immutable, also in how it is written
         "provider": {"name": target.provider[0], "version": target.provider[1]},
         "type": one.type,
-        "name": _relative(one.name, target.domain),
+        "name": target.relative(one.name),
         "ttl": one.ttl,
         body_field(one.type): one.body,
         "options": one.options,
-        "adoption": {"enabled": True} if target.adopt else None,
+        "adoption": ((stays and own.get("adoption")) or {"enabled": True}) if target.adopt else None,
     }
-    return {name: value for name, value in fields.items() if value is not None}
+    # Admission names the fields that do not belong here.
+    others = {name: own[name] for name in own if name not in {*_OWN_FIELDS, body_field(own["type"])}}
+    return {name: value for name, value in (others | fields).items() if value is not None}
 
 
-def _checked(one: Found, target: ImportTarget, seen: set[tuple[str, str]]) -> dict[str, Any]:
-    """Return the spec as the API server takes it; raises with the reason where it would not."""
-    spec = _spec(one, target)
-    if problem := _reason(one, spec["name"], seen):
-        raise _LeftError(problem)
-    if problem := fqdn_problem(spec["name"], target.domain):
-        raise _LeftError(f"its name {problem}")
-    try:
-        written = checked(spec).to_json()
-    except ValueError as error:
-        raise _LeftError(str(error)) from error
-    if problem := _content_reason(written):
-        raise _LeftError(problem)
-    return {field: written[field] for field in spec if field in written}
+def _own_metadata(one: Found) -> dict[str, Any]:
+    """Return what the author of a manifest wrote there."""
+    given = one.manifest["metadata"] if one.manifest else {}
+    return {name: given[name] for name in ("namespace", "name", "labels", "annotations") if given.get(name)}
 
 
-def _reason(one: Found, relative: str, seen: set[tuple[str, str]]) -> str | None:
-    """Return why a record set is left out, judged by its name and type."""
-    if relative == APEX and one.type in {"NS", "SOA"}:
-        return "the provider manages it"
-    if one.left:
-        return one.left
-    if one.type not in set(RecordType):
-        return f"{one.type} records are not supported"
-    return "the file has this name and type twice" if (one.name, one.type) in seen else None
+def _is_reserved(one: Found, target: ImportTarget) -> bool:
+    return is_reserved(target.relative(one.name), RecordType(one.type))
 
 
-def _content_reason(spec: Mapping[str, Any]) -> str | None:
-    """Return why a record set with a valid spec is left out, judged by its content."""
-    if any(OWNERSHIP in text for text in spec.get("txt", {}).get("values", ())):
-        return "it is an ownership record of ExternalDNS"
-    alias = spec.get("options", {}).get("alias")
-    target = alias.get("dnsName") if isinstance(alias, dict) else None
-    wrong = target_name_problem(str(target).rstrip("."), underscores=True) if target else None
-    return f"the target of the alias {wrong}" if wrong else new_value_problem(spec)
-
-
-def _manifest(metadata: Mapping[str, Any], spec: dict[str, Any]) -> dict[str, Any]:
-    return {
-        "apiVersion": f"{GROUP}/{VERSION}",
-        "kind": "RecordSet",
-        "metadata": metadata,
-        "spec": spec,
-    }
-
-
-def _namespace(name: str, target: ImportTarget) -> str:
-    """Return the first owner that has the name; `*.apps` is all below apps, and the wildcard itself."""
-    for owner in target.owners:
-        if any(fnmatchcase(name, pattern) for pattern in owner.patterns):
-            return owner.namespace
-    return target.namespace
+def _namespace(one: Found, target: ImportTarget) -> str:
+    wanted = target.zone[0] if _is_reserved(one, target) else target.namespace_of(target.relative(one.name))
+    return str(_own_metadata(one).get("namespace") or wanted)

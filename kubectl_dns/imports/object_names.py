@@ -12,10 +12,17 @@ def object_names(found: Iterable[Found]) -> Iterator[str]:
     """Yield a name for each object: the full name and type, so that several zones fit into one namespace."""
     used: set[str] = set()
     for one in found:
-        labels = ("any" if label == "*" else label.replace("_", "u-", 1) for label in one.name.split("."))
-        name = f"{'.'.join(labels)}-{one.type.lower()}"
+        name = f"{'.'.join(map(_label, one.name.split('.')))}-{one.type.lower()}"
         if len(name) > NAME_LENGTH or name in used:
             digest = hashlib.sha256(f"{one.name} {one.type}".encode()).hexdigest()[:10]
             name = f"{name[: NAME_LENGTH - 11].rstrip('-.')}-{digest}"
         used.add(name)
         yield name
+
+
+def _label(label: str) -> str:
+    """Return a label with the characters that Kubernetes allows: `_a_b` becomes `u-a-b`, and `0/26` becomes `0-26`."""
+    if label == "*":
+        return "any"
+    marked = f"u{label}" if label.startswith("_") else label
+    return marked.replace("_", "-").replace("/", "-").rstrip("-")

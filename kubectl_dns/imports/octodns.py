@@ -1,57 +1,119 @@
 """octoDNS's zone files in YAML: a mapping from names to records."""
 
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
 from functools import partial
+from pathlib import PurePath
 from typing import Any
 
 from kubectl_dns.errors import CommandError
-from kubectl_dns.imports.found import FieldError, Found, Read, each, record_set
-from libdnsapi.dns._rdata import TYPES, Field
+from kubectl_dns.imports import cloudflare
+from kubectl_dns.imports.found import ALIAS, Found, Read, ReadOptions, canonical, each, flag
+from kubectl_dns.imports.octodns_values import value_text
+from kubectl_dns.imports.structured import single
+from kubectl_dns.imports.values import aliased, record_set
+from kubectl_dns.output import count
+from libdnsapi.api.names import CLOUDFLARE_PROVIDER
+from libdnsapi.dns._rdata import TYPES
+from libdnsapi.dns.names import domain_name_problem
 
 DEFAULT_TTL = 3600
-"""octoDNS's own, unless the provider is configured otherwise."""
-_OLD_NAMES = {"preference": "priority", "exchange": "value"}
-"""The members of a value have the same names in octoDNS as in a body. Older files have these."""
-_DEFAULTS = {"flags": 0}
+"""octoDNS's own, unless its configuration has `default_ttl`."""
+ROUTE53_ALIAS = "ROUTE53PROVIDER/ALIAS"
+_CLOUDFLARE_MIN_TTL = 120
+Record = Mapping[str, Any]
 
 
-def read(document: Mapping[str, Any], domain: str) -> Read:
-    """Read one zone; octoDNS has its domain in the file's name alone."""
+def read(document: Mapping[str, Any], options: ReadOptions, file: str) -> Read:
+    """Read one zone; octoDNS has its domain only in the file's name."""
+    domain = options.domain or _domain_of(PurePath(file))
     if not domain:
         raise CommandError("an octoDNS file has its domain in its name: name it example.com.yaml, or give --domain")
-    return Read("octoDNS", list(_records(document, domain)), domain)
-
-
-def _records(document: Mapping[str, Any], domain: str) -> Iterator[Found]:
+    reader, found = _Reader(replace(options, domain=domain)), list[Found]()
     for name, records in document.items():
         full = f"{name}.{domain}" if name not in ("", "@") else domain
-        yield from each(records if isinstance(records, list) else [records], partial(_found, full), f"{full}, ")
+        found += (one for sets in each(_list(records), partial(reader.sets, full), f"{full}, ") for one in sets)
+    notes = [] if options.domain else [f"the domain {domain} is taken from the file's name; --domain sets another"]
+    if reader.defaulted:
+        given = options.default_ttl is not None
+        source = "from --default-ttl" if given else "as by octoDNS's default; give your default_ttl as --default-ttl"
+        notes.append(f"{count(reader.defaulted, 'record set')} without a TTL got {reader.default_ttl} {source}")
+    to_cloudflare = options.provider[0] == CLOUDFLARE_PROVIDER if options.provider else reader.from_cloudflare
+    short = sum(0 < (one.ttl or 0) < _CLOUDFLARE_MIN_TTL and "ttl" not in (one.options or {}) for one in found)
+    if to_cloudflare and short:
+        raised = f"octoDNS raises TTLs to {_CLOUDFLARE_MIN_TTL} at Cloudflare by default"
+        notes.append(f"{raised}; {count(short, 'record set')} with less may differ from the zone")
+    return Read("octoDNS", found, domain, notes=notes, from_cloudflare=reader.from_cloudflare)
 
 
-def _found(name: str, one: Mapping[str, Any]) -> Found:
-    type_ = str(one.get("type", "")).upper()
-    listed = one.get("values", one.get("value", []))
-    left = next((f"it has {kind}" for kind in ("dynamic", "geo") if kind in one), "")
-    values = [_value(type_, value) for value in (listed if isinstance(listed, list) else [listed]) if type_ in TYPES]
-    return record_set(name, type_, values, ttl=one.get("ttl", DEFAULT_TTL), text=_text, left=left)
+def _domain_of(file: PurePath) -> str:
+    """Return the domain that a file is named after: example.com.yaml, or example.com./www.yaml in a split zone."""
+    folder = file.parent.name
+    stem = (
+        folder if folder.strip(".") and folder.endswith(".") else file.name.removesuffix(".yaml").removesuffix(".yml")
+    )
+    try:
+        name = canonical(stem.removeprefix("$"))
+    except ValueError:
+        return ""
+    is_named = stem != file.name and "." in name and not name[-1].isdigit()
+    return name if is_named and domain_name_problem(name) is None else ""
 
 
-def _value(type_: str, value: object) -> str:
-    """Write a value as a zone file has it."""
-    fields = TYPES[type_].fields
-    if isinstance(fields, Field) or not isinstance(value, Mapping):
-        return _single(value)
-    members = _DEFAULTS | {name: value[old] for name, old in _OLD_NAMES.items() if old in value} | dict(value)
-    return " ".join(map(_single, [members[name] for name in fields]))
+def _list(value: Any) -> list[Any]:  # noqa: ANN401 — whatever a file has
+    return value if isinstance(value, list) else [] if value is None else [value]
 
 
-def _single(value: object) -> str:
-    if not isinstance(value, str | int | float):
-        raise FieldError("a list or an object in place of one value; if it is a text, write it in quotes")
-    return str(value)
+@dataclass(slots=True)
+class _Reader:
+    options: ReadOptions
+    defaulted: int = 0
+    from_cloudflare: bool = False
+
+    @property
+    def default_ttl(self) -> int:
+        return self.options.default_ttl or DEFAULT_TTL
+
+    def sets(self, name: str, record: Record) -> list[Found]:
+        """Return the record sets of one record: an alias of Route 53 has one for each type."""
+        type_, settings = str(record.get("type") or "").strip().upper(), record.get("octodns") or {}
+        values = _list(record.get("values", record.get("value")))
+        left = next(self._reasons(record, settings), "")
+        if type_ == ROUTE53_ALIAS and values and not left:
+            return [self._alias(name, value) for value in values]
+        texts = [value_text(type_, value) for value in values] if type_ in {*TYPES, ALIAS} and not left else []
+        one = record_set(name, type_, texts, ttl=record.get("ttl", self.default_ttl), left=left)
+        if attributes := settings.get("cloudflare"):
+            self.from_cloudflare, one = True, _with_attributes(one, attributes)
+        self.defaulted += "ttl" not in record and not one.left and "ttl" not in (one.options or {})
+        return [one]
+
+    def _reasons(self, record: Record, settings: Record) -> Iterator[str]:
+        """Yield why a record is left out."""
+        if flag(settings.get("ignored"), "ignored"):
+            yield "octoDNS ignores it"
+        target = self.options.octodns_target
+        for field, words in (("included", "only"), ("excluded", "not")):
+            targets = [single(one) for one in _list(settings.get(field))]
+            if targets and (not target or (target in targets) != (field == "included")):
+                hint = "" if target else "; say which target is yours with --octodns-target"
+                yield f"it is {words} for the target {', '.join(targets)}{hint}"
+        yield from (f"it has {kind}" for kind in ("dynamic", "geo") if kind in record)
+
+    def _alias(self, name: str, value: Record) -> Found:
+        """Return an alias. Without a hosted zone, its target is a name in this zone."""
+        target, zone = single(value.get("name") or ""), single(value.get("hosted-zone-id") or "")
+        if not zone and not target.endswith("."):
+            target = f"{target}.{self.options.domain}".removeprefix(".")
+        evaluate = flag(value.get("evaluate-target-health"), "evaluate-target-health")
+        return aliased(name, value["type"], target, zone, evaluate=evaluate)
 
 
-def _text(value: str) -> str:
-    r"""OctoDNS escapes semicolons, and may have chunks such as `"one" "two"`."""
-    bare = value[1:-1] if value.startswith('"') else value
-    return bare.replace('" "', "").replace("\\;", ";")
+def _with_attributes(one: Found, attributes: Record) -> Found:
+    return cloudflare.with_attributes(
+        one,
+        proxied=flag(attributes.get("proxied"), "proxied") and one.type in cloudflare.PROXIABLE,
+        auto=flag(attributes.get("auto-ttl"), "auto-ttl") or flag(attributes.get("proxied"), "proxied"),
+        comment=single(attributes.get("comment") or ""),
+        tags=map(single, _list(attributes.get("tags"))),
+    )

@@ -1,17 +1,18 @@
 """Writes manifests for a file to standard output, and a summary to standard error."""
 
+import re
 import sys
-from collections import Counter
 from pathlib import Path
 
 from kubectl_dns import output, yaml_output
 from kubectl_dns.errors import CommandError, ExitCode
-from kubectl_dns.imports import files, terraform
-from kubectl_dns.imports.found import Read
-from kubectl_dns.imports.manifests import ImportOwner, ImportResult, ImportTarget, make
+from kubectl_dns.imports import files, formats, summary, terraform
+from kubectl_dns.imports.found import Read, ReadOptions
+from kubectl_dns.imports.manifests import MANAGED, ImportResult, make
+from kubectl_dns.imports.target import ImportOwner, ImportTarget, chosen_provider, given_provider
+from libdnsapi.dns.names import domain_name_problem
 
-SHOWN = 20
-"""How many record sets that are left out are named one by one, unless --all is given."""
+_OBJECT_NAME = re.compile(r"[a-z0-9](?:[-.a-z0-9]*[a-z0-9])?")
 
 
 def run(  # noqa: PLR0913 — one argument an option
@@ -28,42 +29,50 @@ def run(  # noqa: PLR0913 — one argument an option
     adopt: bool,
     everything: bool,
     strict: bool,
+    zone_id: str = "",
+    default_ttl: int | None = None,
+    octodns_target: str = "",
 ) -> int:
     """Write the RecordSets of a file and return the exit code."""
-    name = "standard input" if file == "-" else file
-    read = files.read(_content(file), name, domain, form)
+    name, key = formats.STANDARD_INPUT if file == "-" else file, _zone(zone)
+    given = given_provider(provider) if provider else None
+    options = ReadOptions(domain, key, zone_id.removeprefix("/hostedzone/"), given, default_ttl, octodns_target)
+    read = formats.read(_content(file), name, options, form)
     if not read.domain:
         raise CommandError(f"{name} does not say which domain it is of: give it with --domain")
-    key = _pair(zone, "--zone", "NAMESPACE/NAME")
-    target = ImportTarget(
-        domain=read.domain,
-        zone=key,
-        namespace=namespace or key[0],
-        owners=[_owner(one) for one in owners],
-        provider=_pair(provider, "--provider", "NAME/VERSION"),
-        adopt=adopt,
-    )
+    if problem := domain_name_problem(read.domain):
+        raise CommandError(f"{name}: no Zone can have the domain {read.domain}: it {problem}", "Is --domain right?")
+    chosen, notes = chosen_provider(given, read)
+    default = _object_name(namespace, "--namespace") if namespace else key[0]
+    target = ImportTarget(read.domain, key, default, [_owner(one) for one in owners], chosen, adopt, read.zone_id)
     with files.named(name):
         result = make(read.found, target)
+    notes += read.notes
+    if removed is not None:
+        notes += _write_removed(removed, read, result)
     if shape == "json":
-        left = [{"name": one.name, "type": one.type, "reason": one.left} for one in result.left]
-        output.document("Import", {"format": read.format, "recordSets": result.manifests, "left": left})
+        _write_json(read, result, notes)
     else:
         yaml_output.write(result.manifests)
-    if removed is not None:
-        _write_removed(removed, result)
-    _tell(read, result, everything=everything)
-    return ExitCode.NO if strict and result.left else ExitCode.DONE
+    summary.tell(read, result, notes, everything=everything)
+    return ExitCode.NO if strict and any(one.left != MANAGED for one in result.left) else ExitCode.DONE
 
 
-def _write_removed(path: str, result: ImportResult) -> None:
-    blocks, kept = terraform.removed(result.taken, result.left)
+def _write_json(read: Read, result: ImportResult, notes: list[str]) -> None:
+    left = [{"name": one.name, "type": one.type, "reason": one.left} for one in result.left]
+    changed = [{"name": one.name, "type": one.type, "reason": how} for one, how in summary.changes(result)]
+    fields = {"format": read.format, "domain": read.domain, "recordSets": result.manifests}
+    output.document("Import", {**fields, "left": left, "changed": changed, "notes": notes})
+
+
+def _write_removed(path: str, read: Read, result: ImportResult) -> list[str]:
+    """Write the blocks, and return a note for each resource that gets none."""
+    blocks, kept = terraform.removed(result.taken, result.left, read.other_addresses)
     try:
         Path(path).write_text(blocks, encoding="utf-8")
     except OSError as error:
         raise CommandError(f"--removed {path}: {error.strerror}") from error
-    for address in kept:
-        output.say(f"  no `removed` block for {address}: a record of it is left out")
+    return [f"no `removed` block for {address}: a record of it is left out or in another zone" for address in kept]
 
 
 def _content(file: str) -> bytes:
@@ -75,11 +84,19 @@ def _content(file: str) -> bytes:
         raise CommandError(f"{file}: {error.strerror}") from error
 
 
-def _pair(text: str, option: str, form: str) -> tuple[str, str]:
-    before, _, after = text.partition("/")
-    if not before or not after or "/" in after:
-        raise CommandError(f"{option} {text}: write {form}")
-    return before, after
+def _zone(text: str) -> tuple[str, str]:
+    namespace, _, name = text.partition("/")
+    if not namespace or not name or "/" in name:
+        raise CommandError(f"--zone {text}: write NAMESPACE/NAME")
+    return _object_name(namespace, "--zone"), _object_name(name, "--zone")
+
+
+def _object_name(text: str, option: str) -> str:
+    if not _OBJECT_NAME.fullmatch(text):
+        raise CommandError(
+            f"{option}: {text} is not a name in Kubernetes; write lower-case letters, digits and hyphens"
+        )
+    return text
 
 
 def _owner(text: str) -> ImportOwner:
@@ -87,21 +104,4 @@ def _owner(text: str) -> ImportOwner:
     names = tuple(name.strip().lower().rstrip(".") for name in patterns.split(",") if name.strip())
     if not namespace or not names:
         raise CommandError(f"--owner {text}: write NAMESPACE=NAMES, such as 'team-a=*.apps,www'")
-    return ImportOwner(namespace, names)
-
-
-def _tell(read: Read, result: ImportResult, *, everything: bool) -> None:
-    """Say how many record sets were read, written and left, and which ones and why."""
-    written, left = len(result.manifests), len(result.left)
-    output.say(
-        f"read {output.count(len(read.found), 'record set')} ({read.format}): {written} written, {left} left out"
-    )
-    shown = result.left if everything else result.left[:SHOWN]
-    for one in shown:
-        output.say(f"  left out  {one.name}  {one.type}  {one.left}")
-    if len(shown) < left:
-        reasons = Counter(one.left for one in result.left[SHOWN:])
-        for reason, count in reasons.most_common():
-            output.say(f"  and {count} more: {reason}")
-    if written:
-        output.say("Next: kubectl dns plan --filename FILE, then kubectl apply --filename FILE.")
+    return ImportOwner(_object_name(namespace, "--owner"), names)

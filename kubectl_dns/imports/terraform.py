@@ -1,59 +1,99 @@
-"""`terraform show -json`: the `aws_route53_record` resources of a state."""
+"""`terraform show -json`: the records of one zone at Route 53 or Cloudflare in a state."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
-from kubectl_dns.imports.found import FieldError, Found, Read, aliased, canonical, each, listed, record_set
-from kubectl_dns.imports.route53 import alias, octal, unquoted
+from kubectl_dns.errors import CommandError
+from kubectl_dns.imports import terraform_cloudflare
+from kubectl_dns.imports.found import FieldError, Found, Read, ReadOptions, each, flag, listed
+from kubectl_dns.imports.route53 import SPELLING, octal
+from kubectl_dns.imports.terraform_zones import Resource, StateZone, chosen, zones_of
+from kubectl_dns.imports.values import aliased, merged, record_set
+from kubectl_dns.output import count
 from libdnsapi.dns._rdata import is_text
 
 _KEY = re.compile(r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]')
 _STEP = rf"[^\W\d][\w-]*(?:{_KEY.pattern})?"
 _ADDRESS = re.compile(rf"{_STEP}(?:\.{_STEP})+")
 """Nothing else may get into a `removed` block, where an address is code."""
+_RECORD = re.compile(r"(?:dns|route53|domain|zone)\w*_(?:record|rrset)|_record$")
 _REMOVED = "removed {{\n  from = {}\n  lifecycle {{\n    destroy = false\n  }}\n}}\n"
 POLICIES = ("set_identifier", "health_check_id")
+RECORDS = ("aws_route53_record", *sorted(terraform_cloudflare.RESOURCES))
 
 
-def read(document: Mapping[str, Any], domain: str) -> Read:
-    """Read the records of one zone; its domain is that of the zone resource, where the state has one zone."""
+def read(document: Mapping[str, Any], options: ReadOptions) -> Read:
+    """Read the records of one zone; its domain is that of the zone's resource or data source."""
     resources = list(_resources((document.get("values") or {}).get("root_module") or {}))
-    zones = {canonical(one["values"]["name"]) for one in resources if one["type"] == "aws_route53_zone"}
-    records = list(each((one for one in resources if one["type"] == "aws_route53_record"), _found))
-    return Read("Terraform", records, domain or (zones.pop() if len(zones) == 1 else ""))
+    managed = [one for one in resources if one.get("mode") != "data"]
+    zones = zones_of(resources, [one for one in managed if one["type"] in RECORDS])
+    if not zones:
+        raise CommandError(f"the state has no resources of the types {', '.join(RECORDS)}")
+    zone = chosen(zones, options)
+    domain, others = options.domain or zone.domain, [one for one in zones if one is not zone]
+    found: Iterable[Found] = each(zone.records, lambda one: _found(one, domain))
+    from_cloudflare = all(one["type"] in terraform_cloudflare.RESOURCES for one in zone.records)
+    return Read(
+        "Terraform",
+        list(merged(found) if from_cloudflare else found),
+        domain,
+        zone_id=zone.id,
+        notes=list(_notes(zone, others, managed)),
+        other_addresses=[str(record.get("address")) for one in others for record in one.records],
+        from_cloudflare=from_cloudflare,
+    )
 
 
-def _resources(module: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
-    yield from (one for one in module.get("resources", ()) if one.get("values"))
-    for child in module.get("child_modules", ()):
+def _resources(module: Mapping[str, Any]) -> Iterator[Resource]:
+    yield from (one for one in module.get("resources") or () if one.get("values") and not one.get("deposed_key"))
+    for child in module.get("child_modules") or ():
         yield from _resources(child)
 
 
-def _found(resource: Mapping[str, Any]) -> Found:
+def _notes(zone: StateZone, others: Sequence[StateZone], managed: Sequence[Resource]) -> Iterator[str]:
+    if zone.private:
+        yield f"{zone.id} is a private zone: its records become public if the Zone is public"
+    if others:
+        records = count(sum(len(one.records) for one in others), "resource")
+        yield f"read zone {zone.id}; passed over {records} of {count(len(others), 'other zone')}"
+    unread = Counter(one["type"] for one in managed if one["type"] not in RECORDS and _RECORD.search(one["type"]))
+    for type_, number in unread.items():
+        yield f"passed over {count(number, 'resource')} of the type {type_}"
+
+
+def _found(resource: Resource, domain: str) -> Found:
     values, address = resource["values"], resource.get("address") or ""
     if address and not _ADDRESS.fullmatch(address):
         raise FieldError("an address that is not one of Terraform")
+    at_cloudflare = resource["type"] in terraform_cloudflare.RESOURCES
+    one = terraform_cloudflare.record(values, domain) if at_cloudflare else _at_route53(values)
+    return replace(one, addresses=(address,) if address else ())
+
+
+def _at_route53(values: Mapping[str, Any]) -> Found:
     name, type_ = octal(values.get("fqdn") or values["name"]), values["type"].upper()
     left = "it has a routing policy or a health check" if any(values.get(policy) for policy in POLICIES) else ""
     targets = values.get("alias") or ()
     if targets and not left:
         (target,) = targets
-        zone, evaluate = target["zone_id"], target["evaluate_target_health"]
-        return aliased(name, type_, lambda: alias(target["name"], zone, evaluate=evaluate), address)
+        evaluate = flag(target["evaluate_target_health"], "evaluate_target_health")
+        return aliased(name, type_, octal(target["name"]), target["zone_id"], evaluate=evaluate)
     records = listed(values.get("records"), "records")
     texts = [f'"{text}"' for text in records] if is_text(type_) else records  # Terraform omits the outer quotes
-    return record_set(name, type_, texts, ttl=values.get("ttl"), text=unquoted, left=left, where=address)
+    return record_set(name, type_, texts, ttl=values.get("ttl"), spelling=SPELLING, left=left)
 
 
-def removed(taken: Iterable[Found], left: Iterable[Found]) -> tuple[str, list[str]]:
+def removed(taken: Iterable[Found], left: Iterable[Found], others: Iterable[str] = ()) -> tuple[str, list[str]]:
     """Return the blocks that have Terraform forget resources without deleting them (Terraform 1.7 and newer).
 
-    A block is for all instances of a resource. Those of which one is left out are returned by address: a block would
-    have Terraform forget that one, too.
+    A block is for all instances of a resource. So a resource gets none if an instance is left out or is among `others`.
+    The addresses of such resources are returned, too.
     """
-    kept = {_resource(one.where) for one in left}
-    addresses = dict.fromkeys(_resource(one.where) for one in taken if one.where)
+    kept = {_resource(address) for address in (*others, *(address for one in left for address in one.addresses))}
+    addresses = dict.fromkeys(_resource(address) for one in taken for address in one.addresses)
     blocks = (_REMOVED.format(address) for address in addresses if address not in kept)
     return "\n".join(blocks), [address for address in addresses if address in kept]
 

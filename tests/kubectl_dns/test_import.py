@@ -9,9 +9,11 @@ import pytest
 import yaml
 
 from kubectl_dns.errors import CommandError
-from kubectl_dns.imports import files, terraform
-from kubectl_dns.imports.manifests import ImportOwner, ImportResult, ImportTarget, make
+from kubectl_dns.imports import formats, terraform
+from kubectl_dns.imports.found import ReadOptions
+from kubectl_dns.imports.manifests import ImportResult, make
 from kubectl_dns.imports.run import run
+from kubectl_dns.imports.target import ImportOwner, ImportTarget, given_provider
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import JsonObject
 from route53_controller.aws import shapes
@@ -57,15 +59,17 @@ SAME = {
     ("www", "CNAME"): {"ttl": 60, "cname": {"target": "example.com"}},
     ("*.apps", "AAAA"): {"ttl": 3600, "aaaa": {"addresses": ["2001:db8::1"]}},
     ("_dmarc", "TXT"): {"ttl": 3600, "txt": {"values": ["v=DMARC1; p=none"]}},
+    ("_sip._tcp", "SRV"): {"ttl": 3600, "rdata": {"values": ["1 2 3 sip.example.com."]}},
     ("api.shop", "CNAME"): {"ttl": 3600, "cname": {"target": "lb.example.net"}},
 }
 
 
 def resource(address: str, **values: object) -> JsonObject:
-    return {"address": address, "type": "aws_route53_record", "values": {"type": "A", "ttl": 60, "alias": [], **values}}
+    usual = {"zone_id": "ZMAIN", "type": "A", "ttl": 60, "alias": []}
+    return {"address": address, "type": "aws_route53_record", "values": {**usual, **values}}
 
 
-ZONE_RESOURCE = {"address": "aws_route53_zone.main", "type": "aws_route53_zone", "values": {"name": "example.com"}}
+ZONE_RESOURCE: JsonObject = {"type": "aws_route53_zone", "values": {"name": "example.com", "zone_id": "ZMAIN"}}
 TERRAFORM = [
     resource("aws_route53_record.www", fqdn="www.example.com", records=["192.0.2.1"]),
     resource('module.dns["a.b"].aws_route53_record.txt[0]', fqdn="t.example.com", type="TXT", records=['v=1" "2']),
@@ -86,12 +90,13 @@ spec:
 
 
 def target(domain: str = DOMAIN, **changes: Any) -> ImportTarget:  # noqa: ANN401 — any field of a target
-    fields = {"zone": ("dns", "zone"), "namespace": "team-a", "owners": (), "provider": ("p.example", "v1")}
+    fields = {"zone": ("dns", "zone"), "namespace": "team-a", "owners": (), "provider": given_provider("route53")}
     return ImportTarget(domain=domain, **{**fields, **changes})
 
 
 def made(content: str | bytes, name: str = "file", domain: str = "", **changes: Any) -> ImportResult:  # noqa: ANN401
-    read = files.read(content.encode() if isinstance(content, str) else content, name, domain, None)
+    options = ReadOptions(domain, provider=changes.get("provider"))
+    read = formats.read(content.encode() if isinstance(content, str) else content, name, options)
     return make(read.found, target(read.domain, **changes))
 
 
@@ -110,7 +115,7 @@ def test_one_zone_is_the_same_from_every_tool(content: str, name: str) -> None:
     result = made(content, name)
 
     assert specs(result) == SAME
-    assert ("_sip._tcp.example.com", "SRV records are not supported") in [(one.name, one.left) for one in result.left]
+    assert {one.type for one in result.left} <= {"SOA", "NS"}
 
 
 SAVED = {
@@ -134,7 +139,12 @@ def test_the_domain_can_be_written_as_people_write_it(domain: str) -> None:
     assert specs(made(BIND, domain=domain)) == SAME
 
 
-@pytest.mark.parametrize("listed", KEPT, ids=lambda listed: f"{listed['Name']} {listed['Type']}")
+BEYOND_JQ = [one for one, _ in LEFT if one["Type"] == "SRV" or "_" in json.dumps(one)]
+"""The example program in jq leaves out other types than the first seven, and most names with underscores."""
+NOT_HELD = [one for one in LEFT if one[0] not in BEYOND_JQ]
+
+
+@pytest.mark.parametrize("listed", KEPT + BEYOND_JQ, ids=lambda listed: f"{listed['Name']} {listed['Type']}")
 def test_a_record_set_of_route_53_is_claimed_as_it_stands(listed: JsonObject) -> None:
     (manifest,) = made(json.dumps({"ResourceRecordSets": [listed]}), domain=DOMAIN).manifests
     claim = RecordSet.model_validate(manifest)
@@ -144,7 +154,7 @@ def test_a_record_set_of_route_53_is_claimed_as_it_stands(listed: JsonObject) ->
     assert matches(desired_record_set(item(claim), DOMAIN), observed)
 
 
-@pytest.mark.parametrize(("listed", "why"), LEFT, ids=lambda part: part if isinstance(part, str) else part["Name"])
+@pytest.mark.parametrize(("listed", "why"), NOT_HELD, ids=lambda part: part if isinstance(part, str) else part["Name"])
 def test_what_cannot_be_held_is_left_with_a_reason(listed: JsonObject, why: str) -> None:
     result = made(json.dumps({"ResourceRecordSets": [listed]}), domain=DOMAIN)
 
@@ -212,8 +222,7 @@ def test_marks_of_external_dns_are_left_out() -> None:
     [
         ("", "file is empty"),
         ("www IN A 192.0.2.1\n", "the zone file does not name its domain: give it with --domain"),
-        (BIND + "www.example.org. IN A 192.0.2.1\n", "1 name outside of example.com: www.example.org"),
-        (BIND + "www 300 IN A 192.0.2.300\n", "line 17"),
+        (BIND + "www 300 IN A 192.0.2.300\n", "line 16: `192.0.2.300` is not a value of type A"),
         (BIND.replace("300\tIN\tA", "300\u00a0IN\tA"), "Line 5 has a no-break space"),
         ("```\n" + OCTODNS, "Line 1 is a code fence of Markdown"),
         ('{"ResourceRecordSets": [],}', "line 1: trailing comma"),
@@ -252,18 +261,22 @@ def test_names_are_divided_among_their_owners_and_zones_do_not_meet() -> None:
 
 def test_all_that_was_read_is_written_or_named(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     file = tmp_path / "zone.db"
-    file.write_text(BIND)
+    file.write_text(f"{BIND}old 60 HINFO pc linux\napi 120 A 192.0.2.3\nm 120 A 192.0.2.3\nm 60 A 192.0.2.4\n")
     options = {"zone": "dns/zone", "domain": "", "namespace": "", "owners": (), "form": None, "removed": None}
-    chosen = {"adopt": True, "everything": False, "strict": True, "provider": "p.example/v1", "shape": "yaml"}
+    chosen = {"adopt": True, "everything": False, "strict": True, "provider": "", "shape": "yaml"}
     status = run(file=str(file), **options, **chosen)  # type: ignore[arg-type]  # both are the command's options
     told = capsys.readouterr()
 
     assert status == 1
-    assert len(list(yaml.safe_load_all(told.out))) == len(SAME)
+    assert len(list(yaml.safe_load_all(told.out))) == len(SAME) + 1
     assert told.err.splitlines() == [
-        "read 10 record sets (BIND): 7 written, 3 left out",
+        "read 13 record sets of example.com (BIND): 9 written, 4 left out",
+        "  note      the provider route53 is a guess; if the Zone has another, give --provider",
+        "  changed   _dmarc.example.com  TXT  its strings are joined into one text, which the first edit publishes",
+        "  changed   m.shop.example.com  A  its records have different TTLs (120, 60); all get 120",
         "  left out  example.com  SOA  the provider manages it",
         "  left out  example.com  NS  the provider manages it",
-        "  left out  _sip._tcp.example.com  SRV  SRV records are not supported",
+        "  left out  old.shop.example.com  HINFO  HINFO records are not supported",
+        "  left out  api.shop.example.com  A  this provider does not allow it beside the CNAME record set of its name",
         "Next: kubectl dns plan --filename FILE, then kubectl apply --filename FILE.",
     ]

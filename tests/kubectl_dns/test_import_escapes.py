@@ -3,6 +3,7 @@
 import pytest
 
 from kubectl_dns.imports import route53, terraform
+from kubectl_dns.imports.found import ReadOptions
 
 
 @pytest.mark.parametrize(("written", "text"), [(r"a\073b", "a;b"), (r"a\\101b", r"a\101b"), (r"a\\\101b", r"a\Ab")])
@@ -11,6 +12,9 @@ def test_a_text_from_route53_has_one_meaning_in_its_listing_and_in_terraform(wri
     values = {"name": "www.example.com", "type": "TXT", "ttl": 60, "records": [written]}
     state = {"values": {"root_module": {"resources": [{"type": "aws_route53_record", "values": values}]}}}
 
-    reads = route53.read({"ResourceRecordSets": [listed]}, "example.com"), terraform.read(state, "example.com")
+    reads = (
+        route53.read({"ResourceRecordSets": [listed]}, "example.com"),
+        terraform.read(state, ReadOptions("example.com")),
+    )
 
     assert [one.body for read in reads for one in read.found] == [{"values": [text]}] * 2

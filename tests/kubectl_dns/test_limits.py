@@ -5,8 +5,11 @@ from pathlib import Path
 import pytest
 
 from kubectl_dns import limits
-from kubectl_dns.imports import files, generated
+from kubectl_dns.imports import formats
 from kubectl_dns.imports.documents import documents
+from kubectl_dns.imports.found import ReadOptions
+from kubectl_dns.imports.generated import Generated
+from kubectl_dns.imports.zone_lines import entries
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.test_import import made, specs
 
@@ -33,8 +36,6 @@ YAML = {
     "a chain of merge keys": (layers(2000, "{<<: @}"), LEVELS),
     "deep JSON": ('{"a":' * 129 + "1" + "}" * 129, LEVELS),
     "deeper JSON": ("[" * 200_000, LEVELS),
-    "an include": ("a: !include example.com.yaml\n", "!include is not supported"),
-    "a merged include": ("<<: !include example.com.yaml\n", "!include is not supported"),
 }
 ZONES = {
     "one line": ("$GENERATE 1-2000000000 h$ 300 IN A 192.0.2.1\n", f"line 2: $GENERATE makes more than the {RECORDS}"),
@@ -69,6 +70,33 @@ def test_a_zone_file_past_a_limit_is_refused_with_file_and_limit(case: str, tmp_
     assert said in done.err
 
 
+@pytest.mark.parametrize("key", ["a", "<<"])
+def test_a_file_that_includes_itself_is_refused(key: str, tmp_path: Path) -> None:
+    (file := tmp_path / "example.com.yaml").write_text(f"{key}: !include example.com.yaml\n")
+
+    assert "line 1: example.com.yaml includes itself" in called("import", "--zone=dns/z", file).err
+    assert "!include is not supported" in called("plan", "--offline", "-f", file).err
+
+
+@pytest.mark.parametrize(
+    ("line", "number", "last", "said"),
+    [
+        ("$INCLUDE {1}\n", 1, "", "limit of 16 levels"),
+        ("$INCLUDE {1}\n", 101, "", "limit of 10,000 files"),
+        ("$INCLUDE {1}\n", 50, f";{'x' * 1000}", "limit of 2,000,000 repeated characters"),
+        ("a{0}: !include {1}\n", 9, layers(8, "[@, @, @]"), NODES),
+    ],
+    ids=["deep", "many", "long", "aliases"],
+)
+def test_includes_past_a_limit_are_refused(line: str, number: int, last: str, said: str, tmp_path: Path) -> None:
+    levels = 20 if number == 1 else 2
+    for level in range(levels):
+        (tmp_path / str(level)).write_text("".join(line.format(one, level + 1) for one in range(number)))
+    (tmp_path / str(levels)).write_text(last)
+
+    assert said in called("import", "--zone=dns/z", "--domain=example.com", tmp_path / "0").err
+
+
 def test_the_aliases_of_all_files_of_a_plan_count_together(tmp_path: Path) -> None:
     for number in range(9):
         (tmp_path / f"{number}.yaml").write_text(layers(9, "[@, @, @]"))
@@ -100,10 +128,10 @@ def test_generated_records_are_read_and_comments_do_not_count() -> None:
     )
 
     assert [name for name, _ in specs(made(content))] == ["h001", "h1000000001", "www"]
-    generated.check("$GENERATE 1-100000 host-${0,6,d}.pool 300 IN CNAME host-$.pool.example.net.\n")
+    Generated().add(*entries("$GENERATE 1-100000 host-${0,6,d}.pool 300 IN CNAME host-$.pool.example.net.\n"))
 
 
 def test_very_many_values_of_one_name_are_read() -> None:
-    (found,) = files.read(f"{ORIGIN}$GENERATE 1-20000 www 60 TXT v$\n".encode(), "file", "", None).found
+    (found,) = formats.read(f"{ORIGIN}$GENERATE 1-20000 www 60 TXT v$\n".encode(), "file", ReadOptions()).found
 
     assert found.body == {"values": [f"v{number + 1}" for number in range(20000)]}

@@ -1,0 +1,89 @@
+"""Cloudflare's attributes of records: the proxy, the automatic TTL, comments and tags.
+
+Source of the form in zone files: Cloudflare's "Import and export records".
+"""
+
+import json
+import re
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from kubectl_dns.imports.found import ALIAS, Found
+
+AUTO = 1
+"""The TTL that stands for "automatic" in Cloudflare's API and export."""
+AUTO_SECONDS = 300
+PROXIABLE = frozenset({"A", "AAAA", "CNAME", ALIAS})
+OPTIONS = frozenset({"ttl", "proxied", "comment", "tags"})
+FLATTENED = "Cloudflare's flattening of this CNAME is dropped; resolvers will see its target"
+_TAGS = "cf_tags="
+_TAG = re.compile(r'([^:,]+)(?::("(?:[^"\\]|\\.)*+"|[^,]*))?')
+_EXPORT = re.compile(
+    r"cf_tags=|CF_PROXY_ON|^;; Domain: .*\n;; Exported: |\sSOA\s+\S+\.ns\.cloudflare\.com", re.MULTILINE
+)
+
+
+def is_export(text: str) -> bool:
+    """Return True if a zone file comes from Cloudflare."""
+    return _EXPORT.search(text) is not None
+
+
+def with_attributes(
+    one: Found, *, proxied: bool = False, auto: bool = False, comment: str = "", tags: Iterable[str] = ()
+) -> Found:
+    """Return a record set with Cloudflare's options. It keeps a TTL other than 1, which other providers need."""
+    automatic = auto or proxied or one.ttl == AUTO
+    given = {"ttl": "Auto" if automatic else "", "proxied": proxied, "comment": comment, "tags": list(tags)}
+    options = {name: value for name, value in given.items() if value}
+    return replace(one, ttl=None if one.ttl == AUTO else one.ttl, options=options or None)
+
+
+def with_remark(one: Found, remark: str) -> Found:
+    """Return a record with the attributes in its zone file comment: `text cf_tags=a,b:"c,d"`."""
+    if "CF_PROXY_ON" in remark.split() and _TAGS not in remark:  # as DNSControl writes it
+        return with_attributes(one, proxied=True)
+    comment, listed = _parts(remark)
+    tags = [_tag(found[1].strip(), found[2]) for found in _TAG.finditer(listed)]
+    reserved = {tag.lower().replace(" ", "") for tag in tags if tag.lower().startswith("cf-")}
+    own = (tag for tag in tags if tag and not tag.lower().startswith("cf-"))
+    made = with_attributes(one, proxied="cf-proxied:true" in reserved, comment=comment.strip(), tags=own)
+    for tag in sorted(reserved - {"cf-proxied:true", "cf-proxied:false"}):
+        if tag.startswith("cf-proxied"):
+            return replace(made, left=f"its tag {tag} must be cf-proxied:true or cf-proxied:false")
+        made = made.changed(FLATTENED if tag == "cf-flatten-cname" else f"its tag {tag} is dropped")
+    return made
+
+
+def with_shared_options(merged: Found, records: Sequence[Found]) -> Found:
+    """Return a record set with one set of options for all of its records. If one is proxied, all are."""
+    if all((one.options, one.ttl is None) == (merged.options, merged.ttl is None) for one in records):
+        return merged
+    options = {name: value for one in reversed(records) for name, value in (one.options or {}).items()}
+    differing = (
+        name for name in sorted(options) if any((one.options or {}).get(name) != options[name] for one in records)
+    )
+    names = ", ".join(differing)
+    return (
+        merged.changed(f"its records differ in {names}; all get the first that is set", options=options)
+        if names
+        else merged
+    )
+
+
+def _parts(remark: str) -> tuple[str, str]:
+    """Return comment and tags. The last mark outside of quoted tag values divides them."""
+    start = len(remark)
+    while (start := remark.rfind(_TAGS, 0, start)) >= 0:
+        listed = remark[start + len(_TAGS) :]
+        if re.sub(r"\\.", "", listed).count('"') % 2 == 0:
+            return remark[:start], listed.strip()
+    return remark, ""
+
+
+def _tag(name: str, value: str | None) -> str:
+    if value and value.startswith('"'):
+        try:
+            value = json.loads(value)
+        except ValueError:
+            return f"{name}:{value}"
+    return name if value is None else f"{name}:{value}"

@@ -1,0 +1,116 @@
+"""Detects the format of a file, and calls its reader."""
+
+import re
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from kubectl_dns.errors import CommandError
+from kubectl_dns.imports import FORMATS, bind, dnsendpoint, octodns, recordsets, route53, terraform
+from kubectl_dns.imports.documents import JSON, documents
+from kubectl_dns.imports.files import decoded, hints, named
+from kubectl_dns.imports.found import Read, ReadOptions, canonical
+from kubectl_dns.imports.includes import Includes
+from libdnsapi.dns._rdata import TYPES
+
+Documents = Sequence[Mapping[str, Any]]
+STANDARD_INPUT = "standard input"
+_ZONE_FILE = re.compile(
+    r"^(?:\$(?:ORIGIN|TTL|GENERATE|INCLUDE)[ \t]|; <<>> DiG |[^\s:#]*+[ \t]++(?:\d\w*[ \t]+)?(?:(?:IN|CH|HS)[ \t]+)?"
+    rf"(?:\d\w*[ \t]+)?(?:SOA|ALIAS|{'|'.join(TYPES)})[ \t]+\S)",
+    re.MULTILINE | re.IGNORECASE,
+)
+_YAML = re.compile(r"^[ \t]*+(?:- +)?(?:type|kind|Type): ", re.MULTILINE)
+"""No zone file has such a line, but the texts of a YAML file can look like records."""
+_NOT_OCTODNS = re.compile(r"\b(?:kind|Type|ResourceRecordSets|terraform_version)\b[\"']?:")
+_PROGRAMS = (
+    (
+        re.compile(r'(?m)^(?:(?:resource|data|module|provider|variable)(?: +"[^"\n]+"){1,2}|terraform) *\{'),
+        "Terraform's configuration",
+        "terraform show -json > state.json",
+    ),
+    (
+        re.compile(r"""(?m)^[ \t]*+(?:D(?:_EXTEND)?\(\s*+["']|(?:var|let|const) .*\bNew(?:Registrar|DnsProvider)\()"""),
+        "DNSControl's configuration",
+        "dnscontrol get-zones --format=zone CREDKEY - example.com > example.com.zone",
+    ),
+)
+"""Files that are code, and the command that writes their records."""
+_READERS: Mapping[str, Callable[[Documents, ReadOptions, str], Read]] = {
+    "route53": lambda found, options, _: route53.read(found[0], options.domain),
+    "octodns": lambda found, options, name: octodns.read(found[0], options, name),
+    "terraform": lambda found, options, _: terraform.read(found[0], options),
+    "dnsendpoint": lambda found, options, _: dnsendpoint.read(found, options),
+    "manifests": lambda found, options, _: recordsets.read(found, options),
+}
+
+
+def read(content: bytes, name: str, options: ReadOptions, form: str | None = None) -> Read:
+    """Read a file of any format; `form` says which, None to look at the content."""
+    text = decoded(content)
+    if not text.strip():
+        raise CommandError(f"{name} is empty")
+    try:
+        options = replace(options, domain=canonical(options.domain))
+    except ValueError as error:
+        raise CommandError(f"--domain {options.domain}: this is not a domain name") from error
+    for pattern, what, command in _PROGRAMS:
+        if form is None and pattern.search(text):
+            raise CommandError(f"{name} is {what}, which only its program can read", f"Import the result of: {command}")
+    with hints(text):
+        made = _read(text, name, options, form)
+    if not made.found:
+        raise CommandError(f"{name} has no records (read as {made.format})")
+    return replace(made, zone_id=options.zone_id or made.zone_id)
+
+
+def _read(text: str, name: str, options: ReadOptions, form: str | None) -> Read:
+    if form == "bind" or (form is None and _is_zone_file(text)):
+        with named(name):
+            return bind.read(text, options, _includes(name))
+    plain = form == "octodns" or (form is None and not _NOT_OCTODNS.search(text))
+    found = documents(text, name, plain=plain, lists=True, includes=_includes(name))
+    if not found:
+        raise CommandError(f"{name} is neither a zone file nor JSON or YAML with records")
+    reader = form or _recognised(found, name)
+    if plain != (reader == "octodns"):
+        found = documents(text, name, plain=not plain, lists=True, includes=_includes(name))
+    if len(found) > 1 and reader not in {"dnsendpoint", "manifests"}:
+        raise CommandError(f"{name} has {len(found)} documents, but a {reader} file has one", "Import each by itself.")
+    try:
+        with named(name):
+            return _READERS[reader](found, options, name)
+    except ValueError as error:
+        raise CommandError(f"{name}: {error}") from error
+    except (AttributeError, LookupError, TypeError) as error:
+        raise CommandError(f"{name} does not have the structure of a {reader} file") from error
+
+
+def _is_zone_file(text: str) -> bool:
+    return not text.lstrip().startswith(JSON) and not _YAML.search(text) and _ZONE_FILE.search(text) is not None
+
+
+def _includes(name: str) -> Includes:
+    return Includes(None if name == STANDARD_INPUT else Path(name))
+
+
+def _recognised(documents: Documents, name: str) -> str:
+    """Return the format of a file, detected from its content."""
+    document = documents[0]
+    if "ResourceRecordSets" in document:
+        return "route53"
+    if "terraform_version" in document and "values" in document:
+        return "terraform"
+    if "terraform_version" in document:
+        what = "a Terraform plan" if "planned_values" in document else "a raw Terraform state"
+        raise CommandError(f"{name} is {what}: use the output of `terraform show -json`")
+    if recordsets.among(documents):
+        return "manifests"
+    if any(str(one.get("kind")) in {"DNSEndpoint", "DNSEndpointList", "List"} for one in documents):
+        return "dnsendpoint"
+    if "providers" in document and "zones" in document:
+        raise CommandError(f"{name} is octoDNS's configuration: import the file of a zone, such as example.com.yaml")
+    if all(isinstance(value, dict | list | None) for value in document.values()) and "apiVersion" not in document:
+        return "octodns"
+    raise CommandError(f"{name} has no records in a known format", f"Known are: {', '.join(FORMATS)} (--format).")

@@ -1,0 +1,72 @@
+"""What admission and core would say of an imported RecordSet, by the rules of the built-in Providers."""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from kubectl_dns.imports.target import ImportTarget
+from kubectl_dns.plans.pairs import PairRules
+from kubectl_dns.plans.providers import ProviderContracts
+from kubectl_dns.validation import checked, misread, modelled, new_value_problem
+from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
+from libdnsapi.api.meta import ObjectMeta
+from libdnsapi.contract.record_sets import claim_content_problems, type_problem
+from libdnsapi.contract.targets import Target, payload_of
+from libdnsapi.contract.versions import VersionContract
+from libdnsapi.dns.names import fqdn_problem, record_name_problem
+from libdnsapi.dns.problems import Problem, all_at
+
+Spec = dict[str, Any]
+_METADATA = ObjectMeta(name="imported")
+
+
+class ImportRules:
+    """Admits the RecordSets of one import, one after the other."""
+
+    def __init__(self, target: ImportTarget) -> None:
+        """Start with an empty zone."""
+        self._target = target
+        self._providers = ProviderContracts()
+        self._pairs = PairRules(self._providers)
+        self._names: dict[str, list[Spec]] = {}
+
+    def admit(self, spec: Spec) -> Spec:
+        """Return a spec as the API server stores it. Raises ValueError with the reason why it would be refused."""
+        content = modelled(RecordSetSpec, spec)
+        if problem := record_name_problem(content.name, content.type) or fqdn_problem(
+            content.name, self._target.domain
+        ):
+            raise ValueError(f"its name {problem}")
+        written = content.to_json()
+        unknown = next((one for one in misread(spec, written) if one.endswith("no such field")), "")
+        if problem := unknown or self._problem(content, written) or new_value_problem(written):
+            raise ValueError(problem)
+        neighbours = self._names.setdefault(content.name, [])
+        for other in neighbours:
+            self._check_pair(written, other)
+        neighbours.append(written)
+        return {field: written[field] for field in spec if field in written}
+
+    def _problem(self, content: RecordSetSpec, written: Spec) -> str:
+        contract = self._providers.contract(content.provider.name)
+        version = contract.version(content.provider.version) if contract else None
+        if version is None:
+            checked(written)
+            return ""
+        if type_problem(claim := RecordSet(metadata=_METADATA, spec=content), version):
+            return f"this provider has no {content.type} records"
+        return str(next(_problems(claim, written, version), ""))
+
+    def _check_pair(self, spec: Mapping[str, Any], other: Mapping[str, Any]) -> None:
+        if spec["type"] == other["type"]:
+            message = "the file has this name and type twice"
+            raise ValueError(message)
+        first, second = ((("RecordSet", self._target.namespace, one["type"]), dict(one)) for one in (spec, other))
+        if self._pairs.exclude(self._target.zone, first, second):
+            raise ValueError(f"this provider does not allow it beside the {other['type']} record set of its name")
+
+
+def _problems(claim: RecordSet, written: Spec, version: VersionContract) -> Iterator[Problem]:
+    """Yield the problems in the webhook's order. The rules are written for payloads that match the schema."""
+    yield from claim_content_problems(claim, version)
+    yield from all_at("spec", version.payload_problems(Target.RECORD_SET, payload_of(Target.RECORD_SET, written)))
+    yield from version.rule_problems(Target.RECORD_SET, {"metadata": {"name": _METADATA.name}, "spec": written})

@@ -1,0 +1,38 @@
+"""Tells on standard error what an import has read, guessed, changed and left out."""
+
+from collections import Counter
+from collections.abc import Sequence
+
+from kubectl_dns import output
+from kubectl_dns.imports.found import Found, Read
+from kubectl_dns.imports.manifests import ImportResult
+
+SHOWN = 20
+"""How many changed and how many left record sets are named one by one, unless --all is given."""
+
+
+def changes(result: ImportResult) -> list[tuple[Found, str]]:
+    """Return each change with its record set."""
+    return [(one, change) for one in result.taken for change in one.changes]
+
+
+def tell(read: Read, result: ImportResult, notes: Sequence[str], *, everything: bool) -> None:
+    """Say how many record sets were read, written and left out, and which ones and why."""
+    written, what = len(result.manifests), output.count(len(read.found), "record set")
+    output.say(f"read {what} of {read.domain} ({read.format}): {written} written, {len(result.left)} left out")
+    for note in notes:
+        output.say(f"  note      {note}")
+    _list("changed ", changes(result), everything=everything)
+    _list("left out", [(one, one.left) for one in result.left], everything=everything)
+    if written:
+        output.say("Next: kubectl dns plan --filename FILE, then kubectl apply --filename FILE.")
+
+
+def _list(verb: str, reasons: Sequence[tuple[Found, str]], *, everything: bool) -> None:
+    shown = reasons if everything else reasons[:SHOWN]
+    for one, reason in shown:
+        output.say(f"  {verb}  {one.name}  {one.type}  {reason}")
+    for reason, number in Counter(reason for _, reason in reasons[len(shown) :]).most_common():
+        output.say(f"  {verb}  and {number} more: {reason}")
+    if len(shown) < len(reasons):
+        output.say("            --all names each of them")

@@ -1,0 +1,82 @@
+"""Where the records of an import go: Zone, namespaces and provider."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from fnmatch import fnmatchcase
+
+from kubectl_dns.errors import CommandError
+from kubectl_dns.imports.found import Provider, Read
+from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.names import CLOUDFLARE_PROVIDER, VERSION
+from libdnsapi.dns.names import APEX
+
+_BY_NAME = {name: row for row in BUILT_IN for name in (row.name, row.group)}
+
+
+@dataclass(frozen=True, slots=True)
+class ImportOwner:
+    """A namespace and the names that it gets: patterns relative to the zone, such as `*.apps`."""
+
+    namespace: str
+    patterns: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class ImportTarget:
+    """Where the records go."""
+
+    domain: str
+    zone: tuple[str, str]
+    namespace: str
+    owners: Sequence[ImportOwner]
+    provider: Provider
+    adopt: bool = True
+    zone_id: str = ""
+    """The provider's id of the zone, "" if it is not known."""
+
+    @property
+    def is_built_in(self) -> bool:
+        """True if this program knows the provider's rules."""
+        return self.provider[0] in _BY_NAME
+
+    def relative(self, name: str) -> str:
+        """Return a full name as a RecordSet has it."""
+        return APEX if name == self.domain else name.removesuffix(f".{self.domain}")
+
+    def namespace_of(self, relative: str) -> str:
+        """Return the first owner that has the name; `*.apps` is all below apps, and the wildcard itself."""
+        for owner in self.owners:
+            if any(fnmatchcase(relative, pattern) for pattern in owner.patterns):
+                return owner.namespace
+        return self.namespace
+
+
+def given_provider(text: str) -> Provider:
+    """Read --provider. A built-in provider needs no version, and has a short name."""
+    name, _, version = text.partition("/")
+    if row := _BY_NAME.get(name.lower()):
+        if version not in {"", VERSION}:
+            raise CommandError(f"--provider {text}: there is no such version; write {row.name}")
+        return row.group, VERSION
+    if not name or not version or "/" in version:
+        raise CommandError(f"--provider {text}: write {', '.join(row.name for row in BUILT_IN)} or NAME/VERSION")
+    return name, version
+
+
+def chosen_provider(given: Provider | None, read: Read) -> tuple[Provider, list[str]]:
+    """Return the provider of the RecordSets, and what the summary must say about that choice."""
+    guess = CLOUDFLARE_PROVIDER if read.from_cloudflare else BUILT_IN[0].group
+    provider, notes = given or read.provider or (guess, VERSION), []
+    if given is None and read.provider is None:
+        notes.append(f"the provider {short(provider)} is a guess; if the Zone has another, give --provider")
+    if read.provider not in (None, provider):
+        notes.append(f"the file names the provider {short(read.provider or provider)}; --provider replaces it")
+    if provider[0] not in _BY_NAME:
+        notes.append(f"the rules of {provider[0]} are not built in, and were not checked; `kubectl dns plan` does that")
+    return provider, notes
+
+
+def short(provider: Provider) -> str:
+    """Return a provider as --provider takes it."""
+    row = _BY_NAME.get(provider[0])
+    return row.name if row and provider[1] == VERSION else "/".join(provider)

@@ -1,0 +1,79 @@
+"""Chooses one zone from a Terraform state, which can have the records of many."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from kubectl_dns.errors import CommandError
+from kubectl_dns.imports.found import ReadOptions, canonical
+from kubectl_dns.output import count
+from libdnsapi.dns.names import is_subdomain
+
+Resource = Mapping[str, Any]
+_ZONES = frozenset({"aws_route53_zone", "cloudflare_zone"})
+_SHOWN = 20
+
+
+@dataclass(slots=True)
+class StateZone:
+    """A zone that has records in a state. Its domain is "" if the state does not have the zone itself."""
+
+    id: str
+    domain: str = ""
+    private: bool = False
+    records: list[Resource] = field(default_factory=list)
+
+    def __str__(self) -> str:
+        """Return what tells it from the others."""
+        about = self.domain or f"with {_name(self.records[0])}"
+        return f"{self.id} ({about}{', private' if self.private else ''}, {count(len(self.records), 'resource')})"
+
+    def may_be(self, domain: str) -> bool:
+        """Return True unless the state shows that this is a zone of another domain."""
+        if self.domain:
+            return self.domain == domain
+        full = [_name(one) for one in self.records if one["values"].get("fqdn") or one["values"].get("hostname")]
+        dotted = full or [name for name in map(_name, self.records) if "." in name and "._" not in name]
+        return not dotted or any(is_subdomain(name, domain) for name in dotted)
+
+
+def zones_of(resources: Sequence[Resource], records: Sequence[Resource]) -> list[StateZone]:
+    """Return the zones of these records."""
+    known = {_id(one["values"], "id"): one["values"] for one in resources if one["type"] in _ZONES}
+    zones: dict[str, StateZone] = {}
+    for record in records:
+        id_ = _id(record["values"])
+        if id_ not in zones:
+            values = known.get(id_, {})
+            private = bool(values.get("vpc") or values.get("private_zone"))
+            zones[id_] = StateZone(id_, canonical(values.get("zone") or values.get("name") or ""), private)
+        zones[id_].records.append(record)
+    return list(zones.values())
+
+
+def chosen(zones: Sequence[StateZone], options: ReadOptions) -> StateZone:
+    """Return the zone that the options mean. Raises CommandError if that is not certain."""
+    if options.zone_id:
+        fitting = [zone for zone in zones if zone.id == options.zone_id]
+    else:
+        fitting = [zone for zone in zones if not options.domain or zone.may_be(options.domain)]
+    listed = [f"  {zone}" for zone in (fitting or zones)[:_SHOWN]]
+    if not fitting:
+        raise CommandError(f"the state has no records of {options.zone_id or options.domain}. It has:", *listed)
+    if len(fitting) > 1:
+        raise CommandError(f"the state has records of {len(fitting)} zones: choose one with --zone-id", *listed)
+    (zone,) = fitting
+    if zone.private and not options.zone_id:
+        raise CommandError(f"{zone} is a private zone. If you want to publish its records, give --zone-id {zone.id}")
+    if options.domain and zone.domain not in {"", options.domain}:
+        raise CommandError(f"{zone} is not a zone of {options.domain}", "Are --zone-id and --domain right?")
+    return zone
+
+
+def _id(values: Mapping[str, Any], other: str = "zone_id") -> str:
+    return str(values.get("zone_id") or values.get(other) or "").removeprefix("/hostedzone/")
+
+
+def _name(record: Resource) -> str:
+    values = record["values"]
+    return str(values.get("fqdn") or values.get("hostname") or values.get("name")).rstrip(".").lower()

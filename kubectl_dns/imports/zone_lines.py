@@ -1,0 +1,126 @@
+"""Splits a zone file into entries (RFC 1035, section 5.1).
+
+dnspython's reader drops comments, which hold Cloudflare's attributes, and gives up at the first unknown type.
+"""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+import dns.exception
+import dns.rdatatype
+import dns.ttl
+
+_TOKEN = re.compile(
+    r'(?P<word>(?:"(?:[^"\\\n]|\\.)*+"|[^ \t\n;()"\\]|\\.)++)|[ \t]+|;(?P<remark>[^\n]*)|(?P<sign>.)', re.DOTALL
+)
+_CLASS = re.compile(r"IN|CH|HS|ANY|NONE|CLASS\d+", re.IGNORECASE)
+_OWN_TYPE = re.compile(r"[A-Z][A-Z0-9_-]+")
+"""A type that some server or provider has made up. Other words are more likely a mistake."""
+_TAKE_A_TYPE = frozenset({"LUA", "AWS"})
+
+
+class LineError(Exception):
+    """A line of a zone file is wrong."""
+
+    def __init__(self, line: int, problem: str, *hints: str) -> None:
+        """Take the line's number, what is wrong with it, and lines that help."""
+        super().__init__(f"line {line}: {problem}")
+        self.hints = hints
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """A record or a directive. Its words are as written, with quotes and escapes."""
+
+    line: int
+    indented: bool
+    words: list[str]
+    remark: str
+
+
+@dataclass(frozen=True, slots=True)
+class RecordFields:
+    """What follows the name of a record."""
+
+    ttl: int | None
+    class_: str
+    type: str
+    values: list[str]
+
+
+def entries(text: str) -> Iterator[Entry]:
+    """Yield the entries that have words. Raises LineError."""
+    line = first = 1
+    start = depth = 0
+    words, remark = list[str](), ""
+    for token in _TOKEN.finditer(f"{text}\n"):
+        if token.lastgroup == "word":
+            words.append(token[0])
+            line += token[0].count("\n")
+        elif token.lastgroup == "remark":
+            remark = token["remark"]
+        elif token[0] == "\n":
+            line += 1
+            if not depth:
+                yield from [Entry(first, text[start] in " \t", words, remark)] if words else ()
+                first, start, words, remark = line, token.end(), [], ""
+        elif token.lastgroup == "sign":
+            depth = _depth(token[0], depth, line)
+    if depth or words:
+        raise LineError(first, "unbalanced parentheses" if depth else "the file ends with a backslash")
+
+
+def _depth(sign: str, depth: int, line: int) -> int:
+    """Return the number of open parentheses after a sign that is not part of a word."""
+    if sign == "(":
+        return depth + 1
+    if sign == ")" and depth:
+        return depth - 1
+    raise LineError(line, "unbalanced parentheses" if sign == ")" else "a quote is not closed")
+
+
+def bare(word: str) -> str:
+    """Return a word without the quotes around it."""
+    return word[1:-1] if len(word) > 1 and word[0] == word[-1] == '"' else word
+
+
+def ttl_of(word: str) -> int:
+    """Return the seconds of a TTL such as 300 or 1h. Raises ValueError."""
+    try:
+        return dns.ttl.from_text(word)
+    except (dns.exception.DNSException, ValueError) as error:
+        raise ValueError(f"{word} is not a TTL: write seconds, or a time such as 1h") from error
+
+
+def record_fields(words: list[str]) -> RecordFields:
+    """Read TTL and class in any order, then the type. Raises ValueError."""
+    ttl, class_ = None, ""
+    for place, word in enumerate(words[:3]):
+        if ttl is None and word[0].isdigit():
+            ttl = ttl_of(word)
+        elif not class_ and _CLASS.fullmatch(word):
+            class_ = word.upper()
+        else:
+            values = words[place + 1 :]
+            return RecordFields(ttl, "IN" if class_ in {"", "CLASS1"} else class_, _type(word, values), values)
+    message = "this is not a record: it has no type"
+    raise ValueError(message)
+
+
+def _type(word: str, values: list[str]) -> str:
+    if known := _known_type(word):
+        return known
+    if word.upper() in {"ALIAS", "ANAME"}:
+        return "ALIAS"
+    misplaced = values and (_CLASS.fullmatch(values[0]) or (_known_type(values[0]) and word not in _TAKE_A_TYPE))
+    if not _OWN_TYPE.fullmatch(word) or not values or misplaced:
+        raise ValueError(f"{word} is not a record type; a name must be at the start of its line")
+    return word
+
+
+def _known_type(word: str) -> str:
+    try:
+        return dns.rdatatype.to_text(dns.rdatatype.from_text(word))
+    except (dns.exception.DNSException, ValueError):
+        return ""

@@ -1,0 +1,115 @@
+"""Follows the directives of a zone file as BIND does, and collects its records."""
+
+from dataclasses import dataclass, field, replace
+
+import dns.name
+
+from kubectl_dns.imports import cloudflare, generated
+from kubectl_dns.imports.found import Found
+from kubectl_dns.imports.includes import IncludeError, Includes
+from kubectl_dns.imports.zone_lines import Entry, LineError, RecordFields, bare, entries, record_fields, ttl_of
+from kubectl_dns.imports.zone_records import name_of, record
+
+_SOA_FIELDS = 7
+
+
+@dataclass(slots=True)
+class ZoneReader:
+    """The state between the lines of a zone file."""
+
+    domain: dns.name.Name
+    includes: Includes
+    default_ttl: int | None = None
+    """For records whose TTL the file does not say."""
+    with_remarks: bool = False
+    """True if the comments of records are Cloudflare's attributes."""
+    records: list[Found] = field(default_factory=list)
+    defaulted: int = 0
+    """The number of records that got `default_ttl`."""
+    _origin: dns.name.Name = dns.name.root
+    _owner: dns.name.Name = dns.name.root
+    _ttl: int | None = None
+    _last_ttl: int | None = None
+    _generated: generated.Generated = field(default_factory=generated.Generated)
+
+    def __post_init__(self) -> None:
+        """Start at the domain."""
+        self._origin = self._owner = self.domain
+
+    def read(self, text: str) -> None:
+        """Add the records of a file. Raises LineError."""
+        if generated.DIRECTIVE in text.upper():
+            for entry in entries(text):
+                if entry.words[0].upper() == generated.DIRECTIVE:
+                    self._generated.add(entry)
+        for entry in entries(text):
+            try:
+                (self._directive if entry.words[0].startswith("$") else self._record)(entry)
+            except (IncludeError, ValueError) as error:
+                raise LineError(entry.line, str(error)) from error
+
+    def _directive(self, entry: Entry) -> None:
+        match entry.words[0].upper(), entry.words[1:]:
+            case "$TTL", [ttl]:
+                self._ttl = ttl_of(ttl)
+            case "$ORIGIN", [name]:
+                self._origin = name_of(name, self._origin)
+            case "$INCLUDE", [file, *origin] if len(origin) <= 1:
+                self._include(bare(file), name_of(origin[0], self._origin) if origin else self._origin)
+            case generated.DIRECTIVE, _:
+                self._generate(entry)
+            case "$DATE" | "$UNICODE", _:
+                pass
+            case directive, _:
+                known = "$TTL 1h, $ORIGIN example.com., $INCLUDE FILE or $GENERATE"
+                raise ValueError(f"this {directive[:40]} is not a directive such as {known}")
+
+    def _include(self, file: str, origin: dns.name.Name) -> None:
+        before = self._origin, self._owner
+        self._origin = origin
+        with self.includes.text(file, from_top=True) as text:
+            try:
+                self.read(text)
+            except LineError as error:
+                raise ValueError(f"in {file}, {error}") from error
+        self._origin, self._owner = before
+
+    def _generate(self, entry: Entry) -> None:
+        owner = self._owner
+        for line in generated.lines(entry):
+            try:
+                made = list(entries(line))
+            except LineError as error:
+                message = "$GENERATE makes a record with unbalanced quotes or parentheses"
+                raise ValueError(message) from error
+            for one in made:
+                self._record(replace(one, remark=entry.remark))
+        self._owner = owner
+
+    def _record(self, entry: Entry) -> None:
+        fields = record_fields(entry.words if entry.indented else entry.words[1:])
+        if fields.type == "TSIG":  # the signature of a transfer, which dig prints
+            return
+        if not entry.indented:
+            name = entry.words[0]
+            # Cloudflare's export has the domain without its final dot here.
+            is_apex = fields.type == "SOA" and name_of(name, dns.name.root) == self.domain
+            self._owner = self.domain if is_apex else name_of(name, self._origin)
+        found = record(self._owner, fields, self._ttl_of(fields), self._origin)
+        self.records.append(cloudflare.with_remark(found, entry.remark) if self.with_remarks else found)
+
+    def _ttl_of(self, fields: RecordFields) -> int:
+        """Return the record's own TTL, else that of $TTL, else the last one. A SOA without any sets its minimum."""
+        if fields.ttl is not None:
+            self._last_ttl = fields.ttl
+            return fields.ttl
+        if self._ttl is None and self._last_ttl is None and fields.type == "SOA" and len(fields.values) == _SOA_FIELDS:
+            self._ttl = ttl_of(fields.values[-1])
+        known = self._last_ttl if self._ttl is None else self._ttl
+        if known is not None:
+            return known
+        if self.default_ttl is None:
+            message = "this record has no TTL: add $TTL to the file, or give --default-ttl"
+            raise ValueError(message)
+        self.defaulted += 1
+        return self.default_ttl
