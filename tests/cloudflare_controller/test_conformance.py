@@ -2,6 +2,7 @@
 
 from collections.abc import AsyncIterator
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
@@ -9,12 +10,13 @@ from e2e.emulators.cloudflare.world import PLANS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.testing.conformance import *  # noqa: F403
-from libdnsapi.testing.conformance import ProviderSetup, TestAdoption, TestedZone
+from libdnsapi.testing.conformance import ProviderSetup, TestAdoption, TestedZone, declared_types
 from libdnsapi.testing.items import a, cname
 from tests.cloudflare_controller.builders import DIALECT, Cloudflare, cloudflare
 
 NOT_THERE = "0" * 32
 PLENTY = 10**9
+TYPES = declared_types(Path(__file__).parents[2] / "providers/cloudflare_controller/provider.yaml")
 
 
 @pytest.fixture
@@ -22,12 +24,13 @@ async def emulated() -> AsyncIterator[Cloudflare]:
     async with cloudflare() as found:
         found.world.zones.clear()
         found.world.requests = PLENTY
+        found.world.respells = True
         yield found
 
 
 @pytest.fixture
 def provider(emulated: Cloudflare) -> ProviderSetup:
-    return ProviderSetup(DIALECT, emulated.service, deleting={"zoneDeletionPolicy": "Delete"})
+    return ProviderSetup(DIALECT, emulated.service, deleting={"zoneDeletionPolicy": "Delete"}, types=TYPES)
 
 
 def adoption_of(found: RecordSet | None) -> JsonObject:

@@ -155,6 +155,19 @@ async def test_adoption_another_spelling_and_a_restart_write_nothing(example: Ex
     assert example.stored(here) == []
 
 
+async def test_a_ds_record_waits_for_its_delegation() -> None:
+    here = await adopted()
+    await here.publish(DS.item())
+    assert (here.world.programmed("it"), writes(here)) == ("False ProviderChangeDeferred", 0)
+    ns = delegation("child", "ns1.example.net")
+    await here.publish(DS.item(), ns)
+    here.world.check_programmed(DS.item(), ns)
+    assert [here.world.item_status(claim).warnings for claim in ("it", "child")] == [None, None]
+    assert [event.reason for event in here.world.events if event.type == "Warning"] == []
+    await here.publish(leaving(ns), leaving(DS.item()))
+    assert here.contents() == []
+
+
 async def test_a_ds_record_can_be_edited_while_its_delegation_is_restored() -> None:
     here = await adopted()
     ns, edited = delegation("child", "ns1.example.net"), DS.item(DS.other, generation=2)
