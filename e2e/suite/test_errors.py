@@ -27,12 +27,12 @@ def _a(**spec: object) -> Document:
     [
         (_a(a={"addresses": ["192.0.2.256"]}), "spec.a.addresses"),
         (_a(name="-www"), "spec.name"),
-        (_a(name="_dmarc"), "spec.name"),
+        (_a(name="dmarc-"), "spec.name"),
         ({"name": "www", "type": "A", "ttl": 300}, "spec.a"),
         ({"name": "www", "type": "A", "a": {"addresses": ["192.0.2.1"]}}, "spec.ttl"),
         ({"name": "@", "type": "CNAME", "ttl": 300, "cname": {"target": "example.net"}}, "spec.name"),
         (_a(options={"unknown": True}), "spec.options"),
-        (_a(type="SRV"), "spec.type"),
+        (_a(type="SPF"), "spec.type"),
     ],
 )
 def test_a_bad_manifest_is_refused_at_admission_with_the_path_of_the_field(

@@ -181,7 +181,17 @@ REFUSED: dict[str, tuple[Document, str, str]] = {
         "spec.cname",
         "cname is required when type is CNAME",
     ),
-    "an unknown type": (changed(RECORD_SET, spec__type="SRV", spec__a=ABSENT), "spec.type", "Unsupported value"),
+    "an unknown type": (changed(RECORD_SET, spec__type="SPF", spec__a=ABSENT), "spec.type", "Unsupported value"),
+    "SRV without rdata": (changed(RECORD_SET, spec__type="SRV", spec__a=ABSENT), "spec.rdata", "rdata is required"),
+    "A with rdata": (changed(RECORD_SET, spec__rdata={"values": ["192.0.2.1"]}), "spec.rdata", "bodies of their own"),
+    **{
+        f"DS at {name}": (
+            changed(RECORD_SET, spec__type="DS", spec__name=name, spec__a=ABSENT, spec__rdata={"values": ["x"]}),
+            "spec.name",
+            "belongs in the parent zone",
+        )
+        for name in ("@", "*.a")
+    },
     "a ttl of zero": (changed(RECORD_SET, spec__ttl=0), "spec.ttl", "greater than or equal to 1"),
     "no address": (changed(RECORD_SET, spec__a={"addresses": []}), "spec.a.addresses", "at least 1 items"),
     "an IPv6 address in an A record set": (

@@ -89,7 +89,7 @@ ROWS: list[Row] = [
     ),
     ("a name in upper case", [*ALL, renamed(record_set("WWW"), "www")], ("False", "DeniedByPolicy")),
     ("a name with a final dot", [*ALL, renamed(record_set("www."), "www")], ("False", "DeniedByPolicy")),
-    ("an underscore in an A name", [*ALL, renamed(record_set("_www"), "www")], ("False", "DeniedByPolicy")),
+    ("a slash in an A name", [*ALL, renamed(record_set("0/26"), "www")], ("False", "DeniedByPolicy")),
     ("an escaped wildcard", [*ALL, renamed(record_set("\\052.www"), "www")], ("False", "DeniedByPolicy")),
     (
         "a rule of the Provider",

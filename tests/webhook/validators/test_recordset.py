@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 from pydantic import JsonValue
 
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject
@@ -63,10 +64,8 @@ def test_a_valid_record_set_is_allowed(document: JsonObject, snapshot: Snapshot)
         (record_set(spec__name="WWW"), "spec.name: must be lower case: write www"),
         (record_set(spec__name="www."), "spec.name: must not end with a dot"),
         (record_set(spec__name="a.*.b"), "spec.name: "),
-        (record_set(spec__name="_a"), "spec.name: "),
-        (of_type("TXT", {"values": ["x"]}, "_"), "spec.name: "),
-        (of_type("TXT", {"values": ["x"]}, "a_b"), "spec.name: "),
-        (of_type("TXT", {"values": ["x"]}, "foo_"), "spec.name: "),
+        (of_type("TXT", {"values": ["x"]}, "foo-"), "spec.name: "),
+        (record_set(spec__name="0/26"), "spec.name: "),
         (record_set(spec__ttl=None), "spec.ttl: is required"),
         (record_set(spec__ttl=0), "spec.ttl: must be at least 1"),
         (record_set(spec__ttl=59), "ttl is below 60"),
@@ -94,7 +93,7 @@ def test_a_valid_record_set_is_allowed(document: JsonObject, snapshot: Snapshot)
             of_type("CAA", {"records": [{"flags": 0, "tag": "issue", "value": "ca"}]}),
             "spec.type: CAA is not supported by",
         ),
-        (of_type("SRV", {}), "spec.type: must be one of A, AAAA, TXT, CNAME, MX, CAA, NS"),
+        (of_type("SPF", {}), "spec.type: must be one of " + ", ".join(RecordType)),
         (record_set(spec__options={"flat": 1}), "spec.options.flat: "),
         (record_set(spec__options={"curved": True}), "spec.options"),
         (record_set(spec__adoption={"enabled": "yes"}), "spec.adoption.enabled: "),

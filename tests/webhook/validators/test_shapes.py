@@ -3,6 +3,7 @@
 import pytest
 from pydantic import JsonValue
 
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import JsonObject, KubernetesObject
@@ -42,7 +43,7 @@ from webhook.validators.selectors import selector_problems
         (RecordSet, record_set(spec__a={"addresses": []}), "spec.a.addresses: must not be empty"),
         (RecordSet, record_set(spec__ttl=0), "spec.ttl: must be at least 1"),
         (RecordSet, record_set(spec__ttl=2**31), "spec.ttl: must be at most 2147483647"),
-        (RecordSet, record_set(spec__type="SRV"), "spec.type: must be one of A, AAAA, TXT, CNAME, MX, CAA, NS"),
+        (RecordSet, record_set(spec__type="SPF"), "spec.type: must be one of " + ", ".join(RecordType)),
     ],
 )
 def test_a_wrong_shape_is_told_in_words_for_people(

@@ -58,8 +58,8 @@ def test_a_canonical_domain_is_allowed(domain: str, snapshot: Snapshot) -> None:
             "spec.allowedRecordSets[0].records[0].name.pattern: is not a valid RE2 expression",
         ),
         (
-            {"spec__allowedRecordSets": [allowed_rule("a", "A", "SRV")]},
-            'spec.allowedRecordSets[0].records[0].types[1]: "SRV" is no record type; write one of A, AAAA',
+            {"spec__allowedRecordSets": [allowed_rule("a", "A", "SPF")]},
+            'spec.allowedRecordSets[0].records[0].types[1]: "SPF" is no record type; write one of A, AAAA',
         ),
         ({"spec__allowedRecordSets": [allowed_rule("a")]}, "records[0].types: must not be empty"),
         (
@@ -94,7 +94,7 @@ def test_all_findings_come_in_one_answer(snapshot: Snapshot) -> None:
     new = zone(
         spec__provider__version="v9",
         spec__zoneClassRef__name="A",
-        spec__allowedRecordSets=[allowed_rule("(", "SRV")],
+        spec__allowedRecordSets=[allowed_rule("(", "SPF")],
     )
     paths = [problem.path for problem in rules.validate_spec(creation(new), snapshot).problems]
     assert paths == [
