@@ -77,13 +77,11 @@ binaries: $(VENV) ## find or get the control plane programs, helm, promtool and 
 # ---- checks ---------------------------------------------------------------------------------------------------------
 
 .PHONY: test check lint types contracts drift unit unit-route53 unit-others long served apiserver dns-servers charts e2e faults soak
-.PHONY: kubernetes-versions upgrade simulation simulate mutations upgrade-first upgrade-later
+.PHONY: kubernetes-versions upgrade simulation simulate mutations upgrade-first upgrade-later faults-and-upgrade
 test: check ## everything: check, long tests, the simulation, API server tests, chart tests, the end-to-end suite, a short bad day, an upgrade
 	@$(MAKE) --no-print-directory binaries
 	@$(MAKE) --no-print-directory -j2 --output-sync=target served long simulation kubernetes-versions
-	@$(MAKE) --no-print-directory e2e
-	@$(MAKE) --no-print-directory faults
-	@$(MAKE) --no-print-directory upgrade
+	@$(MAKE) --no-print-directory -j2 --output-sync=target e2e faults-and-upgrade
 	$(call say,everything passed)
 
 check: $(VENV) ## the fast half: lint, types, import contracts, generated files, unit tests
@@ -169,6 +167,11 @@ kubernetes-versions: $(VENV) ## the quickstart on each promised Kubernetes that 
 faults: $(VENV) ## services, API server, etcd and AWS misbehave for a minute; then all must be as desired
 	$(call say,a short bad day)
 	@$(BIN)/pytest -q tests/faults
+
+# Beside the end-to-end suite, which waits most of the time.
+faults-and-upgrade: $(VENV)
+	@$(MAKE) --no-print-directory faults
+	@$(MAKE) --no-print-directory upgrade
 
 upgrade: $(VENV) ## each release settles zones, today's services take over; needs the history of the checkout
 	@$(MAKE) --no-print-directory binaries
