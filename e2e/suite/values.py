@@ -30,8 +30,8 @@ def asked(spec: Document) -> frozenset[str]:
             texts = [f'{one["flags"]} {one["tag"]} "{one["value"]}"' for one in spec["caa"]["records"]]
         case "TXT":
             return frozenset(spec["txt"]["values"])
-        case unknown:
-            raise AssertionError(f"unknown type {unknown}")
+        case _:
+            texts = spec["rdata"]["values"]
     return _canonical(spec["type"], texts)
 
 

@@ -155,6 +155,16 @@ async def test_the_chain_of_record_set_acceptance(what: str, bodies: list[Body],
         assert world.record_set(WWW).metadata.finalizers == ()
 
 
+async def test_a_malformed_value_that_no_webhook_saw_is_refused_and_stops_no_neighbour() -> None:
+    world = World()
+    values = {"good": "1 2 3 a.example.", "bad": "1 2 3 a.example. ; 4 5 6 b.example."}
+    world.put(*platform_with(contract(rdataTypes=["SRV"])), record_set("www"))
+    world.put(*(record_set(name, type="SRV", a=None, rdata={"values": [value]}) for name, value in values.items()))
+    await world.settle()
+    assert items(world) == {"good": "live", "www": "live"}
+    assert "spec.rdata.values[0]: must not have a comment" in message(world, ObjectKey("platform", "bad"))
+
+
 async def test_two_spellings_of_one_name_never_have_two_owners(served: World) -> None:
     served.put(record_set("www"), renamed(record_set("WWW"), "loud"), renamed(record_set("www."), "dotted"))
     await served.settle()
