@@ -13,12 +13,17 @@ from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import SERVER_FAULT, RequestError
 from libdnsapi.api.admission_warnings import refusal
 from libdnsapi.api.names import API_VERSION
+from libdnsapi.dns import _rdata
 
 SAMPLES: Mapping[str, Mapping[str, Any]] = {
     "A": {"a": {"addresses": ["192.0.2.1"]}},
     "AAAA": {"aaaa": {"addresses": ["2001:db8::1"]}},
     "CNAME": {"cname": {"target": "example.com"}},
     "TXT": {"txt": {"values": ["example"]}},
+    "MX": {"mx": {"records": [{"preference": 10, "exchange": "mail.example.com"}]}},
+    "CAA": {"caa": {"records": [{"flags": 0, "tag": "issue", "value": "ca.example.net"}]}},
+    "NS": {"ns": {"nameServers": ["ns.example.net"]}},
+    **{type_: {"rdata": row.body([row.example])} for type_, row in _rdata.TYPES.items() if row.example},
 }
 """A content of each type that the server would take."""
 

@@ -53,7 +53,7 @@ class TargetZone:
 
     @property
     def adopts_by_name(self) -> bool:
-        """Whether name and type are enough to take over a record set; other providers ask for ids of records."""
+        """Whether `adoption: Matching` works at the Zone's provider."""
         return any(row.adopts_by_name and row.group == self.provider.name for row in BUILT_IN)
 
 

@@ -8,11 +8,13 @@ from kubectl_dns.claims import Document
 from kubectl_dns.commands import reconcile
 from kubectl_dns.commands.wait import verdict
 from kubectl_dns.errors import CommandError, ExitCode
-from kubectl_dns.explain.availability import nobody, nowhere, place_of, places
+from kubectl_dns.explain.availability import SAMPLES, nobody, nowhere, place_of, places
 from kubectl_dns.explain.explanation import Explanation, steps
 from kubectl_dns.explain.explanation import ExplanationResult as Result
 from kubectl_dns.options import seconds
+from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.states import State
+from libdnsapi.dns.records import content_problems
 from tests.apiserver.program import condition
 from tests.kubectl_dns.name_server import serving
 from tests.kubectl_dns.test_claims import record_set
@@ -286,3 +288,8 @@ def test_durations_are_written_as_for_kubectl(text: str, number: int) -> None:
 def test_a_duration_without_a_unit_that_is_known_is_refused() -> None:
     with pytest.raises(CommandError, match="--timeout 3 days"):
         seconds("--timeout", "3 days")
+
+
+@pytest.mark.parametrize("type_", RecordType)
+def test_a_free_name_can_be_tried_with_every_type(type_: RecordType) -> None:
+    assert content_problems("www", type_, RecordContent.model_validate({"ttl": 300, **SAMPLES[type_]})) == ()
