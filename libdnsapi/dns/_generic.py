@@ -113,7 +113,10 @@ def _value_problem(type_: str, text: str) -> str | None:
         written = text_of(rdata)
         # A parameter of SVCB can be unescaped twice, and can so have octets that providers spell in different ways.
         faithful = _syntax_problem(written) is None and parse(type_, written) == _lowered(rdata)
-    except ValueError as error:
+        # A value that cannot be read from the wire, such as a LOC beyond the pole, would stop every zone transfer.
+        wire = cast("bytes", rdata.to_wire())
+        dns.rdata.from_wire(IN, rdata.rdtype, wire, 0, len(wire))
+    except (ValueError, dns.exception.DNSException) as error:
         return f"cannot be read: {str(error).rstrip('.')}"
     name = target(rdata)
     # Real zones have PTR records to names that look like addresses. Nothing connects to the target of a PTR.

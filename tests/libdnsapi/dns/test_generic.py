@@ -90,6 +90,8 @@ def test_case_counts_outside_names() -> None:
         ("NAPTR", r'1 2 "u" "s" "\065" .', "may have only the escapes"),
         ("NAPTR", '1 2 "u" "s" "open .', "has a quote that is not closed"),
         ("DS", "1 13 2 abcd", "cannot be read"),
+        ("LOC", "90 1 N 1 E 0m", "cannot be read: bad latitude"),
+        ("LOC", "1 N 180 0 1 E 0m", "cannot be read: bad longitude"),
         ("SSHFP", "4 2 abcd", "fingerprint length inconsistent"),
         ("HTTPS", "0 . alpn=h2", "cannot be read"),
         ("HTTPS", "1 . port=1 port=2", "cannot be read"),
