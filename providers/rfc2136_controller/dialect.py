@@ -16,6 +16,7 @@ from libdnsapi.engine.adapter import (
 )
 from libdnsapi.engine.dialect import ZoneFileDialect, compact_digest, parsed
 from rfc2136_controller.computed import competes
+from rfc2136_controller.limits import value_problem
 from rfc2136_controller.sizes import MAX_MESSAGE, MAX_OWN, guarded_octets, octets
 
 
@@ -30,6 +31,8 @@ class Rfc2136Dialect(ZoneFileDialect):
     def desired(self, item: RecordSetItem, domain: str) -> RecordSet:
         """Return the record set that an item asks for; raises UnwritableError, in words for its owner."""
         record_set = super().desired(item, domain)
+        if problem := value_problem(record_set):
+            raise UnwritableError(problem)
         size = octets(record_set)
         if size > MAX_OWN:
             raise UnwritableError(

@@ -17,6 +17,13 @@ NOT_AS_TRANSFERRED = (
     "stores the record in another spelling: then delete and add it with nsupdate"
 )
 _FORBIDDEN = frozenset({Rcode.REFUSED, Rcode.NOTAUTH, Rcode.NOTIMP})
+_DOH_PATH = "BIND demands that dohpath is a URI template such as /dns-query{?dns}"
+_MALFORMED = {
+    "NAPTR": "BIND demands that the expression of a NAPTR is valid and has the form !pattern!replacement!",
+    "HTTPS": _DOH_PATH,
+    "SVCB": _DOH_PATH,
+}
+"""What BIND checks in a value, and dnspython does not."""
 _HOST_OWNERS = frozenset({"A", "AAAA", "MX"})
 _HOST_FIELDS = {"NS": 0, "PTR": 0, "MX": 1, "HTTPS": 1, "SVCB": 1, "SRV": 3}
 """Where BIND's check-names demands a host name: as the owner, and in this field of a value."""
@@ -46,6 +53,9 @@ def refused(code: Rcode, batch: Sequence[NameChange]) -> ServiceError:
             "journal, or the record has more values than BIND's max-records-per-type (default: 100)",
         )
     message = f"the DNS server refuses this update ({code.name})"
+    if code == Rcode.FORMERR:
+        causes = (_MALFORMED[new.key.type] for change in batch for new in change.after if new.key.type in _MALFORMED)
+        message = "; ".join((message, *dict.fromkeys(causes)))
     if code not in _FORBIDDEN:
         return ServiceError(Failure.BATCH_REFUSED, message, code.name)
     advice = f"the server's log says why. Likely causes: {', '.join(_causes(batch))}"

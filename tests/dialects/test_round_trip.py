@@ -135,6 +135,10 @@ def test_rdata_that_admission_takes_is_read_back_with_its_meaning(
     spec = data.draw(rdata_values.RDATA_SPECS[type_])
     assume(is_admitted(spec, provider))
     (dialect, through), item = PROVIDERS[provider], as_item(spec)
+    if provider == "rfc2136" and any(breaks_powerdns(parsed(type_, each)) for each in item.rdata.values):
+        with pytest.raises(UnwritableError, match="PowerDNS"):
+            dialect.desired(item, DOMAIN)
+        return
     desired = dialect.desired(item, DOMAIN)
     if provider == "route53" and any(
         map(passes_a_limit_of_route53, (parsed(type_, each) for each in item.rdata.values))
@@ -148,6 +152,11 @@ def test_rdata_that_admission_takes_is_read_back_with_its_meaning(
     for found in (listed, replace(listed, values=tuple(other))):
         assert dialect.matches(desired, found)
         assert dialect.digest(desired) == dialect.digest(found)
+
+
+def breaks_powerdns(rdata: dns.rdata.Rdata) -> bool:
+    private = getattr(rdata, "params", {}).get(65280)
+    return private is not None and not set(private.value).isdisjoint(b'";()')
 
 
 def passes_a_limit_of_route53(rdata: dns.rdata.Rdata) -> bool:

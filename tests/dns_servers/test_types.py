@@ -63,6 +63,32 @@ async def test_a_pointer_in_a_classless_zone_resolves_through_its_parent(server:
     assert [each.to_text() for each in answers(server, alias, "PTR")] == ["host.example.com."]
 
 
+async def test_values_that_a_server_would_mishandle_are_refused_and_the_zone_stays_readable(server: NameServer) -> None:
+    refused = [
+        ("semicolon", rdata("alpn", "HTTPS", '1 . alpn="a;b"')),
+        ("parenthesis", rdata("key", "SVCB", '1 . key65280="a(b"')),
+        ("parenthesis", rdata("length", "SVCB", f"1 . docpath={'x' * ord('(')}")),
+        ("40000000m", rdata("large", "LOC", "1 N 1 E 0m 50000000m")),
+        ("reserved", rdata("zero", "CERT", "0 1 1 AA==")),
+    ]
+    taken = rdata("_dns", "SVCB", '1 example.net alpn=h2 dohpath="/q{?dns}" ipv4hint=34.40.41.59 port=59', claim="doh")
+    world = await published(server, *(item for _, item in refused), taken)
+    assert (world.programmed("doh"), await world.has(taken)) == ("True Programmed", True)
+    for cause, item in refused:
+        assert world.programmed(item["recordSetName"]) == "False ProviderInvalidRequest"
+        assert cause in world.message(item["recordSetName"])
+
+
+async def test_a_value_that_bind_calls_malformed_names_the_cause(tmp_path: Path) -> None:
+    with running(Bind(tmp_path)) as server:
+        naptr, svcb = rdata("a", "NAPTR", '1 1 "u" "" "!(a!b!" .'), rdata("b", "SVCB", "1 . dohpath=x")
+        world = await published(server, naptr, svcb, a("www"))
+        await world.check(a("www"))
+    assert world.programmed("a-naptr") == world.programmed("b-svcb") == "False ProviderInvalidRequest"
+    assert "!pattern!replacement!" in world.message("a-naptr")
+    assert "URI template" in world.message("b-svcb")
+
+
 async def test_the_status_of_a_ds_follows_when_bind_removes_it_with_its_ns(tmp_path: Path) -> None:
     delegation, signer = ns("sub"), rdata("sub", "DS", DS)
     with running(Bind(tmp_path)) as server:
