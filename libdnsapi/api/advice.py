@@ -147,7 +147,8 @@ ADVICE: dict[Reason, Advice] = {
         "Wait. Route 53 usually needs less than a minute. If the message says paused, remove the annotation.",
     ),
     _R.PROVIDER_CHANGE_DEFERRED: Advice(
-        "The change waits: for its turn, for a confirmation of many deletions, for a successor, or in a paused Zone.",
+        "The change waits: for its turn, for a confirmation of many deletions, for a successor, or in a paused Zone. "
+        "A DS waits for the NS record set of its name.",
         "Wait, or do what this message or the Zone's says.",
     ),
     _R.PROVIDER_IDENTITY_NOT_READY: Advice(
