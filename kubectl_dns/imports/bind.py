@@ -34,7 +34,7 @@ def read(text: str, options: ReadOptions, includes: Includes) -> Read:
         reader.read(text)
     except LineError as error:
         raise CommandError(str(error), *error.hints) from error
-    domain, notes = reader.domain.to_text(omit_final_dot=True).lower(), list(_notes(text, reader))
+    domain, notes = reader.domain.to_text(omit_final_dot=True).lower(), list(_notes(text, reader, is_export=is_export))
     ttls = _ttls(reader.records)
     found = list(merged(reader.records, lambda one, _: ttls[one.name, one.type]))
     return Read("BIND", found, domain, notes=notes, from_cloudflare=is_export)
@@ -78,7 +78,9 @@ def _is_soa(words: list[str]) -> bool:
     return "SOA" in map(str.upper, words[:3])
 
 
-def _notes(text: str, reader: ZoneReader) -> Iterator[str]:
+def _notes(text: str, reader: ZoneReader, *, is_export: bool) -> Iterator[str]:
+    if not is_export and (comments := sum("comment" in (one.options or {}) for one in reader.records)):
+        yield f"{count(comments, 'comment')} after records will be comments at Cloudflare"
     if reader.defaulted:
         yield f"{count(reader.defaulted, 'record')} without a TTL got {reader.default_ttl} from --default-ttl"
     if aliases := len(_COMMENTED_ALIAS.findall(text)):

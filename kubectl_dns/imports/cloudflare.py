@@ -18,9 +18,7 @@ OPTIONS = frozenset({"ttl", "proxied", "comment", "tags"})
 FLATTENED = "Cloudflare's flattening of this CNAME is dropped; resolvers will see its target"
 _TAGS = "cf_tags="
 _TAG = re.compile(r'([^:,]+)(?::("(?:[^"\\]|\\.)*+"|[^,]*))?')
-_EXPORT = re.compile(
-    r"cf_tags=|CF_PROXY_ON|^;; Domain: .*\n;; Exported: |\sSOA\s+\S+\.ns\.cloudflare\.com", re.MULTILINE
-)
+_EXPORT = re.compile(r"cf_tags=|CF_PROXY_ON|^;; Domain: |\sSOA\s+\S+\.ns\.cloudflare\.com", re.MULTILINE)
 
 
 def is_export(text: str) -> bool:

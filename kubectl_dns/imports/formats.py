@@ -113,4 +113,10 @@ def _recognised(documents: Documents, name: str) -> str:
         raise CommandError(f"{name} is octoDNS's configuration: import the file of a zone, such as example.com.yaml")
     if all(isinstance(value, dict | list | None) for value in document.values()) and "apiVersion" not in document:
         return "octodns"
-    raise CommandError(f"{name} has no records in a known format", f"Known are: {', '.join(FORMATS)} (--format).")
+    raise CommandError(f"{name} has no records in a known format", _known(document))
+
+
+def _known(document: Mapping[str, Any]) -> str:
+    if "kind" in document:
+        return f"Its kind is {str(document['kind'])[:80]}; import reads the kinds RecordSet and DNSEndpoint."
+    return f"Known are: {', '.join(FORMATS)} (--format)."

@@ -13,6 +13,7 @@ from kubectl_dns.imports.rules import ImportRules, Spec
 from kubectl_dns.imports.target import ImportTarget
 from kubectl_dns.output import count
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.dns._rdata import TYPES, body_field
 from libdnsapi.dns.names import APEX, is_subdomain
@@ -84,9 +85,13 @@ def _admitted(one: Found, target: ImportTarget, rules: ImportRules) -> tuple[Fou
     if one.type == "TXT" and OWNERSHIP in str(one.body):
         message = "it is an ownership record of ExternalDNS"
         raise ValueError(message)
-    wanted = _own_metadata(one).get("namespace") or target.namespace_of(target.relative(one.name))
+    own = _own_metadata(one)
+    for name in ("namespace", "name"):
+        if name in own and not (isinstance(own[name], str) and is_object_name(own[name])):
+            raise ValueError(f"metadata.{name}: must be a text of lower-case letters, digits, dots and hyphens")
+    wanted = own.get("namespace") or target.namespace_of(target.relative(one.name))
     if wanted != target.zone[0] and _is_reserved(one, target):
-        if "namespace" in _own_metadata(one):
+        if "namespace" in own:
             raise ValueError(_RESERVED)
         one = one.changed(f"it goes to the namespace {target.zone[0]}: {_RESERVED}")
     return one, rules.admit(_spec(one, target))

@@ -39,6 +39,8 @@ def read(documents: Sequence[Document], options: ReadOptions) -> Read:
     else:
         made = dnsendpoint.read(documents, replace(options, domain=domain))
     provider = next(filter(None, map(provider_of, [zone, *(one["spec"] for one in taken)])), None)
+    if strays := sum(provider_of(one["spec"]) not in (None, provider) for one in taken):
+        made = replace(made, notes=[*made.notes, f"{count(strays, 'RecordSet')} named another provider than the rest"])
     return replace(made, provider=provider, zone_id=str((zone.get("adoption") or {}).get("hostedZoneId", "")))
 
 

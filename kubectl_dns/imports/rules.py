@@ -49,6 +49,8 @@ class ImportRules:
     def _problem(self, content: RecordSetSpec, written: Spec) -> str:
         contract = self._providers.contract(content.provider.name)
         version = contract.version(content.provider.version) if contract else None
+        if contract and version is None:
+            return f"spec.provider.version: write {' or '.join(contract.versions)}"
         if version is None:
             checked(written)
             return ""

@@ -1,6 +1,5 @@
 """Writes manifests for a file to standard output, and a summary to standard error."""
 
-import re
 import sys
 from pathlib import Path
 
@@ -10,9 +9,8 @@ from kubectl_dns.imports import files, formats, summary, terraform
 from kubectl_dns.imports.found import Read, ReadOptions
 from kubectl_dns.imports.manifests import MANAGED, ImportResult, make
 from kubectl_dns.imports.target import ImportOwner, ImportTarget, chosen_provider, given_provider
+from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.dns.names import domain_name_problem
-
-_OBJECT_NAME = re.compile(r"[a-z0-9](?:[-.a-z0-9]*[a-z0-9])?")
 
 
 def run(  # noqa: PLR0913 — one argument an option
@@ -92,7 +90,7 @@ def _zone(text: str) -> tuple[str, str]:
 
 
 def _object_name(text: str, option: str) -> str:
-    if not _OBJECT_NAME.fullmatch(text):
+    if not is_object_name(text):
         raise CommandError(
             f"{option}: {text} is not a name in Kubernetes; write lower-case letters, digits and hyphens"
         )

@@ -41,7 +41,7 @@ def read(document: Mapping[str, Any], options: ReadOptions) -> Read:
         list(merged(found) if from_cloudflare else found),
         domain,
         zone_id=zone.id,
-        notes=list(_notes(zone, others, managed)),
+        notes=list(_notes(zone, domain, others, managed)),
         other_addresses=[str(record.get("address")) for one in others for record in one.records],
         from_cloudflare=from_cloudflare,
     )
@@ -53,9 +53,11 @@ def _resources(module: Mapping[str, Any]) -> Iterator[Resource]:
         yield from _resources(child)
 
 
-def _notes(zone: StateZone, others: Sequence[StateZone], managed: Sequence[Resource]) -> Iterator[str]:
+def _notes(zone: StateZone, domain: str, others: Sequence[StateZone], managed: Sequence[Resource]) -> Iterator[str]:
     if zone.private:
         yield f"{zone.id} is a private zone: its records become public if the Zone is public"
+    if not zone.may_be(domain):
+        yield f"no name of zone {zone.id} ends with {domain}; check that --domain is right"
     if others:
         records = count(sum(len(one.records) for one in others), "resource")
         yield f"read zone {zone.id}; passed over {records} of {count(len(others), 'other zone')}"

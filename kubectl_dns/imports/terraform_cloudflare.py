@@ -1,6 +1,7 @@
 """Terraform's `cloudflare_record` (provider version 4) and `cloudflare_dns_record` (version 5): one record each."""
 
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 
 from kubectl_dns.imports import cloudflare
@@ -48,7 +49,9 @@ def _name(values: Mapping[str, Any], domain: str) -> str:
     """Return the full name. Cloudflare adds the domain to a name that does not end with it."""
     if values.get("hostname"):
         return single(values["hostname"])
-    name = canonical(values["name"])
+    name = single(values["name"])
+    with suppress(ValueError):  # such a record is left out
+        name = canonical(name)
     return domain if name == "@" else name if is_subdomain(name, domain) else f"{name}.{domain}"
 
 
@@ -65,7 +68,7 @@ def _value(type_: str, values: Mapping[str, Any], domain: str) -> str:
 
 
 def _members(type_: str, data: Mapping[str, Any], values: Mapping[str, Any]) -> Mapping[str, Any]:
-    members = {"priority": values.get("priority"), "value": "", "target": data.get("content")}
+    members: dict[str, Any] = {"priority": values.get("priority"), "value": "", "target": data.get("content")}
     members |= {name: value for name, value in data.items() if value is not None}
     if isinstance(members.get("flags"), Mapping):  # version 5 stores a number or a text with its type
         members["flags"] = members["flags"]["value"]

@@ -92,7 +92,9 @@ class _Scan:
         name = f"{parent}, included {file}"
         with includes.text(file) as text, _errors_of(text, name):
             included = self.file(text, name)
-            node = _spliced(yaml.compose(text, self.loader) or yaml.compose("{}", self.loader), included)
+            node = _spliced(
+                yaml.compose(text, self.loader) or yaml.MappingNode(yaml.Loader.DEFAULT_MAPPING_TAG, []), included
+            )
             _refuse_repeated_keys(node)
             return node
 

@@ -37,6 +37,7 @@ class Entry:
     indented: bool
     words: list[str]
     remark: str
+    """The comment after it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,7 +60,7 @@ def entries(text: str) -> Iterator[Entry]:
             words.append(token[0])
             line += token[0].count("\n")
         elif token.lastgroup == "remark":
-            remark = token["remark"]
+            remark = "" if depth else token["remark"]
         elif token[0] == "\n":
             line += 1
             if not depth:

@@ -162,6 +162,13 @@ def test_the_name_of_an_octodns_file_gives_the_domain_only_if_it_is_one(name: st
     assert "--domain" in done.said
 
 
+def test_a_name_that_dns_cannot_have_leaves_out_only_its_resource(tmp_path: Path) -> None:
+    values = [{"name": name, "type": "A", "content": "192.0.2.1", "ttl": 60} for name in ("\u2103 \u33a1", "b\u00fcro")]
+    done = imported(tmp_path, state(*({"type": "cloudflare_dns_record", "values": one} for one in values)), DOMAIN)
+
+    assert (list(addresses(done.specs)), len(done.left)) == (["xn--bro-hoa"], 1)
+
+
 def zone(id_: str, name: str, **values: object) -> dict[str, Any]:
     return {"type": "aws_route53_zone", "mode": "data", "values": {"zone_id": id_, "name": name, **values}}
 
@@ -231,6 +238,7 @@ def test_the_values_of_cloudflares_resources_are_read(
             (DOMAIN,),
             "choose one with --zone-id\n  ZPRIVATE (example.com, private, 1 resource)",
         ),
+        ("kind: dnsendpoint\napiVersion: a/v1\n", (), "Its kind is dnsendpoint; import reads the kinds"),
         (state(*PRIVATE), (), "is a private zone"),
         (state(*PUBLIC), ("--zone-id=ZORG",), "no records of ZORG"),
         (state(*PUBLIC), ("--zone-id=ZCOM", "--domain=com"), "is not a zone of com"),

@@ -204,10 +204,34 @@ def test_a_change_of_the_manifests_provider_is_named(tmp_path: Path) -> None:
     assert done.answer["notes"] == ["the file names the provider cloudflare; --provider replaces it"]
 
 
-def test_a_misspelt_field_of_a_manifest_is_not_dropped(tmp_path: Path) -> None:
-    done = imported(tmp_path, claim("www", spec__option=PROXIED), "--domain=example.com")
+@pytest.mark.parametrize(
+    ("changes", "why"),
+    [
+        ({"spec__option": PROXIED}, "spec.option: there is no such field"),
+        ({"spec__provider": CLOUDFLARE | {"version": "v9"}}, "spec.provider.version: write v1alpha1"),
+        ({"metadata__name": 404}, "metadata.name: must be a text"),
+        ({"spec__name": "_a", "metadata__namespace": "team"}, "only the Zone's own namespace"),
+    ],
+)
+def test_a_manifest_that_would_be_refused_is_left_out(changes: dict[str, object], why: str, tmp_path: Path) -> None:
+    (reason,) = imported(tmp_path, claim("www", **changes), "--domain=example.com").left.values()
 
-    assert done.left == {("www", "A"): "spec.option: there is no such field"}
+    assert reason.startswith(why)
+
+
+def test_a_manifest_with_another_provider_than_its_zone_is_counted(tmp_path: Path) -> None:
+    done = imported(tmp_path, yaml.safe_dump_all([ZONE, claim("www")]))
+
+    assert done.answer["notes"][-1] == "1 RecordSet named another provider than the rest"
+
+
+def test_comments_of_an_ordinary_zone_file_go_only_to_cloudflare_and_are_counted(tmp_path: Path) -> None:
+    content = f"{ORIGIN}x A 192.0.2.1 ; office\ny TXT ( a ; within\n)\n"
+
+    assert imported(tmp_path, content, "--provider=rfc2136").changed == {}
+    assert imported(tmp_path, content, "--provider=cloudflare").answer["notes"] == [
+        "1 comment after records will be comments at Cloudflare"
+    ]
 
 
 def test_a_zone_in_the_file_gives_domain_and_provider_to_its_endpoints(tmp_path: Path) -> None:
