@@ -75,7 +75,7 @@ def _admit(name: Contest, one: RecordSet, result: dict[Key, PlannedChange]) -> N
     else:
         name.staying.append(one)
         if old := name.foreign(one, name.leaving):
-            end = ": use kubectl dns move" if old[1]["type"] == one[1]["type"] else "."
+            end = ": use kubectl dns move" if old[1].get("type") == one[1].get("type") else "."
             _note(one[0], f"The name moves here from {_title(old)}. DNS has no answer in between{end}", result)
 
 

@@ -20,29 +20,31 @@ RETAINED = f"Its record stays in DNS, because {DELETION_POLICY_ANNOTATION} is Re
 
 def judged(changes: Sequence[PlannedChange], rules: PairRules, around: Surroundings) -> list[PlannedChange]:
     """Refuse each RecordSet that will not get its name, and add notes about gaps and records that stay."""
-    result = {one.key: one for one in changes}
+    result = {one.key: one.noted(RETAINED) if _is_retained(one) else one for one in changes}
     names: dict[tuple[ZoneKey, str], Contest] = {}
-
-    def at(key: Key, spec: Document) -> Contest:
-        zone, name, _ = place_of(key, spec)
-        return names.setdefault((zone, name), Contest(zone, name, rules))
-
-    for one in changes:
-        if one.key[0] != "RecordSet":
-            continue
-        if not (one.before and one.stored and _holds(one, at(one.key, one.before), around)):
-            if one.after and not one.is_refused:
-                at(one.key, one.after).asking.append((_since(one.stored), (one.key, one.after)))
-        elif one.action is PlannedAction.DELETE and not one.is_refused:
-            at(one.key, one.before).leaving.append((one.key, one.before))
-            result[one.key] = one.noted(RETAINED) if _is_retained(one.stored) else one
-        else:
-            spec = one.before if one.is_refused or one.after is None else one.after
-            at(one.key, one.before).staying.append((one.key, spec))
-    for name in names.values():
-        _look_around(name, result, around)
-        decide(name, result)
+    for one in (one for one in changes if one.key[0] == "RecordSet"):
+        spec = one.before if one.is_refused or one.after is None else one.after
+        if spec:
+            zone, name, _ = place_of(one.key, spec)
+            _enter(names.setdefault((zone, name), Contest(zone, name, rules)), one, spec, around)
+    for contest in names.values():
+        _look_around(contest, result, around)
+        decide(contest, result)
     return list(result.values())
+
+
+def _enter(name: Contest, one: PlannedChange, spec: Document, around: Surroundings) -> None:
+    """Add a RecordSet with the spec that it has after the plan. A refused change leaves the stored one as it is."""
+    is_deleted = one.action is PlannedAction.DELETE and not one.is_refused
+    if one.stored and _holds(one, name, around):
+        (name.leaving if is_deleted else name.staying).append((one.key, spec))
+    elif not is_deleted and (not one.is_refused or (one.action is not PlannedAction.NONE and _waits(one.stored or {}))):
+        name.asking.append((_since(one.stored), (one.key, spec)))
+
+
+def _waits(stored: Document) -> bool:
+    """Return True if only the owner of its name keeps a RecordSet from being accepted."""
+    return conditions(stored).get(ConditionType.ACCEPTED, {}).get("reason") == Reason.RECORD_SET_CONFLICT
 
 
 def _holds(change: PlannedChange, name: Contest, around: Surroundings) -> bool:
@@ -57,8 +59,10 @@ def _since(stored: Document | None) -> str:
     return "~" if stored is None else str(stored["metadata"].get("creationTimestamp", ""))
 
 
-def _is_retained(stored: Document) -> bool:
-    annotations = stored["metadata"].get("annotations")
+def _is_retained(one: PlannedChange) -> bool:
+    if one.action is not PlannedAction.DELETE or one.is_refused or one.place is None or one.stored is None:
+        return False
+    annotations = one.stored["metadata"].get("annotations")
     return isinstance(annotations, dict) and annotations.get(DELETION_POLICY_ANNOTATION) == "Retain"
 
 
@@ -69,7 +73,8 @@ def _look_around(name: Contest, result: dict[Key, PlannedChange], around: Surrou
     """
     asking = [result[key] for _, (key, _) in name.asking]
     unsettled = [one for one in asking if name.leaving or one.preview is None or name.rules.has_rules(one.after or {})]
-    found = (other for one in unsettled for other in around.record_sets(name.zone, name.name, one.key[1]))
+    namespaces = {one.key[1] for one in unsettled} | {key[1] for key, _ in name.leaving}
+    found = (other for namespace in namespaces for other in around.record_sets(name.zone, name.name, namespace))
     for other in {claims.key_of(other): other for other in found}.values():
         key = ("RecordSet", *claims.key_of(other))
         if key in result:
@@ -78,8 +83,8 @@ def _look_around(name: Contest, result: dict[Key, PlannedChange], around: Surrou
             # Its deletion may wait for a long time, but it gives way within its namespace.
             gives_way = "deletionTimestamp" in other["metadata"] and any(one.key[1] == key[1] for one in asking)
             (name.leaving if gives_way else name.staying).append((key, other["spec"]))
-        elif conditions(other).get(ConditionType.ACCEPTED, {}).get("reason") == Reason.RECORD_SET_CONFLICT:
+        elif _waits(other):
             name.asking.append((_since(other), (key, other["spec"])))
     for one in unsettled if not around.sees_all else ():
-        if any(old[1]["type"] != (one.after or {})["type"] for old in name.leaving):
+        if any(old[1].get("type") != (one.after or {}).get("type") for old in name.leaving):
             result[one.key] = one.noted(UNSEEN)
