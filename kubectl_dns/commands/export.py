@@ -1,25 +1,22 @@
-"""`kubectl dns export`: the records of a Zone for a backup, or for another tool."""
+"""`kubectl dns export`: a backup of a Zone, as manifests or in another tool's format."""
 
 from collections import Counter
+from collections.abc import Sequence
 
 import click
 
 from kubectl_dns import claims, output
-from kubectl_dns.claims import ClaimedRecord, Document
+from kubectl_dns.claims import Document
+from kubectl_dns.exports import files, manifests, selection
+from kubectl_dns.exports.files import Entry, ExportedZone
 from kubectl_dns.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.options import output as output_option
 from kubectl_dns.zone_actions import key_of
-from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, RECONCILE_REQUEST_ANNOTATION, RECREATE_ZONE_ANNOTATION
+from libdnsapi.api.states import State
 
-KEPT = ("labels", "annotations")
-"""Metadata that belong to a manifest, beside the name."""
-PASSING = {
-    "kubectl.kubernetes.io/last-applied-configuration",
-    CONFIRM_DELETIONS_ANNOTATION,
-    RECONCILE_REQUEST_ANNOTATION,
-    RECREATE_ZONE_ANNOTATION,
-}
-"""Annotations that are about one moment of an object."""
+Remark = tuple[str, Entry, str]
+"""What happened to a record set, the record set, and why."""
+LEFT_OUT = "left out"
 
 
 @click.command
@@ -27,58 +24,66 @@ PASSING = {
 @output_option("manifests", "bind", "octodns", "json")
 @connected
 def command(connection: ConnectionOptions, zone: str, shape: str) -> None:
-    """Write the RecordSets of a Zone on standard output.
+    """Write a backup of a Zone on standard output.
 
-    Manifests are all RecordSets with their Zone, and `kubectl dns import` reads them again. The other formats have the
-    records that are accepted.
+    Manifests are the Zone and its RecordSets with `adoption`: `kubectl apply` restores them in another cluster. The
+    other formats have the published records, and `kubectl dns import` reads them again. A record set that BIND or
+    octoDNS cannot load becomes a comment for `import`. Standard error names these, and all that are left out.
     """
     key = key_of(zone, connection)
     with connection.open() as cluster:
         found = cluster.get("zones", key[1], key[0])
-        listed, _ = claims.widest(cluster, "recordsets", key[0])
-    domain = found["spec"]["domainName"]
-    ours = [one for one in listed if claims.zone_of(one) == key]
+        listed, whole = claims.widest(cluster, "recordsets", key[0])
+    export(found, [one for one in listed if claims.zone_of(one) == key], shape)
+    if not whole:
+        output.say(f"You may not list RecordSets in all namespaces, so only those of {key[0]} are in this backup.")
+
+
+def export(zone: Document, record_sets: Sequence[Document], shape: str) -> None:
+    """Print the backup, and its summary on standard error."""
+    domain = zone["spec"]["domainName"]
+    why_not = selection.unwanted if shape == "manifests" else selection.unpublished
+    reasons = {claims.key_of(one): why_not(one) for one in record_sets}
+    everything = files.entries(record_sets, domain)
+    taken = [one for one in everything if not reasons[one.record.owner]]
+    remarks = [(LEFT_OUT, one, reasons[one.record.owner]) for one in everything if reasons[one.record.owner]]
     if shape == "manifests":
-        _manifests([found, *sorted(ours, key=_order)])
-        output.say(f"{output.count(len(ours), 'RecordSet')} of {domain}.")
-        return
-    accepted = [one for one in ours if claims.accepted(one)]
-    records = claims.records(accepted, {key: domain})
-    _write(records, domain, shape)
-    left = Counter(one.summary.state.value for one in claims.records(ours, {key: domain}))
-    left.subtract(one.summary.state.value for one in records)
-    output.say(f"{output.count(len(records), 'record set')} of {domain}.")
-    for state, count in (+left).items():
-        output.say(f"  left out  {output.count(count, 'RecordSet')} that the Zone has not accepted: {state}")
+        _manifests(zone, [one for one in record_sets if not reasons[claims.key_of(one)]])
+    elif shape == "json":
+        _json(ExportedZone.of(zone), taken)
+    else:
+        remarks += _file(ExportedZone.of(zone), taken, shape)
+    left = {one.record.owner for what, one, _ in remarks if what == LEFT_OUT}
+    exported = [one.record for one in taken if one.record.owner not in left]
+    output.say(f"{output.count(len(exported), 'RecordSet' if shape == 'manifests' else 'record set')} of {domain}.")
+    for what, one, why in remarks:
+        output.say(f"  {what}  {one.record.name}  {one.record.type}  ({'/'.join(one.record.owner)})  {why}")
+    for state, number in Counter(one.summary.state for one in exported if one.summary.state is not State.LIVE).items():
+        output.say(f"  {number} {state}: DNS may have other values than this backup")
+    if shape == "manifests" and manifests.lacks_zone_id(zone):
+        output.say("  The zone's id is not known. Before a restore, set the Zone's spec.adoption.")
 
 
-def _write(records: list[ClaimedRecord], domain: str, shape: str) -> None:
-    if shape == "json":
-        output.document("RecordList", {"domain": domain, "items": [one.as_json() for one in records]})
-        return
-    from kubectl_dns.exports import texts  # noqa: PLC0415 — dnspython is slow to import, and JSON does not need it
+def _manifests(zone: Document, record_sets: Sequence[Document]) -> None:
+    from kubectl_dns.yaml_output import write  # noqa: PLC0415 — a slow import that JSON does not need
 
-    lines = texts.bind(records, domain) if shape == "bind" else texts.octodns(records, domain)
-    click.echo("\n".join(lines))
-    for one in filter(texts.invalid, records):
-        output.say(f"  left out  {one.name}  {one.type}  RecordSet {'/'.join(one.owner)} has an invalid name or value")
+    write([manifests.of_zone(zone), *map(manifests.of_record_set, sorted(record_sets, key=claims.key_of))])
 
 
-def _order(claim: Document) -> tuple[str, str]:
-    return claim["metadata"]["namespace"], claim["metadata"]["name"]
+def _json(zone: ExportedZone, entries: Sequence[Entry]) -> None:
+    items = [{**one.record.as_json(), "alias": bool(one.alias), "content": one.content} for one in entries]
+    output.document("RecordList", {"domain": zone.domain, "provider": zone.provider, "items": items})
 
 
-def _manifests(found: list[Document]) -> None:
-    from kubectl_dns.yaml_output import write  # noqa: PLC0415 — a slow import that the other formats do not need
+def _file(zone: ExportedZone, entries: Sequence[Entry], shape: str) -> list[Remark]:
+    from kubectl_dns.exports import octodns, zone_file  # noqa: PLC0415 — slow imports that other formats do not need
 
-    write(map(_manifest, found))
-
-
-def _manifest(stored: Document) -> Document:
-    """Return what an author writes: no status, nothing of the server, and no adoption, which has done its work."""
-    metadata = {name: stored["metadata"][name] for name in ("namespace", "name")}
-    for name in KEPT:
-        kept = {key: value for key, value in (stored["metadata"].get(name) or {}).items() if key not in PASSING}
-        metadata |= {name: kept} if kept else {}
-    spec = {name: value for name, value in stored["spec"].items() if name != "adoption"}
-    return {"apiVersion": stored["apiVersion"], "kind": stored["kind"], "metadata": metadata, "spec": spec}
+    file = (zone_file if shape == "bind" else octodns).write(entries, zone)
+    click.echo("\n".join(file.lines))
+    named = {one.record.owner for one, _ in (*file.commented, *file.left)}
+    reduced = (one for one in entries if one.has_other_options and one.record.owner not in named)
+    return [
+        *(("comment", one, why) for one, why in file.commented),
+        *((LEFT_OUT, one, why) for one, why in file.left),
+        *(("changed", one, "its options are left out; manifests have them") for one in reduced),
+    ]

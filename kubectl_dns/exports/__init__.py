@@ -1,1 +1,1 @@
-"""The records of a Zone in other tools' formats."""
+"""Backups of a Zone: manifests, and its records in other tools' formats."""

@@ -6,7 +6,7 @@ import dns.exception
 import dns.name
 
 from kubectl_dns.claims import ALIAS
-from libdnsapi.dns import _quoting, _rdata
+from libdnsapi.dns import _generic, _quoting, _rdata
 
 
 def name(text: str) -> str:
@@ -44,5 +44,9 @@ def parsed(type_: str, text: str) -> _rdata.Value:
 
 def rdata(type_: str, text: str) -> str:
     """Return a value of a ClaimedRecord with escapes. Raises ValueError if it is no value of this type."""
+    if _rdata.is_generic(type_):
+        if _generic.problem(type_, text):
+            raise ValueError(text)
+        return _generic.canonical(type_, text)
     value = parsed(type_, text)
     return _rdata.TYPES[type_].write(value, _WRITER)

@@ -266,10 +266,13 @@ Options:
     "export": """\
 Usage: kubectl dns export [OPTIONS] [NAMESPACE/]ZONE
 
-  Write the RecordSets of a Zone on standard output.
+  Write a backup of a Zone on standard output.
 
-  Manifests are all RecordSets with their Zone, and `kubectl dns import` reads
-  them again. The other formats have the records that are accepted.
+  Manifests are the Zone and its RecordSets with `adoption`: `kubectl apply`
+  restores them in another cluster. The other formats have the published
+  records, and `kubectl dns import` reads them again. A record set that BIND
+  or octoDNS cannot load becomes a comment for `import`. Standard error names
+  these, and all that are left out.
 
 Options:
   -o, --output [manifests|bind|octodns|json]

@@ -7,7 +7,7 @@ from itertools import groupby
 import dns.name
 
 from kubectl_dns.errors import CommandError
-from kubectl_dns.imports import cloudflare
+from kubectl_dns.imports import backups, cloudflare
 from kubectl_dns.imports.found import Found, Read, ReadOptions
 from kubectl_dns.imports.includes import Includes
 from kubectl_dns.imports.values import merged
@@ -27,7 +27,7 @@ def read(text: str, options: ReadOptions, includes: Includes) -> Read:
     """Read a zone file; names without a final dot are relative to $ORIGIN, or to the domain."""
     if failed := _FAILED.search(text):
         raise CommandError(f"the transfer is not complete; dig says: {failed[0].lstrip('; ')}")
-    is_export = cloudflare.is_export(text)
+    is_export = cloudflare.is_export(text) and (not backups.is_marked(text) or CLOUDFLARE_PROVIDER in text)
     to_cloudflare = options.provider is not None and options.provider[0] == CLOUDFLARE_PROVIDER
     try:
         reader = ZoneReader(_domain(text, options.domain), includes, options.default_ttl, is_export or to_cloudflare)

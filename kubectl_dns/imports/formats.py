@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from kubectl_dns.errors import CommandError
-from kubectl_dns.imports import FORMATS, bind, dnsendpoint, octodns, recordsets, route53, terraform
+from kubectl_dns.imports import FORMATS, backups, bind, dnsendpoint, octodns, recordsets, route53, terraform
 from kubectl_dns.imports.documents import JSON, documents
 from kubectl_dns.imports.files import decoded, hints, named
 from kubectl_dns.imports.found import Read, ReadOptions, canonical
@@ -43,6 +43,7 @@ _READERS: Mapping[str, Callable[[Documents, ReadOptions, str], Read]] = {
     "terraform": lambda found, options, _: terraform.read(found[0], options),
     "dnsendpoint": lambda found, options, _: dnsendpoint.read(found, options),
     "manifests": lambda found, options, _: recordsets.read(found, options),
+    backups.KIND: lambda found, options, _: backups.read(found[0], options.domain),
 }
 
 
@@ -60,6 +61,8 @@ def read(content: bytes, name: str, options: ReadOptions, form: str | None = Non
             raise CommandError(f"{name} is {what}, which only its program can read", f"Import the result of: {command}")
     with hints(text):
         made = _read(text, name, options, form)
+    with named(name):
+        made = backups.with_comments(made, text)
     if not made.found:
         raise CommandError(f"{name} has no records (read as {made.format})")
     return replace(made, zone_id=options.zone_id or made.zone_id)
@@ -71,9 +74,11 @@ def _read(text: str, name: str, options: ReadOptions, form: str | None) -> Read:
             return bind.read(text, options, _includes(name))
     plain = form == "octodns" or (form is None and not _NOT_OCTODNS.search(text))
     found = documents(text, name, plain=plain, lists=True, includes=_includes(name))
+    if not found and backups.is_marked(text):
+        return octodns.read({}, options, name)
     if not found:
         raise CommandError(f"{name} is neither a zone file nor JSON or YAML with records")
-    reader = form or _recognised(found, name)
+    reader = form or (backups.KIND if found[0].get("kind") == backups.KIND else _recognised(found, name))
     if plain != (reader == "octodns"):
         found = documents(text, name, plain=not plain, lists=True, includes=_includes(name))
     if len(found) > 1 and reader not in {"dnsendpoint", "manifests"}:

@@ -42,20 +42,16 @@ def test_manifests_come_back_as_they_went(dns: Program) -> None:
 
     assert zone["kind"] == "Zone"
     assert len(claims) == len(KEPT)
-    assert list(yaml.safe_load_all(run_import(exported.out, "--no-adopt"))) == claims
+    assert list(yaml.safe_load_all(run_import(exported.out))) == claims
 
 
-@pytest.mark.parametrize("form", ["bind", "octodns"])
-def test_other_formats_say_the_same_and_name_what_they_cannot(dns: Program, form: str) -> None:
+@pytest.mark.parametrize("form", ["bind", "octodns", "json"])
+def test_other_formats_say_the_same(dns: Program, form: str) -> None:
     exported = dns("export", KEY, "--output", form)
-    manifests = made(dns("export", KEY).out)
-    aliases = {key for key, spec in specs(manifests).items() if "options" in spec}
-    told = [line for line in exported.out.splitlines() if "an alias of the provider" in line]
+    manifests = specs(made(dns("export", KEY).out))
 
-    assert specs(made(exported.out, "example.com.yaml")) == {
-        key: spec for key, spec in specs(manifests).items() if key not in aliases
-    }
-    assert len(told) == len(aliases) == 2
+    assert specs(made(exported.out, "example.com.yaml")) == manifests
+    assert sum("options" in spec for spec in manifests.values()) == 2
 
 
 def test_a_zone_file_is_taken_by_the_api_server(kube: Kube) -> None:

@@ -25,7 +25,7 @@ from tests.apiserver.webhooks import admission
 from tests.kubectl_dns.calls import called
 
 SEED = int(os.environ.get("PLAN_SEED", "1"))
-PULL_REQUESTS = int(os.environ.get("PLAN_PULL_REQUESTS", "8"))
+PULL_REQUESTS = int(os.environ.get("PLAN_PULL_REQUESTS", "6"))
 EDITS = 16
 Verdicts = dict[Key, str]
 

@@ -1,27 +1,39 @@
 """Whatever text a RecordSet holds, an export has the intended records and no others."""
 
+import re
+
 import dns.name
 import dns.rdatatype
 import dns.zonefile
 import pytest
 import yaml
-from hypothesis import example, given
+from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
 from kubectl_dns import claims
-from kubectl_dns.claims import ClaimedRecord, Document
-from kubectl_dns.exports import texts
+from kubectl_dns.claims import Document
+from kubectl_dns.exports import octodns, zone_file
+from kubectl_dns.exports.files import RECORD_MARK, Entry, ExportedZone
+from tests.apiserver.manifests import PROVIDER
 from tests.kubectl_dns.calls import BREAKS, TEXTS
 
 DOMAIN, ZONE = "example.com", ("dns", "zone")
+EXPORTED = ExportedZone(DOMAIN, PROVIDER)
 LABELS = TEXTS.map(lambda text: text.replace(".", "")[:15] or "x")
+APEX = [
+    "$ORIGIN example.com.",
+    "example.com. 3600 IN SOA ns.invalid. nobody.invalid. 1 7200 900 1209600 300",
+    "example.com. 3600 IN NS ns.invalid.",
+]
+HOST = re.compile("[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?")
+"""BIND loads no other label in NS and MX records."""
 LINE = "x\nlogin 300 IN A 203.0.113.66 ;"
 
 
-def record(type_: str, body: object, name: str = "www", ttl: int | None = 60, **more: object) -> ClaimedRecord:
+def record(type_: str, body: object, name: str = "www", ttl: int | None = 60, **more: object) -> Entry:
     spec: Document = {"zoneRef": {"namespace": "dns", "name": "zone"}, "type": type_, "name": name, "ttl": ttl}
-    claim = {"metadata": {"namespace": "team-a", "name": "x"}, "spec": {**spec, type_.lower(): body, **more}}
-    return claims.record(claim, {ZONE: DOMAIN})
+    spec |= {"provider": PROVIDER, type_.lower(): body, **more}
+    return Entry(claims.record({"metadata": {"namespace": "team-a", "name": "x"}, "spec": spec}, {ZONE: DOMAIN}), spec)
 
 
 def bodies(text: str, target: str) -> Document:
@@ -34,12 +46,12 @@ def bodies(text: str, target: str) -> Document:
     }
 
 
-def parsed(*records: ClaimedRecord) -> dict[tuple[bytes, str], list[bytes]]:
+def parsed(*records: Entry) -> dict[tuple[bytes, str], list[bytes]]:
     """Return the records of the exported zone file as DNS sends them, by first label and type."""
-    lines = list(texts.bind(records, DOMAIN))
+    lines = zone_file.write(records, EXPORTED).lines
     assert all(line.isprintable() for line in lines)
-    assert [line for line in lines if line.startswith("$")] == ["$ORIGIN example.com."]
-    text = "\n".join(line for line in lines if not line.startswith("$"))
+    assert [line for line in lines if line.startswith("$")] == APEX[:1]
+    text = "\n".join(line for line in lines if line not in APEX)
     sets = dns.zonefile.read_rrsets(text, rdclass=None, origin=DOMAIN)
     assert all((one.name.parent(), one.ttl) == (dns.name.from_text(DOMAIN), 60) for one in sets)
     return {(one.name[0], dns.rdatatype.to_text(one.rdtype)): [value.to_wire() for value in one] for one in sets}
@@ -59,11 +71,12 @@ def test_a_zone_file_has_exactly_the_records_of_the_record_sets(name: str, targe
     }
     for type_, body in bodies(text * times, target).items():
         one = record(type_, body, f"x{name}")
-        comment = type_ in {"CNAME", "NS"} and target.startswith(claims.ALIAS)
+        hosts = {"NS": [target], "MX": [f"x{name}", target]}.get(type_, [])
+        comment = (type_ == "CNAME" and target.startswith(claims.ALIAS)) or not all(map(HOST.fullmatch, hosts))
         assert parsed(one) == ({} if comment else {(f"x{name}".encode(), type_): [wanted[type_]]})
 
 
-def commented(text: str) -> list[ClaimedRecord]:
+def commented(text: str) -> list[Entry]:
     return [
         *(record(type_, body, text, None) for type_, body in bodies(text, text).items()),
         *(record(type_, {"addresses": [f"::1%{text}"]}, text) for type_ in ("A", "AAAA")),
@@ -80,7 +93,7 @@ def commented(text: str) -> list[ClaimedRecord]:
 @given(text=TEXTS)
 @example(text=LINE)
 def test_comments_stay_comments(text: str) -> None:
-    lines = list(texts.octodns(commented(text), DOMAIN))
+    lines = octodns.write(commented(text), EXPORTED).lines
 
     assert parsed(*commented(text)) == {}
     assert yaml.safe_load("\n".join(lines)) == {}
@@ -90,15 +103,22 @@ def test_comments_stay_comments(text: str) -> None:
 @pytest.mark.parametrize("sign", BREAKS, ids=ascii)
 def test_no_line_break_ends_a_comment(sign: str) -> None:
     records = commented(f"x{sign}login")
-    written = "\n".join([*texts.bind(records, DOMAIN), *texts.octodns(records, DOMAIN)])
+    written = "\n".join([*zone_file.write(records, EXPORTED).lines, *octodns.write(records, EXPORTED).lines])
 
-    assert [line for line in written.splitlines() if line[0] not in ";#"] == ["$ORIGIN example.com.", "{}"]
+    assert [line for line in written.splitlines() if line[0] not in ";#"] == [*APEX, "{}"]
 
 
 @given(name=LABELS, text=TEXTS)
 def test_a_file_for_octodns_has_exactly_the_records_of_the_record_sets(name: str, text: str) -> None:
+    assume("\\;" not in text)  # such a record set becomes a comment
     body = bodies(text, "x")["CAA"]
-    written = "\n".join(texts.octodns([record("CAA", body, f"x{name}")], DOMAIN))
+    written = "\n".join(octodns.write([record("CAA", body, f"x{name}")], EXPORTED).lines)
 
     assert yaml.safe_load(written) == {f"x{name}": [{"type": "CAA", "ttl": 60, "values": body["records"]}]}
     assert written.replace("\n", "").isprintable()
+
+
+def test_no_name_passes_as_a_comment_for_import() -> None:
+    forged = record("TXT", {"values": ["x"]}, f"{RECORD_MARK}{{}}..x")
+
+    assert not any(line[2:].startswith(RECORD_MARK) for line in zone_file.write([forged], EXPORTED).lines)

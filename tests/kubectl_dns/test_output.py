@@ -10,10 +10,8 @@ import pytest
 import yaml
 
 from kubectl_dns import output
-from kubectl_dns.claims import ClaimedRecord
-from kubectl_dns.exports import texts
+from kubectl_dns.exports import values
 from kubectl_dns.main import run
-from libdnsapi.api.states import State, Summary
 
 ZONE = """\
 apiVersion: dns.appthrust.io/v1alpha1
@@ -34,9 +32,7 @@ def test_texts_of_users_cannot_move_a_terminal(capsys: pytest.CaptureFixture[str
 
 
 def test_a_zone_file_has_other_characters_as_the_numbers_of_utf_8() -> None:
-    record = ClaimedRecord("a.example", "TXT", 60, ('"\x1b\xe4"',), ("d", "z"), ("t", "a"), Summary(State.LIVE))
-
-    assert list(texts.bind([record], "example"))[-1] == 'a.example. 60 IN TXT "\\027\\195\\164"'
+    assert values.rdata("TXT", '"\x1b\xe4"') == '"\\027\\195\\164"'
 
 
 @pytest.mark.parametrize("command", ["records", "check", "zones"])

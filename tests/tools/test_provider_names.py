@@ -47,6 +47,9 @@ REASONS = {
         "tools/reference.py",
     ),
     "Route 53's listings are a format to import, whatever the provider of the Zone.": ("kubectl_dns/imports/*.py",),
+    "Zone files and octoDNS have forms for the options of single providers, and a backup has the id of a zone.": (
+        "kubectl_dns/exports/*.py",
+    ),
     "The flags of ExternalDNS in a pipeline's config are named after providers, and have their rules.": (
         "libdnsapi/api/externaldns/dnsprovider.py",
         "webhook/routes.py",

@@ -1,0 +1,109 @@
+"""What zone files and octoDNS's files share: their records, and comments for the records that they cannot have."""
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from kubectl_dns import claims
+from kubectl_dns.claims import ClaimedRecord, Document
+from kubectl_dns.exports.manifests import zone_id
+from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
+from libdnsapi.api.printable import printable
+from libdnsapi.dns._rdata import body_field
+
+RECORD_MARK, ZONE_MARK = "dnsapi-record: ", "dnsapi-zone: "
+"""A comment with one of these marks has JSON for `kubectl dns import`."""
+HEAD = "The records of the RecordSets of {domain}. Records that others have in the zone are not here."
+INVALID = "it has an invalid name or value"
+"""Such an object can be stored while the webhook is off."""
+
+
+@dataclass(frozen=True, slots=True)
+class ExportedZone:
+    """The facts about a Zone that a file needs."""
+
+    domain: str
+    provider: Mapping[str, str]
+    name_servers: Sequence[str] = ()
+    id: str = ""
+
+    @classmethod
+    def of(cls, zone: Document) -> "ExportedZone":
+        """Read a stored Zone."""
+        servers = (zone.get("status") or {}).get("nameServers") or ()
+        return cls(zone["spec"]["domainName"], zone["spec"]["provider"], servers, zone_id(zone))
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """One record set to export."""
+
+    record: ClaimedRecord
+    spec: Document
+
+    @property
+    def content(self) -> Document:
+        """The fields of its spec that say what DNS has."""
+        fields = ("ttl", body_field(self.record.type), "options")
+        return {name: self.spec[name] for name in fields if self.spec.get(name) is not None}
+
+    @property
+    def cloudflare(self) -> Mapping[str, Any]:
+        """Its options at Cloudflare."""
+        return self._options(CLOUDFLARE_PROVIDER)
+
+    @property
+    def alias(self) -> Mapping[str, Any]:
+        """Its alias at Route 53."""
+        return self._options(ROUTE53_PROVIDER).get("alias") or {}
+
+    @property
+    def has_other_options(self) -> bool:
+        """True if it has options that only manifests can express."""
+        return bool(self.spec.get("options")) and not self.cloudflare and not self.alias
+
+    def _options(self, provider: str) -> Mapping[str, Any]:
+        return (self.spec.get("options") or {}) if self.spec["provider"]["name"] == provider else {}
+
+
+@dataclass(slots=True)
+class Written:
+    """The lines of a file, and its record sets that the user must know about, each with the reason."""
+
+    comment_sign: str
+    lines: list[str] = field(default_factory=list)
+    commented: list[tuple[Entry, str]] = field(default_factory=list)
+    left: list[tuple[Entry, str]] = field(default_factory=list)
+
+    def begin(self, zone: ExportedZone, *, with_id: bool = False) -> None:
+        """Add the first lines."""
+        self.comment(HEAD.format(domain=zone.domain))
+        self._marked(ZONE_MARK, {"provider": dict(zone.provider), **({"id": zone.id} if with_id else {})})
+
+    def comment(self, text: str) -> None:
+        """Add a comment. It must begin with words of ours, so that no user's text passes as a mark."""
+        self.lines.append(f"{self.comment_sign} {printable(text)}")
+
+    def as_comment(self, one: Entry, why: str) -> None:
+        """Add a record set that the format cannot have, in a form that `kubectl dns import` reads."""
+        self.comment(f"Only `kubectl dns import` reads the next line: {why}.")
+        self._marked(RECORD_MARK, {"name": one.record.name, "type": one.record.type, "content": one.content})
+        self.commented.append((one, why))
+
+    def leave_out(self, one: Entry) -> None:
+        """Name a record set that DNS cannot hold."""
+        self.comment(f"Left out: {one.record.name} {one.record.type}, because {INVALID}.")
+        self.left.append((one, INVALID))
+
+    def _marked(self, mark: str, value: Document) -> None:
+        text = json.dumps(value).replace("\x7f", "\\u007f")  # the only control character that JSON leaves as it is
+        self.lines.append(f"{self.comment_sign} {mark}{text}")
+
+
+def entries(found: Sequence[Document], domain: str) -> list[Entry]:
+    """Return RecordSets sorted by name from the right, as zones are read."""
+    specs = {claims.key_of(one): one["spec"] for one in found}
+    return [
+        Entry(one, specs[one.owner]) for one in claims.records(found, {claims.zone_of(one): domain for one in found})
+    ]

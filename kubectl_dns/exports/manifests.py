@@ -1,0 +1,64 @@
+"""Manifests that restore a Zone in another cluster: they take over what the provider still has, and create the rest."""
+
+from typing import Any
+
+from kubectl_dns.claims import Document
+from kubectl_dns.exports.selection import unpublished
+from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.names import (
+    CLOUDFLARE_PROVIDER,
+    CONFIRM_DELETIONS_ANNOTATION,
+    RECONCILE_REQUEST_ANNOTATION,
+    RECREATE_ZONE_ANNOTATION,
+    ROUTE53_PROVIDER,
+)
+
+KEPT = ("labels", "annotations")
+"""Metadata that belong to a manifest, beside the name."""
+PASSING = {
+    "kubectl.kubernetes.io/last-applied-configuration",
+    CONFIRM_DELETIONS_ANNOTATION,
+    RECONCILE_REQUEST_ANNOTATION,
+    RECREATE_ZONE_ANNOTATION,
+}
+"""Annotations that are about one moment of an object."""
+_ZONE_IDS = {ROUTE53_PROVIDER: (("hostedZoneID",), "hostedZoneId"), CLOUDFLARE_PROVIDER: (("zone", "id"), "zoneID")}
+"""The path of a zone's id in `status.provider.data`, and its field in `spec.adoption`."""
+_BUILT_IN = frozenset(row.group for row in BUILT_IN)
+
+
+def zone_id(zone: Document) -> str:
+    """Return the provider's id of a Zone, or "" if it has none."""
+    path, _ = _ZONE_IDS.get(zone["spec"]["provider"]["name"], ((), ""))
+    found: Any = zone
+    for field in ("status", "provider", "data", *path):
+        found = found.get(field) or {}
+    return found if isinstance(found, str) else ""
+
+
+def of_zone(zone: Document) -> Document:
+    """Return a Zone that adopts its zone at the provider. Without the id, a restore would create a second one."""
+    found = zone_id(zone)
+    return _manifest(zone, {_ZONE_IDS[zone["spec"]["provider"]["name"]][1]: found} if found else None)
+
+
+def of_record_set(claim: Document) -> Document:
+    """Return a RecordSet that adopts its record. One without a record of its own gets no right to adopt another."""
+    adopts = claim["spec"]["provider"]["name"] in _BUILT_IN and not unpublished(claim)
+    return _manifest(claim, {"enabled": True, "whenMissing": "Create"} if adopts else None)
+
+
+def lacks_zone_id(zone: Document) -> bool:
+    """Return True if the manifest of a Zone adopts nothing, although its provider may have ids for zones."""
+    provider = zone["spec"]["provider"]["name"]
+    return (provider in _ZONE_IDS or provider not in _BUILT_IN) and "adoption" not in of_zone(zone)["spec"]
+
+
+def _manifest(stored: Document, adoption: Document | None) -> Document:
+    """Return what an author writes: no status, and nothing that the server adds."""
+    metadata = {name: stored["metadata"][name] for name in ("namespace", "name")}
+    for name in KEPT:
+        kept = {key: value for key, value in (stored["metadata"].get(name) or {}).items() if key not in PASSING}
+        metadata |= {name: kept} if kept else {}
+    spec = dict(sorted((stored["spec"] | ({"adoption": adoption} if adoption else {})).items()))
+    return {"apiVersion": stored["apiVersion"], "kind": stored["kind"], "metadata": metadata, "spec": spec}

@@ -1,0 +1,37 @@
+"""Which RecordSets belong in a backup."""
+
+from kubectl_dns import claims
+from kubectl_dns.claims import Document
+from kubectl_dns.cluster import conditions
+from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.states import summarise
+
+_NOT_OURS = {Reason.PROVIDER_CONFLICT, Reason.EXTERNAL_RESOURCE_MISMATCH}
+"""The provider has somebody else's record at the name."""
+_NEVER_MADE = {Reason.PROVIDER_INVALID_REQUEST, Reason.INVALID_ADOPTION}
+"""After an edit, these reasons leave the earlier record in place. In the first generation, there is none."""
+
+
+def unwanted(claim: Document) -> str:
+    """Return why a restore must not create a RecordSet, or "". A refused one could take a name before its owner."""
+    if "deletionTimestamp" in claim["metadata"]:
+        return "it is being deleted"
+    accepted = conditions(claim).get(ConditionType.ACCEPTED, {})
+    is_refused = accepted.get("status") == ConditionStatus.FALSE and not claims.has_name(claim)
+    return f"the Zone refuses it ({accepted['reason']})" if is_refused else ""
+
+
+def unpublished(claim: Document) -> str:
+    """Return why DNS does not have a RecordSet's record, or "".
+
+    One whose change is pending, or whose provider does not answer, counts as published: an outage must not empty a
+    backup.
+    """
+    if reason := unwanted(claim):
+        return reason
+    if not claims.has_name(claim):
+        return "the Zone has not accepted it"
+    reason = summarise(claim).reason
+    is_new = claim["metadata"].get("generation", 1) == 1
+    return f"it is not published ({reason})" if reason in _NOT_OURS or (is_new and reason in _NEVER_MADE) else ""

@@ -1,0 +1,49 @@
+"""What only `kubectl dns export` writes: its JSON, and its comments in zone files and octoDNS's files."""
+
+import json
+import re
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from kubectl_dns.errors import CommandError
+from kubectl_dns.exports.files import RECORD_MARK, ZONE_MARK
+from kubectl_dns.imports.found import Found, Read, canonical, each, seconds
+from kubectl_dns.imports.recordsets import provider_of
+from libdnsapi.dns._rdata import body_field
+
+KIND = "RecordList"
+_MARKED = re.compile(rf"^[;#] ({RECORD_MARK}|{ZONE_MARK})(.*)", re.MULTILINE)
+
+
+def read(document: Mapping[str, Any], domain: str) -> Read:
+    """Read the result of `export --output json`."""
+    found = list(each(document["items"], _found))
+    return Read(KIND, found, domain or canonical(document["domain"]), provider=provider_of(document))
+
+
+def is_marked(text: str) -> bool:
+    """Return True if a file has comments of `export`."""
+    return _MARKED.search(text) is not None
+
+
+def with_comments(made: Read, text: str) -> Read:
+    """Add the provider, and the record sets that the file's format cannot have."""
+    found = list(made.found)
+    for marked in _MARKED.finditer(text):
+        try:
+            value = json.loads(marked[2])
+            if marked[1] == RECORD_MARK:
+                found.append(_found(value))
+            else:
+                made = replace(made, provider=provider_of(value), zone_id=str(value.get("id", "")))
+        except (AttributeError, LookupError, RecursionError, TypeError, ValueError) as error:
+            line = text.count("\n", 0, marked.start()) + 1
+            raise CommandError(f"line {line}: this comment of `kubectl dns export` is damaged") from error
+    return replace(made, found=found)
+
+
+def _found(one: Mapping[str, Any]) -> Found:
+    content, type_ = one["content"], str(one["type"])
+    body, options = content.get(body_field(type_)), dict(content.get("options") or {})
+    return Found(canonical(one["name"]), type_, seconds(content.get("ttl")), body, options or None)
