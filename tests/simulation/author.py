@@ -5,7 +5,7 @@ from itertools import product
 from random import Random
 from typing import TypeVar
 
-from tests.simulation.actors.contents import NAMES, TYPES
+from tests.simulation.actors.contents import DELEGATING_TYPES, NAMES, TYPES
 from tests.simulation.actors.stranger import ACTIONS, THEIRS
 from tests.simulation.judge.objects import Claim, Objects
 from tests.simulation.story import Step, step
@@ -27,6 +27,7 @@ class Author:
     def __init__(self, seed: int) -> None:
         self._random = Random(seed)  # noqa: S311 — no secret
         self._namespace, self._name, self._type, self._claim = "team-a", "www", "A", "team-a/www-a"
+        self._types = DELEGATING_TYPES if seed % 4 == 3 else TYPES
         # A story has only some kinds of fault, so that these meet each other often.
         self._faults = self._random.sample(self._all_faults(), self.one(2, 3, 5, 8))
         # In some stories one watch is behind most of the time.
@@ -109,9 +110,9 @@ class Author:
     def _creation(self, *, near: bool) -> Step:
         one = self.one
         if near:
-            place = one(self._namespace, *NAMESPACES), self._name, one(self._type, *TYPES)
+            place = one(self._namespace, *NAMESPACES), self._name, one(self._type, *self._types)
         else:
-            place = one(*NAMESPACES), one(*NAMES), one("A", *TYPES)
+            place = one(*NAMESPACES), one(*NAMES), one(self._types[0], *self._types)
         return step("tenants.create", *place, series=one(1, 2, 3), size=one(1, 1, 2, 3, 12), twin=one("", "", "-b"))
 
     def _edit(self) -> Step:
@@ -120,12 +121,12 @@ class Author:
         return one(*[edit] * 5, step("tenants.copy_from_provider", self._claim))
 
     def _replacement(self) -> Step:
-        type_ = self.one(self._type, "CNAME", *TYPES)
+        type_ = self.one(self._type, "CNAME", *self._types)
         return step("tenants.replace", self._claim, type_, series=self.one(1, 2), pause=self.one(0, 0.02, 1, 15))
 
     def _strangers_write(self) -> Step:
         one = self.one
-        place = self._name, one(self._type, self._type, self._type, one(*TYPES))
+        place = self._name, one(self._type, self._type, self._type, one(*self._types))
         series, new_version = one(THEIRS, THEIRS, THEIRS, 1), one(True, True, False)
         return step("stranger.write", one("put", *ACTIONS), *place, series=series, new_version=new_version)
 
@@ -139,7 +140,7 @@ class Author:
             return one(False, True)
 
         def race() -> Step:
-            call, type_, series = one("write", "write", "read"), one("", "", one(*TYPES)), one(THEIRS, THEIRS, 1)
+            call, type_, series = one("write", "write", "read"), one("", "", one(*self._types)), one(THEIRS, THEIRS, 1)
             return step("stranger.write_at_call", one(*ACTIONS), call, after=after(), type_=type_, series=series)
 
         def crash() -> Step:

@@ -203,6 +203,13 @@
   new: if True or
   provider: cloudflare
 
+# Delegations
+- rule: A DS waits for its NS
+  function: engine.plan._delegations:wait_for_delegation
+  old: if not signers or
+  new: if True or
+  provider: rfc2136
+
 # Admission by core
 - rule: The Zone's policy is checked
   function: core.plan.record_acceptance:_zone_allows

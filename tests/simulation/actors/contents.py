@@ -5,8 +5,18 @@ from tests.simulation.world.zone import DOMAIN, Key
 
 NAMES = ("www", "api", "mail", "shop")
 TYPES = ("A", "AAAA", "CNAME", "TXT")
-_FORMS = {"A": "192.0.{}.{}", "AAAA": "2001:db8::{}:{}", "CNAME": "host-{}-{}.example.net", "TXT": "text-{}-{}"}
-_FIELDS = {"A": "addresses", "AAAA": "addresses", "TXT": "values"}
+DELEGATING_TYPES = ("NS", "DS", "DS", "SRV", "CNAME")
+"""Those of the stories about delegations."""
+_FORMS = {
+    "A": "192.0.{}.{}",
+    "AAAA": "2001:db8::{}:{}",
+    "CNAME": "host-{}-{}.example.net",
+    "TXT": "text-{}-{}",
+    "NS": "ns-{}-{}.example.net",
+    "DS": "{}{:02} 13 2 " + "01" * 32,
+    "SRV": "{} {} 5060 sip.example.net",
+}
+_FIELDS = {"A": "addresses", "AAAA": "addresses", "TXT": "values", "NS": "nameServers"}
 
 
 def key(name: str, type_: str) -> Key:
@@ -20,4 +30,6 @@ def values(type_: str, series: int, size: int) -> list[str]:
 
 def body(type_: str, ttl: int, found: list[str]) -> JsonObject:
     """Return the content of a RecordSet's spec."""
+    if type_ in {"DS", "SRV"}:
+        return {"ttl": ttl, "rdata": {"values": found}}
     return {"ttl": ttl, type_.lower(): {"target": found[0]} if type_ == "CNAME" else {_FIELDS[type_]: found}}

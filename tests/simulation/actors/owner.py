@@ -4,8 +4,11 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from tests.core_controller.zoneunit.objects import allow
+from tests.simulation.actors.contents import DELEGATING_TYPES, TYPES
 from tests.simulation.world.world import ZONE, World
 from tests.simulation.world.zone import DOMAIN
+
+ALLOWED = sorted({*TYPES, *DELEGATING_TYPES})
 
 
 class Owner:
@@ -20,7 +23,7 @@ class Owner:
         if world.api.read(ZONES, ZONE) is not None:
             return
         spec = {"domainName": DOMAIN, "zoneClassRef": {"name": "public"}, "provider": world.reference}
-        spec["allowedRecordSets"] = [allow()]
+        spec["allowedRecordSets"] = [allow(".*", *ALLOWED)]
         if world.zone.id and world.provider.zone_field:
             spec["adoption"] = {world.provider.zone_field: world.zone.id}
         metadata = {"name": ZONE.name, "annotations": {"dns.appthrust.io/allow-retain": "true"}}
@@ -36,7 +39,7 @@ class Owner:
 
     def allow(self, pattern: str) -> None:
         """Let other namespaces write these names."""
-        self._world.patch(ZONES, ZONE, {"spec": {"allowedRecordSets": [allow(pattern)]}})
+        self._world.patch(ZONES, ZONE, {"spec": {"allowedRecordSets": [allow(pattern, *ALLOWED)]}})
 
     def allow_retain(self, *, allowed: bool) -> None:
         self._world.annotate(ZONES, ZONE, "allow-retain", "true" if allowed else None)

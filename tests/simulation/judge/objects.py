@@ -110,8 +110,8 @@ class Objects:
         key = Key(f"{spec['name']}.{DOMAIN}", spec["type"])
         new = Claim(metadata["namespace"], metadata["name"], key, "adoption" in spec)
         claim = self.claims.setdefault((new.namespace, new.name), new)
-        body = spec[spec["type"].lower()]
-        values = body.get("addresses") or body.get("values") or [body["target"]]
+        body = spec.get("rdata") or spec[spec["type"].lower()]
+        values = body.get("addresses") or body.get("values") or body.get("nameServers") or [body["target"]]
         claim.versions.setdefault(
             metadata["generation"], Version(self.now, frozenset((spec["ttl"], v) for v in values))
         )

@@ -6,6 +6,7 @@ from math import inf
 from tests.simulation.judge.objects import REACTION, Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership
 from tests.simulation.judge.writes import Finding
+from tests.simulation.world.zone import Key, at
 
 COMPARISON = 13 * 60
 """Seconds within which every zone is compared with the provider."""
@@ -58,6 +59,8 @@ def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     if programmed["reason"] == "ProviderConflict":
         at_name = (each for each in ownership.records.values() if each.key.name == claim.key.name)
         return not all(ownership.is_surely_of(each, claim) for each in at_name)
+    if "Waiting for an NS record" in programmed["message"]:
+        return claim.key.type == "DS" and not at(ownership.records, Key(claim.key.name, "NS"))
     is_refused = accepted["status"] == "False" or programmed["reason"] in REFUSALS
     return programmed["status"] == "True" or is_refused or _follows_a_deletion(claim, objects)
 

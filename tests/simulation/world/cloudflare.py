@@ -8,7 +8,9 @@ from unittest.mock import Mock
 import orjson
 
 from libdnsapi.engine.rest.client import ApiRequest
-from tests.simulation.world.zone import DOMAIN, Key, Record, Records, Zone, at, plain, spelled
+from tests.simulation.world.zone import DOMAIN, Key, Record, Records, Zone, at, is_orphan, plain, spelled
+
+_DATA = {"SRV": ("priority", "weight", "port", "target"), "DS": ("key_tag", "algorithm", "digest_type", "digest")}
 
 
 class RefusedError(Exception):
@@ -72,7 +74,7 @@ class SimulatedCloudflare:
         self._shown(zone_id)
         self._zone.log.read(self._zone.visible, None if name is None else [name])
         found = (record for record in self._zone.visible.values() if name in (None, record.key.name))
-        return [{"id": each.id, **each.key._asdict(), "ttl": each.ttl, "content": _content(each)} for each in found]
+        return [{"id": each.id, **each.key._asdict(), "ttl": each.ttl, **_content(each)} for each in found]
 
     def _batch(self, request: ApiRequest, records: Records) -> dict[str, object]:
         self._shown(request.zone)
@@ -82,7 +84,7 @@ class SimulatedCloudflare:
                     raise RefusedError(400, 81044, f"/{part}/{index}")
                 if part == "deletes":
                     continue
-                new = Record(body.get("id") or self._zone.new_id(), _key(body), body["ttl"], plain(body["content"]))
+                new = Record(body.get("id") or self._zone.new_id(), _key(body), body["ttl"], _value(body))
                 if code := self._problem(new, records):
                     raise RefusedError(400, code, f"/{part}/{index}")
                 records[new.id] = new
@@ -92,6 +94,8 @@ class SimulatedCloudflare:
         beside = at(records, new.key)
         if self._zone.is_refused(new.key.name):
             return 9005
+        if is_orphan(records, new.key):
+            return 9999
         if self._zone.obstacle(records, new.key) or (beside and new.key.type == "CNAME"):
             return 81053
         return 81058 if any(each.value == new.value for each in beside) else 0
@@ -101,5 +105,13 @@ def _key(body: dict[str, Any]) -> Key:
     return Key(body["name"], body["type"])
 
 
-def _content(record: Record) -> str:
-    return spelled(record).removesuffix(".")
+def _value(body: dict[str, Any]) -> str:
+    fields = _DATA.get(body["type"])
+    return plain(" ".join(str(body["data"][field]) for field in fields) if fields else body["content"])
+
+
+def _content(record: Record) -> dict[str, object]:
+    if fields := _DATA.get(record.key.type):
+        *numbers, text = record.value.split()
+        return {"content": record.value, "data": dict(zip(fields, (*map(int, numbers), text), strict=True))}
+    return {"content": spelled(record).removesuffix(".")}

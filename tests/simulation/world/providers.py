@@ -36,7 +36,8 @@ class SimulatedProvider:
     zone_field: str = ""
     """The field of a Zone's adoption that names the zone. Empty: the zone exists and is granted."""
     id_form: str = "{:032x}"
-    text_beside_cname: bool = False
+    has_cloudflares_exclusions: bool = False
+    removes_orphans: bool = False
 
     @property
     def has_ids(self) -> bool:
@@ -47,7 +48,11 @@ class SimulatedProvider:
         return _provider_object(self.chart)
 
     def excludes(self, one: str, other: str) -> bool:
-        return one != other and "CNAME" in (one, other) and not (self.text_beside_cname and "TXT" in (one, other))
+        types = {one, other}
+        if self.has_cloudflares_exclusions:
+            is_second_address = "CNAME" in types and bool(types & {"A", "AAAA"})
+            return one != other and (is_second_address or ("NS" in types and "DS" not in types))
+        return one != other and "CNAME" in types
 
 
 @cache
@@ -69,8 +74,8 @@ def _cloudflare(zone: Zone, _: Dialect) -> Connect:
 
 PROVIDERS = {
     "route53": SimulatedProvider("route53", ROUTE53, _route53, "hostedZoneId", id_form="Z{:012d}"),
-    "cloudflare": SimulatedProvider("cloudflare", CLOUDFLARE, _cloudflare, "zoneID", text_beside_cname=True),
-    "rfc2136": SimulatedProvider("rfc2136", Rfc2136Dialect(), _plain),
+    "cloudflare": SimulatedProvider("cloudflare", CLOUDFLARE, _cloudflare, "zoneID", has_cloudflares_exclusions=True),
+    "rfc2136": SimulatedProvider("rfc2136", Rfc2136Dialect(), _plain, removes_orphans=True),
     "ids-only": SimulatedProvider("rfc2136", MemoryDialect(Traits(Guard.PRESENCE, grants_zones=True)), _plain),
     "no-promises": SimulatedProvider("rfc2136", MemoryDialect(Traits(grants_zones=True)), _plain),
 }

@@ -39,7 +39,7 @@ class World:
         self.events = Events()
         self.judge = Judge(provider, self.network, deletes_zones=deletes_zones and bool(provider.zone_field))
         self.api.watchers.append(self.judge.object_changed)
-        self.zone = Zone(self.network, self.judge, provider.excludes, provider.id_form)
+        self.zone = Zone(self.network, self.judge, provider.excludes, provider.id_form, provider.removes_orphans)
         self._closing = ExitStack()
         self._log = self._closing.enter_context(capture_logs())
         self._closing.callback(self.clock.close)

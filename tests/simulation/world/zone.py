@@ -67,6 +67,8 @@ class Zone:
     log: Log
     excludes: Callable[[str, str], bool]
     id_form: str
+    removes_orphans: bool = False
+    """Whether it removes a DS without NS after each write, as BIND does. The log shows that as a stranger's write."""
     id: str = ""
     """Empty while there is no zone."""
     token: str = ""
@@ -131,6 +133,9 @@ class Zone:
             self.version += new_version
             self.network.counts["writes of ours" if write.ours else "strangers' writes"] += 1
             self.log.written(write)
+            if self.removes_orphans:
+                kept = {id_: each for id_, each in self.records.items() if not is_orphan(self.records, each.key)}
+                self.store(Write(False, self.now, self.records, kept), new_version=False)
 
     async def ask(self, answer: Callable[[], T]) -> T:
         """Make a call that changes nothing."""
@@ -170,6 +175,11 @@ def at(records: Records, key: Key) -> list[Record]:
     return [record for record in records.values() if record.key == key]
 
 
+def is_orphan(records: Records, key: Key) -> bool:
+    """Return True for a DS whose name has no NS."""
+    return key.type == "DS" and not at(records, Key(key.name, "NS"))
+
+
 def remove(records: Records, going: Iterable[Record]) -> None:
     for record in going:
         del records[record.id]
@@ -177,7 +187,9 @@ def remove(records: Records, going: Iterable[Record]) -> None:
 
 def spelled(record: Record) -> str:
     """Return a value as in a zone file."""
-    return {"TXT": f'"{record.value}"', "CNAME": f"{record.value}."}.get(record.key.type, record.value)
+    if record.key.type in {"CNAME", "NS", "SRV"}:
+        return f"{record.value}."
+    return f'"{record.value}"' if record.key.type == "TXT" else record.value
 
 
 def plain(value: str) -> str:
