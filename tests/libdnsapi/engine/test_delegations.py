@@ -81,6 +81,15 @@ async def test_a_ds_and_an_ns_that_are_too_large_for_one_batch_go_in_this_order(
     assert await change(world, NS, ds(2)) == ["+NS", "-DS +DS"]
 
 
+async def test_a_ds_waits_for_an_ns_that_is_too_large_for_any_batch(monkeypatch: pytest.MonkeyPatch) -> None:
+    world = await zone_with(traits=replace(TRAITS, batch_load=(2,)))
+    monkeypatch.setattr(
+        world.dialect, "load", lambda found: (sum(3 if each.key.type == "NS" else 1 for each in found),)
+    )
+    assert await change(world, NS, DS) == []
+    assert world.all_programmed() == {"sub-ns": "False ProviderInvalidRequest", "sub-ds": WAITS}
+
+
 @pytest.mark.parametrize("named", [True, False], ids=["named", "not named"])
 @pytest.mark.parametrize(
     ("bad", "published", "expected"),

@@ -93,6 +93,7 @@ def decide_name(items: Sequence[Item], draft: NameDraft, context: NameContext) -
         _decide_free(free, draft, context)
         wait_for_delegation(free, waiting, draft, context)
         refuse_oversized(free, draft, context.dialect)
+        wait_for_delegation(free, waiting, draft, context)  # a new NS may have been too large
     return draft
 
 
