@@ -12,6 +12,7 @@ from kubectl_dns.imports.values import Spelling, merged, record_set
 from kubectl_dns.imports.zone_lines import ttl_of
 from kubectl_dns.output import count
 from libdnsapi.dns import _quoting
+from libdnsapi.dns._alias_zones import alias_zone
 
 DEFAULT_TTL = 300
 Document = Mapping[str, Any]
@@ -28,13 +29,17 @@ def read(documents: Sequence[Document], options: ReadOptions) -> Read:
         annotations = (one.get("metadata") or {}).get("annotations") or {}
         shared = {_bare(name): value for name, value in annotations.items() if _bare(name) in _KNOWN - {name}}
         records += each((one.get("spec") or {}).get("endpoints") or (), partial(reader.record, shared))
-    source = "from --default-ttl" if options.default_ttl else "as by default; --default-ttl sets another"
-    notes = [f"{count(reader.defaulted, 'endpoint')} without a TTL got {reader.default_ttl} {source}"]
-    from_cloudflare = any(one.options for one in records)
     found = list(merged(records))
-    return Read(
-        "DNSEndpoint", found, options.domain, notes=notes * bool(reader.defaulted), from_cloudflare=from_cloudflare
-    )
+    notes = list(_notes(found, reader, options))
+    return Read("DNSEndpoint", found, options.domain, notes=notes, from_cloudflare=any(one.options for one in found))
+
+
+def _notes(found: Sequence[Found], reader: "_Reader", options: ReadOptions) -> Iterator[str]:
+    if reader.defaulted:
+        source = "from --default-ttl" if options.default_ttl else "as by default; --default-ttl sets another"
+        yield f"{count(reader.defaulted, 'endpoint')} without a TTL got {reader.default_ttl} {source}"
+    if services := sum(alias_zone(one.body["target"]) is not None for one in found if one.type == "CNAME" and one.body):
+        yield f"{count(services, 'CNAME')} to AWS services: if Route 53 has aliases there, import its listing instead"
 
 
 def objects(documents: Sequence[Document]) -> Iterator[Document]:

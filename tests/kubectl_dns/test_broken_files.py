@@ -15,6 +15,7 @@ from kubectl_dns.errors import CommandError
 from tests.apiserver.manifests import RECORD_SET, ZONE, changed
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.test_import import BIND, ENDPOINTS, OCTODNS, TERRAFORM, made, specs, terraform_state
+from tests.kubectl_dns.test_import_providers import FILES
 
 IMPORT, PLAN = ("import", "--zone=dns/z", "--domain=example.com"), ("plan", "--offline", "-f")
 CAA = changed(
@@ -178,6 +179,7 @@ SAMPLES = (
     OCTODNS,
     ENDPOINTS,
     route53(),
+    *(one if isinstance(one, str) else json.dumps(one) for one in FILES.values()),
     terraform_state(*TERRAFORM),
     yaml.safe_dump_all([ZONE, RECORD_SET, CAA]),
 )

@@ -244,6 +244,27 @@ def test_a_zone_in_the_file_gives_domain_and_provider_to_its_endpoints(tmp_path:
     assert done.answer["notes"] == []
 
 
+def test_an_endpoint_becomes_an_alias_only_if_it_says_so_and_the_doubt_is_named(tmp_path: Path) -> None:
+    entry = {"dnsName": "a.example.com", "recordType": "CNAME", "recordTTL": 60, "targets": [BALANCER]}
+    asked = entry | {"dnsName": "b.example.com", "providerSpecific": [{"name": "alias", "value": "true"}]}
+    content = {"kind": "DNSEndpoint", "spec": {"endpoints": [entry, asked]}}
+    done = imported(tmp_path, content, "--domain=example.com", "--provider=route53")
+
+    assert list(done.specs) == [("a", "CNAME"), ("b", "A")]
+    assert done.answer["notes"] == [
+        "1 CNAME to AWS services: if Route 53 has aliases there, import its listing instead"
+    ]
+
+
+def test_a_short_ttl_that_octodns_would_raise_at_cloudflare_is_named(tmp_path: Path) -> None:
+    done = imported(
+        tmp_path, "a: {type: A, ttl: 60, value: 192.0.2.1}", "--domain=example.com", "--provider=cloudflare"
+    )
+
+    assert done.specs["a", "A"]["ttl"] == CLOUDFLARE_TTLS[0]
+    assert "octoDNS raises TTLs to 120 at Cloudflare" in done.said
+
+
 @pytest.mark.parametrize("provider", ["aws", "cloudflare/v2", "a/b/c"])
 def test_a_wrong_provider_is_refused(provider: str, tmp_path: Path) -> None:
     assert imported(tmp_path, EXPORT, f"--provider={provider}").said.startswith(f"error: --provider {provider}: ")
