@@ -35,7 +35,7 @@ from libdnsapi.api._providers import BUILT_IN
     default="",
     metavar="PROVIDER",
     help=f"The Zone's provider: {', '.join(row.name for row in BUILT_IN)} or NAME/VERSION. "
-    "Default: that of the manifests in FILE, else a guess.",
+    "Default: the one that FILE names, else a guess.",
 )
 @click.option(
     "--zone-id",
@@ -64,7 +64,7 @@ def command(**options: Any) -> int:  # noqa: ANN401 — click hands over one arg
     """Write RecordSets for the records of FILE (- for standard input).
 
     FILE is a zone file (also from `dig AXFR` or Cloudflare's export), an octoDNS file, the output of `aws route53
-    list-resource-record-sets` or `terraform show -json`, DNSEndpoints, or RecordSets.
+    list-resource-record-sets` or `terraform show -json`, DNSEndpoints, RecordSets, or a result of `export`.
 
     The RecordSets are checked by the provider's rules, without a cluster. A summary on standard error names what is
     guessed, changed or left out.

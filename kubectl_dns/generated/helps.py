@@ -223,7 +223,7 @@ Usage: kubectl dns import [OPTIONS] FILE
 
   FILE is a zone file (also from `dig AXFR` or Cloudflare's export), an
   octoDNS file, the output of `aws route53 list-resource-record-sets` or
-  `terraform show -json`, DNSEndpoints, or RecordSets.
+  `terraform show -json`, DNSEndpoints, RecordSets, or a result of `export`.
 
   The RecordSets are checked by the provider's rules, without a cluster. A
   summary on standard error names what is guessed, changed or left out.
@@ -241,8 +241,8 @@ Options:
                                   The file's format. Default: detected from
                                   the content.
   --provider PROVIDER             The Zone's provider: route53, cloudflare,
-                                  rfc2136 or NAME/VERSION. Default: that of
-                                  the manifests in FILE, else a guess.
+                                  rfc2136 or NAME/VERSION. Default: the one
+                                  that FILE names, else a guess.
   --zone-id ID                    The zone's id at its provider. Chooses a
                                   zone of a Terraform state, and is needed for
                                   aliases within a zone.
