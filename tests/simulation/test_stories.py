@@ -371,3 +371,26 @@ def test_a_deletion_that_has_left_its_hold_and_the_ledger_does_not_say_that_it_i
         s.tenants.retain(WWW, policy=None)
         s.time.wait(5)
         assert status(s).startswith("ProviderChangePending")
+
+
+def test_a_record_that_stays_and_blocks_a_cname_keeps_the_others_that_the_cname_would_replace() -> None:
+    with Simulation("rfc2136", deletes_zones=True) as s:
+        s.tenants.create("dns", "mail", "AAAA", series=1, size=12, twin="")
+        s.tenants.create("team-a", "www", "TXT", series=3, size=2, twin="-b")
+        s.time.wait(60)
+        s.tenants.create("team-a", "www", "AAAA", series=2, size=2, twin="")
+        s.tenants.delete("team-a/www-txt-b")
+        s.time.wait(90)
+        s.tenants.create("team-a", "www", "A", series=3, size=3, twin="")
+        s.tenants.create("team-a", "www", "CNAME", series=2, size=2, twin="")
+        s.tenants.delete("team-a/www-aaaa")
+        s.tenants.replace("team-a/www-a", "TXT", series=2, pause=15)
+        s.tenants.create("team-a", "www", "AAAA", series=3, size=1, twin="-b")
+        s.time.wait(5)
+        s.tenants.delete("team-a/www-aaaa-b")
+        s.provider.refuse("www", 200)
+        s.tenants.create("team-a", "www", "AAAA", series=2, size=1, twin="")
+        s.tenants.replace("team-a/www-aaaa", "AAAA", series=2, pause=15)
+        s.stranger.write("put", "www", "A", series=9, new_version=True)
+        s.time.wait(7200)
+        s.tenants.replace("team-a/www-txt", "CNAME", series=1, pause=1)

@@ -12,6 +12,7 @@ from libdnsapi.engine.zoneunit.snapshot import Item
 
 def wait_for_successors(leaving: Sequence[Item], live: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
     """Take back each deletion with a successor that is not created in the same change."""
+    created = len(draft.creates)
     for item in leaving:
         missing = [other for other in live if _succeeds(other, item, context) and other.key not in draft.creates]
         if item.key in draft.affected and missing:
@@ -19,6 +20,8 @@ def wait_for_successors(leaving: Sequence[Item], live: Sequence[Item], draft: Na
             message = waits_for_successor(missing[0].key)
             draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message), item.facts.mark)
             refuse_blocked(live, draft, context.dialect)
+    if len(draft.creates) < created:  # a record that stays blocks a successor that earlier deletions counted on
+        wait_for_successors(leaving, live, draft, context)
 
 
 def _succeeds(new: Item, old: Item, context: NameContext) -> bool:
