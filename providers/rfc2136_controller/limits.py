@@ -34,6 +34,8 @@ def value_problem(record_set: RecordSet) -> str | None:
                 return "size and precision can be at most 40000000m, because PowerDNS changes larger ones"
             case CERT(certificate_type=0):
                 return "the certificate type 0 is reserved (RFC 4398)"
+            case _:
+                pass
     return None
 
 

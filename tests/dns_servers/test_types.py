@@ -1,6 +1,7 @@
 """What real servers answer for the types with an `rdata` body. The conformance suite has their whole life."""
 
 from collections.abc import Iterator
+from datetime import timedelta
 from pathlib import Path
 
 import dns.message
@@ -13,7 +14,7 @@ from e2e.nameservers.server import HOST, NameServer, running
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.conformance import TestedZone
 from libdnsapi.testing.items import a, cname, leaving, ns, rdata
-from tests.dns_servers.client import zone_on
+from tests.dns_servers.client import stranger, zone_on
 from tests.dns_servers.conftest import KINDS
 from tests.rfc2136_controller.records import DOMAIN
 
@@ -51,6 +52,21 @@ async def test_a_back_reference_survives_and_another_spelling_causes_no_write(se
     await world.run()
     world.check_programmed(naptr, respelled)
     assert server.serial(DOMAIN) == serial
+
+
+async def test_drift_that_admission_would_refuse_is_corrected(server: NameServer) -> None:
+    items = (
+        rdata("drift", "NAPTR", '1 1 "u" "" "" .'),
+        rdata("drift", "SVCB", "1 ."),
+        rdata("drift", "URI", '1 1 "a:b"'),
+    )
+    world = await published(server, *items)
+    theirs = {"NAPTR": r'1 1 "u" "\200" "" .', "SVCB": r'1 Odd.Example.NET. key9="\000\200"', "URI": r'1 1 "a:\200"'}
+    for type_, value in theirs.items():
+        stranger(server, f"drift.{DOMAIN}", type_, value)
+    await world.pass_time(timedelta(minutes=15))
+    world.check_programmed(*items)
+    assert [await world.has(each) for each in items] == [True] * len(items)
 
 
 async def test_a_pointer_in_a_classless_zone_resolves_through_its_parent(server: NameServer) -> None:

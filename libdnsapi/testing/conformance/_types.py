@@ -58,7 +58,7 @@ _BODIES: Mapping[str, tuple[JsonObject, JsonObject]] = {
 def declared_types(path: Path) -> tuple[str, ...]:
     """Return the record types of the Provider object in a YAML file, for `ProviderSetup.types`."""
     (document,) = (each for each in yaml.safe_load_all(path.read_text()) if each and each.get("kind") == "Provider")
-    declared = (version.record_set for version in Provider.model_validate(document).spec.versions)
+    declared = filter(None, (version.record_set for version in Provider.model_validate(document).spec.versions))
     types = {str(type_) for each in declared for type_ in (*each.supported_types, *(each.rdata_types or ()))}
     return tuple(type_ for type_ in _rdata.TYPES if type_ in types)
 
