@@ -7,6 +7,7 @@ import sys
 from collections.abc import Iterator
 
 import pytest
+import yaml
 
 from e2e.claims import DNS
 from e2e.emulators.route53.edits import RecordDocument, RecordEdits, RecordKey
@@ -158,3 +159,22 @@ def test_a_zone_moves_out_and_in_again_and_a_record_to_its_owner_without_a_chang
     assert moved.returncode == 0, moved.stderr
     assert len(again) == len(records)
     assert written == []
+
+
+def test_a_backup_adopts_the_record_that_is_left_and_creates_the_one_that_is_gone(
+    cluster: Cluster, zone: Document, team: str
+) -> None:
+    left, gone = (claim(zone, team, name) for name in ("left", "gone"))
+    cluster.apply(left, gone)
+    cluster.programmed(left, gone)
+    backup = list(yaml.safe_load_all(dns("export", f"{manifests.PLATFORM}/{team}").stdout))
+    allow = {"metadata": {"annotations": {"dns.appthrust.io/allow-retain": "true"}}}
+    cluster.kube.merge_patch(zone["apiVersion"], "Zone", manifests.PLATFORM, team, allow)
+    retain = {"metadata": {"annotations": {"dns.appthrust.io/deletion-policy": "Retain"}}}
+    cluster.kube.merge_patch(left["apiVersion"], "RecordSet", team, left["metadata"]["name"], retain)
+    cluster.delete(left, gone)
+    cluster.apply(*backup)
+    cluster.programmed(*backup)
+
+    assert [one["kind"] for one in backup] == ["Zone", "RecordSet", "RecordSet"]
+    assert backup[0]["spec"]["adoption"] == {"hostedZoneId": cluster.hosted_zone_id(zone)}

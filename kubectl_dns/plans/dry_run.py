@@ -7,6 +7,8 @@ from dataclasses import replace
 from http import HTTPStatus
 from urllib.parse import quote
 
+import orjson
+
 from kubectl_dns.admission import answers
 from kubectl_dns.claims import Document
 from kubectl_dns.cluster import Cluster, ClusterAnswer, collection
@@ -76,6 +78,8 @@ def _applied(cluster: Cluster, key: Key, document: Document, *, webhook: bool, l
         method, path, wanted = "PUT", f"{path}/{quote(key[2])}", _merged(live, document)
     try:
         warnings = () if wanted == live else _tried(key, lambda: cluster.request(method, f"{path}?{TRY}", wanted))
+    except orjson.JSONEncodeError as error:  # such as a number of more than 64 bits
+        return change.refused(*(forms.problems(key[0], document) or [f"it cannot be sent as JSON: {error}"]))
     except RequestError as error:
         if error.status == HTTPStatus.CONFLICT and left > 1:
             return _applied(cluster, key, document, webhook=webhook, left=left - 1)

@@ -28,7 +28,7 @@ def previewed(change: PlannedChange, warnings: Sequence[str], *, webhook: bool) 
     if change.place is None:
         return change.noted(*warnings)
     missing = f"Zone {'/'.join(change.place[0])} does not exist"
-    against = {text: text if text.startswith(missing) else refusal(text) for text in warnings}
+    against = {text: _without_zone(text) if text.startswith(missing) else refusal(text) for text in warnings}
     found = [reason for reason in against.values() if reason]
     stored = _stored(change)
     if change.action is PlannedAction.NONE or (stored and stored.refusals[:1] and missing in stored.refusals[0]):
@@ -37,6 +37,11 @@ def previewed(change: PlannedChange, warnings: Sequence[str], *, webhook: bool) 
         conflict = next((reason for reason in found if BELONGS_TO in reason), "")
         preview = Preview(tuple(reason for reason in found if reason != conflict), conflict) if webhook else None
     return replace(change, preview=preview).noted(*(text for text, reason in against.items() if not reason))
+
+
+def _without_zone(warning: str) -> str:
+    """Name the field, and drop the advice for a RecordSet that has been created."""
+    return f"spec.zoneRef: {warning.partition(' spec.zoneRef cannot be changed')[0]}"
 
 
 def _stored(change: PlannedChange) -> Preview | None:

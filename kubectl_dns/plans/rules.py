@@ -54,7 +54,7 @@ def _record_set(change: PlannedChange, spec: Document, references: References, a
     key, namespace = ("Zone", *change.place[0]), change.key[1]
     relabelled = around.has_manifest(namespace) and around.labels(namespace).changed
     if change.preview is not None and not references.is_changed(key) and not relabelled:
-        return change.refused(*change.preview.refusals) if change.preview.refusals else change
+        return _explained(change, change.preview.refusals, references, around) if change.preview.refusals else change
     change, found = replace(change, preview=None), references.find(key, change)
     if found.problem:
         return change.refused(found.problem)
@@ -64,6 +64,17 @@ def _record_set(change: PlannedChange, spec: Document, references: References, a
     if found.spec is None:
         return _unseen(change, around)
     return _in_zone(change, content, ZoneSpec.model_validate(found.spec), around)
+
+
+def _explained(
+    change: PlannedChange, reasons: Sequence[str], references: References, around: Surroundings
+) -> PlannedChange:
+    """Return a change that the cluster refuses. Whoever may read the Zone also learns the field and the right form."""
+    assert change.place is not None  # noqa: S101 — only RecordSets come here
+    own, zone = change, references.find(("Zone", *change.place[0]), change).spec
+    with suppress(ValueError):
+        own = _in_zone(change, RecordSetSpec.model_validate(change.after), ZoneSpec.model_validate(zone), around)
+    return own if own.is_refused else change.refused(*reasons)
 
 
 def _in_zone(change: PlannedChange, content: RecordSetSpec, zone: ZoneSpec, around: Surroundings) -> PlannedChange:

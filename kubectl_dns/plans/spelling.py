@@ -11,7 +11,7 @@ _LONGEST = 100
 _TELLING_FIELDS = {"zoneRef": "RecordSet", "zoneClassRef": "Zone", "allowedZones": "ZoneClass"}
 
 
-def closest(text: str, known: Collection[str], cutoff: float = 0.7) -> str:
+def closest(text: str, known: Collection[str], cutoff: float = 0.66) -> str:
     """Return the word that a text is probably a misspelling of, or ""."""
     lower = {word.lower(): word for word in known}
     found = difflib.get_close_matches(text.lower(), lower, 1, cutoff) if len(text) <= _LONGEST else []

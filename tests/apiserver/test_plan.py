@@ -69,7 +69,7 @@ def test_each_change_is_judged_as_the_server_would(dns: Program, kube_with_zone:
     text = {"type": "TXT", "txt": {"values": ["x"]}}
     refused_by_zone = claim("text", **text)
     del refused_by_zone["spec"]["a"]
-    manifests = [claim("www", ttl=60), claim("api"), refused_by_zone, claim("typo", tttl=60)]
+    manifests = [claim("www", ttl=60), claim("api"), refused_by_zone, claim("typo", tttl=60), claim("huge", ttl=10**30)]
     done = dns("plan", "--filename=-", "--output=json", given=yaml.safe_dump_all(manifests))
     found = {one["object"]["name"]: one for one in done.document["changes"]}
 
@@ -79,12 +79,30 @@ def test_each_change_is_judged_as_the_server_would(dns: Program, kube_with_zone:
         "api": ("create", "accepted"),
         "text": ("create", "refused"),
         "typo": ("create", "refused"),
+        "huge": ("create", "refused"),
     }
     assert "RecordSet type is not allowed" in found["text"]["notes"][0]
     assert "tttl" in found["typo"]["notes"][0]
     assert [one["metadata"]["name"] for one in kube_with_zone.list("dns.appthrust.io/v1alpha1", "RecordSet", TEAM)] == [
         "www"
     ]
+
+
+@pytest.mark.parametrize(
+    ("spec", "said"),
+    [
+        ({"zoneRef": {"name": "example-com"}}, [f"spec.zoneRef: Zone {TEAM}/example-com does not exist"]),
+        ({"name": "x1.example.com"}, ["RecordSet name is not allowed", "spec.name is relative to the Zone"]),
+        ({"name": "a b", "a": {"addresses": ["192.0.2.1"] * 2}}, ["spec.name: ", "spec.a.addresses[1]: "]),
+    ],
+)
+def test_each_mistake_gets_a_line_with_its_field(dns: Program, spec: Document, said: list[str]) -> None:
+    wrong = claim("wrong")
+    done = dns("plan", "--filename=-", given=yaml.safe_dump({**wrong, "spec": wrong["spec"] | spec}))
+    line, *notes = done.out.splitlines()
+
+    assert (done.status, line[:4]) == (1, "  ! ")
+    assert [note.strip()[: len(start)] for note, start in zip(notes, said, strict=True)] == said
 
 
 def test_a_new_zone_is_judged_by_its_own_rules(dns: Program) -> None:

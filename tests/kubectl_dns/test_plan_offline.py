@@ -56,7 +56,7 @@ def namespace(**labels: str) -> Document:
         (changed(RECORD_SET, spec__a=ABSENT, spec__targets=[]), "spec.targets: there is no such field; write a: {"),
         (changed(rdata("SRV"), spec__rdata=ABSENT, spec__srv={}), "spec.srv: there is no such field; write rdata: {"),
         (changed(record_set("CNAME"), spec__cname="a.example"), "; write cname: {target: www.example.net}"),
-        (changed(RECORD_SET, spec__TTL=300), "spec.TTL: there is no such field; write ttl"),
+        (changed(RECORD_SET, spec__tll=300), "spec.tll: there is no such field; write ttl"),
         (rdata("SRV", "1 2 sip.example.net"), "example of SRV: 10 5 5060"),
         (rdata("LOC", "52 22 23.000 N 4 53 32.000 E 2.00m"), "spec.type: LOC is not supported by Provider route53"),
         (changed(RECORD_SET, spec__provider__name="route53"), "write route53.dns.appthrust.io"),
