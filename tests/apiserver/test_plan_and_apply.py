@@ -27,6 +27,13 @@ from tests.kubectl_dns.calls import called
 SEED = int(os.environ.get("PLAN_SEED", "1"))
 PULL_REQUESTS = int(os.environ.get("PLAN_PULL_REQUESTS", "6"))
 EDITS = 16
+CORE = """
+import runpy
+from core_controller.zoneunit.pacing import limits
+limits.AT_ONCE = 10_000
+runpy.run_module("core_controller", run_name="__main__")
+"""
+"""Pull requests follow each other within seconds. Core would take them for a bulk, and delay statuses for minutes."""
 Verdicts = dict[Key, str]
 
 
@@ -42,7 +49,7 @@ def cluster(control_plane: ControlPlane, kube: Kube, tmp_path_factory: pytest.Te
         tell(kube, kube.apply(zone_class(provider)), conditions=[condition("Accepted", "True", "Accepted")])
         kube.apply(zone(provider))
     options = [f"--kubeconfig={control_plane.kubeconfig}", "--health-host=127.0.0.1", "--health-port=0"]
-    command = [sys.executable, "-m", "core_controller", *options, "--no-leader-elect"]
+    command = [sys.executable, "-c", CORE, *options, "--no-leader-elect"]
     with (folder / "core.log").open("wb") as log, subprocess.Popen(command, stderr=log) as core:  # noqa: S603 — ours
         try:
             with admission(control_plane, kube, folder):
@@ -73,11 +80,11 @@ def verdict(stored: Document) -> str:
 def settle(kube: Kube, expected: Verdicts, what: str) -> None:
     """Wait until core has answered for every object, and as expected for these."""
 
-    def differing() -> dict[Key, tuple[str | None, str | None]]:
+    def differing() -> dict[Key, object]:
         found = verdicts(kube)
         keys = {key for key, one in found.items() if one == "unknown"}
         keys |= {key for key, one in expected.items() if found.get(key, "gone") != one}
-        return {key: (expected.get(key), found.get(key)) for key in keys}
+        return {key: (expected.get(key), found.get(key), (kube.find(API, *key) or {}).get("status")) for key in keys}
 
     eventually(differing, lambda found: not found, what=what)
 
