@@ -187,9 +187,7 @@ spec:
       zoneUnit:
         disableValidations:
           - name: forbid-cname-coexistence
-            when: >-
-              self.type == 'CNAME'
-              && other.type in ['TXT', 'MX', 'CAA', 'SRV', 'PTR', 'HTTPS', 'SVCB', 'TLSA', 'SSHFP', 'NAPTR']
+            when: self.type == 'CNAME' && !(other.type in ['A', 'AAAA', 'CNAME', 'NS'])
         validationRules:
           - rule: self.name == '@' || self.type != 'NS' || other.type == 'DS'
             message: at Cloudflare a delegation (NS) allows only DS records at its name

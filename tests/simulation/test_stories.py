@@ -394,3 +394,11 @@ def test_a_record_that_stays_and_blocks_a_cname_keeps_the_others_that_the_cname_
         s.stranger.write("put", "www", "A", series=9, new_version=True)
         s.time.wait(7200)
         s.tenants.replace("team-a/www-txt", "CNAME", series=1, pause=1)
+
+
+def test_a_ds_that_waits_for_its_delegation_does_not_take_the_name_from_a_cname_at_cloudflare() -> None:
+    with Simulation("cloudflare", deletes_zones=True) as s:
+        s.tenants.create("team-a", "shop", "DS", series=1, size=1, twin="-b")
+        s.tenants.create("team-a", "shop", "CNAME", series=3, size=3, twin="")
+        s.time.wait(90)
+        s.tenants.replace("team-a/shop-cname", "CNAME", series=1, pause=15)
