@@ -402,3 +402,17 @@ def test_a_ds_that_waits_for_its_delegation_does_not_take_the_name_from_a_cname_
         s.tenants.create("team-a", "shop", "CNAME", series=3, size=3, twin="")
         s.time.wait(90)
         s.tenants.replace("team-a/shop-cname", "CNAME", series=1, pause=15)
+
+
+def test_a_ds_that_waits_says_so_at_once_also_in_a_bulk() -> None:
+    with Simulation("rfc2136") as s:
+        for type_ in ("NS", "DS"):
+            s.tenants.create("dns", "shop", type_)
+        s.time.wait(60)
+        for number in range(30):
+            s.tenants.create("dns", f"host-{number}", "A")
+        s.tenants.create("dns", "lab", "DS")
+        s.tenants.delete("dns/shop-ns")
+        s.time.wait(15)
+        assert "Waiting for an NS record" in status(s, "dns/lab-ds")
+        assert "Waiting for an NS record" in status(s, "dns/shop-ds")

@@ -28,7 +28,8 @@ from core_controller.zoneunit.plan.unit import create_unit, deletion_actions, un
 from core_controller.zoneunit.plan.zone_acceptance import accept_zone, keeps
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
 from libdnsapi.api.conditions import ConditionType, Verdict, changed_conditions, find_condition
-from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSetStatus
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus
 from libdnsapi.api.meta import reference_to
@@ -171,7 +172,7 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
             *arrival_events(snapshot, decision.facts, status),
         ),
         zone=reference_to(ZONES, snapshot.zone) if snapshot.zone is not None else None,
-        under_way=_is_under_way(claim.status, status),
+        under_way=_is_under_way(claim.status, status) and not _waits_for_a_person(claim, status),
     )
 
 
@@ -205,6 +206,18 @@ def _is_under_way(before: RecordSetStatus, after: RecordSetStatus) -> bool:
         return False
     untrue = [one for one in (*old.values(), accepted) if one is not None and not one.is_true]
     return all(one.reason in NO_RESULT for one in (programmed, *untrue))
+
+
+def _waits_for_a_person(claim: RecordSet, after: RecordSetStatus) -> bool:
+    """Return whether a deferred change may never end by itself, so that no bulk must delay its status.
+
+    That is so if it follows Programmed=True without an edit, which is then untrue, and for a DS, which needs its NS.
+    """
+    old, new = (find_condition(found.conditions, ConditionType.PROGRAMMED) for found in (claim.status, after))
+    if new is None or new.reason != Reason.PROVIDER_CHANGE_DEFERRED:
+        return False
+    was_live = old is not None and old.is_true and old.observed_generation == claim.metadata.generation
+    return was_live or claim.spec.type is RecordType.DS
 
 
 def _requeue(core: Verdict | None, decided: Decided) -> timedelta | None:
