@@ -42,7 +42,8 @@ def size_problem(texts: Iterable[str]) -> str | None:
 def problem(type_: str, text: str) -> str | None:
     """Return why a RecordSet cannot have this value, with an example of the type. None if it can."""
     wrong = _syntax_problem(text) or _value_problem(type_, text)
-    return None if wrong is None else f"{wrong}; example of {type_}: {_rdata.TYPES[type_].example}"
+    row = _rdata.TYPES[type_]
+    return None if wrong is None else f"{wrong}; the form is {row.form!r}; example of {type_}: {row.example}"
 
 
 @lru_cache(maxsize=1024)

@@ -51,8 +51,9 @@ class Row:
     """The one field of a value, or the members of a value in zone-file order."""
     single: bool = False
     """True if the body has one value in place of a list."""
+    form: str = ""
     example: str = ""
-    """A valid value, for the messages about `rdata`."""
+    """The names of the fields and a valid value, for the messages about `rdata`."""
 
     def write(self, value: Any, converters: Converters) -> str:  # noqa: ANN401 — a value as a manifest has it
         """Return the text of one value."""
@@ -89,8 +90,8 @@ class Row:
         return {self.key: list(values)}
 
 
-def _rdata_row(example: str) -> Row:
-    return Row("values", Field.RDATA, example=example)
+def _rdata_row(form: str, example: str) -> Row:
+    return Row("values", Field.RDATA, form=form, example=example)
 
 
 _SHA256 = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"
@@ -103,19 +104,21 @@ TYPES: Mapping[str, Row] = MappingProxyType(
         "MX": Row("records", {"preference": Field.UINT16, "exchange": Field.NAME_OR_ROOT}),
         "CAA": Row("records", {"flags": Field.UINT8, "tag": Field.TAG, "value": Field.STRING}),
         "NS": Row("nameServers", Field.NAME),
-        "SRV": _rdata_row("10 5 5060 sip.example.com."),
-        "PTR": _rdata_row("host.example.com."),
-        "DS": _rdata_row(f"12345 13 2 {_SHA256}"),
-        "HTTPS": _rdata_row('1 . alpn="h2,h3"'),
-        "SVCB": _rdata_row('1 svc.example.com. port="8443"'),
-        "TLSA": _rdata_row(f"3 1 1 {_SHA256}"),
-        "SSHFP": _rdata_row(f"4 2 {_SHA256}"),
-        "NAPTR": _rdata_row('100 10 "S" "SIP+D2U" "" _sip._udp.example.com.'),
-        "CERT": _rdata_row("3 0 0 bWFrZSBhIGtleQ=="),
-        "LOC": _rdata_row("52 22 23.000 N 4 53 32.000 E 2.00m"),
-        "OPENPGPKEY": _rdata_row("bWFrZSBhIGtleQ=="),
-        "SMIMEA": _rdata_row(f"3 1 1 {_SHA256}"),
-        "URI": _rdata_row('10 1 "https://example.com/"'),
+        "SRV": _rdata_row("priority weight port target", "10 5 5060 sip.example.com."),
+        "PTR": _rdata_row("target", "host.example.com."),
+        "DS": _rdata_row("key-tag algorithm digest-type digest", f"12345 13 2 {_SHA256}"),
+        "HTTPS": _rdata_row("priority target key=value...", '1 . alpn="h2,h3"'),
+        "SVCB": _rdata_row("priority target key=value...", '1 svc.example.com. port="8443"'),
+        "TLSA": _rdata_row("usage selector matching-type data", f"3 1 1 {_SHA256}"),
+        "SSHFP": _rdata_row("algorithm type fingerprint", f"4 2 {_SHA256}"),
+        "NAPTR": _rdata_row(
+            "order preference flags service expression replacement", '100 10 "S" "SIP+D2U" "" _sip._udp.example.com.'
+        ),
+        "CERT": _rdata_row("type key-tag algorithm certificate", "3 0 0 bWFrZSBhIGtleQ=="),
+        "LOC": _rdata_row("latitude longitude altitude", "52 22 23.000 N 4 53 32.000 E 2.00m"),
+        "OPENPGPKEY": _rdata_row("key", "bWFrZSBhIGtleQ=="),
+        "SMIMEA": _rdata_row("usage selector matching-type data", f"3 1 1 {_SHA256}"),
+        "URI": _rdata_row("priority weight target", '10 1 "https://example.com/"'),
     }
 )
 

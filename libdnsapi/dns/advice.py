@@ -9,7 +9,7 @@ from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns import _generic
-from libdnsapi.dns.names import fqdn, is_subdomain
+from libdnsapi.dns.names import fqdn, is_address, is_subdomain
 from libdnsapi.dns.policy_texts import policy_text_advice
 
 KNOWN_CAA_TAGS = frozenset({"issue", "issuewild", "issuemail", "issuevmc", "iodef", "contactemail", "contactphone"})
@@ -40,6 +40,8 @@ def content_advice(spec: RecordSetSpec) -> Iterator[str]:
         if ESCAPED.search(value):
             yield f"spec.{path}: the backslashes are published too; values are written without escapes"
     yield from _underscore_advice(spec)
+    if spec.type is RecordType.SRV and not spec.name.startswith(("_", "*")):
+        yield "spec.name: clients look for SRV records at names such as _sip._tcp; are the underscores missing?"
     for path, target in (*spec.targets(), *_rdata_targets(spec)):
         if "." not in target:
             yield f'spec.{path}: "{target}" is a full name of one label, not relative to the Zone; is the rest missing?'
@@ -65,6 +67,8 @@ def name_advice(spec: RecordSetSpec, domain: str) -> Iterator[str]:
     if is_subdomain(spec.name, domain):
         relative = spec.name.removesuffix(domain).removesuffix(".") or "@"
         yield f"spec.name is relative to the Zone, so this is {full}; for {spec.name} write {relative}"
+    if spec.type is RecordType.PTR and domain.endswith(".in-addr.arpa") and is_address(spec.name):
+        yield f"spec.name is an address, so this is {full}; write only the numbers that the Zone lacks, reversed"
     if spec.cname is not None and spec.cname.target == full:
         yield f"spec.cname.target is the record's own name {full}: resolvers will find no answer"
 

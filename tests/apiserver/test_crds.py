@@ -182,7 +182,11 @@ REFUSED: dict[str, tuple[Document, str, str]] = {
         "cname is required when type is CNAME",
     ),
     "an unknown type": (changed(RECORD_SET, spec__type="SPF", spec__a=ABSENT), "spec.type", "Unsupported value"),
-    "SRV without rdata": (changed(RECORD_SET, spec__type="SRV", spec__a=ABSENT), "spec.rdata", "rdata is required"),
+    "SRV without rdata": (
+        changed(RECORD_SET, spec__type="SRV", spec__a=ABSENT),
+        "spec.rdata",
+        "all other types need it",
+    ),
     "A with rdata": (changed(RECORD_SET, spec__rdata={"values": ["192.0.2.1"]}), "spec.rdata", "bodies of their own"),
     **{
         f"DS at {name}": (

@@ -339,8 +339,8 @@ spec:
               message: ns is required when type is NS
               rule: self.type != 'NS' || has(self.ns)
             - fieldPath: .rdata
-              message: rdata is required for every type but A, AAAA, TXT, CNAME, MX, CAA, NS, which have bodies
-                of their own
+              message: must be absent for A, AAAA, TXT, CNAME, MX, CAA, NS, which have bodies of their own; all
+                other types need it
               rule: has(self.rdata) != (self.type in ['A', 'AAAA', 'TXT', 'CNAME', 'MX', 'CAA', 'NS'])
             - fieldPath: .name
               message: 'an NS record set delegates a child name: neither @ nor a wildcard'

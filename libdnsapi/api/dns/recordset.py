@@ -24,7 +24,7 @@ _BODY_REQUIRED = [
 """A Provider can make the TTL and the other three bodies optional, so only admission can require them."""
 _RDATA = rule(
     f"has(self.rdata) != (self.type in {[t.value for t in TYPES_WITH_OWN_BODY]})",
-    f"rdata is required for every type but {', '.join(TYPES_WITH_OWN_BODY)}, which have bodies of their own",
+    f"must be absent for {', '.join(TYPES_WITH_OWN_BODY)}, which have bodies of their own; all other types need it",
     "rdata",
 )
 

@@ -8,7 +8,7 @@ import pytest
 from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordContent, RecordType
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.dns import _generic, _rdata, presentation
-from libdnsapi.dns.advice import content_advice
+from libdnsapi.dns.advice import content_advice, name_advice
 from libdnsapi.dns.records import canonical_values, content_problems
 
 HEX = "ab" * 32
@@ -25,7 +25,8 @@ def problems(type_: str, *values: str) -> list[str]:
 
 def advice(type_: str, name: str, **body: object) -> list[str]:
     references = {"zoneRef": {"name": "z"}, "provider": {"name": "p", "version": "v1"}}
-    return list(content_advice(RecordSetSpec.model_validate({**references, "type": type_, "name": name, **body})))
+    spec = RecordSetSpec.model_validate({**references, "type": type_, "name": name, **body})
+    return [*content_advice(spec), *name_advice(spec, "2.0.192.in-addr.arpa")]
 
 
 @pytest.mark.parametrize("type_", RDATA_TYPES)
@@ -101,6 +102,7 @@ def test_a_refusal_names_the_path_the_cause_and_an_example(type_: str, value: st
     (found,) = problems(type_, value)
     assert found.startswith("rdata.values[0]: ")
     assert told in found
+    assert _rdata.TYPES[type_].form in found
     assert found.endswith(f"; example of {type_}: {_rdata.TYPES[type_].example}")
 
 
@@ -146,8 +148,11 @@ def test_a_damaged_value_is_refused_or_keeps_its_meaning_when_it_is_written(type
     [
         ("SRV", "_a._tcp", {"rdata": {"values": ["1 2 3 sip"]}}, 'values[0]: "sip" is a full name of one label'),
         ("SRV", "_a._tcp", {"rdata": {"values": ["1 2 3 sip.", "1 2 3 .", "1 2 3 a_b.example", "bad"]}}, ""),
+        ("SRV", "sip.tcp", {"rdata": {"values": ["1 2 3 sip.example"]}}, "are the underscores missing?"),
         ("A", "my_host", {"a": {"addresses": ["192.0.2.1"]}}, 'spec.name: host names have no "_"'),
         ("MX", "@", {"mx": {"records": [{"preference": 1, "exchange": "m_x.example"}]}}, "[0].exchange: host names"),
+        ("PTR", "192.0.2.1", {"rdata": {"values": ["a.example"]}}, "spec.name is an address"),
+        ("PTR", "1", {"rdata": {"values": ["a.example"]}}, ""),
         ("NS", "_acme-challenge", {"ns": {"nameServers": ["ns.example"]}}, ""),
     ],
 )
