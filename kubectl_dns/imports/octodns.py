@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import PurePath
-from typing import Any
+from typing import Any, cast
 
 from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import cloudflare
@@ -38,12 +38,20 @@ def read(document: Mapping[str, Any], options: ReadOptions, file: str) -> Read:
         given = options.default_ttl is not None
         source = "from --default-ttl" if given else "as by octoDNS's default; give your default_ttl as --default-ttl"
         notes.append(f"{count(reader.defaulted, 'record set')} without a TTL got {reader.default_ttl} {source}")
+    notes += _backslash_notes(found)
     to_cloudflare = options.provider[0] == CLOUDFLARE_PROVIDER if options.provider else reader.from_cloudflare
     short = sum(0 < (one.ttl or 0) < _CLOUDFLARE_MIN_TTL and "ttl" not in (one.options or {}) for one in found)
     if to_cloudflare and short:
         raised = f"octoDNS raises TTLs to {_CLOUDFLARE_MIN_TTL} at Cloudflare by default"
         notes.append(f"{raised}; {count(short, 'record set')} with less may differ from the zone")
     return Read("octoDNS", found, domain, notes=notes, from_cloudflare=reader.from_cloudflare)
+
+
+def _backslash_notes(found: list[Found]) -> Iterator[str]:
+    """Name the texts with a backslash. Depending on its provider, octoDNS sends one as a character or as an escape."""
+    texts = (one for one in found if one.type == "TXT" and isinstance(one.body, dict) and not one.left)
+    if names := [one.name for one in texts if any("\\" in text for text in cast("Record", one.body)["values"])]:
+        yield f"backslashes stay characters in {count(len(names), 'text')}, first at {names[0]}; compare with the zone"
 
 
 def _domain_of(file: PurePath) -> str:

@@ -134,6 +134,16 @@ def test_records_that_get_a_default_ttl_are_counted(
     assert f"without a TTL got {ttl}" in note
 
 
+def test_a_backslash_in_a_text_of_octodns_is_kept_and_named(tmp_path: Path) -> None:
+    content = r"""
+a: {type: TXT, ttl: 60, value: 'v=1\; b'}
+b: {type: TXT, ttl: 60, value: 'k\"\"ey'}
+"""
+    (note,) = imported(tmp_path, content, DOMAIN, "--provider=route53").answer["notes"]
+
+    assert note == "backslashes stay characters in 1 text, first at b.example.com; compare with the zone"
+
+
 @pytest.mark.parametrize(("target", "names"), [("", ["c"]), ("inner", ["b", "c"]), ("outer", ["c", "d"])])
 def test_octodns_publishes_a_record_only_at_its_targets(target: str, names: list[str], tmp_path: Path) -> None:
     settings = {"a": "ignored: true", "b": "included: [inner]", "c": "ignored: false", "d": "excluded: [inner]"}
