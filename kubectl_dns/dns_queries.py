@@ -7,6 +7,7 @@ import dns.exception
 import dns.flags
 import dns.message
 import dns.query
+import dns.rcode
 import dns.rdatatype
 import dns.resolver
 import dns.ttl
@@ -30,6 +31,8 @@ class DnsAnswer:
     values: tuple[str, ...] = ()
     ttl: int | None = None
     problem: str = ""
+    error: str = ""
+    """The response code if the server reports an error, such as REFUSED or SERVFAIL."""
 
 
 def follow(
@@ -58,6 +61,8 @@ def ask(server: str, record: ClaimedRecord) -> DnsAnswer:
         reply, _ = dns.query.udp_with_fallback(query, _address(host), SECONDS, port)
     except (OSError, dns.exception.DNSException) as error:
         return DnsAnswer(server, problem=f"no answer ({type(error).__name__})")
+    if reply.rcode() not in {dns.rcode.NOERROR, dns.rcode.NXDOMAIN}:
+        return DnsAnswer(server, error=dns.rcode.to_text(reply.rcode()))
     wanted = dns.rdatatype.from_text(record.type)
     found = next((one for one in reply.answer if one.rdtype == wanted), None)
     if found is None:
@@ -73,7 +78,7 @@ def step(record: ClaimedRecord, answers: Sequence[DnsAnswer]) -> Step:
     wrong = next((answer for answer in heard if not _right(record, answer)), None)
     if wrong is None:
         return Step("answer", ExplanationResult.OK, f"{len(heard)} of {len(answers)} name servers answer as asked")
-    values = ", ".join(wrong.values) or "nothing"
+    values = ", ".join(wrong.values) or wrong.error or "nothing"
     return Step("answer", ExplanationResult.WAIT, f"{wrong.server} answers {values}")
 
 

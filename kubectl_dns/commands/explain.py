@@ -1,6 +1,8 @@
 """`kubectl dns explain`: why a name is live or not, and who can act."""
 
+import ipaddress
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import asdict
 from typing import TYPE_CHECKING
 
@@ -44,7 +46,9 @@ def command(  # noqa: PLR0913 — one argument an option
 ) -> int:
     """Say why NAME is live or not, and who can act.
 
-    NAME is a full name such as www.example.com, or recordset/OBJECT. Exit status: 0 live, 1 not live, 2 unknown.
+    NAME is a full name such as www.example.com, an IP address for its reverse name, or recordset/OBJECT.
+
+    Exit status: 0 live, 1 not live, 2 unknown.
     """
     namespace = namespace_of(connection)
     with connection.open() as cluster:
@@ -56,7 +60,8 @@ def command(  # noqa: PLR0913 — one argument an option
         found = [pair for pair in pairs if _is(pair[1], wanted) and kind in ("", pair[1].type)]
         known = list(availability.places(zones, listed))
         place = availability.place_of(wanted, known)
-        offered = availability.offer(cluster, wanted, kind or "A", namespace, place) if place and not found else ""
+        usual = "PTR" if wanted.endswith((".in-addr.arpa", ".ip6.arpa")) else "A"
+        offered = availability.offer(cluster, wanted, kind or usual, namespace, place) if place and not found else ""
     explained = [_explain(group, zones, ask=ask, servers=servers) for group in _by_type(found)]
     if shape == "json":
         records = [_json(*one) for one in explained]
@@ -90,6 +95,8 @@ def _looked_at(
 
 def _wanted(name: str, namespace: str, pairs: Sequence[tuple[Document, ClaimedRecord]]) -> str:
     """Return the full name that is asked for."""
+    with suppress(ValueError):
+        return ipaddress.ip_address(name).reverse_pointer
     if not name.startswith(PREFIX):
         try:
             return canonical(name)

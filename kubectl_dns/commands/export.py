@@ -6,7 +6,7 @@ from collections.abc import Sequence
 import click
 
 from kubectl_dns import claims, output
-from kubectl_dns.claims import Document
+from kubectl_dns.claims import ClaimedRecord, Document
 from kubectl_dns.exports import files, manifests, selection
 from kubectl_dns.exports.files import Entry, ExportedZone
 from kubectl_dns.options import ZONE, ConnectionOptions, connected
@@ -17,6 +17,8 @@ from libdnsapi.api.states import State
 Remark = tuple[str, Entry, str]
 """What happened to a record set, the record set, and why."""
 LEFT_OUT = "left out"
+SHOWN = 20
+"""How many record sets that are not Live are named."""
 
 
 @click.command
@@ -27,8 +29,9 @@ def command(connection: ConnectionOptions, zone: str, shape: str) -> None:
     """Write a backup of a Zone on standard output.
 
     Manifests are the Zone and its RecordSets with `adoption`: `kubectl apply` restores them in another cluster. The
-    other formats have the published records, and `kubectl dns import` reads them again. A record set that BIND or
-    octoDNS cannot load becomes a comment for `import`. Standard error names these, and all that are left out.
+    other formats have only the records, and `kubectl dns import` reads them again. A record set that BIND or
+    octoDNS cannot load becomes a comment for `import`. Standard error names these, all that are left out, and those
+    that are not Live.
     """
     key = key_of(zone, connection)
     with connection.open() as cluster:
@@ -58,10 +61,20 @@ def export(zone: Document, record_sets: Sequence[Document], shape: str) -> None:
     output.say(f"{output.count(len(exported), 'RecordSet' if shape == 'manifests' else 'record set')} of {domain}.")
     for what, one, why in remarks:
         output.say(f"  {what}  {one.record.name}  {one.record.type}  ({'/'.join(one.record.owner)})  {why}")
-    for state, number in Counter(one.summary.state for one in exported if one.summary.state is not State.LIVE).items():
-        output.say(f"  {number} {state}: DNS may have other values than this backup")
+    _not_live([one for one in exported if one.summary.state is not State.LIVE])
     if shape == "manifests" and manifests.lacks_zone_id(zone):
         output.say("  The zone's id is not known. Before a restore, set the Zone's spec.adoption.")
+
+
+def _not_live(records: Sequence[ClaimedRecord]) -> None:
+    """Name them. A status does not say whether a record was ever published, so they are in the backup."""
+    for state, number in Counter(one.summary.state for one in records).items():
+        output.say(f"  {number} {state}: DNS may have other values than this backup, or none")
+    for one in records[:SHOWN]:
+        why = ": ".join(filter(None, [one.summary.state, one.summary.reason]))
+        output.say(f"  not live  {one.name}  {one.type}  ({'/'.join(one.owner)})  {why}")
+    if len(records) > SHOWN:
+        output.say(f"  not live  and {len(records) - SHOWN} more: kubectl dns records --all-namespaces --problems")
 
 
 def _manifests(zone: Document, record_sets: Sequence[Document]) -> None:

@@ -18,7 +18,11 @@ from libdnsapi.api._providers import BUILT_IN
 )
 @click.option("--domain", default="", help="The zone's domain, if FILE does not say it.")
 @click.option(
-    "-n", "--namespace", type=NAMESPACE, default="", help="Namespace of the RecordSets. Default: that of the Zone."
+    "-n",
+    "--namespace",
+    type=NAMESPACE,
+    default="",
+    help="Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.",
 )
 @click.option(
     "--owner",

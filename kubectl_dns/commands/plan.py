@@ -9,7 +9,7 @@ from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.options import FILE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.options import output as output_option
-from kubectl_dns.plans import changes, dry_run, manifests, markdown, owners, rules, texts
+from kubectl_dns.plans import changes, delegations, dry_run, manifests, markdown, owners, rules, texts
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.manifests import Key, Manifests
 from kubectl_dns.plans.offline import compared, rechecked
@@ -89,7 +89,8 @@ def command(  # noqa: PLR0913 — one argument an option
 def _offline(new: Manifests, old: Manifests) -> tuple[Sequence[PlannedChange], dict[ZoneKey, str]]:
     providers, around = ProviderContracts(), Surroundings(new, old)
     allowed = rules.judged(compared(new, old, providers), around)
-    return owners.judged(allowed, PairRules(providers, _zones(new)), around), _domains(old) | _domains(new)
+    owned, domains = owners.judged(allowed, PairRules(providers, _zones(new)), around), _domains(old) | _domains(new)
+    return delegations.noted(owned, domains, around), domains
 
 
 def _online(
@@ -106,8 +107,9 @@ def _online(
         tried = rules.judged(rechecked(tried, new, providers, around, webhook=webhook), around)
         pairs = PairRules(providers, {claims.key_of(one): one for one in zones} | _zones(new))
         tried = owners.judged(tried, pairs, around)
-    stored = [one.stored for one in tried if one.stored and one.place]
-    domains = claims.domains(zones, stored) | _domains(old) | _domains(new)
+        stored = [one.stored for one in tried if one.stored and one.place]
+        domains = claims.domains(zones, stored) | _domains(old) | _domains(new)
+        tried = delegations.noted(tried, domains, around)
     if ask:
         from kubectl_dns.plans import existing_records  # noqa: PLC0415 — slow imports that other plans do not need
 

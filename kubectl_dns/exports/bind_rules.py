@@ -5,13 +5,12 @@ from collections.abc import Iterator
 from typing import Any
 
 from kubectl_dns.claims import ClaimedRecord
+from kubectl_dns.exports import substitutions
 from libdnsapi.dns import _generic
 
 MOST_VALUES = 100
 """BIND's `max-records-per-type`."""
 HOST = re.compile(r"(?:\*\.)?(?:(?!-)[a-z0-9-]+(?<!-)(?:\.|$))+", re.IGNORECASE)
-_SUBSTITUTION = re.compile(rb"([^\d\\i])(?:\\.|(?!\1)[^\\])+\1(?:\\.|(?!\1)[^\\])*\1i*")
-"""RFC 3402, section 3.2."""
 
 
 def refusals(record: ClaimedRecord, types: set[str]) -> Iterator[str]:
@@ -23,14 +22,14 @@ def refusals(record: ClaimedRecord, types: set[str]) -> Iterator[str]:
     if len(record.values) > MOST_VALUES:
         yield f"BIND refuses more than {MOST_VALUES} values (max-records-per-type)"
     if record.type == "NAPTR" and not all(map(_has_substitution, record.values)):
-        yield "BIND refuses an expression that does not have the form !pattern!replacement!"
+        yield "BIND refuses an expression that is not !pattern!replacement! with a valid POSIX pattern"
     if not all(map(HOST.fullmatch, _hosts(record))):
         yield "BIND refuses a host name with other signs than letters, digits and hyphens (check-names)"
 
 
 def _has_substitution(text: str) -> bool:
     rdata: Any = _generic.parse("NAPTR", text)
-    return not rdata.regexp or _SUBSTITUTION.fullmatch(rdata.regexp) is not None
+    return not rdata.regexp or substitutions.is_valid(rdata.regexp)
 
 
 def _hosts(record: ClaimedRecord) -> Iterator[str]:

@@ -125,8 +125,8 @@ plan|--help||Show this message and exit.
 import|0|files|
 import|--zone|zone|The Zone that the RecordSets refer to.
 import|--domain|text|The zone's domain, if FILE does not say it.
-import|-n|namespace|Namespace of the RecordSets. Default: that of the Zone.
-import|--namespace|namespace|Namespace of the RecordSets. Default: that of the Zone.
+import|-n|namespace|Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.
+import|--namespace|namespace|Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.
 import|--owner|text|Names for another namespace, such as 'team-a=*.apps,www'; can be given several times.
 import|--format|bind,route53,octodns,terraform,dnsendpoint,manifests|The file's format. Default: detected from the content.
 import|--provider|text|The Zone's provider: route53, cloudflare, rfc2136 or NAME/VERSION. Default: the one that FILE names, else a guess.

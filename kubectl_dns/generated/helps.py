@@ -37,8 +37,10 @@ Usage: kubectl dns explain [OPTIONS] NAME [TYPE]
 
   Say why NAME is live or not, and who can act.
 
-  NAME is a full name such as www.example.com, or recordset/OBJECT. Exit
-  status: 0 live, 1 not live, 2 unknown.
+  NAME is a full name such as www.example.com, an IP address for its reverse
+  name, or recordset/OBJECT.
+
+  Exit status: 0 live, 1 not live, 2 unknown.
 
 Options:
   --zone [NAMESPACE/]ZONE        Look at this Zone only, if several have the
@@ -232,8 +234,8 @@ Options:
   --zone NAMESPACE/NAME           The Zone that the RecordSets refer to.
                                   [required]
   --domain TEXT                   The zone's domain, if FILE does not say it.
-  -n, --namespace NAMESPACE       Namespace of the RecordSets. Default: that
-                                  of the Zone.
+  -n, --namespace NAMESPACE       Namespace of the RecordSets. Default: the
+                                  one that FILE names, else the Zone's.
   --owner NAMESPACE=NAMES         Names for another namespace, such as
                                   'team-a=*.apps,www'; can be given several
                                   times.
@@ -269,10 +271,10 @@ Usage: kubectl dns export [OPTIONS] [NAMESPACE/]ZONE
   Write a backup of a Zone on standard output.
 
   Manifests are the Zone and its RecordSets with `adoption`: `kubectl apply`
-  restores them in another cluster. The other formats have the published
-  records, and `kubectl dns import` reads them again. A record set that BIND
-  or octoDNS cannot load becomes a comment for `import`. Standard error names
-  these, and all that are left out.
+  restores them in another cluster. The other formats have only the records,
+  and `kubectl dns import` reads them again. A record set that BIND or octoDNS
+  cannot load becomes a comment for `import`. Standard error names these, all
+  that are left out, and those that are not Live.
 
 Options:
   -o, --output [manifests|bind|octodns|json]

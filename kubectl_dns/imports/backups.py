@@ -46,4 +46,5 @@ def with_comments(made: Read, text: str) -> Read:
 def _found(one: Mapping[str, Any]) -> Found:
     content, type_ = one["content"], str(one["type"])
     body, options = content.get(body_field(type_)), dict(content.get("options") or {})
-    return Found(canonical(one["name"]), type_, seconds(content.get("ttl")), body, options or None)
+    owner = (str(one["owner"]["namespace"]), str(one["owner"]["name"])) if one.get("owner") else None
+    return Found(canonical(one["name"]), type_, seconds(content.get("ttl")), body, options or None, owner=owner)

@@ -24,7 +24,11 @@ def fitted(found: Sequence[Found], target: ImportTarget) -> Iterator[Found]:
         elif target.provider[0] == CLOUDFLARE_PROVIDER:
             yield _at_cloudflare(aliases.as_cname(one))
         else:
-            yield from aliases.without_cname(_without_cloudflare(one), target, addresses)
+            yield from map(_without_ttl_zero, aliases.without_cname(_without_cloudflare(one), target, addresses))
+
+
+def _without_ttl_zero(one: Found) -> Found:
+    return one.changed("its TTL 0 becomes 1, the lowest that a RecordSet can have", ttl=1) if one.ttl == 0 else one
 
 
 def _at_cloudflare(one: Found) -> Found:

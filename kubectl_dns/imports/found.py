@@ -38,6 +38,8 @@ class Found:
     """How it differs from what the file says."""
     manifest: Mapping[str, Any] | None = None
     """The RecordSet that it comes from."""
+    owner: tuple[str, str] | None = None
+    """The namespace and name of its RecordSet, in a backup that has no manifests."""
 
     def changed(self, how: str, **fields: Any) -> Self:  # noqa: ANN401 — any field
         """Return a copy with other fields, and with the change noted for the summary."""

@@ -44,14 +44,19 @@ def make(found: Sequence[Found], target: ImportTarget) -> ImportResult:
     kept: dict[tuple[str, str], tuple[Found, Spec]] = {}
     for one in fitted([replace(one, left=_reason(one, target, apexes)) for one in found], target):
         twin, _ = kept.get((one.name, one.type), (None, None))
-        if twin and twin.changes and replace(one, addresses=twin.addresses, manifest=twin.manifest) == twin:
+        if (
+            twin
+            and twin.changes
+            and replace(one, addresses=twin.addresses, manifest=twin.manifest, owner=twin.owner) == twin
+        ):
             result.taken.append(replace(one, changes=()))  # the aliases for A and AAAA have become one CNAME
             continue
         try:
             kept[one.name, one.type] = _admitted(one, target, rules)
         except ValueError as reason:
             result.left.append(replace(one, left=str(reason)))
-    for name, (one, spec) in zip(object_names(one for one, _ in kept.values()), kept.values(), strict=True):
+    names = object_names((_namespace(one, target), one) for one, _ in kept.values())
+    for name, (one, spec) in zip(names, kept.values(), strict=True):
         metadata = {"namespace": _namespace(one, target), "name": name, **_own_metadata(one)}
         result.manifests.append({"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": metadata, "spec": spec})
         result.taken.append(one)
@@ -89,7 +94,10 @@ def _admitted(one: Found, target: ImportTarget, rules: ImportRules) -> tuple[Fou
     for name in ("namespace", "name"):
         if name in own and not (isinstance(own[name], str) and is_object_name(own[name])):
             raise ValueError(f"metadata.{name}: must be a text of lower-case letters, digits, dots and hyphens")
-    wanted = own.get("namespace") or target.namespace_of(target.relative(one.name))
+    if not all(map(is_object_name, one.owner or ())):
+        message = "owner: its namespace and name must be texts of lower-case letters, digits, dots and hyphens"
+        raise ValueError(message)
+    wanted = own.get("namespace") or _wanted(one, target)
     if wanted != target.zone[0] and _is_reserved(one, target):
         if "namespace" in own:
             raise ValueError(_RESERVED)
@@ -127,6 +135,10 @@ def _is_reserved(one: Found, target: ImportTarget) -> bool:
     return is_reserved(target.relative(one.name), RecordType(one.type))
 
 
+def _wanted(one: Found, target: ImportTarget) -> str:
+    return target.namespace_of(target.relative(one.name), one.owner[0] if one.owner else "")
+
+
 def _namespace(one: Found, target: ImportTarget) -> str:
-    wanted = target.zone[0] if _is_reserved(one, target) else target.namespace_of(target.relative(one.name))
+    wanted = target.zone[0] if _is_reserved(one, target) else _wanted(one, target)
     return str(_own_metadata(one).get("namespace") or wanted)

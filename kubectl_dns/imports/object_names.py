@@ -8,15 +8,19 @@ from kubectl_dns.imports.found import Found
 NAME_LENGTH = 253
 
 
-def object_names(found: Iterable[Found]) -> Iterator[str]:
-    """Yield a name for each object: the full name and type, so that several zones fit into one namespace."""
-    used: set[str] = set()
-    for one in found:
-        name = f"{'.'.join(map(_label, one.name.split('.')))}-{one.type.lower()}"
-        if len(name) > NAME_LENGTH or name in used:
+def object_names(found: Iterable[tuple[str, Found]]) -> Iterator[str]:
+    """Yield a name for each record set in its namespace.
+
+    It is the name in a backup, or else the full name and type, so that several zones fit into one namespace.
+    """
+    used: set[tuple[str, str]] = set()
+    for namespace, one in found:
+        name = one.owner[1] if one.owner else f"{'.'.join(map(_label, one.name.split('.')))}-{one.type.lower()}"
+        scope = namespace if one.owner else ""  # a generated name must not depend on --owner
+        if len(name) > NAME_LENGTH or (scope, name) in used:
             digest = hashlib.sha256(f"{one.name} {one.type}".encode()).hexdigest()[:10]
             name = f"{name[: NAME_LENGTH - 11].rstrip('-.')}-{digest}"
-        used.add(name)
+        used.add((scope, name))
         yield name
 
 

@@ -62,7 +62,7 @@ class ImportRules:
         if spec["type"] == other["type"]:
             message = "the file has this name and type twice"
             raise ValueError(message)
-        first, second = ((("RecordSet", self._target.namespace, one["type"]), dict(one)) for one in (spec, other))
+        first, second = ((("RecordSet", self._target.zone[0], one["type"]), dict(one)) for one in (spec, other))
         if self._pairs.exclude(self._target.zone, first, second):
             raise ValueError(f"this provider does not allow it beside the {other['type']} record set of its name")
 

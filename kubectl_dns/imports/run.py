@@ -41,7 +41,7 @@ def run(  # noqa: PLR0913 — one argument an option
     if problem := domain_name_problem(read.domain):
         raise CommandError(f"{name}: no Zone can have the domain {read.domain}: it {problem}", "Is --domain right?")
     chosen, notes = chosen_provider(given, read)
-    default = _object_name(namespace, "--namespace") if namespace else key[0]
+    default = _object_name(namespace, "--namespace") if namespace else ""
     target = ImportTarget(read.domain, key, default, [_owner(one) for one in owners], chosen, adopt, read.zone_id)
     with files.named(name):
         result = make(read.found, target)

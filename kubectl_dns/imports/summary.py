@@ -26,6 +26,8 @@ def tell(read: Read, result: ImportResult, notes: Sequence[str], *, everything: 
     _list("left out", [(one, one.left) for one in result.left], everything=everything)
     if written:
         output.say("Next: kubectl dns plan --filename FILE, then kubectl apply --filename FILE.")
+    if any("adoption" in one["spec"] for one in result.manifests):
+        output.say("The RecordSets adopt existing records. If the provider does not have them, import with --no-adopt.")
 
 
 def _list(verb: str, reasons: Sequence[tuple[Found, str]], *, everything: bool) -> None:

@@ -28,6 +28,7 @@ class ImportTarget:
     domain: str
     zone: tuple[str, str]
     namespace: str
+    """That of --namespace, or ""."""
     owners: Sequence[ImportOwner]
     provider: Provider
     adopt: bool = True
@@ -43,12 +44,15 @@ class ImportTarget:
         """Return a full name as a RecordSet has it."""
         return APEX if name == self.domain else name.removesuffix(f".{self.domain}")
 
-    def namespace_of(self, relative: str) -> str:
-        """Return the first owner that has the name; `*.apps` is all below apps, and the wildcard itself."""
+    def namespace_of(self, relative: str, earlier: str = "") -> str:
+        """Return the first owner that has the name; `*.apps` is all below apps, and the wildcard itself.
+
+        Without one, it is --namespace, then the namespace that a backup names, then the Zone's.
+        """
         for owner in self.owners:
             if any(fnmatchcase(relative, pattern) for pattern in owner.patterns):
                 return owner.namespace
-        return self.namespace
+        return self.namespace or earlier or self.zone[0]
 
 
 def given_provider(text: str) -> Provider:

@@ -53,6 +53,7 @@ ANYWHERE = [
     content("lone", "DS", [_rdata.TYPES["DS"].example]),
     content("_sip._tcp", "SRV", ["0 0 0 ."]),
     content("enum", "NAPTR", ['100 10 "u" "E2U+sip" "!^(.*)$!sip:\\\\1@example.net!" .']),
+    content("unbalanced", "NAPTR", ['100 10 "u" "E2U+sip" "!^(.*$!sip:x@example.net!" .']),
     content("@", "HTTPS", ['1 . mandatory="alpn" alpn="h2,h3" no-default-alpn port="443" ipv4hint="192.0.2.1"']),
 ]
 OWN = {

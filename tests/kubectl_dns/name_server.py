@@ -12,6 +12,7 @@ import dns.rrset
 
 class _Handler(socketserver.BaseRequestHandler):
     answers: Mapping[tuple[str, str], list[str]] = {}
+    error = ""
 
     def handle(self) -> None:
         content, socket = self.request
@@ -19,7 +20,9 @@ class _Handler(socketserver.BaseRequestHandler):
         (question,) = query.question
         name, type_ = question.name.to_text(omit_final_dot=True), question.rdtype.name
         reply = dns.message.make_response(query)
-        if values := self.answers.get((name, type_)):
+        if self.error:
+            reply.set_rcode(dns.rcode.from_text(self.error))
+        elif values := self.answers.get((name, type_)):
             reply.answer.append(dns.rrset.from_text_list(question.name, 60, "IN", type_, values))
         else:
             reply.authority.append(dns.rrset.from_text(question.name, 3600, "IN", "SOA", ". . 1 2 3 4 900"))
@@ -29,9 +32,9 @@ class _Handler(socketserver.BaseRequestHandler):
 
 
 @contextlib.contextmanager
-def serving(answers: Mapping[tuple[str, str], list[str]]) -> Iterator[str]:
-    """Serve answers by full name and type; give the address with its port."""
-    handler = type("Handler", (_Handler,), {"answers": answers})
+def serving(answers: Mapping[tuple[str, str], list[str]], error: str = "") -> Iterator[str]:
+    """Serve answers by full name and type, or only a response code; give the address with its port."""
+    handler = type("Handler", (_Handler,), {"answers": answers, "error": error})
     with socketserver.UDPServer(("127.0.0.1", 0), handler) as server:
         thread = threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01})
         thread.start()

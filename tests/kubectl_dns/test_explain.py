@@ -5,7 +5,7 @@ import pytest
 
 from kubectl_dns import claims, dns_queries
 from kubectl_dns.claims import Document
-from kubectl_dns.commands import reconcile
+from kubectl_dns.commands import explain, reconcile
 from kubectl_dns.commands.wait import verdict
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.explain.availability import SAMPLES, nobody, nowhere, place_of, places
@@ -293,3 +293,24 @@ def test_a_duration_without_a_unit_that_is_known_is_refused() -> None:
 @pytest.mark.parametrize("type_", RecordType)
 def test_a_free_name_can_be_tried_with_every_type(type_: RecordType) -> None:
     assert content_problems("www", type_, RecordContent.model_validate({"ttl": 300, **SAMPLES[type_]})) == ()
+
+
+@pytest.mark.parametrize(("error", "said"), [("REFUSED", "REFUSED"), ("SERVFAIL", "SERVFAIL"), ("NXDOMAIN", "nothing")])
+def test_a_server_that_reports_an_error_is_quoted(error: str, said: str) -> None:
+    record = claims.record(record_set(fqdn="www.shop.example", a={"addresses": ["192.0.2.1"]}), {})
+    with serving({}, error) as server:
+        step = dns_queries.step(record, [dns_queries.ask(server, record)])
+
+    assert (step.result, step.message) == (Result.WAIT, f"{server} answers {said}")
+
+
+@pytest.mark.parametrize(
+    ("given", "name"),
+    [
+        ("192.0.2.200", "200.2.0.192.in-addr.arpa"),
+        ("2001:db8::1", f"1.{'0.' * 23}8.b.d.0.1.0.0.2.ip6.arpa"),
+        ("192.0.2.example", "192.0.2.example"),
+    ],
+)
+def test_an_address_stands_for_its_reverse_name(given: str, name: str) -> None:
+    assert explain._wanted(given, "team-a", []) == name

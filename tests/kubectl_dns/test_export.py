@@ -1,6 +1,7 @@
 """An export is a backup: it has what is published, comes back whole, and octoDNS loads its file."""
 
 import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -91,7 +92,10 @@ def test_octodns_loads_all_that_is_no_comment_and_reads_the_same_values(provider
         name, type_ = spec["name"].replace("@", ""), spec["type"]
         if type_ == "TXT":
             assert {value.to_raw_text() for value in loaded[name, type_].values} == set(spec["txt"]["values"])
-        elif _rdata.is_generic(type_) and name != "enum":  # octoDNS writes the flags of NAPTR in upper case
+        elif _rdata.is_generic(type_) and name not in {
+            "enum",
+            "unbalanced",
+        }:  # octoDNS writes their flags in upper case
             read = [_generic.meaning(type_, value.to_rdata_text()) for value in loaded[name, type_].values]
             assert read == [_generic.meaning(type_, text) for text in spec["rdata"]["values"]]
         else:
@@ -196,3 +200,48 @@ def test_a_damaged_comment_stops_an_import(tmp_path: Path) -> None:
 
     assert done.status == 2
     assert "this comment of `kubectl dns export` is damaged" in done.err
+
+
+def test_the_first_record_sets_that_are_not_live_are_named() -> None:
+    denied = failing("ProviderAccessDenied")
+    done = exported("route53", [changed(denied, metadata__name=f"r{n}", spec__name=f"h{n}") for n in range(23)], "bind")
+    named = [line for line in done.err.splitlines() if line.startswith("  not live")]
+
+    assert done.out.count("192.0.2.1") == 23
+    assert named[0] == f"  not live  h0.{DOMAIN}  A  (dns/r0)  Failed: ProviderAccessDenied"
+    assert named[20:] == ["  not live  and 3 more: kubectl dns records --all-namespaces --problems"]
+
+
+@pytest.mark.parametrize(
+    ("options", "owners"),
+    [
+        ([], ["team-a/web", "team-b/web"]),
+        (["--owner=shop=b"], ["team-a/web", "shop/web"]),
+        (["--namespace=all"], ["all/web", "all/web-"]),
+    ],
+)
+def test_json_comes_back_with_its_owners(options: list[str], owners: list[str], tmp_path: Path) -> None:
+    before = [changed(WWW, metadata__namespace=f"team-{one}", metadata__name="web", spec__name=one) for one in "ab"]
+    (tmp_path / "backup").write_text(exported("route53", before, "json").out)
+    done = called("import", tmp_path / "backup", "--zone=dns/z", *options)
+    found = ["{namespace}/{name}".format(**one["metadata"]) for one in yaml.safe_load_all(done.out)]
+
+    assert [re.sub("[0-9a-f]{10}$", "", one) for one in found] == owners
+
+
+@pytest.mark.parametrize(
+    ("expression", "is_loaded"),
+    [
+        *(
+            (one, True)
+            for one in (r"!^\+49(.*)$!sip:\1@a!", "!^.*$!a!i", "/(a|b){1,3}[]a-z(]()/b/", "![[:digit:]]+)!!")
+        ),
+        *((f"!{one}!a!", False) for one in ("^(.*$", "^+49", ".*?", "(?i)a", "a|", "[a", "[z-a]", "a{2,1}", "a{256}")),
+        *((one, False) for one in (r"!(a)!\2!", r"!a!\0!", r"!\1(a)!b!", "![[:word:]]!a!", "!a!b", "!!a!")),
+    ],
+)
+def test_a_naptr_that_bind_refuses_becomes_a_comment(expression: str, *, is_loaded: bool) -> None:
+    value = '1 1 "u" "E2U+sip" "{}" .'.format(expression.replace("\\", "\\\\"))
+    done = exported("route53", [stored("route53", content("enum", "NAPTR", [value]))], "bind")
+
+    assert (" IN NAPTR " in done.out, "dnsapi-record:" in done.out) == (is_loaded, not is_loaded)

@@ -154,7 +154,18 @@ def test_a_record_set_of_route_53_is_claimed_as_it_stands(listed: JsonObject) ->
     assert matches(desired_record_set(item(claim), DOMAIN), observed)
 
 
-@pytest.mark.parametrize(("listed", "why"), NOT_HELD, ids=lambda part: part if isinstance(part, str) else part["Name"])
+def test_a_listed_ttl_of_zero_is_changed() -> None:
+    (listed,) = (one for one, _ in NOT_HELD if one.get("TTL") == 0)
+    result = made(json.dumps({"ResourceRecordSets": [listed]}), domain=DOMAIN)
+
+    assert [(one.ttl, len(one.changes)) for one in result.taken] == [(1, 1)]
+
+
+@pytest.mark.parametrize(
+    ("listed", "why"),
+    [row for row in NOT_HELD if row[0].get("TTL") != 0],
+    ids=lambda part: part if isinstance(part, str) else part["Name"],
+)
 def test_what_cannot_be_held_is_left_with_a_reason(listed: JsonObject, why: str) -> None:
     result = made(json.dumps({"ResourceRecordSets": [listed]}), domain=DOMAIN)
 
@@ -279,4 +290,5 @@ def test_all_that_was_read_is_written_or_named(tmp_path: Path, capsys: pytest.Ca
         "  left out  old.shop.example.com  HINFO  HINFO records are not supported",
         "  left out  api.shop.example.com  A  this provider does not allow it beside the CNAME record set of its name",
         "Next: kubectl dns plan --filename FILE, then kubectl apply --filename FILE.",
+        "The RecordSets adopt existing records. If the provider does not have them, import with --no-adopt.",
     ]

@@ -268,3 +268,18 @@ def test_a_short_ttl_that_octodns_would_raise_at_cloudflare_is_named(tmp_path: P
 @pytest.mark.parametrize("provider", ["aws", "cloudflare/v2", "a/b/c"])
 def test_a_wrong_provider_is_refused(provider: str, tmp_path: Path) -> None:
     assert imported(tmp_path, EXPORT, f"--provider={provider}").said.startswith(f"error: --provider {provider}: ")
+
+
+@pytest.mark.parametrize(("provider", "ttl"), [("route53", 1), ("rfc2136", 1), ("cloudflare", 60)])
+def test_ttl_zero_becomes_the_lowest_that_the_provider_takes(provider: str, ttl: int, tmp_path: Path) -> None:
+    done = imported(tmp_path, "$ORIGIN example.com.\nwww 0 IN A 192.0.2.1\n", f"--provider={provider}", name="zone")
+
+    assert done.specs == {("www", "A"): {"ttl": ttl, "a": {"addresses": ["192.0.2.1"]}}}
+    assert done.changed["www", "A"].startswith(f"its TTL 0 becomes {ttl}")
+
+
+@pytest.mark.parametrize("option", ["--adopt", "--no-adopt"])
+def test_the_summary_names_no_adopt_if_the_record_sets_adopt(option: str, tmp_path: Path) -> None:
+    done = imported(tmp_path, "$ORIGIN example.com.\nwww 60 IN A 192.0.2.1\n", option, name="zone")
+
+    assert ("--no-adopt" in done.said) == (option == "--adopt")
