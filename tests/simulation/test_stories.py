@@ -416,3 +416,17 @@ def test_a_ds_that_waits_says_so_at_once_also_in_a_bulk() -> None:
         s.time.wait(15)
         assert "Waiting for an NS record" in status(s, "dns/lab-ds")
         assert "Waiting for an NS record" in status(s, "dns/shop-ds")
+
+
+def test_a_value_that_a_successor_keeps_and_a_stranger_deletes_comes_back() -> None:
+    with Simulation("cloudflare") as s:
+        s.time.wait(800)
+        s.machine.kill_at("write", after=False, skip=0, down_for=1)
+        s.machine.replace_leader("write", skip=2, frozen_for=16)
+        s.tenants.create("team-a", "www", "NS", series=1, size=12, twin="")
+        s.time.wait(40)
+        s.tenants.replace("team-a/www-ns", "NS", series=1, pause=0.02)
+        s.time.wait(5)
+        s.stranger.write("delete-one", "www", "NS", series=9, new_version=True)
+        s.time.wait(90)
+        assert status(s, "team-a/www-ns-b").startswith("Programmed")

@@ -128,11 +128,20 @@ class KeyWrite:
             return
         for new in objects.at(self.key.name):
             succeeds = new.key == self.key or self.provider.excludes(new.key.type, self.key.type)
-            if new.deleting or not succeeds or new.namespace in objects.terminating:
+            if new.deleting or not succeeds or new.namespace in objects.terminating or self._spares(new):
                 continue
             olds = [old for old in self.owners if old is not new]
             if olds and all(self._waits_for(old, new, sent_at) for old in olds):
                 yield "No gap", f"{self.key} was deleted, and its successor {new} was not created"
+
+    def _spares(self, new: Claim) -> bool:
+        """Return True if the call leaves alone exactly the successor's records, which a stranger has deleted since."""
+        kept = content(set(at(self.ownership.shown_at(self.write.sent_at), self.key)) - set(self.removed))
+        return (
+            self.provider.has_ids
+            and new.key == self.key
+            and any(kept == each.content for each in new.versions.values())
+        )
 
     def _waits_for(self, old: Claim, new: Claim, sent_at: float) -> bool:
         """Return True if the successor was admitted all the time, and came early enough."""
