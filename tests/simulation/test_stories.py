@@ -430,3 +430,18 @@ def test_a_value_that_a_successor_keeps_and_a_stranger_deletes_comes_back() -> N
         s.stranger.write("delete-one", "www", "NS", series=9, new_version=True)
         s.time.wait(90)
         assert status(s, "team-a/www-ns-b").startswith("Programmed")
+
+
+def test_a_permission_to_retain_that_ends_too_late_deletes_nothing_and_can_be_given_again() -> None:
+    with Simulation("rfc2136", deletes_zones=True) as s:
+        s.tenants.create("team-a", "www", "CNAME", series=1, size=12, twin="-b")
+        s.time.wait(0.1)
+        s.machine.kill_at("core", after=True, skip=1, down_for=700)
+        s.tenants.abandon("team-a/www-cname-b")
+        s.time.wait(40)
+        s.owner.allow_retain(allowed=False)
+        s.time.wait(800)
+        assert s.claims == ["team-a/www-cname-b"]
+        s.owner.allow_retain(allowed=True)
+        s.time.wait(5)
+        assert s.claims == []

@@ -72,8 +72,8 @@ def _may_wait(claim: Claim, objects: Objects) -> bool:
         return "heldDeletions" in objects.zone["status"]
     if said[0]["reason"] == "NotAllowedByZone" and claim.retains_since < inf:
         return True
-    if said[0]["reason"] == "OwnerStateNotResolved":  # Retain was taken back after core had acted on it
-        return claim.may_be_retained and claim.retains_since == inf
+    if said[0]["reason"] == "OwnerStateNotResolved":  # Retain, or its permission, ended after core had acted on it
+        return claim.may_be_retained and objects.retained_since(claim) == inf
     others = [new for new in objects.at(claim.key.name) if new.namespace == claim.namespace and new is not claim]
     is_named = any(f"{new} " in said[1]["message"] for new in others)
     return is_named and not all(new.deleting for new in others) and objects.zone_deleted_at == inf
