@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from enum import StrEnum
-from typing import Annotated, Literal, get_args
+from typing import Annotated
 
 from pydantic import ConfigDict, Field
 from pydantic.config import JsonDict
@@ -55,10 +55,7 @@ class RecordType(StrEnum):
         return "rdata" if self.has_rdata else self.value.lower()
 
 
-TypeWithOwnBody = Literal[
-    RecordType.A, RecordType.AAAA, RecordType.TXT, RecordType.CNAME, RecordType.MX, RecordType.CAA, RecordType.NS
-]
-TYPES_WITH_OWN_BODY: tuple[RecordType, ...] = get_args(TypeWithOwnBody)
+TYPES_WITH_OWN_BODY = tuple(map(RecordType, ("A", "AAAA", "TXT", "CNAME", "MX", "CAA", "NS")))
 RDATA_TYPES = tuple(type_ for type_ in RecordType if type_.has_rdata)
 
 

@@ -2,10 +2,11 @@
 
 from typing import Annotated
 
-from pydantic import ConfigDict, Field
+from pydantic import BeforeValidator, ConfigDict, Field, WithJsonSchema
 from pydantic.config import JsonDict
+from pydantic_core import PydanticCustomError
 
-from libdnsapi.api.dns.bodies import TypeWithOwnBody
+from libdnsapi.api.dns.bodies import TYPES_WITH_OWN_BODY, RecordType
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
 from libdnsapi.api.schema import OPEN_OBJECT, list_map, rule, validations
@@ -213,12 +214,27 @@ class ZoneContract(WireModel):
     """Conversion of {adoption} to the storage version."""
 
 
+def _with_own_body(value: object) -> object:
+    if value not in TYPES_WITH_OWN_BODY:
+        kind, listed = "own_body", ", ".join(f"'{type_}'" for type_ in TYPES_WITH_OWN_BODY)
+        raise PydanticCustomError(kind, "must be {listed}; list other types in rdataTypes", {"listed": listed})
+    return value
+
+
+_TypeWithOwnBody = Annotated[
+    RecordType,
+    BeforeValidator(_with_own_body),
+    WithJsonSchema({"enum": [type_.value for type_ in TYPES_WITH_OWN_BODY], "type": "string"}),
+]
+"""Earlier releases cannot read a Provider with another type in `supportedTypes`, and they run during an upgrade."""
+
+
 class RecordSetContract(WireModel):
     """What a version says about RecordSets."""
 
     model_config = ConfigDict(json_schema_extra=_only_known(RECORD_SET_VALIDATIONS))
 
-    supported_types: tuple[TypeWithOwnBody, ...] = Field(
+    supported_types: tuple[_TypeWithOwnBody, ...] = Field(
         min_length=1,
         max_length=7,
         json_schema_extra=validations(
