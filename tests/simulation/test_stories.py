@@ -445,3 +445,17 @@ def test_a_permission_to_retain_that_ends_too_late_deletes_nothing_and_can_be_gi
         s.owner.allow_retain(allowed=True)
         s.time.wait(5)
         assert s.claims == []
+
+
+def test_an_old_deletion_does_not_count_for_a_new_record_set_of_the_same_name() -> None:
+    with Simulation("route53", deletes_zones=True) as s:
+        s.tenants.create("team-a", "shop", "A", series=1, size=12, twin="")
+        s.time.wait(60)
+        s.provider.propagate_in(90)
+        s.tenants.replace("team-a/shop-a", "A", series=2, pause=0)
+        s.time.wait(5)
+        s.tenants.replace("team-a/shop-a-b", "AAAA", series=1, pause=0.02)
+        s.time.wait(90)
+        s.tenants.retain("team-a/shop-a-b")
+        s.time.wait(40)
+        s.tenants.adopt("team-a", "shop", "A", twin="")

@@ -114,11 +114,12 @@ def drop_settled(
     staying = {snapshot.items[key].hash for key in needed}.union(*(change.contents for change in under_way))
     left: list[PendingChange] = []
     for place, change in enumerate(changes):
-        if change in under_way or _is_out_of_sight(change, known, snapshot):
+        if change in under_way:
             left.append(change)
             continue
         repeats = [later for later in changes[place + 1 :] if not (change.id or later.id or later in under_way)]
         proof = {key for key in staying & change.contents.keys() if not _is_repeated(key, change, repeats)}
+        proof |= _out_of_sight(change, known, snapshot)
         if proof:
             left.append(change.only(proof))
         contents = [known[key] for key in change.contents if key in known and key not in proof]
@@ -143,15 +144,17 @@ def _in_sync(change: PendingChange, keys: Iterable[ObjectKey], snapshot: ZoneSna
     )
 
 
-def _is_out_of_sight(change: PendingChange, known: Mapping[bytes, ObjectKey], snapshot: ZoneSnapshot) -> bool:
-    """Return True if a change created a record set for an item that is not visible but may still exist.
+def _out_of_sight(change: PendingChange, known: Mapping[bytes, ObjectKey], snapshot: ZoneSnapshot) -> set[bytes]:
+    """Return the items of a change that are not visible but may still exist, and may still need it as a proof.
 
     Normally an item leaves the ledger only after its changes are complete. After a long time, a missing item counts as
-    removed by force.
+    removed by force. The rest of the change must go: a deletion in it would count for a new item of the same key.
     """
-    unseen = any(content != NOTHING and key not in known for key, content in change.contents.items())
+    unknown = change.contents.keys() - known.keys()
+    if snapshot.foreign:
+        return unknown
     recent = snapshot.now - change.submitted_at < snapshot.settings.drift_interval
-    return unseen and (recent or bool(snapshot.foreign))
+    return {key for key in unknown if recent and change.contents[key] != NOTHING}
 
 
 def keep_proof(snapshot: ZoneSnapshot, withdrawn: Iterable[ObjectKey], work: ZoneWork) -> None:
