@@ -459,3 +459,21 @@ def test_an_old_deletion_does_not_count_for_a_new_record_set_of_the_same_name() 
         s.tenants.retain("team-a/shop-a-b")
         s.time.wait(40)
         s.tenants.adopt("team-a", "shop", "A", twin="")
+
+
+def test_the_change_of_a_retained_record_set_leaves_the_ledger_without_waiting_for_a_comparison() -> None:
+    with Simulation("cloudflare") as s:
+        s.time.wait(800)
+        s.owner.ask_for_comparison()
+        s.time.wait(0.3)
+        s.stranger.write_at_call("delete-one", "write", after=True, type_="", series=1)
+        s.owner.ask_for_comparison()
+        s.time.wait(0.3)
+        s.owner.ask_for_comparison()
+        s.time.wait(120)
+        s.tenants.create("team-a", "mail", "A", series=2, size=2, twin="-b")
+        s.time.wait(1)
+        s.tenants.create("dns", "www", "TXT", series=2, size=1, twin="")
+        s.tenants.replace("team-a/mail-a-b", "A", series=1, pause=1)
+        s.time.wait(0.03)
+        s.tenants.retain("team-a/mail-a-b")

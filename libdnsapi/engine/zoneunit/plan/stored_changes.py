@@ -11,7 +11,7 @@ from libdnsapi.engine.zoneunit.plan import _fingerprints as fingerprints
 from libdnsapi.engine.zoneunit.plan.actions import Notice
 from libdnsapi.engine.zoneunit.plan.names import same_set
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork
-from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot
+from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot, earliest
 from libdnsapi.engine.zoneunit.state import NOTHING, PARTLY, UNKNOWN, PendingChange, named
 
 UNPROVEN = frozenset({"", PARTLY})
@@ -119,7 +119,10 @@ def drop_settled(
             continue
         repeats = [later for later in changes[place + 1 :] if not (change.id or later.id or later in under_way)]
         proof = {key for key in staying & change.contents.keys() if not _is_repeated(key, change, repeats)}
-        proof |= _out_of_sight(change, known, snapshot)
+        if hidden := _out_of_sight(change, known, snapshot):
+            proof |= hidden
+            until = change.submitted_at + snapshot.settings.drift_interval
+            work.rest_at = earliest(work.rest_at, until if until > snapshot.now else None)
         if proof:
             left.append(change.only(proof))
         contents = [known[key] for key in change.contents if key in known and key not in proof]

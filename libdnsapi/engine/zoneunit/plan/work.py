@@ -24,7 +24,7 @@ class ZoneWork:
     notices: list[Notice]
     wake_at: datetime | None = None
     rest_at: datetime | None = None
-    """When a restored ledger counts as complete."""
+    """When a restored ledger counts as complete, or a finished change need not be kept any more."""
     waiting: Waiting | None = None
     """The batch that may be sent now."""
     open_names: frozenset[str] | None = None
