@@ -65,6 +65,7 @@ def desk(kube: Kube, kubeconfig: Path, tmp_path: Path) -> Iterator[Path]:
     (tmp_path / "kubeconfig").write_text(yaml.safe_dump(config))
     (tmp_path / "www.yaml").write_text(yaml.safe_dump(CLAIMS[-1]))
     (tmp_path / "zone.json").write_text(json.dumps(LISTED))
+    (tmp_path / "example.com.zone").write_text("$ORIGIN example.com.\nwww 300 IN A 192.0.2.1\n")
     (tmp_path / "examples").symlink_to(ROOT / "examples")
     kube.apply_all(CLAIMS)
     yield tmp_path
