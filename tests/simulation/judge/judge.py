@@ -96,6 +96,7 @@ class Judge:
         for part in ours:
             self.last_write = self.objects.now
             self.ownership.written_at[part.key].append(self.objects.now)
+            self.ownership.last_written_at[part.key] = self.objects.now
             self.ownership.wrote(part.added, part.writers)
             if self._provider.has_ids:
                 self.ownership.without_ids |= {(each.key, each.ttl, each.value) for each in part.added}

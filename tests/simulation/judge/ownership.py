@@ -30,6 +30,8 @@ class Ownership:
         self._reads: list[tuple[float, Records]] = [(-inf, {})]
         self.history: dict[Key, list[tuple[float, Content]]] = defaultdict(list)
         self.written_at: dict[Key, list[float]] = defaultdict(list)
+        self.last_written_at: dict[Key, float] = {}
+        """Unlike `written_at`, this keeps writes that a lagging read has hidden from us."""
         self.owners: dict[Key, set[Claim]] = defaultdict(set)
         """The RecordSets that may own a record set."""
         self.writable: set[str] = set()
@@ -128,7 +130,7 @@ class Ownership:
     def _is_back(self, claim: Claim, old: Claim) -> bool:
         """A RecordSet that is retained with a pending change, and created again soon, may get its own record back."""
         is_same = (str(old), old.key) == (str(claim), claim.key)
-        is_recent = any(time > self._objects.now - RECENT for time in self.written_at[claim.key])
+        is_recent = self.last_written_at.get(claim.key, -inf) > self._objects.now - RECENT
         return is_same and old.retains_since < inf and is_recent
 
     def _is_equal(self, claim: Claim) -> bool:
