@@ -19,7 +19,8 @@ MAX_CHARACTERS = 150_000
 """A DNS message has at most 65,535 octets, and an octet takes two hex digits. Parsing more would only waste time."""
 _NAME_FIELDS = ("target", "replacement")
 """What dnspython calls the name in a value. No type has more than one."""
-_QUOTED = re.compile(r'"(?:[^"\\]|\\.)*"')
+_QUOTED = re.compile(r'"(?:[^"\\]|\\.)*+(")?')
+"""Also matches a string that is not closed. Otherwise the search would start again at each quote in it."""
 _ESCAPE = re.compile(r"\\(.)")
 _UNQUOTED = {
     '"': "has a quote that is not closed",
@@ -98,7 +99,7 @@ def _syntax_problem(text: str) -> str | None:
         return "must be ASCII: write names in Punycode (xn--...)"
     if not text.isprintable():
         return "must be one line without tabs or control characters; give each record a value of its own"
-    unquoted = _QUOTED.sub(" ", text)
+    unquoted = _QUOTED.sub(lambda found: " " if found[1] else '"', text)
     if wrong := next((message for sign, message in _UNQUOTED.items() if sign in unquoted), None):
         return wrong
     if "@" in unquoted.split():
