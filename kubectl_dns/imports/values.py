@@ -115,7 +115,11 @@ def _body(type_: str, values: Iterable[str], spelling: Spelling) -> _rdata.Body:
 
 def _canonical(type_: str, text: str) -> str:
     """Return the canonical text. The parser would drop a comment or a second line without a word."""
-    if re.search(r"[;\n]", _STRING.sub("", text.strip())):
+    unquoted = _STRING.sub(" ", text.strip())
+    if "@" in unquoted.split():  # the parser would read it as the root
+        message = 'it has "@" as its target; write the full name'
+        raise ValueError(message)
+    if re.search(r"[;\n]", unquoted):
         message = "it has a semicolon or a line break outside of quotes"
         raise ValueError(message)
     return _generic.canonical(type_, text.strip())

@@ -263,3 +263,14 @@ def test_what_is_not_certain_is_refused_with_the_remedy(
 
     assert done.status == 2
     assert said in done.said
+
+
+def test_a_target_written_as_an_at_sign_does_not_become_the_root(tmp_path: Path) -> None:
+    content = """
+www: {type: A, ttl: 60, value: 192.0.2.1}
+_sip._tcp: {type: SRV, ttl: 60, value: "1 2 3 @"}
+"""
+    done = imported(tmp_path, content, DOMAIN, "--provider=route53")
+
+    assert list(done.specs) == [("www", "A")]
+    assert "write the full name" in str(done.left)
