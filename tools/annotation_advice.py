@@ -48,6 +48,18 @@ ANNOTATIONS: dict[str, Marking] = {
         "`true`, in any case",
         "RecordSets of other namespaces may leave their record sets behind; those of its own always may.",
     ),
+    names.ALLOW_ADOPTION_ANNOTATION: Marking(
+        "Zone",
+        "`true`, in any case",
+        "RecordSets of other namespaces may take over records with `whenDifferent: Overwrite` or by `marker`, within "
+        "the names and types that the Zone allows them. What they have taken over stays theirs without it.",
+    ),
+    names.PREVIEW_ANNOTATION: Marking(
+        "Zone",
+        "`true`, in any case",
+        "The Zone was made for a pipeline's preview: nothing is written at the provider, not even a tag. The pipeline "
+        "removes it at the switch.",
+    ),
     names.RESTORE_ANNOTATION: Marking(
         "ZoneUnit",
         "`adopt-matching`",

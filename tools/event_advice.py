@@ -53,6 +53,10 @@ WARNINGS: dict[str, Advice] = {
         "A new delegation hides existing records. This is reported once, by an Event.",
         "Create these records at the new name servers.",
     ),
+    WarningReason.ALIAS_LEFT_BEHIND: Advice(
+        "An A alias was taken over, and no RecordSet manages the AAAA alias beside it.",
+        'Use the pipeline\'s `takeOver`, annotate the object with `dualstack: "true"`, or delete it at Route 53.',
+    ),
     WarningReason.ENDS_WILDCARD: Advice(
         "A new name hides a wildcard that answered before (RFC 4592). This is reported once, by an Event to both "
         "owners.",
@@ -83,6 +87,9 @@ ROUTE53: dict[str, Advice] = {
         "Replace them. The identity's condition Ready has the date.",
     ),
     "ExternalResourceAdopted": Advice("dnsapi now manages a record or zone that existed before.", NOTHING),
+    "ExternalResourceOverwritten": Advice(
+        "A record that differs is being taken over and corrected. The Event says what stood there.", NOTHING
+    ),
     "ExternalResourceDeleted": Advice("The hosted zone or record was deleted at Route 53.", NOTHING),
     "ExternalResourceDrifted": Advice(
         "Somebody changed or deleted the record at the provider, or a DNS server lost its journal. dnsapi restores it.",
@@ -214,10 +221,6 @@ SOURCES: dict[str, Advice] = {
     ),
     "TargetOfAnotherObject": Advice(
         "Another object sets the target of this name by annotation. That target is published.", NOTHING
-    ),
-    "AliasLeftBehind": Advice(
-        "dnsapi took over an alias of ExternalDNS, but not the AAAA alias beside it.",
-        'To take it over, annotate the object with `dualstack: "true"`. Otherwise delete it at Route 53.',
     ),
     "RouteNotAccepted": Advice("A Gateway does not accept the route.", "Read the route's status."),
     "RouteStatusOutdated": Advice(

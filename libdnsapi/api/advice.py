@@ -6,7 +6,7 @@ the generator fail.
 
 from typing import NamedTuple
 
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 
 
 class Advice(NamedTuple):
@@ -18,6 +18,7 @@ class Advice(NamedTuple):
 
 NOTHING = "Nothing."
 _R = Reason
+_END_PREVIEW = "To switch, stop the old tool and remove `preview` from the pipeline or from `adoption`."
 
 NOBODY = "nobody"
 AUTHOR = "author"
@@ -163,7 +164,27 @@ ADVICE: dict[Reason, Advice] = {
     ),
     _R.EXTERNAL_RESOURCE_MISMATCH: Advice(
         "The record or zone at the provider differs from the object that wants to adopt it.",
-        "Make both equal first. Edit the object afterwards.",
+        "Make both equal first, or give a RecordSet's `adoption` the member `whenDifferent: Overwrite`.",
+    ),
+    _R.EXTERNAL_RESOURCE_NOT_MARKED: Advice(
+        "A record exists at this name, and no TXT marker proves that it belongs to the owner that is taken over.",
+        "Leave the name to its owner and stop publishing it here. If it should be yours, check the owner id, prefix "
+        "and suffix of the markers.",
+    ),
+    _R.WOULD_ADOPT: Advice(
+        "A preview: the provider has this record as declared. It would be taken over without a change.", _END_PREVIEW
+    ),
+    _R.WOULD_CORRECT: Advice(
+        "A preview: the record would be taken over and get another TTL, comment or tags. Its answers would stay.",
+        _END_PREVIEW,
+    ),
+    _R.WOULD_OVERWRITE: Advice(
+        "A preview: the record would be taken over and give other answers.",
+        "Check the difference in the message before you end the preview.",
+    ),
+    _R.WOULD_CREATE: Advice(
+        "A preview: the provider does not have this record. It would be created.",
+        "Check that the name should be published before you end the preview.",
     ),
     _R.PROVIDER_CONFLICT: Advice(
         (
@@ -240,6 +261,8 @@ ACTORS: dict[Reason, str] = {
     _R.PROVIDER_IDENTITY_NOT_READY: CLASS_OWNER,
     _R.EXTERNAL_RESOURCE_NOT_FOUND: AUTHOR,
     _R.EXTERNAL_RESOURCE_MISMATCH: AUTHOR,
+    _R.EXTERNAL_RESOURCE_NOT_MARKED: AUTHOR,
+    **dict.fromkeys(PREVIEW_REASONS, AUTHOR),
     _R.PROVIDER_CONFLICT: AUTHOR,
     _R.PROVIDER_ACCESS_DENIED: CLASS_OWNER,
     _R.PROVIDER_INVALID_REQUEST: AUTHOR,

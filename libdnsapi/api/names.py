@@ -29,10 +29,15 @@ DELETION_POLICY_ANNOTATION = f"{GROUP}/deletion-policy"
 """On a RecordSet: what its deletion does with the record at the provider, Delete (the default) or Retain."""
 ALLOW_RETAIN_ANNOTATION = f"{GROUP}/allow-retain"
 """On a Zone: "true" allows RecordSets of other namespaces to leave their records at the provider."""
+ALLOW_ADOPTION_ANNOTATION = f"{GROUP}/allow-adoption"
+"""On a Zone: "true" allows RecordSets of other namespaces to take over records that differ, or by their marker."""
+PREVIEW_ANNOTATION = f"{GROUP}/preview"
+"""On a Zone: "true" says that it was made for a preview. Nothing is written at the provider, not even a tag."""
 
 COPIED_ANNOTATIONS = (
     RECONCILE_REQUEST_ANNOTATION,
     PAUSED_ANNOTATION,
+    PREVIEW_ANNOTATION,
     CONFIRM_DELETIONS_ANNOTATION,
     RECREATE_ZONE_ANNOTATION,
 )

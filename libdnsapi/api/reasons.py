@@ -48,10 +48,16 @@ class Reason(StrEnum):
     PROVIDER_IDENTITY_NOT_READY = "ProviderIdentityNotReady"
     EXTERNAL_RESOURCE_NOT_FOUND = "ExternalResourceNotFound"
     EXTERNAL_RESOURCE_MISMATCH = "ExternalResourceMismatch"
+    EXTERNAL_RESOURCE_NOT_MARKED = "ExternalResourceNotMarked"
     PROVIDER_CONFLICT = "ProviderConflict"
     PROVIDER_ACCESS_DENIED = "ProviderAccessDenied"
     PROVIDER_INVALID_REQUEST = "ProviderInvalidRequest"
     PROVIDER_UNAVAILABLE = "ProviderUnavailable"
+
+    WOULD_ADOPT = "WouldAdopt"
+    WOULD_CORRECT = "WouldCorrect"
+    WOULD_OVERWRITE = "WouldOverwrite"
+    WOULD_CREATE = "WouldCreate"
 
     INVALID_REGION = "InvalidRegion"
     INVALID_CREDENTIAL_SOURCE = "InvalidCredentialSource"
@@ -64,6 +70,8 @@ class Reason(StrEnum):
 _TRUE, _FALSE, _UNKNOWN = ConditionStatus.TRUE, ConditionStatus.FALSE, ConditionStatus.UNKNOWN
 _R = Reason
 
+PREVIEW_REASONS = frozenset({_R.WOULD_ADOPT, _R.WOULD_CORRECT, _R.WOULD_OVERWRITE, _R.WOULD_CREATE})
+"""What a preview says if nothing is in the way. These are results, not failures."""
 _PROVIDER_FAILURES = frozenset(
     {
         _R.PROVIDER_CHANGE_PENDING,
@@ -150,7 +158,7 @@ RECORD_SET_REASONS: ReasonTable = {
     },
     ConditionType.PROGRAMMED: {
         _TRUE: frozenset({_R.PROGRAMMED}),
-        _FALSE: _PROVIDER_FAILURES | {_R.PROVIDER_CHANGE_DEFERRED},
+        _FALSE: _PROVIDER_FAILURES | PREVIEW_REASONS | {_R.PROVIDER_CHANGE_DEFERRED, _R.EXTERNAL_RESOURCE_NOT_MARKED},
         _UNKNOWN: _PROVIDER_UNKNOWN | {_R.PROVIDER_CHANGE_DEFERRED},
     },
 }
@@ -240,3 +248,4 @@ class WarningReason(StrEnum):
     DELEGATION_OUTDATED = "DelegationOutdated"
     HIDES_RECORD_SETS = "HidesRecordSets"
     ENDS_WILDCARD = "EndsWildcard"
+    ALIAS_LEFT_BEHIND = "AliasLeftBehind"

@@ -120,6 +120,47 @@ spec:
                   description: >-
                     What happens when there is no record set to adopt: Fail reports it, Create creates it. Omitted means
                     Fail.
+                whenDifferent:
+                  type: string
+                  enum: [Fail, Overwrite]
+                  description: >-
+                    What happens when the existing record set differs: Fail reports it, Overwrite takes it over and
+                    corrects it. Omitted means Fail. Outside the Zone's namespace, Overwrite needs the Zone's
+                    annotation dns.appthrust.io/allow-adoption.
+                marker:
+                  type: object
+                  description: >-
+                    Adopt only a record set whose TXT marker of ExternalDNS names this owner. The members are that
+                    deployment's flags. Outside the Zone's namespace, this needs the Zone's annotation
+                    dns.appthrust.io/allow-adoption.
+                  additionalProperties: false
+                  required: [txtOwnerId]
+                  properties:
+                    txtOwnerId:
+                      type: string
+                      minLength: 1
+                      maxLength: 253
+                      description: Its --txt-owner-id.
+                    txtPrefix:
+                      type: string
+                      maxLength: 253
+                      pattern: '^([-A-Za-z0-9_.]|%\{record_type\})*$'
+                      description: Its --txt-prefix.
+                    txtSuffix:
+                      type: string
+                      maxLength: 253
+                      pattern: '^([-A-Za-z0-9_.]|%\{record_type\})*$'
+                      description: Its --txt-suffix.
+                    txtWildcardReplacement:
+                      type: string
+                      maxLength: 63
+                      pattern: '^[-A-Za-z0-9_]*$'
+                      description: Its --txt-wildcard-replacement.
+                preview:
+                  type: boolean
+                  description: >-
+                    Only compare with the provider, and report what would happen. The RecordSet writes nothing and
+                    owns nothing. It can be removed later, but not added.
                 recordIDs:
                   type: array
                   minItems: 1

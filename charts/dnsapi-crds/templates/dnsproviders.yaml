@@ -144,7 +144,77 @@ spec:
                     maxItems: 100
                     type: array
                     description: Domains that it does not serve although include names one above them.
+                  regexInclude:
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                    description: An RE2 expression that names must match, as --regex-domain-filter.
+                  regexExclude:
+                    maxLength: 1024
+                    minLength: 1
+                    type: string
+                    description: An RE2 expression that names must not match, as --regex-domain-exclusion.
                 type: object
+              zoneIDFilter:
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                maxItems: 100
+                minItems: 1
+                type: array
+                description: 'The ids of the provider''s zones that the pipeline may use; omitted: all.'
+              sources:
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                maxItems: 32
+                minItems: 1
+                type: array
+                description: 'The kinds of objects that are published, named as in --source; omitted: all that the
+                  controller reads.'
+              namespaces:
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                maxItems: 100
+                minItems: 1
+                type: array
+                description: 'The namespaces whose objects are published; omitted: all within reach.'
+              labelFilter:
+                maxLength: 2048
+                minLength: 1
+                type: string
+                description: 'A selector that the labels of an object must match, such as "dns=public"; omitted:
+                  all objects.'
+              annotationFilter:
+                maxLength: 2048
+                minLength: 1
+                type: string
+                description: 'A selector that the annotations of an object must match; omitted: all objects.'
+              managedRecordTypes:
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                maxItems: 64
+                minItems: 1
+                type: array
+                description: 'The record types that are published; omitted: all.'
+              excludeRecordTypes:
+                items:
+                  maxLength: 63
+                  minLength: 1
+                  type: string
+                maxItems: 64
+                minItems: 1
+                type: array
+                description: The record types that are not published.
+              ignoreIngressTLSSpec:
+                type: boolean
+                description: 'True: the hosts in an Ingress''s spec.tls are not published.'
               gateways:
                 description: 'The routes of which Gateways are published; omitted: of all. Other kinds of sources
                   are not restricted by it.'
@@ -321,12 +391,11 @@ spec:
                 x-kubernetes-validations:
                 - fieldPath: .type
                   message: 'only ledger is supported: ownership is kept in the Kubernetes API, not in TXT records;
-                    to take over records of another deployment set spec.adoption to Matching and see the migration
-                    page'
+                    to take over records of another deployment run kubectl dns migrate external-dns'
                   rule: '!has(self.type) || self.type == ''ledger'''
                 - fieldPath: .txtPrefix
                   message: 'txtPrefix has no meaning here: no TXT records are written; to take over records of another
-                    deployment set spec.adoption to Matching and see the migration page'
+                    deployment write it into spec.takeOver, or run kubectl dns migrate external-dns'
                   rule: '!has(self.txtPrefix)'
               policy:
                 enum:
@@ -350,7 +419,44 @@ spec:
                 - Never
                 - Matching
                 type: string
-                description: Matching takes over equal records that exist already; Never when omitted.
+                description: Matching takes over equal records that exist already, whoever made them; Never when
+                  omitted.
+              takeOver:
+                description: Takes over exactly the records that this ExternalDNS deployment has marked, and corrects
+                  those that differ.
+                properties:
+                  txtOwnerId:
+                    description: Its --txt-owner-id. Without that flag, the id is "default".
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  txtPrefix:
+                    maxLength: 253
+                    pattern: ^([-A-Za-z0-9_.]|%\{record_type\})*$
+                    type: string
+                    description: Its --txt-prefix; it may contain %{record_type}.
+                  txtSuffix:
+                    maxLength: 253
+                    pattern: ^([-A-Za-z0-9_.]|%\{record_type\})*$
+                    type: string
+                    description: Its --txt-suffix; it may contain %{record_type}.
+                  txtWildcardReplacement:
+                    maxLength: 63
+                    pattern: ^[-A-Za-z0-9_]*$
+                    type: string
+                    description: Its --txt-wildcard-replacement.
+                required:
+                - txtOwnerId
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .txtSuffix
+                  message: ExternalDNS uses either txtPrefix or txtSuffix, never both
+                  rule: '!has(self.txtPrefix) || !has(self.txtSuffix) || self.txtPrefix == '''' || self.txtSuffix
+                    == '''''
+              preview:
+                type: boolean
+                description: 'True: names are only compared with the provider. Remove it to switch; it cannot be
+                  added later.'
             required:
             - type
             type: object
@@ -370,6 +476,16 @@ spec:
               message: 'aws-zone-type must be public: private hosted zones are not supported'
               rule: '!has(self.config) || !(''aws-zone-type'' in self.config) || self.config[''aws-zone-type'']
                 == ''public'''
+            - fieldPath: .adoption
+              message: 'set either takeOver or adoption: Matching would also take the records of other owners'
+              rule: '!has(self.takeOver) || !has(self.adoption) || self.adoption == ''Never'''
+            - fieldPath: .preview
+              message: 'a preview shows what would be taken over, so it needs takeOver or adoption: Matching'
+              rule: '!has(self.preview) || !self.preview || has(self.takeOver) || (has(self.adoption) && self.adoption
+                == ''Matching'')'
+            - fieldPath: .preview
+              message: this pipeline already publishes, so it cannot become a preview; remove preview from the manifest
+              rule: '!has(self.preview) || !self.preview || (has(oldSelf.preview) && oldSelf.preview)'
             - fieldPath: .config
               message: 'cloudflare-custom-hostnames is not supported: dnsapi manages DNS records and no custom hostnames'
               rule: '!has(self.config) || !(''cloudflare-custom-hostnames'' in self.config)'

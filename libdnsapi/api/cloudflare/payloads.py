@@ -4,6 +4,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
+from libdnsapi.api.dns._adoption import CommonAdoption
 from libdnsapi.api.route53.payloads import ClosedModel
 
 ID_PATTERN = "^[0-9a-f]{32}$"
@@ -43,7 +44,7 @@ class CloudflareRecordSetOptions(ClosedModel):
     """Tags of the records, each written as name or name:value."""
 
 
-class CloudflareRecordSetAdoption(ClosedModel):
+class CloudflareRecordSetAdoption(CommonAdoption, ClosedModel):
     """RecordSet.spec.adoption."""
 
     enabled: bool | None = None

@@ -44,6 +44,8 @@ KNOWN: Mapping[str, Known] = {
     names.CONFIRM_DELETIONS_ANNOTATION: Known(_ZONE),
     names.RECREATE_ZONE_ANNOTATION: Known(_ZONE),
     names.ALLOW_RETAIN_ANNOTATION: Known(("Zone",), _BOOLEAN),
+    names.ALLOW_ADOPTION_ANNOTATION: Known(("Zone",), _BOOLEAN),
+    names.PREVIEW_ANNOTATION: Known(_ZONE, _BOOLEAN),
     names.DELETION_POLICY_ANNOTATION: Known(_RECORD_SET, ("Delete", "Retain")),
     names.RESTORE_ANNOTATION: Known(("ZoneUnit",), ("adopt-matching",)),
     OWNER_ANNOTATION: Known(),
@@ -61,7 +63,7 @@ def is_true(value: str | None) -> bool:
 
 def canonical(name: str, value: str) -> str:
     """Return the spelling of a value that provider controllers compare with. Other values are returned unchanged."""
-    return "true" if name == names.PAUSED_ANNOTATION and is_true(value) else value
+    return "true" if name in (names.PAUSED_ANNOTATION, names.PREVIEW_ANNOTATION) and is_true(value) else value
 
 
 def ours(annotations: Mapping[str, str]) -> dict[str, str]:

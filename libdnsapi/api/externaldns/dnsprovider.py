@@ -14,6 +14,7 @@ from pydantic_core import PydanticCustomError
 
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.conditions import Condition
+from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns.references import FullRef, LocalRef, NameRef
 from libdnsapi.api.dns.zone import AllowedNamespaces, NamePattern
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
@@ -60,6 +61,7 @@ DEFAULT_TYPES = ("A", "AAAA", "CNAME")
 ORDINARY_NAMES = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*"
 """The default of `allowedRecords.name.pattern`. It excludes the apex and wildcards."""
 _SUFFIX = Annotated[str, Field(min_length=1, max_length=254)]
+_WORD = Annotated[str, Field(min_length=1, max_length=63)]
 _CLASS = Annotated[
     str,
     Field(
@@ -129,6 +131,10 @@ class DomainFilter(WireModel):
     """Domains that the pipeline serves, each with everything below it; omitted: those of its Zones."""
     exclude: tuple[_SUFFIX, ...] | None = Field(default=None, max_length=100)
     """Domains that it does not serve although include names one above them."""
+    regex_include: str | None = Field(default=None, min_length=1, max_length=1024)
+    """An RE2 expression that names must match, as --regex-domain-filter."""
+    regex_exclude: str | None = Field(default=None, min_length=1, max_length=1024)
+    """An RE2 expression that names must not match, as --regex-domain-exclusion."""
 
 
 class GatewaySelection(WireModel):
@@ -168,13 +174,13 @@ class Registry(WireModel):
             rule(
                 "!has(self.type) || self.type == 'ledger'",
                 "only ledger is supported: ownership is kept in the Kubernetes API, not in TXT records; to take over"
-                " records of another deployment set spec.adoption to Matching and see the migration page",
+                " records of another deployment run kubectl dns migrate external-dns",
                 "type",
             ),
             rule(
                 "!has(self.txtPrefix)",
                 "txtPrefix has no meaning here: no TXT records are written; to take over records of another deployment"
-                " set spec.adoption to Matching and see the migration page",
+                " write it into spec.takeOver, or run kubectl dns migrate external-dns",
                 "txtPrefix",
             ),
         )
@@ -218,6 +224,22 @@ _COMMON_RULES = (
         "aws-zone-type must be public: private hosted zones are not supported",
         "config",
     ),
+    rule(
+        "!has(self.takeOver) || !has(self.adoption) || self.adoption == 'Never'",
+        "set either takeOver or adoption: Matching would also take the records of other owners",
+        "adoption",
+    ),
+    rule(
+        "!has(self.preview) || !self.preview || has(self.takeOver)"
+        " || (has(self.adoption) && self.adoption == 'Matching')",
+        "a preview shows what would be taken over, so it needs takeOver or adoption: Matching",
+        "preview",
+    ),
+    rule(
+        "!has(self.preview) || !self.preview || (has(oldSelf.preview) && oldSelf.preview)",
+        "this pipeline already publishes, so it cannot become a preview; remove preview from the manifest",
+        "preview",
+    ),
     *(
         rule(f"!has(self.config) || !('{key}' in self.config)", f"{key} {reason}", "config")
         for key, reason in UNSUPPORTED_CONFIG.items()
@@ -240,6 +262,22 @@ class PipelineSpec(WireModel):
     """Existing Zones to publish into; omitted: the controller makes the Zones from config and credentialsRef."""
     domain_filter: DomainFilter | None = None
     """Which names the pipeline is responsible for."""
+    zone_id_filter: tuple[_WORD, ...] | None = Field(default=None, alias="zoneIDFilter", min_length=1, max_length=100)
+    """The ids of the provider's zones that the pipeline may use; omitted: all."""
+    sources: tuple[_WORD, ...] | None = Field(default=None, min_length=1, max_length=32)
+    """The kinds of objects that are published, named as in --source; omitted: all that the controller reads."""
+    namespaces: tuple[_WORD, ...] | None = Field(default=None, min_length=1, max_length=100)
+    """The namespaces whose objects are published; omitted: all within reach."""
+    label_filter: str | None = Field(default=None, min_length=1, max_length=2048)
+    """A selector that the labels of an object must match, such as "dns=public"; omitted: all objects."""
+    annotation_filter: str | None = Field(default=None, min_length=1, max_length=2048)
+    """A selector that the annotations of an object must match; omitted: all objects."""
+    managed_record_types: tuple[_WORD, ...] | None = Field(default=None, min_length=1, max_length=64)
+    """The record types that are published; omitted: all."""
+    exclude_record_types: tuple[_WORD, ...] | None = Field(default=None, min_length=1, max_length=64)
+    """The record types that are not published."""
+    ignore_ingress_tls_spec: bool | None = Field(default=None, alias="ignoreIngressTLSSpec")
+    """True: the hosts in an Ingress's spec.tls are not published."""
     gateways: GatewaySelection | None = None
     """The routes of which Gateways are published; omitted: of all. Other kinds of sources are not restricted by it."""
     ingress_class_names: tuple[_CLASS, ...] | None = Field(default=None, min_length=1, max_length=100)
@@ -263,7 +301,11 @@ class PipelineSpec(WireModel):
     defaults: PipelineDefaults | None = None
     """What holds where the source object says nothing."""
     adoption: Literal["Never", "Matching"] | None = None
-    """Matching takes over equal records that exist already; Never when omitted."""
+    """Matching takes over equal records that exist already, whoever made them; Never when omitted."""
+    take_over: MarkerSettings | None = None
+    """Takes over exactly the records that this ExternalDNS deployment has marked, and corrects those that differ."""
+    preview: bool | None = None
+    """True: names are only compared with the provider. Remove it to switch; it cannot be added later."""
 
     @property
     def is_managed(self) -> bool:

@@ -2,6 +2,7 @@
 
 from typing import Literal
 
+from libdnsapi.api.dns._adoption import CommonAdoption
 from libdnsapi.api.route53.payloads import ClosedModel
 
 
@@ -12,7 +13,7 @@ class Rfc2136ZoneClassParameters(ClosedModel):
     """Whether others than this cluster write to the zones of this class."""
 
 
-class Rfc2136RecordSetAdoption(ClosedModel):
+class Rfc2136RecordSetAdoption(CommonAdoption, ClosedModel):
     """RecordSet.spec.adoption."""
 
     enabled: bool

@@ -5,6 +5,7 @@ from typing import Literal
 from pydantic import ConfigDict, Field
 from pydantic.alias_generators import to_camel
 
+from libdnsapi.api.dns._adoption import CommonAdoption
 from libdnsapi.api.meta import WireModel
 
 HOSTED_ZONE_ID_PATTERN = "^Z[A-Z0-9]{1,31}$"
@@ -67,7 +68,7 @@ class RecordSetOptions(ClosedModel):
     """An alias target for an A or AAAA record set, which then has no TTL and no body."""
 
 
-class RecordSetAdoption(ClosedModel):
+class RecordSetAdoption(CommonAdoption, ClosedModel):
     """RecordSet.spec.adoption."""
 
     enabled: bool
