@@ -89,6 +89,12 @@ def pending(item: Item) -> ConditionValue:
     return unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, LEAVING_MESSAGE if item.leaving else PENDING_MESSAGE)
 
 
+def unsent_deletion(item: Item) -> ConditionValue:
+    """Return Programmed=False while a deletion waits for another read. Core acts on Retain unless it is pending."""
+    message = "The deletion waits until the provider's controller has read the zone and all its RecordSets again."
+    return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message)
+
+
 def under_way(item: Item) -> RecordOutcome:
     """Return the result while a change of the item waits or was just sent.
 

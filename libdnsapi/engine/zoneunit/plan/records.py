@@ -109,7 +109,7 @@ def _decide_free(items: Sequence[Item], draft: NameDraft, context: NameContext) 
             _decide_withheld(item, draft, context)
     for item in leaving:
         if context.partial:
-            draft.say(item, outcomes.pending(item), item.facts.mark)
+            draft.say(item, outcomes.unsent_deletion(item), item.facts.mark)
         else:
             _decide_leaving(item, live, draft, context)
     refuse_blocked(live, draft, context.dialect)
@@ -225,7 +225,7 @@ def _decide_leaving(item: Item, live: Sequence[Item], draft: NameDraft, context:
     observed = draft.observed(item)
     own = observed and own_part(item, observed, context)
     if observed is None and _absence_is_unproven(item, context):
-        draft.say(item, outcomes.pending(item), item.facts.mark)
+        draft.say(item, outcomes.unsent_deletion(item), item.facts.mark)
         draft.unsure = True
     elif observed is None or own is None or (heir is not None and heir.facts.mark == own_mark(heir, context)):
         _complete(item, draft)

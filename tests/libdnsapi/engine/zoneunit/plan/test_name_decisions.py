@@ -128,7 +128,7 @@ def test_nothing_is_removed_while_a_part_of_the_ledger_is_out_of_sight() -> None
     gone, new = item("www", ours=True, leaving=True), item("api")
     plan = decided(gone, new, given=context(A, partial=True))
     assert actions(plan) == ["CREATE A"]
-    assert reason(plan, gone) == "ProviderChangePending"
+    assert reason(plan, gone) == "ProviderChangeDeferred"
     assert not plan.outcomes[gone.key].deletion_completed
     assert plan.outcomes[gone.key].mark == gone.facts.mark
 
