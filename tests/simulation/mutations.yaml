@@ -232,6 +232,12 @@
   old: 'if asked == DELETE:'
   new: 'if True:'
   provider: cloudflare
+- rule: Retain ends a deletion that was not sent yet
+  story: test_retain_ends_a_deletion_that_waits_for_a_second_read
+  function: engine.plan.outcomes:unsent_deletion
+  old: PROVIDER_CHANGE_DEFERRED
+  new: PROVIDER_CHANGE_PENDING
+  provider: no-promises
 
 # Old caches
 - rule: The live ledger is read before a record is restored

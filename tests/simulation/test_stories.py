@@ -477,3 +477,37 @@ def test_the_change_of_a_retained_record_set_leaves_the_ledger_without_waiting_f
         s.tenants.replace("team-a/mail-a-b", "A", series=1, pause=1)
         s.time.wait(0.03)
         s.tenants.retain("team-a/mail-a-b")
+
+
+def test_retain_ends_a_deletion_that_waits_for_a_second_read() -> None:
+    with Simulation("no-promises") as s:
+        publish(s, "www")
+        s.stranger.write("delete", "www", "A")
+        s.tenants.delete(WWW)
+        s.time.wait(5)
+        s.stranger.write("put", "www", "A")
+        s.tenants.retain(WWW)
+        s.time.wait(90)
+        assert (s.claims, answers(s)) == ([], ["192.0.9.1"])
+
+
+def test_a_new_ds_waits_while_the_deletion_of_its_ns_is_held() -> None:
+    with Simulation("rfc2136") as s:
+        s.tenants.create("dns", "shop", "NS")
+        publish(s, "www", "api")
+        s.tenants.delete(*s.claims)
+        s.time.wait(15)
+        s.tenants.create("dns", "shop", "DS")
+        s.time.wait(90)
+        assert "Waiting for an NS record" in status(s, "dns/shop-ds")
+        assert (len(answers(s, "shop", "NS")), answers(s, "shop", "DS")) == (1, [])
+
+
+def test_a_new_ds_waits_while_the_deletion_of_its_ns_is_paused() -> None:
+    with Simulation("rfc2136") as s:
+        s.tenants.create("dns", "shop", "NS")
+        s.time.wait(60)
+        s.owner.pause()
+        s.tenants.replace("dns/shop-ns", "DS")
+        s.time.wait(90)
+        assert "Waiting for an NS record" in status(s, "dns/shop-ds")

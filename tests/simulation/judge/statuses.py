@@ -60,9 +60,15 @@ def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
         at_name = (each for each in ownership.records.values() if each.key.name == claim.key.name)
         return not all(ownership.is_surely_of(each, claim) for each in at_name)
     if "Waiting for an NS record" in programmed["message"]:
-        return claim.key.type == "DS" and not at(ownership.records, Key(claim.key.name, "NS"))
+        return claim.key.type == "DS" and _lacks_delegation(Key(claim.key.name, "NS"), objects, ownership)
     is_refused = accepted["status"] == "False" or programmed["reason"] in REFUSALS
     return programmed["status"] == "True" or is_refused or _follows_a_deletion(claim, objects)
+
+
+def _lacks_delegation(key: Key, objects: Objects, ownership: Ownership) -> bool:
+    """Return True if there is no NS record, or only one whose deletion is held or paused."""
+    going = [owner.condition("Programmed") for owner in ownership.owners[key] if owner.deleting]
+    return not at(ownership.records, key) or any(is_held(said) or objects.pauses[-1][1] for said in going)
 
 
 def _may_wait(claim: Claim, objects: Objects) -> bool:
