@@ -21,7 +21,7 @@ from libdnsapi.runtime.store import Change
 from libdnsapi.runtime.workqueue import WorkQueue
 from sources_controller.events import SourceEvents
 from sources_controller.filter_warning import FilterWarning
-from sources_controller.kinds.table import KINDS
+from sources_controller.kinds.table import adapters_of
 from sources_controller.metrics import SourcesMetrics
 from sources_controller.objects.adapters import Adapter, Claimants
 from sources_controller.objects.cluster_domain import cluster_domain
@@ -101,7 +101,7 @@ class Assembly:
             add=self._source_queue.add,
             all_hosts=self._publications.all_hosts_soon,
         )
-        adapters = [KINDS[name](self._sources) for name in settings.source]
+        adapters = [one for name in settings.source for one in adapters_of(name, self._sources)]
         self.adapters: dict[str, Adapter[Any]] = {one.kind: one for one in adapters}
         self._selectable = Selectable(
             self._sources.watches,
@@ -226,7 +226,7 @@ class Assembly:
             return None
         return ObjectReference(
             api_version=found.api_version,
-            kind=source.kind,
+            kind=source.api_kind,
             namespace=source.namespace,
             name=source.name,
             uid=found.metadata.uid,

@@ -36,6 +36,12 @@ class SourcesSettings(BaseModel):
     """Read only routes attached to Gateways in this namespace."""
     gateway_label_filter: str = ""
     """Read only routes attached to Gateways whose labels match this selector."""
+    openshift_router_name: str = ""
+    """Read only what this router of OpenShift reports about a Route. Default: the first router that admits it."""
+    traefik_enable_legacy: bool = False
+    """Also read Traefik's kinds in the API group traefik.containo.us."""
+    traefik_disable_new: bool = False
+    """Do not read Traefik's kinds in the API group traefik.io."""
     ignore_hostname_annotation: bool = False
     """Ignore the hostname annotation."""
     fqdn_template: str = ""
@@ -97,7 +103,8 @@ class SourcesSettings(BaseModel):
         """A hash of the settings that decide which names an object gives; empty where they have their defaults."""
         filters = (self.label_filter, self.annotation_filter)
         chosen = (*filters, self.fqdn_template, self.combine_fqdn_annotation, self.ignore_hostname_annotation)
-        return hashed(repr(chosen)) if any(chosen) else ""
+        router = (self.openshift_router_name,) if self.openshift_router_name else ()  # earlier hashes stay valid
+        return hashed(repr(chosen + router)) if any(chosen + router) else ""
 
     def rules(self, cluster_domain: str = CLUSTER_DOMAIN) -> Rules:
         """Return the settings that decide about names, targets and Gateways."""
@@ -108,7 +115,15 @@ class SourcesSettings(BaseModel):
         )
         gateways = GatewayFilters(self.gateway_name, self.gateway_namespace, parse_selector(self.gateway_label_filter))
         return Rules(
-            self.ignore_hostname_annotation, self.combine_fqdn_annotation, template, nets, cluster_domain, gateways
+            self.ignore_hostname_annotation,
+            self.combine_fqdn_annotation,
+            template,
+            nets,
+            cluster_domain,
+            gateways,
+            openshift_router=self.openshift_router_name,
+            traefik_legacy=self.traefik_enable_legacy,
+            traefik_disable_new=self.traefik_disable_new,
         )
 
     def objects(self) -> tuple[LabelSelector, LabelSelector]:

@@ -190,6 +190,17 @@ SOURCES: dict[str, Advice] = {
     "GatewayNotFound": Advice("The Gateway or listener that the object names does not exist.", _BY_ITSELF),
     "GatewayWithoutAddress": Advice("The Gateway has no address.", _BY_ITSELF),
     "IngressWithoutAddress": Advice("The Ingress has no address.", _BY_ITSELF),
+    "RouterWithoutAddress": Advice(
+        "The router of OpenShift reports no usable `routerCanonicalHostname`.",
+        "Give the router a canonical host name, or set the annotations `hostname` and `target`.",
+    ),
+    "RouteNotAdmitted": Advice(
+        "No router of OpenShift admits the Route. Existing records stay for the grace time.", "Read the Route's status."
+    ),
+    "HostNegated": Advice(
+        "A rule of Traefik excludes the host with `!`, so it is not published.",
+        "To publish it, add it to the annotation `hostname`.",
+    ),
     "LoadBalancerWithoutAddress": Advice("The load balancer has no address.", _BY_ITSELF),
     "PodsWithoutAddress": Advice("No pod of the headless Service is ready.", _BY_ITSELF),
     "NodesWithoutAddress": Advice("No node has an address for the Service.", _BY_ITSELF),

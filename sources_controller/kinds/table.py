@@ -8,11 +8,13 @@ from sources_controller.kinds.gateway.model import GRPC_ROUTE, HTTP_ROUTE, TCP_R
 from sources_controller.kinds.gateway.source import routes
 from sources_controller.kinds.ingress.source import ingresses
 from sources_controller.kinds.istio.source import istio_gateways, virtual_services
+from sources_controller.kinds.openshift.source import openshift_routes
 from sources_controller.kinds.service.source import services
+from sources_controller.kinds.traefik.source import ingress_routes
 from sources_controller.objects.adapters import Adapter
 from sources_controller.objects.sources import SourceWatches
 
-KINDS: Mapping[str, Callable[[SourceWatches], Adapter[Any]]] = {
+KINDS: Mapping[str, Callable[[SourceWatches], Adapter[Any] | tuple[Adapter[Any], ...]]] = {
     "gateway-httproute": routes(HTTP_ROUTE),
     "gateway-grpcroute": routes(GRPC_ROUTE),
     "gateway-tlsroute": routes(TLS_ROUTE),
@@ -23,6 +25,14 @@ KINDS: Mapping[str, Callable[[SourceWatches], Adapter[Any]]] = {
     "crd": dns_endpoints,
     "istio-gateway": istio_gateways,
     "istio-virtualservice": virtual_services,
+    "traefik-proxy": ingress_routes,
+    "openshift-route": openshift_routes,
 }
-ON_REQUEST = frozenset({"istio-gateway", "istio-virtualservice"})
+ON_REQUEST = frozenset({"istio-gateway", "istio-virtualservice", "traefik-proxy", "openshift-route"})
 """Read only where `--source` names them."""
+
+
+def adapters_of(name: str, sources: SourceWatches) -> tuple[Adapter[Any], ...]:
+    """Return an adapter for each kind that a name of `--source` stands for."""
+    made = KINDS[name](sources)
+    return made if isinstance(made, tuple) else (made,)

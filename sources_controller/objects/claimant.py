@@ -71,6 +71,9 @@ class Rules:
     nets: TargetNets = field(default_factory=TargetNets)
     cluster_domain: str = CLUSTER_DOMAIN
     gateways: GatewayFilters = field(default_factory=GatewayFilters)
+    openshift_router: str = ""
+    traefik_legacy: bool = False
+    traefik_disable_new: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -34,6 +34,11 @@ class SourceKey:
         """Return `kind/namespace/name`."""
         return f"{self.kind}/{self.namespace}/{self.name}"
 
+    @property
+    def api_kind(self) -> str:
+        """The kind as the API server calls it; `kind` has `.group` after it where two groups have the same kind."""
+        return self.kind.partition(".")[0]
+
     @classmethod
     def parse(cls, text: str) -> Self:
         """Read what `str` wrote; raises ValueError for a text of fewer than three parts."""

@@ -77,6 +77,8 @@ class KindTable:
     """The kinds that can be watched, by group and plural, in their preferred version."""
 
     kinds: dict[tuple[str, str], ResourceType] = field(default_factory=dict)
+    defined: frozenset[tuple[str, str]] = frozenset()
+    """The kinds that have a definition, also one on its way out."""
 
     def resolve(self, group: str, plural: str) -> ResourceType | None:
         """Return a kind in the version that clients prefer, None where the cluster does not serve it."""
@@ -86,15 +88,17 @@ class KindTable:
 def kind_table(definitions: Iterable[CustomResourceDefinition]) -> KindTable:
     """Return the built-in kinds and those that are defined and not on their way out."""
     kinds = {(kind.group, kind.plural): kind for kind in BUILT_IN}
+    defined = set()
     for definition in definitions:
         spec = definition.spec
+        defined.add((spec.group, spec.names.plural))
         served = [version.name for version in spec.versions if version.served]
         if served and not definition.metadata.deleting:
             version = max(served, key=preference)
             namespaced = spec.scope == "Namespaced"
             resource = ResourceType(spec.group, version, spec.names.kind, spec.names.plural, namespaced)
             kinds[spec.group, spec.names.plural] = resource
-    return KindTable(kinds)
+    return KindTable(kinds, frozenset(defined))
 
 
 def preference(version: str) -> tuple[int, int, int, str]:

@@ -31,6 +31,8 @@ class WatchedKind(Generic[T]):
     model: type[T]
     indexers: Indexers[T] = field(default_factory=dict)
     trim: Trim | None = None
+    aggregated_version: str = ""
+    """The version to try where no CRD defines the kind, because an aggregated API server may serve it."""
 
 
 class Tasks:
@@ -68,6 +70,7 @@ class Watch(Generic[T]):
         self._tasks = tasks
         self._informer: Informer[T] | None = None
         self._task: asyncio.Task[None] | None = None
+        self._had_definition = False
         self._listeners: list[Listener[T]] = []
         self._seen_listeners: list[Callable[[], None]] = []
 
@@ -86,7 +89,16 @@ class Watch(Generic[T]):
     @property
     def settled(self) -> bool:
         """Whether the kind is seen, or not served at all."""
-        return self.resource is None or self.seen
+        return self.resource is None or self.seen or self._tried_in_vain
+
+    @property
+    def _is_aggregated(self) -> bool:
+        """Never after a CRD: the objects that go with a deleted CRD must not withdraw anything."""
+        return bool(self.kind.aggregated_version) and not self._had_definition
+
+    @property
+    def _tried_in_vain(self) -> bool:
+        return self._is_aggregated and self._informer is not None and not self._informer.installed
 
     def get(self, key: ObjectKey) -> T | None:
         """Return an object from the cache."""
@@ -119,7 +131,11 @@ class Watch(Generic[T]):
 
     def follow(self, table: KindTable) -> None:
         """Watch the kind in the version that the cluster prefers; stop looking while it serves none."""
-        resource = table.resolve(self.kind.group, self.kind.plural)
+        kind = self.kind
+        self._had_definition |= (kind.group, kind.plural) in table.defined
+        resource = table.resolve(kind.group, kind.plural)
+        if self._is_aggregated:
+            resource = ResourceType(kind.group, kind.aggregated_version, kind.kind, kind.plural)
         if resource == self.resource:
             return
         self.resource = resource

@@ -162,6 +162,34 @@ def test_sources_read_the_kinds_that_are_chosen_and_write_record_sets_alone(rend
     assert found["sources in dns-system"] == leases("sources")
 
 
+@pytest.mark.parametrize(
+    ("settings", "groups"),
+    [
+        ({"source": ["traefik-proxy"]}, ["traefik.io"]),
+        ({"source": ["traefik-proxy"], "traefikEnableLegacy": True}, ["traefik.io", "traefik.containo.us"]),
+        (
+            {"source": ["traefik-proxy"], "traefikEnableLegacy": True, "traefikDisableNew": True},
+            ["traefik.containo.us"],
+        ),
+        ({"source": ["traefik-proxy"], "traefikDisableNew": True}, []),
+        ({"source": [], "traefikEnableLegacy": True}, []),
+    ],
+)
+def test_traefiks_groups_are_read_only_if_chosen(
+    render: Render, settings: dict[str, object], groups: list[str]
+) -> None:
+    found = rights(render({"sources": {"enabled": True, "settings": settings}}))
+
+    kinds = ("ingressroutes", "ingressroutetcps", "ingressrouteudps")
+    assert found["sources"] - SOURCES == {(group, kind, FOLLOW) for group in groups for kind in kinds}
+
+
+def test_openshifts_routes_are_read_if_chosen(render: Render) -> None:
+    found = rights(render({"sources": {"enabled": True, "settings": {"source": ["openshift-route"]}}}))
+
+    assert found["sources"] - SOURCES == {("route.openshift.io", "routes", FOLLOW)}
+
+
 def test_managed_pipelines_take_rights_of_their_own(render: Render) -> None:
     found = rights(render({"sources": {"enabled": True, "managed": {"enabled": True}, "settings": {"source": []}}}))
 

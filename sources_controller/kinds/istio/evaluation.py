@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from pydantic import Field
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, WireModel
+from sources_controller.kinds.same_targets import at_targets
 from sources_controller.kinds.service.model import KubernetesService
 from sources_controller.objects.claimant import CLUSTER_DOMAIN, Claimant, Rules
 from sources_controller.objects.endpoints import SourceEvaluation, SourceHold, Targets, WithheldCause, sort_targets
@@ -97,17 +98,7 @@ def evaluate_istio_gateway(claimant: Claimant, view: IstioGatewayView, rules: Ru
         return dismissed
     hosts = (host for server in view.gateway.spec.servers for _, host in map(_split, server.hosts))
     names, findings = claimant.names((host for host in hosts if host not in ("", "*")), rules)
-    findings += claimant.options()[1]
-    if not names:
-        return claimant.evaluation(findings=findings)
-    given = view.targets()
-    targets, without = claimant.settled(given), claimant.held_back(names, given)
-    if isinstance(targets, SourceHold):
-        return claimant.evaluation(hold=targets, findings=findings, withheld=without)
-    wanted = dict.fromkeys(names, targets)
-    without += claimant.left_out(wanted, rules)
-    findings += claimant.without_target(wanted, rules)
-    return claimant.evaluation(claimant.publish(wanted, rules), findings=findings, withheld=without)
+    return at_targets(claimant, names, view.targets(), rules, findings)
 
 
 def evaluate_virtual_service(view: VirtualServiceView, rules: Rules) -> SourceEvaluation:

@@ -82,8 +82,8 @@ settings:
   # Serve /debug on the health port, for local callers only. It shows queues, caches, lease, tasks and recent errors.
   debugPage: false
   # Kinds of sources. The controller gets rights for these only. Possible: gateway-httproute, gateway-grpcroute,
-  # gateway-tlsroute, gateway-tcproute, gateway-udproute, service, ingress, crd (DNSEndpoint), istio-gateway and
-  # istio-virtualservice.
+  # gateway-tlsroute, gateway-tcproute, gateway-udproute, service, ingress, crd (DNSEndpoint), istio-gateway,
+  # istio-virtualservice, traefik-proxy and openshift-route.
   source: [gateway-httproute, gateway-grpcroute, gateway-tlsroute, service, ingress]
   # Publish only source objects that match these selectors for labels and annotations. Default: all.
   labelFilter: null
@@ -92,6 +92,12 @@ settings:
   gatewayName: null
   gatewayNamespace: null
   gatewayLabelFilter: null
+  # Publish only Routes that this router of OpenShift admits. Default: the first router that admits a Route.
+  openshiftRouterName: null
+  # Also read Traefik's kinds in the API group traefik.containo.us. Default: false.
+  traefikEnableLegacy: null
+  # Do not read Traefik's kinds in the API group traefik.io. Default: false.
+  traefikDisableNew: null
   # Ignore the annotation hostname. Default: false.
   ignoreHostnameAnnotation: null
   # Go template for the names of objects without a name of their own, and whether all other objects get these names too.

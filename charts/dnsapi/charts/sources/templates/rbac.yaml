@@ -11,6 +11,14 @@ ingress: {networking.k8s.io: [ingresses]}
 crd: {externaldns.k8s.io: [dnsendpoints]}
 istio-gateway: {networking.istio.io: [gateways], "": [services]}
 istio-virtualservice: {networking.istio.io: [gateways, virtualservices], "": [services]}
+openshift-route: {route.openshift.io: [routes]}
+traefik-proxy:
+  {{- if not .Values.settings.traefikDisableNew }}
+  traefik.io: [ingressroutes, ingressroutetcps, ingressrouteudps]
+  {{- end }}
+  {{- if .Values.settings.traefikEnableLegacy }}
+  traefik.containo.us: [ingressroutes, ingressroutetcps, ingressrouteudps]
+  {{- end }}
 {{- end }}
 {{- define "sources.rules" -}}
 {{- /* The verb get comes with managed pipelines. For Route 53, released charts always granted it. */ -}}

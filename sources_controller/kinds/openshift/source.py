@@ -1,0 +1,16 @@
+"""OpenShift's Routes as sources."""
+
+from sources_controller.kinds.openshift.evaluation import OpenShiftRoute, evaluate_openshift_route, trim_openshift_route
+from sources_controller.objects.adapters import Adapter
+from sources_controller.objects.sources import SourceWatches
+from sources_controller.objects.watches import WatchedKind
+
+OPENSHIFT_ROUTES = WatchedKind(
+    "Route", "route.openshift.io", "routes", OpenShiftRoute, trim=trim_openshift_route, aggregated_version="v1"
+)
+"""OpenShift serves them from an API server of its own, without a CRD; MicroShift has a CRD."""
+
+
+def openshift_routes(sources: SourceWatches) -> Adapter[OpenShiftRoute]:
+    """Return the source of Routes: they need nothing beside them."""
+    return Adapter(sources.watch_sources(OPENSHIFT_ROUTES), sources.claimants, evaluate_openshift_route)

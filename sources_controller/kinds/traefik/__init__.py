@@ -1,0 +1,1 @@
+"""IngressRoutes of Traefik."""
