@@ -35,6 +35,7 @@ nav:
       - Zones: how-to/zones.md
       - Records: how-to/records.md
       - Routes, Services and Ingresses: how-to/sources.md
+      - Traefik and OpenShift: how-to/traefik-openshift.md
       - Keep records: how-to/retain.md
       - Migrate: how-to/migrate.md
       - Import: how-to/import.md

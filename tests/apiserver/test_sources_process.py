@@ -24,6 +24,7 @@ GATEWAY = "gateway.networking.k8s.io/v1"
 EXTERNAL_DNS = "externaldns.k8s.io/v1alpha1"
 ANNOTATION = "external-dns.kubernetes.io/"
 ALL = ["gateway-httproute", "gateway-grpcroute", "gateway-tlsroute", "gateway-tcproute", "gateway-udproute"]
+SOURCES = [*ALL, "service", "ingress", "crd", "traefik-proxy", "openshift-route"]
 SINCE = "2026-01-01T00:00:00Z"
 SOON_SECONDS = 15.0
 """Usually half a second; no pass over everything and no retry with a pause would be as quick on a slow machine."""
@@ -102,7 +103,7 @@ def account(kube: Kube, control_plane: ControlPlane, tmp_path_factory: pytest.Te
         "webhook": {"tls": {"mode": "secret", "secretName": "x", "caBundle": "Y2E="}},
         "sources": {
             "enabled": True,
-            "settings": {"source": [*ALL, "service", "ingress", "crd"]},
+            "settings": {"source": SOURCES, "traefikEnableLegacy": True},
             "references": [{"apiGroups": [""], "resources": ["configmaps"]}],
         },
     }
@@ -117,6 +118,7 @@ def process(account: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator
     log = tmp_path_factory.mktemp("process") / "log"
     options = ["--controllers", "sources", "--kubeconfig", str(account), "--no-leader-elect"]
     options += ["--health-host", "127.0.0.1", "--health-port", "0", "--gateway-address-grace", "60s"]
+    options += ["--source", ",".join(SOURCES), "--traefik-enable-legacy"]
     with log.open("wb") as file:
         running = subprocess.Popen([sys.executable, "-m", "core_controller", *options], stderr=file)  # noqa: S603 - ours
         try:
@@ -221,6 +223,50 @@ def test_an_ingress_is_published_as_an_alias(running: Running) -> None:
 
     alias = {"dnsName": f"{target}.", "hostedZoneID": "Z32O12XQLNTSW2", "evaluateTargetHealth": True}
     running.await_records({"app A": {"alias": alias}})
+
+
+def small_definition(api_version: str, kind: str) -> Document:
+    """Return a CRD that takes any spec and status."""
+    group, version = api_version.split("/")
+    schema = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
+    served = {"name": version, "served": True, "storage": True, "schema": schema, "subresources": {"status": {}}}
+    names = {"kind": kind, "plural": f"{kind.lower()}s"}
+    return {
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": f"{names['plural']}.{group}"},
+        "spec": {"group": group, "names": names, "scope": "Namespaced", "versions": [served]},
+    }
+
+
+def test_traefik_and_openshift_are_published_once_they_are_installed(running: Running) -> None:
+    current, legacy, openshift = "traefik.io/v1alpha1", "traefik.containo.us/v1alpha1", "route.openshift.io/v1"
+    kinds = [(current, "IngressRoute"), (legacy, "IngressRoute"), (openshift, "Route")]
+    installation.definitions(running.kube, [small_definition(*kind) for kind in kinds])
+    for api_version, host in ((current, "new"), (legacy, "old")):
+        spec = {"routes": [{"match": f"Host(`{host}.{running.domain}`) && PathPrefix(`/`)"}]}
+        running.put(api_version, "IngressRoute", "web", spec=spec, annotations={f"{ANNOTATION}target": "192.0.2.1"})
+    host = {"host": f"app.{running.domain}"}
+    router = {
+        **host,
+        "routerCanonicalHostname": "lb.example.net",
+        "conditions": [{"type": "Admitted", "status": "True"}],
+    }
+    running.put(openshift, "Route", "web", spec=host, status={"ingress": [router]})
+    address, name = {"addresses": ["192.0.2.1"]}, {"target": "lb.example.net"}
+    running.await_records({"new A": address, "old A": address, "app CNAME": name})
+    eventually(
+        lambda: running.kube.list("events.k8s.io/v1", "Event", running.namespace),
+        lambda events: {(one["regarding"]["apiVersion"], one["regarding"]["kind"]) for one in events} >= set(kinds),
+        what="an Event on each object",
+    )
+
+    running.put(openshift, "Route", "web", spec=host, status={"ingress": []})
+    running.kube.delete(legacy, "IngressRoute", running.namespace, "web")
+    running.await_records({"new A": address, "app CNAME": name})
+
+    running.kube.delete(openshift, "Route", running.namespace, "web")
+    running.await_records({"new A": address})
 
 
 @pytest.mark.spec("ROUTE-ST-011")
