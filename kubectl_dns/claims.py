@@ -92,8 +92,15 @@ def accepted(claim: Document) -> bool:
     return any(one["type"] == ConditionType.ACCEPTED and one["status"] == ConditionStatus.TRUE for one in conditions)
 
 
+def is_preview(claim: Document) -> bool:
+    """Return True if a RecordSet is only compared with the provider. It owns nothing."""
+    return (claim["spec"].get("adoption") or {}).get("preview") is True
+
+
 def has_name(claim: Document) -> bool:
     """Return True if a RecordSet owns its name. It keeps it when an edit or a stricter policy makes it refused."""
+    if is_preview(claim):
+        return False
     return RECORDSET_FINALIZER in (claim["metadata"].get("finalizers") or ()) or accepted(claim)
 
 

@@ -64,7 +64,10 @@ class Route53Dialect(ZoneFileDialect):
     def shown(self, record_set: RecordSet) -> str:
         """Return the values, or the alias."""
         alias = alias_of(record_set)
-        return ", ".join(record_set.values) if alias is None else f"alias of {alias.dns_name}"
+        if alias is None:
+            return ", ".join(record_set.values)
+        evaluates = str(alias.evaluate_target_health).lower()
+        return f"alias of {alias.dns_name}, hostedZoneID {alias.hosted_zone_id}, evaluateTargetHealth {evaluates}"
 
     def policy(self, parameters: JsonObject) -> ZonePolicy:
         """Read the parameters of a ZoneClass."""

@@ -7,7 +7,7 @@ from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import summarise
 
-_NOT_OURS = {Reason.PROVIDER_CONFLICT, Reason.EXTERNAL_RESOURCE_MISMATCH}
+_NOT_OURS = {Reason.PROVIDER_CONFLICT, Reason.EXTERNAL_RESOURCE_MISMATCH, Reason.EXTERNAL_RESOURCE_NOT_MARKED}
 """The provider has somebody else's record at the name."""
 _NEVER_MADE = {Reason.PROVIDER_INVALID_REQUEST, Reason.INVALID_ADOPTION}
 """After an edit, these reasons leave the earlier record in place. In the first generation, there is none."""
@@ -17,6 +17,8 @@ def unwanted(claim: Document) -> str:
     """Return why a restore must not create a RecordSet, or "". A refused one could take a name before its owner."""
     if "deletionTimestamp" in claim["metadata"]:
         return "it is being deleted"
+    if claims.is_preview(claim):
+        return "it is a preview"
     accepted = conditions(claim).get(ConditionType.ACCEPTED, {})
     is_refused = accepted.get("status") == ConditionStatus.FALSE and not claims.has_name(claim)
     return f"the Zone refuses it ({accepted['reason']})" if is_refused else ""

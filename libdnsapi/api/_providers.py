@@ -80,7 +80,7 @@ class ProviderRow:
 
 BUILT_IN = (
     ProviderRow("route53", "Route 53", "Route53Identity", pipeline_type="aws", adopts_by_name=True, parent_folder=""),
-    ProviderRow("cloudflare", "Cloudflare", "CloudflareIdentity", pipeline_type="cloudflare"),
+    ProviderRow("cloudflare", "Cloudflare", "CloudflareIdentity", pipeline_type="cloudflare", adopts_by_name=True),
     ProviderRow("rfc2136", "DNS servers", "Rfc2136Identity", pipeline_type="rfc2136", adopts_by_name=True),
 )
 

@@ -255,6 +255,15 @@ class Dialect(Protocol):
 
 
 @runtime_checkable
+class Annotating(Protocol):
+    """A dialect whose records can have notes for people, such as comments. Resolvers do not see these."""
+
+    def without_notes(self, record_set: RecordSet) -> RecordSet:
+        """Return the record set with only what decides its answers, and its TTL."""
+        ...
+
+
+@runtime_checkable
 class Advising(Protocol):
     """A dialect that knows record sets which the provider stores but which cannot work."""
 

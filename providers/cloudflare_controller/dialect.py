@@ -90,6 +90,16 @@ class CloudflareDialect(ZoneFileDialect):
             return ()
         return proxy_advice(record_set.key.name, record_set.values[0], proxied=attributes_of(record_set).proxied)
 
+    def without_notes(self, record_set: RecordSet) -> RecordSet:
+        """Return the record set without comments and tags. Records that are only partly proxied stay as they are."""
+        extra = record_set.extra
+        proxied = (
+            {each.proxied for _, each in extra.parts}
+            if isinstance(extra, Mixed)
+            else {attributes_of(record_set).proxied}
+        )
+        return replace(record_set, extra=Attributes(proxied=True in proxied)) if len(proxied) == 1 else record_set
+
     def load(self, record_sets: Iterable[RecordSet]) -> tuple[int, ...]:
         """Return how many records change."""
         return (sum(len(record_set.values) for record_set in record_sets),)

@@ -14,4 +14,6 @@ def deletion_notice(source: PipelineObject) -> Event:
         "the pipeline was deleted, its RecordSets stay. To delete them:"
         f" kubectl delete recordsets --all-namespaces --selector {label}"
     )
+    if source.spec.preview:
+        note = "the preview was deleted, and so are its RecordSets. No record changes"
     return Event(reference_to(pipeline_resource(source.key), source), "Normal", "PipelineDeleted", note, "Delete")

@@ -4,7 +4,7 @@ Nothing is ever deleted here, at the provider or in the cluster: a zone that is 
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from pydantic import JsonValue
 
@@ -15,7 +15,7 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ORDINARY_NAMES, ClusterDNSProvider
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
-from libdnsapi.api.names import VERSION
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PREVIEW_ANNOTATION, VERSION
 from libdnsapi.dns.names import is_subdomain
 from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
@@ -36,12 +36,22 @@ class ManagedObject:
     labels: dict[str, str]
     spec: JsonObject
     is_kept: bool = False
+    annotations: JsonObject = field(default_factory=dict)
+    """Those that the pipeline decides about; None means absent."""
+    first_annotations: JsonObject = field(default_factory=dict)
+    """Those that it gets only when it is made."""
 
     def body(self) -> JsonObject:
         """Return the object to create."""
         labels: JsonObject = {**self.labels}
         metadata: JsonObject = {"name": self.key.name, "namespace": self.key.namespace, "labels": labels}
-        return {"metadata": metadata, "spec": {key: value for key, value in self.spec.items() if value is not None}}
+        if annotations := _present({**self.annotations, **self.first_annotations}):
+            metadata["annotations"] = annotations
+        return {"metadata": metadata, "spec": _present(self.spec)}
+
+
+def _present(members: JsonObject) -> JsonObject:
+    return {key: value for key, value in members.items() if value is not None}
 
 
 def spec_problem(source: PipelineObject) -> str | None:
@@ -90,7 +100,9 @@ def managed_objects(
     ]
     for zone in sorted((zone for zone in found if _is_wanted(pipeline, zone.domain)), key=lambda zone: zone.id):
         key = ObjectKey(home, f"{zone.domain[:_NAME_LENGTH].rstrip('.-')}-{hashed(pipeline.label + zone.id)[:8]}")
-        made.append(ManagedObject(ZONES, key, labels, _zone(source, name, zone)))
+        first: JsonObject = {PREVIEW_ANNOTATION: "true"} if pipeline.preview else {}
+        spec, annotations = _zone(source, name, zone), _zone_annotations(source)
+        made.append(ManagedObject(ZONES, key, labels, spec, annotations=annotations, first_annotations=first))
     return made + _kept(source, labels, set(zones) - {one.key for one in made})
 
 
@@ -99,7 +111,20 @@ def _kept(source: PipelineObject, labels: dict[str, str], zones: Iterable[Object
     if not isinstance(source, ClusterDNSProvider):
         return []
     spec: JsonObject = {"allowedRecordSets": _admission(source)}
-    return [ManagedObject(ZONES, key, labels, spec, is_kept=True) for key in sorted(zones)]
+    return [
+        ManagedObject(ZONES, key, labels, spec, is_kept=True, annotations=_zone_annotations(source))
+        for key in sorted(zones)
+    ]
+
+
+def _zone_annotations(source: PipelineObject) -> JsonObject:
+    """Return the permission to take over while the pipeline needs it, and the end of a preview.
+
+    A preview never pauses a Zone that exists already.
+    """
+    needs_permission = source.spec.take_over is not None and isinstance(source, ClusterDNSProvider)
+    annotations: JsonObject = {ALLOW_ADOPTION_ANNOTATION: "true" if needs_permission else None}
+    return annotations if source.spec.preview else {**annotations, PREVIEW_ANNOTATION: None}
 
 
 def _zone_class(type_: str, name: str) -> JsonObject:

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
+from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import Zone
@@ -69,6 +70,8 @@ class Pipeline:
     policy: Policy = "sync"
     ttl: int = DEFAULT_TTL
     adopts: bool = False
+    take_over: MarkerSettings | None = field(default=None, kw_only=True)
+    preview: bool = field(default=False, kw_only=True)
     prefer_cname: bool = False
     evaluate_target_health: bool = True
     cloudflare: CloudflareWish = NOTHING
@@ -146,6 +149,8 @@ def pipeline_of(source: PipelineObject, zones: Iterable[Zone], namespaces: Mappi
         policy=spec.policy or "sync",
         ttl=(defaults.ttl if defaults is not None else None) or DEFAULT_TTL,
         adopts=spec.adoption == "Matching",
+        take_over=spec.take_over,
+        preview=bool(spec.preview),
         prefer_cname=config.get("aws-prefer-cname") == "true",
         evaluate_target_health=config.get("aws-evaluate-target-health", "true") == "true",
         cloudflare=CloudflareWish.read(config.get),

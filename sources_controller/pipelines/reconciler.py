@@ -134,7 +134,7 @@ class PipelineReconciler:
                 with contextlib.suppress(AlreadyExistsError):
                     await self._client.create(wanted.resource, wanted.key.namespace, wanted.body())
             return True
-        labels = _labels(existing)
+        labels = _metadata(existing, "labels")
         if labels.get(MANAGED_BY_LABEL) != MANAGED_BY or labels.get(PIPELINE_LABEL) != wanted.labels[PIPELINE_LABEL]:
             return False
         spec = existing.get("spec")
@@ -142,12 +142,15 @@ class PipelineReconciler:
         patch: JsonObject = {
             key: replacing(now.get(key), value) for key, value in wanted.spec.items() if now.get(key) != value
         }
-        if patch:
-            await self._client.merge_patch(wanted.resource, wanted.key, {"spec": patch})
+        there = _metadata(existing, "annotations")
+        annotations: JsonObject = {key: value for key, value in wanted.annotations.items() if there.get(key) != value}
+        if patch or annotations:
+            metadata: JsonObject = {"metadata": {"annotations": annotations}} if annotations else {}
+            await self._client.merge_patch(wanted.resource, wanted.key, {"spec": patch, **metadata})
         return True
 
 
-def _labels(document: JsonObject) -> JsonObject:
+def _metadata(document: JsonObject, member: str) -> JsonObject:
     metadata = document.get("metadata")
-    labels = metadata.get("labels") if isinstance(metadata, dict) else None
-    return labels if isinstance(labels, dict) else {}
+    found = metadata.get(member) if isinstance(metadata, dict) else None
+    return found if isinstance(found, dict) else {}

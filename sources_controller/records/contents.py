@@ -10,6 +10,7 @@ from datetime import UTC, datetime
 
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.externaldns.names import FOLLOWS_ALIAS_ANNOTATION
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns._alias_zones import AliasZone, alias_zone, hosted_zone_id
 from libdnsapi.dns.names import APEX, fqdn, record_name_problem
@@ -23,6 +24,7 @@ from sources_controller.objects.underscores import owner_problem, target_problem
 from sources_controller.pipelines.model import Pipeline
 from sources_controller.pipelines.routing import ZonePlacement
 from sources_controller.records.precedence import precedence
+from sources_controller.records.published import leaves_alias_behind
 from sources_controller.records.texts import body_of
 
 _LATEST = datetime.max.replace(tzinfo=UTC)
@@ -44,6 +46,8 @@ class Content:
     type: RecordType
     fields: JsonObject
     contributors: tuple[SourceKey, ...]
+    follows_alias: bool = False
+    """True for an AAAA alias that no object asks for, and that was taken over with its A alias."""
 
 
 @dataclass(slots=True)
@@ -262,8 +266,8 @@ def _add_aliases(
         "evaluateTargetHealth": evaluates and zone.health_can_be_evaluated,
     }
     types = sorted({type_ for one in same for type_ in _alias_types(one.options, zone)})
-    if placement.pipeline.adopts and types == [RecordType.A] and not any(one.options.alias_types for one in same):
-        merged.findings += [(one.source, _left_ipv6(fqdn(name, placement.zone.domain), target)) for one in same]
+    only_ipv4 = types == [RecordType.A] and RecordType.AAAA not in others
+    is_left = only_ipv4 and any(map(leaves_alias_behind, merged.live))
     if not others.issuperset(types):
         timed = dict.fromkeys(one.source for one in same if one.options.ttl is not None)
         merged.findings += [(source, _no_ttl(name, target)) for source in timed]
@@ -273,12 +277,18 @@ def _add_aliases(
             merged.tell((one.source for one in same), "RecordTypesConflict", note)
         else:
             _add(merged, name, placement, (type_, {"options": {"alias": alias}}), same)
+    is_taken = any(FOLLOWS_ALIAS_ANNOTATION in one.metadata.annotations for one in merged.live)
+    if only_ipv4 and (is_taken or (is_left and placement.pipeline.take_over is not None)):
+        sources = tuple(sorted({one.source for one in same}, key=str))
+        merged.contents.append(Content(RecordType.AAAA, {"options": {"alias": alias}}, sources, follows_alias=True))
+    elif is_left:
+        merged.findings += [(one.source, _left_ipv6(fqdn(name, placement.zone.domain), target)) for one in same]
 
 
 def _left_ipv6(name: str, target: str) -> SourceFinding:
     """Tell what a take-over leaves: ExternalDNS makes an AAAA alias beside each A alias, whatever the target has."""
     note = (
-        f"{name}: only the A alias to {target} is taken over. Where ExternalDNS left an AAAA alias beside it, that one"
+        f"{name}: only the A alias to {target} is taken over. The AAAA alias beside it"
         ' does not follow: take it over with the annotation external-dns.kubernetes.io/dualstack: "true", or delete it'
     )
     return SourceFinding("AliasLeftBehind", note)

@@ -21,7 +21,13 @@ from sources_controller.pipelines.reconciler import TABLE
 from sources_controller.pipelines.tables import PipelineTables
 from sources_controller.records.indexes import host_of
 from sources_controller.records.outcomes import outcome_findings, still_stands
-from sources_controller.records.published import contributors_of, is_ours, pipeline_key, settings_of
+from sources_controller.records.published import (
+    contributors_of,
+    is_ours,
+    leaves_alias_behind,
+    pipeline_key,
+    settings_of,
+)
 from sources_controller.records.reconciler import BY_CONTRIBUTOR, BY_HOST
 from sources_controller.records.recordsets import HostKey
 from sources_controller.records.succession import progress
@@ -93,9 +99,15 @@ class PublicationMappers:
         return still_stands(finding, self._record_sets.get(key))
 
     def _progressed(self, old: RecordSet, new: RecordSet) -> None:
-        """Plan a host again when core says something new about one of several RecordSets: another may wait for it."""
+        """Plan a host again when core says something new about one of several RecordSets: another may wait for it.
+
+        The same holds when the provider has, or no longer has, an alias to take over.
+        """
         host = host_of(new)
-        if host is not None and self._record_sets.count(BY_HOST, str(host)) > 1 and progress(old) != progress(new):
+        if host is None:
+            return
+        has_moved_on = self._record_sets.count(BY_HOST, str(host)) > 1 and progress(old) != progress(new)
+        if has_moved_on or leaves_alias_behind(old) != leaves_alias_behind(new):
             self._hosts.add(host)
 
     def pipeline_changed(self, change: Change[Any]) -> None:

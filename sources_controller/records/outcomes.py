@@ -2,7 +2,7 @@
 
 from libdnsapi.api.conditions import Condition, ConditionType, changed, find_condition
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 from sources_controller.objects.annotations import SourceFinding
 
 PASSING = frozenset({Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED, Reason.RECONCILING})
@@ -19,7 +19,7 @@ def outcome_findings(old: RecordSet, new: RecordSet) -> list[SourceFinding]:
             continue
         shown = f"RecordSet {new.metadata.name} ({new.spec.type} {new.spec.name})"
         if now.is_false:
-            warning, patient = now.reason not in PASSING, now.reason == Reason.RECORD_SET_CONFLICT
+            warning, patient = now.reason not in PASSING | PREVIEW_REASONS, now.reason == Reason.RECORD_SET_CONFLICT
             note = f"{shown} is not {type_}: {now.message}"
             findings.append(SourceFinding(now.reason, note, warning=warning, patient=patient))
         elif now.is_true and type_ is ConditionType.PROGRAMMED:

@@ -17,6 +17,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
+    FOLLOWS_ALIAS_ANNOTATION,
     ORPHANED_LABEL,
     SETTINGS_ANNOTATION,
 )
@@ -28,7 +29,7 @@ from sources_controller.records.additions import with_additions
 from sources_controller.records.object_names import has_own_name
 from sources_controller.records.patches import replacing
 from sources_controller.records.published import contributors_of, pipeline_key
-from sources_controller.records.recordsets import Desired, DesiredRecordSet, HostKey, desired
+from sources_controller.records.recordsets import Desired, DesiredRecordSet, HostKey
 from sources_controller.records.succession import Succession
 from sources_controller.records.withholding import Held, held_by, unpublished, why_gone
 
@@ -109,9 +110,8 @@ class HostPlan:
     held: set[Held] = field(default_factory=set)
 
 
-def plan_host(snapshot: HostSnapshot) -> HostPlan:
-    """Decide about one name."""
-    wanted = desired(snapshot.host, snapshot.endpoints, snapshot.table, snapshot.existing, snapshot.naming)
+def plan_desired(snapshot: HostSnapshot, wanted: Desired) -> HostPlan:
+    """Decide how the published RecordSets of a name become the wanted ones."""
     plan = HostPlan(findings=wanted.findings)
     plan.findings += unpublished(snapshot.host.hostname, wanted, snapshot.existing, snapshot.table)
     kept = snapshot.unseen | {str(source) for source in wanted.held}
@@ -129,7 +129,6 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
         else:
             _plan_wanted(plan, one, existing.get(one.key), stay.get(one.key, kept), wanted, ages)
     _plan_unwanted(plan, snapshot, wanted, stay)
-    plan.actions.sort(key=_order)
     return plan
 
 
@@ -215,7 +214,9 @@ def difference(existing: RecordSet, wanted: DesiredRecordSet) -> JsonObject:
     if changed:
         patch["spec"] = {key: replacing(spec.get(key), value) for key, value in changed.items()}
     labels = _changed(existing.metadata.labels, wanted.labels, (ORPHANED_LABEL,))
-    annotations = _changed(existing.metadata.annotations, wanted.annotations, (SETTINGS_ANNOTATION,))
+    annotations = _changed(
+        existing.metadata.annotations, wanted.annotations, (SETTINGS_ANNOTATION, FOLLOWS_ALIAS_ANNOTATION)
+    )
     if labels or annotations:
         patch["metadata"] = {
             **({"labels": labels} if labels else {}),
@@ -285,6 +286,11 @@ def _is_pinned(record_set: RecordSet, kept: Collection[str]) -> bool:
 def _still_serves(pipeline: Pipeline, record_set: RecordSet, hostname: str) -> bool:
     """Whether a pipeline still covers the name and uses the RecordSet's Zone."""
     return pipeline.covers(hostname) and record_set.zone_key in {zone.key for zone in pipeline.zones}
+
+
+def in_order(actions: Iterable[Action]) -> list[Action]:
+    """Return the actions in the order in which they are carried out."""
+    return sorted(actions, key=_order)
 
 
 def _order(action: Action) -> tuple[int, bool, ObjectKey]:

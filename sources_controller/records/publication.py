@@ -83,7 +83,8 @@ class Publication:
         self._record_sets.observe(raw)
         self._count(desired.pipeline, "create")
         shown = f"{desired.pipeline.kind} {desired.pipeline.key.name}"
-        note = f"{shown} publishes {desired.spec['type']} {desired.spec['name']} in Zone {desired.zone}"
+        verb = "previews" if desired.pipeline.preview else "publishes"
+        note = f"{shown} {verb} {desired.spec['type']} {desired.spec['name']} in Zone {desired.zone}"
         for source in desired.contributors:
             self._events.emit(source, SourceFinding("RecordSetCreated", note, warning=False), "Publish")
         return []

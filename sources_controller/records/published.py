@@ -12,6 +12,7 @@ from libdnsapi.api.externaldns.names import (
 )
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.reasons import WarningReason
 from sources_controller.objects.endpoints import SourceKey
 
 
@@ -29,6 +30,11 @@ def is_live(record_set: RecordSet) -> bool:
     """Whether the provider serves a RecordSet."""
     found = find_condition(record_set.status.conditions, ConditionType.PROGRAMMED)
     return found is not None and found.is_true
+
+
+def leaves_alias_behind(record_set: RecordSet) -> bool:
+    """Whether the provider has an AAAA alias beside an adopted A alias, and no RecordSet asks for it."""
+    return any(one.reason == WarningReason.ALIAS_LEFT_BEHIND for one in record_set.status.warnings or ())
 
 
 def competes(record_set: RecordSet, zone: ObjectKey, type_: RecordType) -> bool:

@@ -16,7 +16,8 @@ from sources_controller.objects.endpoints import SourceKey
 from sources_controller.objects.evaluations import Evaluations
 from sources_controller.objects.grace import End, Grace
 from sources_controller.pipelines.model import PipelineTable
-from sources_controller.records.plan import HostPlan, HostSnapshot, plan_host
+from sources_controller.records.plan import HostPlan, HostSnapshot
+from sources_controller.records.previews import plan_host
 from sources_controller.records.publication import Publication
 from sources_controller.records.published import contributors_of
 from sources_controller.records.recordsets import HostKey

@@ -11,6 +11,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
+    FOLLOWS_ALIAS_ANNOTATION,
     HOSTNAME_ANNOTATION,
     MANAGED_BY,
     MANAGED_BY_LABEL,
@@ -24,7 +25,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.names import APEX
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceEndpoint, SourceKey, WithheldCause
-from sources_controller.pipelines.model import Pipeline, PipelineTable, hashed
+from sources_controller.pipelines.model import Pipeline, PipelineTable, TargetZone, hashed
 from sources_controller.pipelines.routing import Routing, ZonePlacement, route
 from sources_controller.records.contents import Content, merge
 from sources_controller.records.object_names import RecordIdentity, object_name
@@ -166,6 +167,21 @@ def relative_name(hostname: str, domain: str) -> str:
     return APEX if hostname == domain else hostname.removesuffix(f".{domain}")
 
 
+def _adoption(pipeline: Pipeline, zone: TargetZone) -> JsonObject | None:
+    """Return the `adoption` of a pipeline's RecordSets.
+
+    `takeOver` and `preview` go to every provider: one that cannot do them refuses the RecordSet, so nothing is written.
+    """
+    adoption: JsonObject = {"enabled": True, "whenMissing": "Create"}
+    if pipeline.take_over is not None:
+        adoption["marker"] = pipeline.take_over.to_json()
+        adoption["whenDifferent"] = "Fail" if pipeline.policy == "create-only" else "Overwrite"
+    if pipeline.preview:
+        adoption["preview"] = True
+    is_wanted = pipeline.take_over is not None or pipeline.preview or (pipeline.adopts and zone.adopts_by_name)
+    return adoption if is_wanted else None
+
+
 def _record_set(
     host: HostKey, placement: ZonePlacement, content: Content, existing: Sequence[RecordSet], naming: str
 ) -> DesiredRecordSet:
@@ -177,8 +193,8 @@ def _record_set(
         "name": relative_name(host.hostname, zone.domain),
         **content.fields,
     }
-    if pipeline.adopts and zone.adopts_by_name:
-        spec["adoption"] = {"enabled": True, "whenMissing": "Create"}
+    if (adoption := _adoption(pipeline, zone)) is not None:
+        spec["adoption"] = adoption
     contributors = ",".join(map(str, content.contributors))
     identity = RecordIdentity(host.hostname, content.type, pipeline.owner_id, zone.key, zone.provider)
     return DesiredRecordSet(
@@ -198,6 +214,7 @@ def _record_set(
             HOSTNAME_ANNOTATION: host.hostname,
             CONTRIBUTORS_ANNOTATION: contributors,
             **settings_annotation(naming),
+            **({FOLLOWS_ALIAS_ANNOTATION: "true"} if content.follows_alias else {}),
         },
         spec=spec,
     )

@@ -6,6 +6,7 @@ from itertools import chain
 from typing import Generic, TypeVar
 
 from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.meta import ObjectKey
@@ -132,12 +133,13 @@ def _all(same: Same) -> tuple[KnownRecordSet, ...]:
 def known_record_set(key: ObjectKey, record_set: RecordSet) -> KnownRecordSet:
     """Return a RecordSet in the form for comparisons. Equal parts of many RecordSets share one object."""
     accepted = find_condition(record_set.status.conditions, ConditionType.ACCEPTED)
+    has_item = RECORDSET_FINALIZER in record_set.metadata.finalizers or (accepted is not None and accepted.is_true)
     return KnownRecordSet(
         key=key,
         zone=_shared_key(record_set.zone_key),
         name=record_set.spec.name,
         type=record_set.spec.type,
-        held=RECORDSET_FINALIZER in record_set.metadata.finalizers or (accepted is not None and accepted.is_true),
+        held=has_item and not is_preview(record_set.spec.adoption),
         leaving=record_set.metadata.deleting,
         provider=provider_version(record_set.spec.provider),
         servers=record_set.spec.ns.name_servers if record_set.spec.ns is not None else (),

@@ -4,6 +4,7 @@ Removed fields use no memory and cannot make an object unfit for its model.
 """
 
 from libdnsapi.api.conditions import ConditionType
+from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.meta import JsonObject
 from webhook.documents import object_at, value_at
 from webhook.validators.pipelines import SELECTING
@@ -29,6 +30,8 @@ def trim_record_set(document: JsonObject) -> None:
     """Keep a RecordSet's identity, zone, provider and delegation, and whether it is accepted and has a record."""
     spec = object_at(document, "spec")
     document["spec"] = {name: spec[name] for name in ("zoneRef", "provider", "type", "name", "ns") if name in spec}
+    if is_preview(object_at(spec, "adoption")):
+        object_at(document, "spec")["adoption"] = {"preview": True}
     _drop_extras(document, "annotations", "labels", "ownerReferences")
     _keep_accepted(document)
 

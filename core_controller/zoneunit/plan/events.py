@@ -6,18 +6,19 @@ from collections.abc import Iterable, Sequence
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.snapshot import ClaimFacts, PublishedClaim, UnitSnapshot
 from libdnsapi.api.conditions import Condition, ConditionType, changed_conditions, find_condition
+from libdnsapi.api.dns._adoption import needs_permission
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import KubernetesObject, ObjectReference, ResourceType, reference_to
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 from libdnsapi.dns.advice import Advice
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.readers import TenantReader
 from libdnsapi.dns.visibility_advice import passing_advice, wildcard_advice
 
-NORMAL_REASONS = frozenset(
+NORMAL_REASONS = PREVIEW_REASONS.union(
     {Reason.ACCEPTED, Reason.PROGRAMMED, Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED}
 )
 SILENT_REASONS = frozenset({Reason.RECONCILING})
@@ -171,7 +172,7 @@ def _record_set_text(claim: RecordSet, condition: Condition, domain: str | None)
         return condition.message
     if condition.reason == Reason.PROGRAMMED:
         return f"{_subject(claim)} was programmed in Zone {claim.zone_key}."
-    if condition.reason == Reason.NOT_ALLOWED_BY_ZONE:
+    if condition.reason == Reason.NOT_ALLOWED_BY_ZONE and not needs_permission(claim.spec.adoption):
         message = f"{_subject(claim)} is not allowed by Zone {claim.zone_key}."
         return f"{message} The owner of the Zone can add a rule for it to spec.allowedRecordSets."
     full = f" ({fqdn(claim.spec.name, domain)})" if domain is not None else ""

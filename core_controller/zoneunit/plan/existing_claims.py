@@ -1,5 +1,6 @@
 """Decides about claims that have an item: it follows the claim, stays as it is, or is deleted."""
 
+from core_controller.zoneunit.plan.adoption import adoption_verdict, as_permitted, lacks_permission
 from core_controller.zoneunit.plan.decisions import (
     ClaimDecision,
     NameState,
@@ -10,12 +11,13 @@ from core_controller.zoneunit.plan.decisions import (
     with_finalizer,
     without_finalizer,
 )
-from core_controller.zoneunit.plan.ownership import desired_item, leaving, name_conflict
+from core_controller.zoneunit.plan.ownership import ItemOwner, LostName, desired_item, leaving, name_conflict
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict, zone_refuses
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.plan.successors import replaced_by
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
+from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
@@ -47,13 +49,33 @@ def decide_evicted(name: NameState, facts: ClaimFacts) -> ClaimDecision:
 
 def _decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: RecordSetItem) -> ClaimDecision:
     """Update the item if the edited claim is accepted; mark it as not allowed if the Zone's policy refuses it now."""
-    wanted, owner = desired_item(facts), None
-    verdict = record_verdict(name.snapshot, name.zone, facts, unchanged=wanted == item)
-    if verdict is None and wanted != item:
+    snapshot, owner = name.snapshot, None
+    wanted, stays = as_permitted(snapshot, facts, desired_item(facts)), as_permitted(snapshot, facts, item)
+    verdict = record_verdict(snapshot, name.zone, facts, unchanged=wanted == stays)
+    verdict = verdict or adoption_verdict(snapshot, facts, wanted)
+    if verdict is None and (lost := _lost_by_preview(name, item, wanted)):
+        verdict, owner = lost.verdict, lost.owner
+    elif verdict is None and wanted != item:
         verdict, owner = _update(name, facts, place, wanted)
-    elif verdict is not None and item.is_allowed and zone_refuses(name.snapshot, facts):
-        name.placement.update(place, item.model_copy(update={"allowed": False}))
+    if (
+        verdict is not None
+        and item.is_allowed
+        and (zone_refuses(snapshot, facts) or lacks_permission(snapshot, facts, stays))
+    ):
+        stays = stays.model_copy(update={"allowed": False})
+    if verdict is not None and stays != item:
+        name.placement.update(place, stays)
     return ClaimDecision(facts, verdict or accepted_claim(facts), place, with_finalizer(facts), owner)
+
+
+def _lost_by_preview(name: NameState, item: RecordSetItem, wanted: RecordSetItem) -> LostName | None:
+    """Return who has taken the name of a preview. It owned nothing, so it must win the name when it ends."""
+    if not is_preview(item.adoption):
+        return None
+    lost = name_conflict(name.snapshot, wanted, name.owners_but(wanted.key))
+    if lost is None and not is_preview(wanted.adoption):
+        name.owners.append(ItemOwner(wanted))
+    return lost
 
 
 def _update(

@@ -1,5 +1,6 @@
 """Decides about claims that have no item: let them in, refuse them, or let them go."""
 
+from core_controller.zoneunit.plan.adoption import adoption_verdict
 from core_controller.zoneunit.plan.decisions import (
     ClaimDecision,
     NameState,
@@ -29,6 +30,7 @@ def decide_newcomer(name: NameState, facts: ClaimFacts) -> ClaimDecision:
     if facts.claim.metadata.deleting:
         return _release(snapshot, facts)
     verdict = record_verdict(snapshot, name.zone, facts) or rules_verdict(snapshot, facts)
+    verdict = verdict or adoption_verdict(snapshot, facts, desired_item(facts))
     if verdict is None and any(placed.status is not None for placed in facts.placed):
         verdict = earlier_claim_leaves(facts)
     owner = None

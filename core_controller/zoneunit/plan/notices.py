@@ -24,8 +24,11 @@ from libdnsapi.dns.readers import TenantReader
 from libdnsapi.dns.visibility_advice import abandoned_advice, lasting_advice
 from libdnsapi.dns.zone_advice import zone_advice
 
-TOLD_ELSEWHERE = frozenset({WarningReason.PAUSED, WarningReason.DELETIONS_HELD})
-"""Whoever pauses a Zone knows it, and the provider controller emits Events about held deletions."""
+TOLD_ELSEWHERE = frozenset({WarningReason.PAUSED, WarningReason.DELETIONS_HELD, WarningReason.ALIAS_LEFT_BEHIND})
+"""Whoever pauses a Zone knows it, and the provider controller emits Events about held deletions.
+
+The sources take an alias over that was left behind, or tell its object.
+"""
 
 
 def with_notices(snapshot: UnitSnapshot, facts: ClaimFacts, status: RecordSetStatus) -> RecordSetStatus:

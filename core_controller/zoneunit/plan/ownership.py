@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
+from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS, RecordType
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject, ObjectKey
@@ -127,6 +128,7 @@ def displaced_items(snapshot: UnitSnapshot, group: NameGroup) -> list[PlacedItem
         for key, placed in newest_places(group.items).items()
         if placed.item is not None
         and not placed.item.is_leaving
+        and not is_preview(placed.item.adoption)
         and key in claims
         and group.owners[key] is OwnerState.PRESENT
     ]
@@ -143,8 +145,9 @@ def _is_published(place: PlacedItem | None) -> bool:
 
 
 def name_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Iterable[ItemOwner]) -> LostName | None:
-    """Return why an item cannot exist beside the owners of its name, or None."""
-    found = conflict(ItemOwner(item), owners, _rules(snapshot))
+    """Return why an item cannot exist beside the owners of its name, or None. A preview blocks only other previews."""
+    rivals = (owner for owner in owners if is_preview(item.adoption) or not is_preview(owner.item.adoption))
+    found = conflict(ItemOwner(item), rivals, _rules(snapshot))
     if found is None:
         return None
     owner, what = found.owner, f"RecordSet type={item.type.value} name={item.name}"

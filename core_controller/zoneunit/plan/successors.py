@@ -1,8 +1,8 @@
 """Decides whether a deleted claim keeps its item for a successor, so that its name always has an answer.
 
 A successor is a claim of the same namespace and name, with the same or an excluding type, that the Zone admits and that
-is not being deleted. Its item must be in the ledger before the old one is marked as deleted: the provider then replaces
-one record set by the other, or keeps the old one.
+is neither a preview nor being deleted. Its item must be in the ledger before the old one is marked as deleted: the
+provider then replaces one record set by the other, or keeps the old one.
 """
 
 from collections.abc import Sequence
@@ -12,6 +12,7 @@ from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item, nam
 from core_controller.zoneunit.plan.record_acceptance import zone_admits
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
+from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import unprogrammed
@@ -76,7 +77,8 @@ def _succeeds(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
     claim = new.claim
     if claim.metadata.deleting or claim.key.namespace != old.key.namespace:
         return False
-    excludes = name_conflict(name.snapshot, desired_item(new), [ItemOwner(old)]) is not None
+    wanted = desired_item(new)
+    excludes = not is_preview(wanted.adoption) and name_conflict(name.snapshot, wanted, [ItemOwner(old)]) is not None
     return excludes and zone_admits(name.snapshot, name.zone, new)
 
 

@@ -11,6 +11,7 @@ from libdnsapi.api import names
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
+    FOLLOWS_ALIAS_ANNOTATION,
     HOSTNAME_ANNOTATION,
     OWNER_ANNOTATION,
     PIPELINE_ANNOTATION,
@@ -53,6 +54,7 @@ KNOWN: Mapping[str, Known] = {
     HOSTNAME_ANNOTATION: Known(),
     CONTRIBUTORS_ANNOTATION: Known(),
     SETTINGS_ANNOTATION: Known(),
+    FOLLOWS_ALIAS_ANNOTATION: Known(),
 }
 
 

@@ -12,17 +12,21 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
+from libdnsapi.api.dns._adoption import CommonAdoption, is_preview
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.names import APEX, fqdn
 from libdnsapi.engine.adapter import Adoption, Dialect, InvalidPayloadError, RecordSet, UnwritableError
+from libdnsapi.engine.dialect import parsed
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, ItemFacts, LedgerObject, Mark
 from libdnsapi.engine.zoneunit.state import UnitState
 
 Seen = Mapping[str, tuple[RecordSet, ...]]
 NOTHING_SEEN: Seen = MappingProxyType({})
+_NO_ADOPTION = CommonAdoption()
+_COMMON_KEYS = frozenset(field.alias for field in CommonAdoption.model_fields.values())
 
 
 class LedgerReader(NamedTuple):
@@ -174,7 +178,7 @@ def _item(
         digest = dialect.digest(desired)
     except UnwritableError as error:
         problem = str(error)
-    adoption, invalid = _adoption(item.adoption, dialect)
+    adoption, common, invalid = _adoption(item.adoption, dialect)
     return Item(
         key=item.key,
         generation=item.observed_generation or 0,
@@ -188,6 +192,9 @@ def _item(
         adopts=adoption.enabled,
         creates_missing=adoption.creates_missing,
         adopted_handles=adoption.handles,
+        overwrites=common.when_different == "Overwrite",
+        marker=common.marker,
+        preview=is_preview(item.adoption),
         allowed=item.is_allowed,
         leaving=item.is_leaving,
         successor=ObjectKey(item.record_set_namespace, item.replaced_by) if item.replaced_by else None,
@@ -220,8 +227,16 @@ def share(items: Iterable[Item], records: MutableMapping[str, tuple[RecordSet, .
             records[item.name] = tuple(item.desired if found == item.desired else found for found in seen)
 
 
-def _adoption(payload: JsonObject | None, dialect: Dialect) -> tuple[Adoption, str]:
+def _adoption(payload: JsonObject | None, dialect: Dialect) -> tuple[Adoption, CommonAdoption, str]:
+    if payload is None:
+        return Adoption(), _NO_ADOPTION, ""
+    own = {key: value for key, value in payload.items() if key not in _COMMON_KEYS}
     try:
-        return (Adoption() if payload is None else dialect.adoption(payload)), ""
+        return dialect.adoption(own), _shared_adoption(parsed(CommonAdoption, payload)), ""
     except InvalidPayloadError as error:
-        return Adoption(), f"adoption does not fit the Provider's schema: {error}"
+        return Adoption(), _NO_ADOPTION, f"adoption does not fit the Provider's schema: {error}"
+
+
+@lru_cache(maxsize=64)
+def _shared_adoption(adoption: CommonAdoption) -> CommonAdoption:
+    return adoption

@@ -10,11 +10,11 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import Dialect, RecordSet
 from libdnsapi.engine.zoneunit.plan.actions import Plan, SubmitChanges
 from libdnsapi.engine.zoneunit.plan.outcomes import claims_programmed
-from libdnsapi.engine.zoneunit.plan.work import paused
+from libdnsapi.engine.zoneunit.plan.work import paused, previewed
 from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot
 
 ELEMENTS = (1, 3, 10, 30, 100, 300, 1000)
-STATES = ("programmed", "pending", "deferred", "failed", "unknown", "leaving", "withheld")
+STATES = ("programmed", "pending", "deferred", "failed", "unknown", "leaving", "withheld", "preview")
 _WAITING = {Reason.PROVIDER_CHANGE_PENDING.value: "pending", Reason.PROVIDER_CHANGE_DEFERRED.value: "deferred"}
 
 
@@ -81,7 +81,7 @@ class ZoneMetrics:
         refused = {key for key, item in snapshot.restless.items() if item.facts.rejected}
         self.isolated.labels(zone).set(len(refused | (snapshot.items.keys() & (observation.rejections or {}).keys())))
         self.held.labels(zone).set(plan.status.state.deletion_guard.held_since is not None)
-        self.paused.labels(zone).set(paused(snapshot))
+        self.paused.labels(zone).set(paused(snapshot) and not previewed(snapshot))
         self.programmed.labels(zone).set(plan.status.aggregate.status == ConditionStatus.TRUE)
         self.drift.labels(zone)  # start at 0: otherwise Prometheus does not see the first drift as an increase
         for action in plan.actions:
@@ -114,8 +114,8 @@ def _state(snapshot: ZoneSnapshot, plan: Plan, key: ObjectKey) -> str:
     item, result = snapshot.items[key], plan.status.items.get(key)
     if item.leaving:
         return "leaving"
-    if not item.allowed:
-        return "withheld"
+    if item.preview or not item.allowed:
+        return "preview" if item.preview else "withheld"
     fact = result.programmed if result is not None and result.programmed is not None else item.facts.programmed
     if fact is None or fact.status == ConditionStatus.UNKNOWN:
         return "pending" if key in plan.status.in_bulk else "unknown"

@@ -15,6 +15,7 @@ from libdnsapi.engine.zoneunit.dirty_names import at_names
 from libdnsapi.engine.zoneunit.ledger import share
 from libdnsapi.engine.zoneunit.listing import RecordListing
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
+from libdnsapi.engine.zoneunit.plan._marker_proofs import outdated_markers
 from libdnsapi.engine.zoneunit.plan.provider_zone import GetZone, ListZones, Managed, Refused, Step, zone_step
 from libdnsapi.engine.zoneunit.polling import see_changes, verifying
 from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot
@@ -190,6 +191,8 @@ async def _see_doubtful(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Ser
     found = dict(await service.look_up(memory.zone_id, memory.doubtful, size, look.goes_on, priority))
     there = at_names(found, snapshot.objects, snapshot.items)
     share((item for items in there.values() for item in items), found)
+    markers = outdated_markers(snapshot, memory.records or {}, found)
     memory.names_read(found)
+    memory.names_in_doubt(markers)
     if memory.version and memory.outdated:
         memory.version_read(await service.version(memory.zone_id, priority=priority))

@@ -10,6 +10,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 from libdnsapi.api.conditions import ConditionStatus, Verdict
+from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.notices import StatusWarning
 from libdnsapi.api.dns.zoneclass import ZoneClass
@@ -107,6 +108,12 @@ class Item:
     creates_missing: bool = False
     adopted_handles: tuple[str, ...] = ()
     """If set, only the record set with these handles may be taken over."""
+    overwrites: bool = field(default=False, kw_only=True)
+    """True if the adoption also takes over a record set that differs."""
+    marker: MarkerSettings | None = field(default=None, kw_only=True)
+    """If set, only a record set with this owner's marker may be taken over."""
+    preview: bool = field(default=False, kw_only=True)
+    """True if the item is only compared with the provider."""
     allowed: bool = True
     leaving: bool = False
     successor: ObjectKey | None = field(default=None, kw_only=True)

@@ -9,6 +9,7 @@ from collections.abc import Container
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.zoneunit.listing import Records
+from libdnsapi.engine.zoneunit.plan._marker_proofs import needed_markers
 from libdnsapi.engine.zoneunit.plan.names import blocked_by, in_place_of
 from libdnsapi.engine.zoneunit.snapshot import Item, ZoneSnapshot
 
@@ -16,8 +17,12 @@ Owned = Container[tuple[str, RecordSetKey]]
 
 
 def doubtful_claims(snapshot: ZoneSnapshot, records: Records) -> set[str]:
-    """Return the names of new items that the known records would refuse, or that would adopt them."""
-    return {item.name for item in _doubtful_items(snapshot, records)}
+    """Return the names of new items that the known records would refuse, or that would adopt them.
+
+    With them come the names of the markers that decide about an adoption.
+    """
+    items = _doubtful_items(snapshot, records)
+    return {name for item in items for name in (item.name, *needed_markers(item, records, snapshot.dialect))}
 
 
 def were_read(newest: ZoneSnapshot, observed: ZoneSnapshot, records: Records) -> bool:
@@ -60,4 +65,5 @@ def _meets_records(item: Item, records: Records, owned: Owned, dialect: Dialect)
     others = (found for found in seen if (item.name, found.key.set_key) not in owned)
     if blocked_by(item.desired, others, dialect) is not None:
         return True
-    return bool(in_place_of(item, seen)) or (item.adopts and not item.creates_missing)
+    expects_one = item.preview or item.marker is not None or (item.adopts and not item.creates_missing)
+    return expects_one or bool(in_place_of(item, seen))

@@ -8,7 +8,7 @@ from base64 import b64decode, b64encode
 from collections.abc import Container, Iterable, Mapping
 from datetime import datetime
 from enum import StrEnum
-from functools import cached_property
+from functools import cached_property, lru_cache
 from hashlib import sha256
 from struct import Struct
 from typing import Self
@@ -35,10 +35,22 @@ FINGERPRINT_SIZE = 5
 _FINGERPRINT = Struct(f"4s{FINGERPRINT_SIZE}s")
 STORED_ITEM = 22
 """The maximum size of an item in a stored change, in bytes."""
+NAME_HASH_SIZE = 6
 NOTHING = bytes(8)
 """The content of an item whose record set a change deletes."""
 UNKNOWN = b"\xff" * 8
 """The content of an item if only its name was stored."""
+
+
+def name_hash(name: str) -> bytes:
+    """Return the bytes that identify an owner name."""
+    return sha256(name.encode()).digest()[:NAME_HASH_SIZE]
+
+
+@lru_cache(maxsize=16)
+def _name_hashes(packed: str) -> frozenset[bytes]:
+    raw = b64decode(packed)
+    return frozenset(raw[start : start + NAME_HASH_SIZE] for start in range(0, len(raw), NAME_HASH_SIZE))
 
 
 def item_hash(key: ObjectKey) -> bytes:
@@ -207,6 +219,8 @@ class UnitState(WireModel):
     restore: Restore | None = None
     recreated_from: str = ""
     """The token that confirmed the last recreation of the zone."""
+    own_markers: str = ""
+    """The hashes of the names where RecordSets have written TXT records that look like ExternalDNS's, in base64."""
 
     @classmethod
     def parse(cls, stored: JsonObject | None) -> Self:
@@ -235,6 +249,15 @@ class UnitState(WireModel):
     def with_changes(self, changes: tuple[PendingChange, ...]) -> Self:
         """Return a copy of the state with these pending changes of record sets."""
         return self.model_copy(update={"pending_record_set_changes": changes})
+
+    def with_own_markers(self, hashes: Iterable[bytes]) -> Self:
+        """Return a copy of the state with these names of markers."""
+        return self.model_copy(update={"own_markers": b64encode(b"".join(hashes)).decode()})
+
+    @property
+    def own_marker_hashes(self) -> frozenset[bytes]:
+        """The single hashes in `own_markers`."""
+        return _name_hashes(self.own_markers)
 
     @property
     def changing(self) -> frozenset[bytes]:

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from libdnsapi.api.dns.notices import StatusWarning
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.reasons import PREVIEW_REASONS, Reason, WarningReason
 from libdnsapi.dns.visibility import ancestors
 from libdnsapi.engine.adapter import Advising, RecordSet
 from libdnsapi.engine.zoneunit.plan.names import blocked_by
@@ -32,6 +32,7 @@ def note_neighbours(
         texts = advice(item.desired) if item.desired is not None else ()
         warnings += tuple(StatusWarning(reason=WarningReason.LIKELY_MISTAKE, message=text) for text in texts)
         result = results.get(item.key)
+        warnings += _left_alias(item, result, snapshot, records)
         if result is None and (rival or warnings != item.facts.warnings) and says_programmed(item):
             result = outcome(item, item.facts.programmed, mark=item.facts.mark)
         if result is None:
@@ -39,6 +40,22 @@ def note_neighbours(
         if rival and result.programmed is not None and result.programmed.reason == Reason.PROGRAMMED:
             result = replace(result, programmed=unprogrammed(item, Reason.PROVIDER_CONFLICT, rival))
         results[item.key] = replace(result, warnings=warnings)
+
+
+def _left_alias(
+    item: Item, result: RecordOutcome | None, snapshot: ZoneSnapshot, records: Records
+) -> tuple[StatusWarning, ...]:
+    """Return a warning if an adopted A alias has an AAAA alias beside it that no item asks for."""
+    if not item.adopts or item.type != "A":
+        return ()
+    mark, fact = (result.mark, result.programmed) if result is not None else (item.facts.mark, None)
+    is_taken = mark is not None or (fact is not None and fact.reason in PREVIEW_REASONS)
+    for found in records.get(item.name, ()) if is_taken else ():
+        is_alias = found.key.type == "AAAA" and not found.foreign and snapshot.dialect.targets(found)
+        if is_alias and not _is_in_ledger(found, snapshot):
+            message = f"No RecordSet manages the {shown(found, snapshot.dialect)} beside it, so that does not follow."
+            return (StatusWarning(reason=WarningReason.ALIAS_LEFT_BEHIND, message=message),)
+    return ()
 
 
 def _rival(item: Item, snapshot: ZoneSnapshot, records: Records) -> str:
@@ -87,7 +104,7 @@ def _belongs_to(item: Item, delegation: RecordSet) -> bool:
 
 
 def _is_in_ledger(cut: RecordSet, snapshot: ZoneSnapshot) -> bool:
-    """Return True if a RecordSet of this Zone declares the delegation. Core warns then, and notices its end at once."""
+    """Return True if a RecordSet of this Zone declares the record set. Core itself warns of such a delegation."""
     there = (
         item for ledger_object in snapshot.objects.values() for item in ledger_object.by_name.get(cut.key.name, ())
     )

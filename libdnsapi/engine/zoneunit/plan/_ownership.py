@@ -38,7 +38,7 @@ def owns(item: Item, observed: RecordSet | None, context: NameContext) -> bool:
 
 def own_part(item: Item, observed: RecordSet, context: NameContext) -> RecordSet | None:
     """Return the item's records within a record set: `observed` itself if all are its own, None if none is."""
-    if item.zones_own or context.left.get(item.key) == "":
+    if item.zones_own or context.left.get(item.key) == "" or _is_not_taken_over(item, observed, context):
         return None
     if places := sorted({*as_shown(item, observed, context), *ours_within(item, observed, context)}):
         return observed if len(places) == len(observed.values) else picked(observed, places)
@@ -48,6 +48,17 @@ def own_part(item: Item, observed: RecordSet, context: NameContext) -> RecordSet
     digest = context.dialect.digest(observed) if intents or deleted else ""
     is_deleted_again = fingerprints.replaced(digest) in deleted and not observed.handles
     return observed if digest in intents or is_deleted_again else None
+
+
+def _is_not_taken_over(item: Item, observed: RecordSet, context: NameContext) -> bool:
+    """Return True if a record set is still what an unanswered change was to replace, and the item never had it.
+
+    The values that this change would keep are no proof then.
+    """
+    written = context.written.get(item.key)
+    if not written or item.facts.mark is not None or item.key in context.left:
+        return False
+    return fingerprints.replaced(context.dialect.digest(observed)) in written
 
 
 def as_shown(item: Item, observed: RecordSet, context: NameContext) -> tuple[int, ...]:

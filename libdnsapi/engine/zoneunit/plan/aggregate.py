@@ -62,7 +62,7 @@ def _record_targets(
         if fact is not None and fact.status == _TRUE:
             continue
         accepted = result.accepted if result is not None else facts.accepted
-        if item.leaving or not item.allowed or accepted is None or accepted.status != _TRUE:
+        if item.leaving or item.preview or not item.allowed or accepted is None or accepted.status != _TRUE:
             continue
         yield key, fact or _OPEN
 

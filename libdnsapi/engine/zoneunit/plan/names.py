@@ -4,7 +4,7 @@ All changes of a name form one group and go into one batch. When a record type c
 the name therefore always has an answer.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
@@ -47,6 +47,8 @@ class Affected:
     fingerprints: tuple[bytes, ...] = ()
     """What the change replaces and writes. Set only in a batch that is about to be sent."""
     set_identifier: str = ""
+    overwrites: str = ""
+    """If the change takes over a record set that differs: that record set, for people."""
 
     @property
     def set_key(self) -> RecordSetKey:
@@ -115,6 +117,8 @@ class NameContext:
     terminating: frozenset[str] = frozenset()
     """Namespaces that are being deleted."""
     zone_deleting: bool = False
+    own_markers: Container[str] = frozenset()
+    """Names whose TXT records come from RecordSets, so that a marker there proves nothing."""
 
     def observed(self, item: Item) -> RecordSet | None:
         """Return the record set at the provider that can be this item's."""
@@ -222,10 +226,10 @@ class NameDraft:
         """Store the result for an item."""
         self.outcomes[item.key] = outcome(item, fact, mark=mark)
 
-    def create(self, item: Item, desired: RecordSet, *, again: bool = False) -> None:
+    def create(self, item: Item, desired: RecordSet, *, again: bool = False, overwrites: str = "") -> None:
         """Plan to create an item's record set, after the deletions at its name."""
         self.creates[item.key] = desired
-        self.affected[item.key] = _affected(item, item.digest, again=again)
+        self.affected[item.key] = _affected(item, item.digest, again=again, overwrites=overwrites)
 
     def delete(self, item: Item, observed: RecordSet) -> None:
         """Plan to delete an observed record set for an item."""
@@ -263,8 +267,8 @@ def _depends(record_set: RecordSet, dialect: Dialect) -> bool:
     return record_set.key.type == "DS" or bool(dialect.targets(record_set))
 
 
-def _affected(item: Item, digest: str, *, again: bool = False) -> Affected:
-    return Affected(item.key.namespace, item.key.name, digest, item.type, again, set_identifier=item.set_identifier)
+def _affected(item: Item, digest: str, *, again: bool = False, overwrites: str = "") -> Affected:
+    return Affected(item.key.namespace, item.key.name, digest, item.type, again, (), item.set_identifier, overwrites)
 
 
 def is_settled(items: Sequence[Item], seen: Seen, context: NameContext) -> bool:

@@ -8,6 +8,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import Guard, RecordSet
 from libdnsapi.engine.zoneunit.plan import outcomes
+from libdnsapi.engine.zoneunit.plan._adoptions import decide_foreign
 from libdnsapi.engine.zoneunit.plan._delegations import wait_for_delegation
 from libdnsapi.engine.zoneunit.plan._ownership import is_marked, others, own_part, owns
 from libdnsapi.engine.zoneunit.plan._successors import wait_for_successors
@@ -21,7 +22,7 @@ from libdnsapi.engine.zoneunit.plan.names import (
     is_settled,
     own_mark,
 )
-from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, short_hash, unprogrammed
+from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, unprogrammed
 from libdnsapi.engine.zoneunit.plan.refusals import (
     comes_again,
     is_rejected,
@@ -134,7 +135,7 @@ def _decide_live(item: Item, leaving: Sequence[Item], draft: NameDraft, context:
     elif own := own_part(item, observed, context):
         _delete(item, observed, own, draft)
     else:
-        _decide_foreign(item, item.desired, observed, draft, context)
+        decide_foreign(item, item.desired, observed, draft, context)
 
 
 def _decide_missing(item: Item, desired: RecordSet, draft: NameDraft, context: NameContext) -> None:
@@ -169,31 +170,6 @@ def _decide_owned(
     elif not is_repeated(item, observed, draft, context):
         draft.delete(item, observed)
         draft.create(item, desired, again=comes_again(item, context))
-
-
-def _decide_foreign(
-    item: Item, desired: RecordSet, observed: RecordSet, draft: NameDraft, context: NameContext
-) -> None:
-    dialect, provider = context.dialect, context.dialect.words.subject
-    same = dialect.matches(desired, observed)
-    meant = not item.adopted_handles or set(item.adopted_handles) == set(observed.handles)
-    if same and meant and (item.adopts or short_hash(item.key) in context.covered):
-        _say_programmed(item, observed, draft, context)
-        return
-    if item.adopts:
-        message = (
-            f"{provider} has {shown(observed, dialect)}, this RecordSet {shown(desired, dialect)}. Make them equal to "
-            "adopt it."
-            if not same
-            else f"{provider} has {shown(observed, dialect)} in other records than spec.adoption names."
-        )
-        draft.say(item, unprogrammed(item, Reason.EXTERNAL_RESOURCE_MISMATCH, message))
-        return
-    message = (
-        f"{provider} already has {shown(observed, dialect)}, which no RecordSet of this Zone owns; this one asks for "
-        f"{shown(desired, dialect)}. Remove the other one, or adopt it."
-    )
-    draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message))
 
 
 def _delete(item: Item, observed: RecordSet, own: RecordSet, draft: NameDraft) -> None:

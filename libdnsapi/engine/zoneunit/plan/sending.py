@@ -13,6 +13,7 @@ from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import Allowance
 from libdnsapi.engine.zoneunit.plan import deletions, outcomes
+from libdnsapi.engine.zoneunit.plan._adoptions import overwrite_notices
 from libdnsapi.engine.zoneunit.plan._fingerprints import with_fingerprints
 from libdnsapi.engine.zoneunit.plan._pacing import collected_until as collected_until  # noqa: PLC0414 — moved
 from libdnsapi.engine.zoneunit.plan._pacing import small_changes
@@ -89,7 +90,8 @@ def submit(plan: Plan, waiting: Waiting, allowance: Allowance, now: datetime) ->
     state = plan.status.state
     state = state.with_changes((*state.pending_record_set_changes, intent(batch, now)))
     action = SubmitChanges(waiting.zone_id, batch, waiting.managed)
-    return replace(plan, status=replace(plan.status, state=state), actions=(*plan.actions, action))
+    notices = (*plan.notices, *overwrite_notices(batch))
+    return replace(plan, status=replace(plan.status, state=state), actions=(*plan.actions, action), notices=notices)
 
 
 def intent(groups: Sequence[ChangeGroup], now: datetime) -> PendingChange:

@@ -9,7 +9,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.zoneunit.plan.actions import ChangeTags, Notice
-from libdnsapi.engine.zoneunit.plan.work import ZoneWork, paused
+from libdnsapi.engine.zoneunit.plan.work import ZoneWork, paused, previewed
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Observation, ZoneSnapshot
 
 
@@ -33,10 +33,10 @@ def work_on_tags(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWor
     if change is None:
         work.state = work.state.model_copy(update={"tag_keys": tuple(sorted(ours & desired.keys()))})
         return None
-    if paused(snapshot):
+    if paused(snapshot) and not previewed(snapshot):
         message = "The zone is paused: its tags differ and are not written."
         return ConditionValue(ConditionStatus.FALSE, Reason.PROVIDER_CHANGE_PENDING, message, snapshot.zone_generation)
-    if observation.tagging is not None:
+    if observation.tagging is not None or previewed(snapshot):
         return None
     other = former_owner(observed, zone.ref.key)
     if other:

@@ -39,8 +39,13 @@ class ZoneWork:
 
 
 def paused(snapshot: ZoneSnapshot) -> bool:
-    """Return True if the owner has paused the zone, so that nothing is written."""
-    return snapshot.unit.metadata.annotations.get(api_names.PAUSED_ANNOTATION) == "true"
+    """Return True if the owner has paused the zone, or it is only previewed, so that nothing is written."""
+    return snapshot.unit.metadata.annotations.get(api_names.PAUSED_ANNOTATION) == "true" or previewed(snapshot)
+
+
+def previewed(snapshot: ZoneSnapshot) -> bool:
+    """Return True if the Zone was made for a preview. Unlike in a pause, nothing waits to be written."""
+    return snapshot.unit.metadata.annotations.get(api_names.PREVIEW_ANNOTATION) == "true"
 
 
 def managed_count(snapshot: ZoneSnapshot) -> int:

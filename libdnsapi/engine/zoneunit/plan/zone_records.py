@@ -9,8 +9,10 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit.dirty_names import at_names
+from libdnsapi.engine.zoneunit.plan._marker_proofs import OwnMarkers, note_own_markers
 from libdnsapi.engine.zoneunit.plan._neighbours import note_neighbours
 from libdnsapi.engine.zoneunit.plan._pacing import unreported
+from libdnsapi.engine.zoneunit.plan._previews import decide_previews, is_decided, without_previews
 from libdnsapi.engine.zoneunit.plan._proofs import in_strangers_set, store_proofs
 from libdnsapi.engine.zoneunit.plan.actions import Notice, ReadAgain
 from libdnsapi.engine.zoneunit.plan.names import NameContext, in_place_of, same_set
@@ -44,10 +46,13 @@ def work_on_records(
         return
     work.state = _with_restore(snapshot, work)
     work.in_bulk, due = unreported(snapshot, observation)
-    found = at_names(_open_names(snapshot, observation, leaving, due), snapshot.objects, snapshot.items)
+    names = _open_names(snapshot, observation, leaving, due)
+    found, previews = without_previews(at_names(names, snapshot.objects, snapshot.items))
     items = [item for at_name in found.values() for item in at_name]
     context = name_context(snapshot, observation, work, items, serving=serving, leaving=leaving)
     plan = decide_records(found, context)
+    plan.outcomes.update(decide_previews(previews, context))
+    plan.open_names.update(item.name for item in previews if not is_decided(item, plan.outcomes[item.key]))
     drop_settled(snapshot, observation, work, _needs_changes(items, plan, context))
     work.open_names = frozenset(plan.open_names).union(snapshot.items[key].name for key in context.unseen)
     work.items.update(plan.outcomes)
@@ -58,7 +63,9 @@ def work_on_records(
     work.read_again = _read_again(snapshot, plan, context)
     send(snapshot, observation, plan, work, exempt=exempt)
     store_proofs(items, context, work)
-    note_neighbours(snapshot, observation.records, items, work.items)
+    sent = {*context.intents, *(each.key for group in plan.groups for each in group.affected)}
+    note_own_markers(items, sent, observation.records, work)
+    note_neighbours(snapshot, observation.records, (*items, *previews), work.items)
 
 
 def _open_names(
@@ -122,6 +129,7 @@ def name_context(
         read_again=observation.read_again,
         terminating=snapshot.terminating,
         zone_deleting=snapshot.zone_deleting,
+        own_markers=OwnMarkers(snapshot),
     )
 
 

@@ -1,0 +1,42 @@
+"""What core decides about a claim's `adoption`: who may take over records that differ, and who may be a preview."""
+
+from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
+from libdnsapi.api.conditions import Verdict
+from libdnsapi.api.dns._adoption import is_preview, needs_permission
+from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import refused
+
+
+def adoption_verdict(snapshot: UnitSnapshot, facts: ClaimFacts, wanted: RecordSetItem) -> Verdict | None:
+    """Return why the Zone refuses the adoption that a claim asks for, or None."""
+    if is_preview(wanted.adoption) and any(_is_real(place.item) for place in facts.placed):
+        message = "spec.adoption.preview cannot be added to a RecordSet that may have a record already. Remove it."
+        return refused(Reason.DENIED_BY_POLICY, message)
+    if not lacks_permission(snapshot, facts, wanted):
+        return None
+    return refused(
+        Reason.NOT_ALLOWED_BY_ZONE,
+        f"Zone {snapshot.key} does not let RecordSets of other namespaces take over records that differ, or by their "
+        f'marker. Its owner can permit that with the annotation {ALLOW_ADOPTION_ANNOTATION}: "true".',
+    )
+
+
+def lacks_permission(snapshot: UnitSnapshot, facts: ClaimFacts, item: RecordSetItem) -> bool:
+    """Return whether an item's adoption needs the permission of the Zone's owner, and does not have it."""
+    zone = snapshot.zone
+    if zone is None or facts.claim.metadata.namespace == zone.metadata.namespace:
+        return False
+    return needs_permission(item.adoption) and not is_true(zone.metadata.annotations.get(ALLOW_ADOPTION_ANNOTATION))
+
+
+def as_permitted(snapshot: UnitSnapshot, facts: ClaimFacts, item: RecordSetItem) -> RecordSetItem:
+    """Return an item without its adoption if that is over and no longer permitted. The record stays the claim's."""
+    is_over = not is_preview(item.adoption) and any(place.is_marked for place in facts.placed)
+    return item.model_copy(update={"adoption": None}) if is_over and lacks_permission(snapshot, facts, item) else item
+
+
+def _is_real(item: RecordSetItem | None) -> bool:
+    return item is not None and not item.is_leaving and not is_preview(item.adoption)

@@ -1,0 +1,81 @@
+"""Decides about a record set that exists at an item's name and is not the item's own. Pure."""
+
+from collections.abc import Iterable, Iterator
+
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.zoneunit.plan._differences import difference, in_full
+from libdnsapi.engine.zoneunit.plan._marker_proofs import marker_of, needed_markers, proves
+from libdnsapi.engine.zoneunit.plan.actions import Notice
+from libdnsapi.engine.zoneunit.plan.names import ChangeGroup, NameContext, NameDraft, own_mark
+from libdnsapi.engine.zoneunit.plan.outcomes import UNREAD_MESSAGE, outcome, programmed, short_hash, unprogrammed
+from libdnsapi.engine.zoneunit.plan.refusals import shown
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item
+
+OWNER_SHOWN = 64
+
+
+def decide_foreign(item: Item, desired: RecordSet, observed: RecordSet, draft: NameDraft, context: NameContext) -> None:
+    """Take the record set over as it is, replace exactly what was read, or say why it is left alone."""
+    same = context.dialect.matches(desired, observed)
+    is_restored = same and _is_meant(item, observed) and short_hash(item.key) in context.covered
+    if not is_restored and (obstacle := _obstacle(item, desired, observed, context)):
+        draft.say(item, obstacle)
+    elif same:
+        data = context.dialect.record_set_data(observed)
+        draft.outcomes[item.key] = outcome(item, programmed(item), mark=own_mark(item, context), data=data)
+    else:
+        draft.delete(item, observed)
+        draft.create(item, desired, overwrites=in_full(observed, context.dialect))
+
+
+def overwrite_notices(batch: Iterable[ChangeGroup]) -> Iterator[Notice]:
+    """Yield an Event for each record set that a batch takes over and corrects. Nothing else keeps its old content."""
+    for group in batch:
+        for each in (each for each in group.affected if each.overwrites):
+            note = f"Taking over {group.name} and correcting it. Until now it was {each.overwrites}."
+            yield Notice("RecordSet", each.key, "ExternalResourceOverwritten", note, "Adopt")
+
+
+def _obstacle(item: Item, desired: RecordSet, observed: RecordSet, context: NameContext) -> ConditionValue | None:
+    dialect, provider = context.dialect, context.dialect.words.subject
+    if not item.adopts:
+        message = (
+            f"{provider} already has {shown(observed, dialect)}, which no RecordSet of this Zone owns; this one asks "
+            f"for {shown(desired, dialect)}. Remove the other one, or adopt it."
+        )
+        return unprogrammed(item, Reason.PROVIDER_CONFLICT, message)
+    if unproven := _unproven(item, observed, context):
+        return unproven
+    if not item.overwrites and not dialect.matches(desired, observed):
+        theirs, ours = difference(observed, desired, dialect)
+        message = f"{provider} has {theirs}, this RecordSet {ours}. Make them equal to adopt it."
+    elif not _is_meant(item, observed):
+        message = f"{provider} has {shown(observed, dialect)} in other records than spec.adoption names."
+    else:
+        return None
+    return unprogrammed(item, Reason.EXTERNAL_RESOURCE_MISMATCH, message)
+
+
+def _is_meant(item: Item, observed: RecordSet) -> bool:
+    return not item.adopted_handles or set(item.adopted_handles) == set(observed.handles)
+
+
+def _unproven(item: Item, observed: RecordSet, context: NameContext) -> ConditionValue | None:
+    """Return why no marker proves that the record set belongs to the owner that the item takes over from."""
+    settings, dialect = item.marker, context.dialect
+    if settings is None:
+        return None
+    if not context.doubtful.isdisjoint(needed_markers(item, context.records, dialect)):
+        return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, UNREAD_MESSAGE)
+    marker = marker_of(observed, settings, context.records, dialect)
+    if proves(marker, settings, context.own_markers):
+        return None
+    if marker is None:
+        why = "It has no marker of ExternalDNS with this prefix and suffix"
+    elif others := sorted(marker.owners - {settings.txt_owner_id}):
+        why = f"Its marker {marker.name} names the owner {others[0][:OWNER_SHOWN]!r}"
+    else:
+        why = f"Its marker {marker.name} proves nothing, because a RecordSet may have written it"
+    message = f"{dialect.words.subject} has {shown(observed, dialect)}. {why}, so it is left alone."
+    return unprogrammed(item, Reason.EXTERNAL_RESOURCE_NOT_MARKED, message)

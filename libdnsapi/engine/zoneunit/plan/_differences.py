@@ -1,0 +1,42 @@
+"""Describes record sets for messages, so that a reader sees where two of them differ. Pure."""
+
+from dataclasses import replace
+from itertools import takewhile
+
+from libdnsapi.engine.adapter import Annotating, Dialect, RecordSet
+
+SHOWN, BEFORE = 160, 20
+"""The length of one side of a difference, and how much of it comes before the first differing character."""
+IN_FULL = 700
+"""What fits into an Event beside the rest of its message."""
+
+
+def in_full(record_set: RecordSet, dialect: Dialect) -> str:
+    """Return type, TTL and content, as completely as an Event allows."""
+    return _side(record_set, _content(record_set, dialect), 0, IN_FULL)
+
+
+def difference(one: RecordSet, other: RecordSet, dialect: Dialect) -> tuple[str, str]:
+    """Return both record sets. Long ones are shortened to the part where they begin to differ."""
+    first, second = _content(one, dialect), _content(other, dialect)
+    is_long = first != second and max(len(first), len(second)) > SHOWN
+    alike = sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], zip(first, second, strict=False)))
+    start = max(alike - BEFORE, 0) if is_long else 0
+    return _side(one, first, start, SHOWN), _side(other, second, start, SHOWN)
+
+
+def same_answers(desired: RecordSet, observed: RecordSet, dialect: Dialect) -> bool:
+    """Return True if both differ at most in their TTL and in notes for people."""
+    if isinstance(dialect, Annotating):
+        desired, observed = dialect.without_notes(desired), dialect.without_notes(observed)
+    return dialect.matches(desired, replace(observed, ttl=desired.ttl))
+
+
+def _content(record_set: RecordSet, dialect: Dialect) -> str:
+    return dialect.shown(replace(record_set, values=tuple(sorted(record_set.values))))
+
+
+def _side(record_set: RecordSet, content: str, start: int, length: int) -> str:
+    ttl = "" if record_set.ttl is None else f"TTL {record_set.ttl}, "
+    part = f"{'…' * bool(start)}{content[start : start + length]}{'…' * (len(content) > start + length)}"
+    return f"{record_set.key.type} ({ttl}{part})"

@@ -1,0 +1,63 @@
+"""Plans the RecordSets of previews beside those that are published. Pure.
+
+A preview must change nothing. So the other pipelines are planned as if it did not exist, and it never touches a
+RecordSet that is no preview. Its own RecordSets have no record, so no policy and no grace time keeps them.
+"""
+
+from dataclasses import replace
+
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.recordset import RecordSet
+from sources_controller.pipelines.model import Pipeline, PipelineTable
+from sources_controller.records.object_names import has_own_name
+from sources_controller.records.plan import (
+    Action,
+    Create,
+    Delete,
+    HostPlan,
+    HostSnapshot,
+    Update,
+    difference,
+    in_order,
+    plan_desired,
+)
+from sources_controller.records.published import pipeline_key
+from sources_controller.records.recordsets import DesiredRecordSet, desired
+
+
+def plan_host(snapshot: HostSnapshot) -> HostPlan:
+    """Decide about one name."""
+    table, existing = snapshot.table, {one.key: one for one in snapshot.existing}
+    previews = {key: one for key, one in existing.items() if is_preview(one.spec.adoption)}
+    publishing = PipelineTable({key: one for key, one in table.pipelines.items() if not one.preview})
+    wanted = desired(snapshot.host, snapshot.endpoints, publishing, snapshot.existing, snapshot.naming)
+    compared: list[DesiredRecordSet] = []
+    if len(publishing.pipelines) < len(table.pipelines):
+        switched = desired(snapshot.host, snapshot.endpoints, table, snapshot.existing, snapshot.naming)
+        compared, wanted.findings = [one for one in switched.record_sets if one.pipeline.preview], switched.findings
+    published = tuple(one for key, one in existing.items() if key not in previews)
+    plan = plan_desired(replace(snapshot, table=publishing, existing=published), wanted)
+    asked = [*plan.actions, *(Create(one) for one in compared if one.key in previews or one.key not in existing)]
+    actions = [
+        _onto(action, previews.pop(action.desired.key, None)) if isinstance(action, Create) else action
+        for action in asked
+    ]
+    actions += [_deletion(one, snapshot) for one in previews.values() if snapshot.complete]
+    plan.actions = in_order(action for action in actions if action is not None)
+    return plan
+
+
+def _onto(creation: Create, preview: RecordSet | None) -> Action | None:
+    """Return what gives a RecordSet its wanted content, if a preview of this key may exist already."""
+    if preview is None:
+        return creation
+    patch = {} if preview.metadata.deleting else difference(preview, creation.desired)
+    return Update(preview.key, patch, preview.metadata.resource_version, creation.desired) if patch else None
+
+
+def _deletion(preview: RecordSet, snapshot: HostSnapshot) -> Action | None:
+    meta, key = preview.metadata, pipeline_key(preview)
+    if meta.deleting or key is None or not has_own_name(preview):
+        return None
+    pipeline = snapshot.table.get(key) or Pipeline(key, owner_id="")
+    return Delete(meta.key, meta.uid, meta.resource_version, (), pipeline, preview.spec.type)
