@@ -246,3 +246,18 @@ async def test_a_controller_that_may_not_make_objects_says_so(world: World) -> N
     condition = world.api.read(CLUSTER_DNS_PROVIDERS, ObjectKey("", "prod"))["status"]["conditions"][0]
     assert condition["reason"] == "InvalidSpec"
     assert "may not" in condition["message"]
+
+
+async def test_only_a_zone_that_a_preview_makes_is_previewed_and_adoption_is_allowed_during_the_take_over(
+    managed: World,
+) -> None:
+    async def annotations_with(**spec: object) -> list[str]:
+        await managed.api.merge_patch(CLUSTER_DNS_PROVIDERS, ObjectKey("", "prod"), {"spec": spec})
+        await discovered(managed)
+        (key,) = (one for one in managed.api.keys(ZONES) if one.namespace == "infra")
+        return sorted(name.split("/")[1] for name in managed.api.read(ZONES, key)["metadata"].get("annotations") or ())
+
+    assert await annotations_with(takeOver={"txtOwnerId": "old"}, preview=True) == ["allow-adoption", "preview"]
+    assert await annotations_with(preview=None) == ["allow-adoption"]
+    assert await annotations_with(preview=True) == ["allow-adoption"]
+    assert await annotations_with(takeOver=None, preview=None) == []

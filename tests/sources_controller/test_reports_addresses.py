@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 
+from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ResourceType
 from sources_controller.objects.cluster_domain import cluster_domain
 from sources_controller.pipelines.accounts.aws import region
@@ -208,13 +209,19 @@ def test_the_region_of_a_managed_pipeline_follows_the_partition_of_its_role(
     assert region(config) == wanted
 
 
-@pytest.mark.parametrize(("asked", "told"), [({}, True), ({"dualstack": "true"}, False), ({"alias": "A"}, False)])
+@pytest.mark.parametrize(("asked", "told"), [({}, True), ({"dualstack": "true"}, False)])
 @pytest.mark.spec("SRC-EP-056")
 async def test_a_take_over_tells_of_the_alias_that_it_leaves(world: World, asked: dict[str, str], told: bool) -> None:
     """It would stay on the old load balancer when the Ingress moves."""
     world.cluster_provider("main", "example-com", adoption="Matching")
     world.put(SERVICES, service(named(**asked), {"hostname": ELB}))
     await world.start()
+    assert ("Service/svc", "AliasLeftBehind") not in world.events()
+
+    (address,) = (key for key in world.api.keys(RECORD_SETS) if world.api.read(RECORD_SETS, key)["spec"]["type"] == "A")
+    status = {"warnings": [{"reason": "AliasLeftBehind", "message": ""}]}
+    await world.api.merge_patch(RECORD_SETS, address, {"status": status}, subresource="status")
+    await world.settle()
 
     assert (("Service/svc", "AliasLeftBehind") in world.events()) is told
     assert ("apps/a AAAA" in world.records()) is ("dualstack" in asked)

@@ -75,10 +75,9 @@ def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem) -> bool:
 
 def _succeeds(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
     claim = new.claim
-    if claim.metadata.deleting or claim.key.namespace != old.key.namespace:
+    if claim.metadata.deleting or claim.key.namespace != old.key.namespace or is_preview(claim.spec.adoption):
         return False
-    wanted = desired_item(new)
-    excludes = not is_preview(wanted.adoption) and name_conflict(name.snapshot, wanted, [ItemOwner(old)]) is not None
+    excludes = name_conflict(name.snapshot, desired_item(new), [ItemOwner(old)]) is not None
     return excludes and zone_admits(name.snapshot, name.zone, new)
 
 

@@ -1,0 +1,94 @@
+"""Pipelines that take over from ExternalDNS, and their previews."""
+
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.api.dns.recordset import RecordSet
+from sources_controller.objects.endpoints import SourceEndpoint
+from sources_controller.pipelines.model import Pipeline
+from sources_controller.records.plan import Create, Delete, HostSnapshot, Update
+from sources_controller.records.previews import plan_host
+from sources_controller.records.recordsets import desired
+from tests.sources_controller.test_plan import HOST, MAIN, OLD, endpoint, existing, kinds, plan
+from tests.sources_controller.test_routing import pipeline, table, zone
+
+TAKES = replace(MAIN, take_over=MarkerSettings(txt_owner_id="prod"), policy="upsert-only")
+PREVIEW = replace(TAKES, preview=True)
+ALIAS = endpoint("lb-1.eu-west-1.elb.amazonaws.com", type_="CNAME")
+LEFT = {"warnings": [{"reason": "AliasLeftBehind", "message": ""}]}
+
+
+def stored(body: dict[str, Any], **status: object) -> RecordSet:
+    metadata = {**body["metadata"], "uid": "u", "resourceVersion": "5"}
+    return RecordSet.model_validate({**body, "metadata": metadata, "status": status})
+
+
+def made_by(maker: Pipeline, asked: SourceEndpoint = OLD, **status: object) -> RecordSet:
+    return stored(desired(HOST, [asked], table(maker)).record_sets[0].body(), **status)
+
+
+def test_a_take_over_asks_for_its_owners_marker_and_corrects_unless_it_only_creates() -> None:
+    assert made_by(PREVIEW).spec.adoption == {
+        "enabled": True,
+        "whenMissing": "Create",
+        "whenDifferent": "Overwrite",
+        "marker": {"txtOwnerId": "prod"},
+        "preview": True,
+    }
+    assert made_by(replace(TAKES, policy="create-only")).spec.adoption["whenDifferent"] == "Fail"
+
+
+@pytest.mark.parametrize("policy", ["sync", "upsert-only", "create-only"])
+def test_the_switch_ends_the_preview_of_the_same_record_set(policy: str) -> None:
+    before, after = replace(PREVIEW, policy=policy), replace(TAKES, policy=policy)
+    assert plan(OLD, existing=(made_by(before),), table=table(before)) == []
+
+    (action,) = plan(OLD, existing=(made_by(before),), table=table(after))
+    assert isinstance(action, Update)
+    assert action.patch["spec"]["adoption"]["preview"] is None
+
+
+@pytest.mark.parametrize("pipelines", [(), (PREVIEW,), (TAKES,)])
+def test_a_preview_that_nobody_asks_for_goes_whatever_the_policy(pipelines: tuple[Pipeline, ...]) -> None:
+    assert kinds(plan(existing=(made_by(PREVIEW),), table=table(*pipelines))) == [Delete]
+    assert plan(existing=(made_by(PREVIEW),), table=table(*pipelines), complete=False) == []
+
+
+@pytest.mark.parametrize("asked", [(), (endpoint("192.0.2.9"),)])
+def test_a_preview_neither_changes_nor_deletes_what_an_earlier_pipeline_of_its_name_published(
+    asked: tuple[SourceEndpoint, ...],
+) -> None:
+    actions = plan(*asked, existing=(existing(OLD),), table=table(replace(PREVIEW, policy="sync")))
+    assert not {Create, Update, Delete}.intersection(kinds(actions))
+
+
+def test_a_preview_holds_up_no_pipeline_that_has_the_same_names_and_says_that_they_would_meet() -> None:
+    both = table(MAIN, pipeline("next", zone("example.com"), preview=True))
+    planned = plan_host(HostSnapshot(HOST, (endpoint("192.0.2.9"),), both, (existing(OLD),)))
+
+    assert kinds(planned.actions) == [Update]
+    assert [finding.reason for _, finding in planned.findings] == ["AmbiguousPipeline"]
+
+
+def test_the_aaaa_alias_beside_an_a_alias_is_taken_over_and_stays_as_long_as_that() -> None:
+    assert plan(ALIAS, existing=(made_by(TAKES, ALIAS),), table=table(TAKES)) == []
+
+    (action,) = plan(ALIAS, existing=(made_by(TAKES, ALIAS, **LEFT),), table=table(TAKES))
+    assert action.desired.type == "AAAA"
+
+    both = (made_by(TAKES, ALIAS), stored(action.desired.body()))
+    assert kinds(plan(ALIAS, existing=both)) == [Update, Update]
+    assert kinds(plan(existing=both)) == [Delete, Delete]
+
+
+@pytest.mark.spec("SRC-EP-056")
+@pytest.mark.parametrize(("status", "told"), [({}, []), (LEFT, ["AliasLeftBehind"])])
+def test_matching_tells_only_of_an_alias_that_is_there(status: dict[str, object], told: list[str]) -> None:
+    matching = replace(MAIN, adopts=True)
+    planned = plan_host(HostSnapshot(HOST, (ALIAS,), table(matching), (made_by(matching, ALIAS, **status),)))
+
+    assert planned.actions == []
+    assert [finding.reason for _, finding in planned.findings] == told
