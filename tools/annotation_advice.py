@@ -60,6 +60,18 @@ ANNOTATIONS: dict[str, Marking] = {
         "The Zone was made for a pipeline's preview: nothing is written at the provider, not even a tag. The pipeline "
         "removes it at the switch.",
     ),
+    names.LIST_MARKERS_ANNOTATION: Marking(
+        "Zone",
+        'a pipeline\'s `takeOver` as JSON, such as `{"txtOwnerId":"prod"}`',
+        "`status.markers` counts this owner's TXT markers of ExternalDNS, and lists the marked records that no "
+        "RecordSet asks for. `kubectl dns migrate status` sets and removes it.",
+    ),
+    names.REMOVE_MARKERS_ANNOTATION: Marking(
+        "Zone",
+        "as for `list-markers`",
+        "This owner's markers are removed at the provider, under the deletion guard. Records and other TXT values "
+        "stay. `kubectl dns migrate remove-markers` sets and removes it.",
+    ),
     names.RESTORE_ANNOTATION: Marking(
         "ZoneUnit",
         "`adopt-matching`",

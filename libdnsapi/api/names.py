@@ -33,6 +33,10 @@ ALLOW_ADOPTION_ANNOTATION = f"{GROUP}/allow-adoption"
 """On a Zone: "true" allows RecordSets of other namespaces to take over records that differ, or by their marker."""
 PREVIEW_ANNOTATION = f"{GROUP}/preview"
 """On a Zone: "true" says that it was made for a preview. Nothing is written at the provider, not even a tag."""
+LIST_MARKERS_ANNOTATION = f"{GROUP}/list-markers"
+"""On a Zone: a pipeline's `takeOver` as JSON. `status.markers` then describes that owner's markers."""
+REMOVE_MARKERS_ANNOTATION = f"{GROUP}/remove-markers"
+"""On a Zone: the same, and that owner's markers are removed at the provider."""
 
 COPIED_ANNOTATIONS = (
     RECONCILE_REQUEST_ANNOTATION,
@@ -40,6 +44,8 @@ COPIED_ANNOTATIONS = (
     PREVIEW_ANNOTATION,
     CONFIRM_DELETIONS_ANNOTATION,
     RECREATE_ZONE_ANNOTATION,
+    LIST_MARKERS_ANNOTATION,
+    REMOVE_MARKERS_ANNOTATION,
 )
 """The annotations that core copies from a Zone to its ZoneUnit. Core also copies their removal."""
 

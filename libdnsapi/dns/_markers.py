@@ -6,9 +6,8 @@ from libdnsapi.api.dns._adoption import MarkerSettings
 
 TYPE_TEMPLATE = "%{record_type}"
 _HERITAGE, _OWNER = "heritage=external-dns", "external-dns/owner="
-_TYPE_PREFIXES = tuple(
-    f"{type_}-" for type_ in ("a", "aaaa", "cname", "ns", "mx", "ptr", "srv", "naptr", "txt", "dname")
-)
+MARKED_TYPES = ("A", "AAAA", "CNAME", "NS", "MX", "PTR", "SRV", "NAPTR", "TXT", "DNAME")
+_TYPE_PREFIXES = tuple(f"{type_.lower()}-" for type_ in MARKED_TYPES)
 
 
 def owner_of(value: str) -> str | None:

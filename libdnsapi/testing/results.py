@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 from libdnsapi.api.conditions import Condition
+from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
@@ -87,6 +88,11 @@ class ZoneResults:
         """Return what the zone's status says of deletions that wait for a confirmation."""
         zone = self.unit.status.zone
         return zone.held_deletions if zone else None
+
+    def markers(self) -> MarkerReport | None:
+        """Return what the zone's status says of ExternalDNS's markers."""
+        zone = self.unit.status.zone
+        return zone.markers if zone else None
 
     def handled_request(self) -> str | None:
         """Return what the zone's status says of the reconcile request that was answered last."""

@@ -506,6 +506,97 @@ spec:
                     type: string
                     description: The annotation reconcile-request, as it was when the last whole comparison began;
                       core copies it to the Zone.
+                  markers:
+                    description: The answer to the annotation list-markers or remove-markers; core copies it to
+                      the Zone.
+                    properties:
+                      request:
+                        description: The value of the annotation that this answers.
+                        maxLength: 1024
+                        type: string
+                      removing:
+                        type: boolean
+                        description: 'True: it answers remove-markers, and the counts follow the removal. That is
+                          done when count equals keptCount.'
+                      count:
+                        description: How many TXT record sets have a marker of this owner.
+                        minimum: 0
+                        type: integer
+                        format: int64
+                      unmanaged:
+                        items:
+                          description: A record set that has the owner's marker.
+                          properties:
+                            name:
+                              description: The full name.
+                              maxLength: 253
+                              type: string
+                            type:
+                              description: The record type.
+                              maxLength: 16
+                              type: string
+                          required:
+                          - name
+                          - type
+                          type: object
+                        maxItems: 500
+                        type: array
+                        description: Marked record sets that no RecordSet asks for, at most 500. They are never
+                          deleted.
+                      unmanagedCount:
+                        description: How many of those there are.
+                        minimum: 0
+                        type: integer
+                        format: int64
+                      kept:
+                        items:
+                          description: A marker that a removal leaves in place.
+                          properties:
+                            name:
+                              description: The full name of the TXT record.
+                              maxLength: 253
+                              type: string
+                            reason:
+                              description: StillNeeded, WrittenByRecordSet, OtherName, NotRemovable or Refused.
+                              maxLength: 128
+                              type: string
+                            message:
+                              description: The reason, for people.
+                              maxLength: 512
+                              type: string
+                          required:
+                          - name
+                          - reason
+                          - message
+                          type: object
+                        maxItems: 50
+                        type: array
+                        description: Markers that a removal leaves in place, at most 50.
+                      keptCount:
+                        description: How many of those there are.
+                        minimum: 0
+                        type: integer
+                        format: int64
+                      waiting:
+                        maxLength: 512
+                        type: string
+                        description: Why no marker can be removed now. For held deletions see heldDeletions.
+                      otherOwners:
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 10
+                        type: array
+                        description: The ten most frequent other owner ids in the zone's markers.
+                      encryptedCount:
+                        minimum: 1
+                        type: integer
+                        description: How many TXT records look like encrypted markers, which dnsapi cannot read.
+                        format: int64
+                    required:
+                    - request
+                    - count
+                    type: object
                   conditions:
                     description: Accepted and Programmed of the zone, as the provider sees it.
                     items:

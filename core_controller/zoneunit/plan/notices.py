@@ -61,6 +61,7 @@ def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
             "paused": (zone.status.paused or now) if paused else None,
             "held_deletions": target.held_deletions if target is not None else None,
             "handled_reconcile_request": target.handled_reconcile_request if target is not None else None,
+            "markers": target.markers if target is not None else None,
         }
     )
     return found.model_copy(update={"warnings": _as_warnings(_zone_advice(zone, found))})

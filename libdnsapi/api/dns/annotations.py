@@ -23,6 +23,7 @@ PREFIXES = (f"{names.GROUP}/", *(f"{row.group}/" for row in BUILT_IN), f"{SOURCE
 SHOWN = 64
 """The maximum length of a value that a warning quotes."""
 _BOOLEAN = ("true", "false")
+_MARKER_REQUESTS = (names.LIST_MARKERS_ANNOTATION, names.REMOVE_MARKERS_ANNOTATION)
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +48,8 @@ KNOWN: Mapping[str, Known] = {
     names.ALLOW_RETAIN_ANNOTATION: Known(("Zone",), _BOOLEAN),
     names.ALLOW_ADOPTION_ANNOTATION: Known(("Zone",), _BOOLEAN),
     names.PREVIEW_ANNOTATION: Known(_ZONE, _BOOLEAN),
+    names.LIST_MARKERS_ANNOTATION: Known(_ZONE),
+    names.REMOVE_MARKERS_ANNOTATION: Known(_ZONE),
     names.DELETION_POLICY_ANNOTATION: Known(_RECORD_SET, ("Delete", "Retain")),
     names.RESTORE_ANNOTATION: Known(("ZoneUnit",), ("adopt-matching",)),
     OWNER_ANNOTATION: Known(),
@@ -83,6 +86,14 @@ def annotation_problems(kind: str, annotations: Mapping[str, str]) -> Iterator[s
             yield f"Annotation {name} has no effect on a {kind}; it works on a {known.kinds[0]}."
         elif known.values and not _works(known, value):
             yield f'Annotation {name} has the value "{value[:SHOWN]}"{_consequence(name)}. {_choice(known)}'
+        elif name in _MARKER_REQUESTS and not _names_markers(value):
+            yield f'Annotation {name} has no effect. Write the takeOver of a pipeline, such as {{"txtOwnerId":"prod"}}.'
+
+
+def _names_markers(value: str) -> bool:
+    from libdnsapi.api.dns._marker_report import marker_settings  # noqa: PLC0415 — commands start without pydantic
+
+    return marker_settings(value) is not None
 
 
 def _works(known: Known, value: str) -> bool:

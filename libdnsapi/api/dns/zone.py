@@ -5,6 +5,7 @@ from typing import Annotated
 from pydantic import ConfigDict, Field
 
 from libdnsapi.api.conditions import Condition
+from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, Pause, StatusWarning
 from libdnsapi.api.dns.references import LocalRef, ProviderPublic, ProviderRef, ZoneDomain
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType, WireModel
@@ -90,6 +91,8 @@ class ZoneStatus(WireModel):
     """Present while deletions wait for the confirmation of the Zone's owner."""
     handled_reconcile_request: str | None = Field(default=None, max_length=REQUEST_MAX_LENGTH)
     """The annotation dns.appthrust.io/reconcile-request that was answered last: the Zone has been compared since."""
+    markers: MarkerReport | None = None
+    """Present while the annotation dns.appthrust.io/list-markers or remove-markers asks about ExternalDNS's markers."""
     conditions: tuple[Condition, ...] = Field(default=(), json_schema_extra=CONDITIONS_LIST)
     """Accepted (may it be) and Programmed (is it so at the provider)."""
     warnings: tuple[StatusWarning, ...] | None = Field(default=None, max_length=MAX_WARNINGS)

@@ -5,6 +5,7 @@ from typing import Annotated
 from pydantic import ConfigDict, Field
 
 from libdnsapi.api.conditions import Condition
+from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, StatusWarning
 from libdnsapi.api.dns.references import FullRef, ProviderOutput, ProviderRef, ZoneDomain
@@ -92,6 +93,8 @@ class ZoneTargetStatus(WireModel):
     """Deletions that wait for a confirmation; core copies it to the Zone. Absent where none wait."""
     handled_reconcile_request: str | None = Field(default=None, max_length=REQUEST_MAX_LENGTH)
     """The annotation reconcile-request, as it was when the last whole comparison began; core copies it to the Zone."""
+    markers: MarkerReport | None = None
+    """The answer to the annotation list-markers or remove-markers; core copies it to the Zone."""
     conditions: tuple[Condition, ...] = Field(default=(), json_schema_extra=CONDITIONS_LIST)
     """Accepted and Programmed of the zone, as the provider sees it."""
 

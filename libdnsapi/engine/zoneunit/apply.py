@@ -7,6 +7,7 @@ from dataclasses import replace
 from libdnsapi.engine.adapter import Service
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.engine.zoneunit._marker_survey import is_marker
 from libdnsapi.engine.zoneunit.inuse import UseKeeper
 from libdnsapi.engine.zoneunit.live_checks import LiveChecks
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
@@ -178,7 +179,7 @@ class Applier:
                 places.update(snapshot.items[key].places)
         for action in plan.actions:
             if isinstance(action, SubmitChanges):
-                keys = (affected.key for group in action.batch for affected in group.affected)
+                keys = (each.key for group in action.batch for each in group.affected if not is_marker(each.key))
                 places.update(place for key in keys for place in snapshot.items[key].places)
         await self._writer.hold(snapshot, places)
 

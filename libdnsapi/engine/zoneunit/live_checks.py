@@ -13,6 +13,7 @@ from collections.abc import Container, Iterable, Mapping
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.engine.zoneunit._marker_survey import is_marker
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.plan.actions import DeleteProviderZone, Plan, SubmitChanges
 from libdnsapi.engine.zoneunit.snapshot import Item, ZoneSnapshot
@@ -57,7 +58,8 @@ class LiveChecks:
     async def _finds_successors(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:
         """Return True if a record is about to be deleted only because the caches do not show its successor yet."""
         batches = (action.batch for action in plan.actions if isinstance(action, SubmitChanges))
-        named = (snapshot.items[each.key].successor for batch in batches for group in batch for each in group.affected)
+        keys = (each.key for batch in batches for group in batch for each in group.affected)
+        named = (snapshot.items[key].successor for key in keys if not is_marker(key))
         missing = {key for key in named if key and (key not in snapshot.items or snapshot.items[key].leaving)}
         if not missing:
             return False
@@ -87,7 +89,7 @@ def _rests_on(snapshot: ZoneSnapshot, plan: Plan, checked: Container[ObjectKey])
     for action in plan.actions:
         match action:
             case SubmitChanges(batch=batch):
-                for affected in (affected for group in batch for affected in group.affected):
+                for affected in (each for group in batch for each in group.affected if not is_marker(each.key)):
                     item = snapshot.items[affected.key]
                     for place in item.places:
                         if not affected.digest or place not in checked or _may_be_retained(item):

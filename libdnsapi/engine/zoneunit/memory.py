@@ -13,6 +13,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey, is_marker
 from libdnsapi.engine.zoneunit._rereads import Rereads
 from libdnsapi.engine.zoneunit.dirty_names import Attention
 from libdnsapi.engine.zoneunit.listing import RecordListing, Records
@@ -162,6 +163,13 @@ class ZoneMemory:
     """Names that may have shown old or wrong data, and when to read them again."""
     retried: str | None = None
     """The last reconcile request for which refused record sets were released for another try."""
+    markers: MarkerSurvey | None = None
+    """What the last decision about records knew about ExternalDNS's markers. None unless the Zone's owner asks."""
+
+    @property
+    def marker_names(self) -> frozenset[str]:
+        """The names whose markers a removal would still remove."""
+        return frozenset() if self.markers is None else self.markers.open_names
 
     # The ledger
 
@@ -202,10 +210,14 @@ class ZoneMemory:
         self.unsaved = stored, after
 
     def state_stored(self, state: UnitState, items: Container[ObjectKey]) -> None:
-        """Forget the changes and record sets that are no longer in the ledger."""
-        self.rejections = {key: each for key, each in self.rejections.items() if key in items}
-        self.stale = {key: count for key, count in self.stale.items() if key in items}
-        self.repeats = {key: each for key, each in self.repeats.items() if key in items}
+        """Forget the changes and record sets that are no longer in the ledger, and the markers that are gone."""
+
+        def stays(key: ObjectKey) -> bool:
+            return key in items or (is_marker(key) and key.name in self.marker_names)
+
+        self.rejections = {key: each for key, each in self.rejections.items() if stays(key)}
+        self.stale = {key: count for key, count in self.stale.items() if stays(key)}
+        self.repeats = {key: each for key, each in self.repeats.items() if stays(key)}
         refs = {change.ref for change in state.pending_record_set_changes}
         if state.pending_zone_change is not None:
             refs.add(ZONE_CHANGE)
@@ -254,6 +266,8 @@ class ZoneMemory:
         """Note that all changes so far have a plan, and which names need another decision or another read."""
         self.unplanned, self.imminent_since = False, None
         self.attention.note_decided(snapshot.objects, plan.open_names)
+        if plan.open_names is not None:
+            self.markers = plan.status.markers
         self.rereads.schedule(plan.read_again, snapshot.now, snapshot.settings.unconfirmed_wait)
 
     def batch_imminent(self, since: datetime) -> None:
@@ -503,6 +517,7 @@ class ZoneMemory:
             sent_at=self.sent_at,
             next_read=self.next_read(now),
             read_again=self.rereads.checked,
+            markers=self.markers,
         )
 
     def next_read(self, now: datetime) -> datetime | None:

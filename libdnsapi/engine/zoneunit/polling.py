@@ -6,10 +6,18 @@ from typing import TYPE_CHECKING
 
 from libdnsapi.engine.adapter import Priority, Service
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.zoneunit._marker_survey import marker_key
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.plan._pacing import is_edit_new
 from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot, ZoneUnitSettings
-from libdnsapi.engine.zoneunit.state import WITHOUT_ID, ZONE_CHANGE, PendingChange, PendingZoneChange, UnitState
+from libdnsapi.engine.zoneunit.state import (
+    WITHOUT_ID,
+    ZONE_CHANGE,
+    PendingChange,
+    PendingZoneChange,
+    UnitState,
+    item_hash,
+)
 from libdnsapi.runtime.backoff import Random
 
 JITTER = 1 / 3
@@ -36,7 +44,7 @@ async def see_changes(
             return False
         age = snapshot.now - change.submitted_at
         if await _is_over(change.id, memory, service, verifying(snapshot)):
-            memory.change_completed(ref, _names(change, snapshot), age)
+            memory.change_completed(ref, _names(change, snapshot, memory), age)
             continue
         pause = pause_after(age, snapshot.now - pending[-1][1].submitted_at, memory.took, settings)
         if pause == settings.change_poll_limit:
@@ -83,7 +91,7 @@ def _count_lost_answers(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
         # Another process with another clock may have sent it.
         over_at = min(change.submitted_at, snapshot.now) + snapshot.settings.unconfirmed_wait
         if snapshot.now >= memory.answer_missing(change.ref, over_at):
-            memory.settle(change.ref, _names(change, snapshot), confirmed=False)
+            memory.settle(change.ref, _names(change, snapshot, memory), confirmed=False)
 
 
 async def _is_over(change_id: str, memory: ZoneMemory, service: Service, priority: Priority) -> bool:
@@ -98,12 +106,15 @@ async def _is_over(change_id: str, memory: ZoneMemory, service: Service, priorit
         return True
 
 
-def _names(change: PendingChange | PendingZoneChange, snapshot: ZoneSnapshot) -> frozenset[str]:
+def _names(change: PendingChange | PendingZoneChange, snapshot: ZoneSnapshot, memory: ZoneMemory) -> frozenset[str]:
     """Return the names that a change affects."""
     if isinstance(change, PendingZoneChange):
         return frozenset()
     contents = change.contents
-    return frozenset(item.name for item in snapshot.items.values() if item.hash in contents)
+    names = [item.name for item in snapshot.items.values() if item.hash in contents]
+    if len(names) < len(contents):  # the others may be markers, whose removal may have been cancelled since
+        names += (name for name in memory.changed | memory.marker_names if item_hash(marker_key(name)) in contents)
+    return frozenset(names)
 
 
 if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time

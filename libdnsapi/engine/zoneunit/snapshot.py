@@ -21,6 +21,7 @@ from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine._pacing_limits import PENDING_QUIET
 from libdnsapi.engine.adapter import Dialect, ProviderZone, RecordSet, ZonePolicy
 from libdnsapi.engine.errors import ServiceError
+from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey
 from libdnsapi.engine.zoneunit.state import UnitState, item_hash
 
 _TRUE = ConditionStatus.TRUE.value
@@ -393,6 +394,8 @@ class Observation:
     next_read: datetime | None = None
     read_again: frozenset[str] = frozenset()
     """Names that a plan asked to have read again later, and that were read then."""
+    markers: MarkerSurvey | None = None
+    """What the last decision about records knew about ExternalDNS's markers."""
 
 
 if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time

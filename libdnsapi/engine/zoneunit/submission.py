@@ -14,6 +14,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import Dialect, Guard, Priority, Service
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 from libdnsapi.engine.failures import consequence
+from libdnsapi.engine.zoneunit._marker_survey import is_marker
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.plan._delegations import without_orphans
 from libdnsapi.engine.zoneunit.plan.actions import Notice, SubmitChanges
@@ -144,7 +145,7 @@ class Submission:
         note = (
             f"{f'Change {change_id}' if change_id else 'A change'} was submitted to {words.zone} {self.action.zone_id}."
         )
-        for affected in (affected for group in batch for affected in group.affected):
+        for affected in (each for group in batch for each in group.affected if not is_marker(each.key)):
             self.notices.append(
                 Notice(
                     "RecordSet",

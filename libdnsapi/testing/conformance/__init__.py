@@ -13,6 +13,7 @@ The scenarios need pytest with pytest-asyncio in its mode `auto`. In between, ti
 budget that never waits.
 """
 
+from libdnsapi.testing.conformance._markers import TestMarkers
 from libdnsapi.testing.conformance._take_over import TestTakeOver
 from libdnsapi.testing.conformance._traits import TestTraits
 from libdnsapi.testing.conformance._types import TestTypes, declared_types
@@ -27,6 +28,7 @@ __all__ = [
     "ProviderSetup",
     "TestAdoption",
     "TestFailures",
+    "TestMarkers",
     "TestRecordSets",
     "TestStrangers",
     "TestTakeOver",

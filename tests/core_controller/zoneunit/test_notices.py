@@ -177,6 +177,24 @@ async def test_the_reconcile_request_that_the_provider_has_handled_is_copied_to_
     assert served.zone(ZONE).status.handled_reconcile_request == "now"
 
 
+async def test_a_request_about_markers_reaches_the_ledger_and_its_answer_the_zone(served: World) -> None:
+    served.provided = False
+    request = '{"txtOwnerId":"prod"}'
+    asked: JsonObject = {"dns.appthrust.io/list-markers": request, "dns.appthrust.io/remove-markers": request}
+    answer: JsonObject = {"request": request, "count": 3, "keptCount": 0, "unmanagedCount": 1, "waiting": "why"}
+    await served.api.merge_patch(ZONES, ZONE, {"metadata": {"annotations": asked}})
+    await served.api.merge_patch(ZONE_UNITS, ZONE, {"status": {"zone": {"markers": answer}}}, subresource="status")
+    await served.settle()
+
+    assert served.api.read(ZONE_UNITS, ZONE)["metadata"]["annotations"] == asked
+    assert served.zone(ZONE).status.markers.to_json() == answer
+
+    goes_on: JsonObject = {"status": {"zone": {"markers": {"waiting": None}}}}
+    await served.api.merge_patch(ZONE_UNITS, ZONE, goes_on, subresource="status")
+    await served.settle()
+    assert served.zone(ZONE).status.markers.waiting is None
+
+
 async def hold(world: World, held: JsonValue) -> None:
     """Have the provider report held deletions, or none."""
     world.provided = False

@@ -25,6 +25,8 @@ from tools.annotation_advice import ANNOTATIONS
         ("Zone", "deletion-policy", "Retain", "it works on a RecordSet"),
         ("Zone", "allow-retain", "True", ""),
         ("Zone", "allow-retain", "1", "Write true or false"),
+        ("Zone", "list-markers", '{"txtOwnerId": "prod", "txtPrefix": "%{record_type}-"}', ""),
+        ("Zone", "remove-markers", "true", "has no effect. Write the takeOver of a pipeline"),
         ("Zone", "description", "anything", ""),
     ],
 )

@@ -72,9 +72,9 @@ ROWS: list[tuple[type[KubernetesObject], str, str, str]] = [
 
 
 ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
-    (Zone, "status"): {"paused", "heldDeletions", "handledReconcileRequest", "warnings"},
+    (Zone, "status"): {"paused", "heldDeletions", "handledReconcileRequest", "markers", "warnings"},
     (RecordSet, "status"): {"fqdn", "delegation", "warnings"},
-    (ZoneUnit, "status.zone"): {"heldDeletions", "handledReconcileRequest"},
+    (ZoneUnit, "status.zone"): {"heldDeletions", "handledReconcileRequest", "markers"},
     (ZoneUnit, "status.recordSets[]"): {"warnings"},
     (ZoneUnit, "spec.recordSets[]"): {"replacedBy", "rdata"},
     (RecordSet, "spec"): {"rdata"},

@@ -7,6 +7,7 @@ from typing import Literal
 
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue
@@ -115,6 +116,8 @@ class StatusPlan:
     """The reconcile request that was answered. None: not known yet."""
     in_bulk: frozenset[ObjectKey] = frozenset()
     """Pending items that get no status yet (see `bulks`)."""
+    markers: MarkerSurvey | None = None
+    """The answer to a request about markers, if this plan has one."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,6 +10,7 @@ from datetime import datetime
 from pydantic import JsonValue
 
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict, with_verdict
+from libdnsapi.api.dns._marker_report import marker_request
 from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus, ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
@@ -30,7 +31,7 @@ def unit_status(unit: ZoneUnit, plan: StatusPlan, generation: int, now: datetime
     state = plan.state.to_state()
     if state:
         status["provider"] = {"state": state}
-    status["zone"] = _zone_status(old.zone or ZoneTargetStatus(), plan, now)
+    status["zone"] = {**_zone_status(old.zone or ZoneTargetStatus(), plan, now), **_markers(unit, plan)}
     status["recordSets"] = item_statuses(unit.spec.record_sets, old.record_sets, plan.items, now)
     return status
 
@@ -120,6 +121,13 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
     elif old.provider is not None:
         status["provider"] = old.provider.to_json()
     return status
+
+
+def _markers(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
+    """Return the answer about markers. It stays as long as its annotation."""
+    request, old = marker_request(unit.metadata.annotations), unit.status.zone
+    report = plan.markers.report if plan.markers is not None else old and old.markers
+    return {"markers": report.to_json()} if request and report and request.is_answered_by(report) else {}
 
 
 def _with_fact(

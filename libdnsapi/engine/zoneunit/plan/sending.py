@@ -12,6 +12,7 @@ from libdnsapi.api import names as api_names
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import Allowance
+from libdnsapi.engine.zoneunit._marker_survey import is_marker, marker_key
 from libdnsapi.engine.zoneunit.plan import deletions, outcomes
 from libdnsapi.engine.zoneunit.plan._adoptions import overwrite_notices
 from libdnsapi.engine.zoneunit.plan._fingerprints import with_fingerprints
@@ -139,6 +140,8 @@ def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.
     confirmation = metadata.annotations.get(api_names.CONFIRM_DELETIONS_ANNOTATION, "")
     undecided = snapshot.restless.values() if guard.confirmed or guard.held_since else ()
     leaving = {short_hash(item.key) for item in undecided if item.leaving and not _is_deleted(item, work)}
+    if work.markers is not None and work.markers.report.removing and (guard.confirmed or guard.held_since):
+        leaving.update(short_hash(marker_key(name)) for name in work.markers.due)
     if snapshot.foreign:
         leaving.update(guard.held)  # their items may be in the slices that do not count yet
     return deletions.GuardCase(
@@ -206,7 +209,7 @@ def _rest(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: ZoneWork,
 
 
 def _items(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> Iterable[Item]:
-    return (snapshot.items[affected.key] for group in groups for affected in group.affected)
+    return (snapshot.items[each.key] for group in groups for each in group.affected if not is_marker(each.key))
 
 
 if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time

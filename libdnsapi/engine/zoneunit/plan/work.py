@@ -7,6 +7,7 @@ from libdnsapi.api import names as api_names
 from libdnsapi.api.conditions import ConditionType
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey
 from libdnsapi.engine.zoneunit.ledger import fact
 from libdnsapi.engine.zoneunit.plan.actions import Action, Notice, ReadAgain, Waiting
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome
@@ -36,6 +37,8 @@ class ZoneWork:
     in_bulk: frozenset[ObjectKey] = frozenset()
     """Pending items that get no status yet (see `bulks`)."""
     read_again: ReadAgain = field(default_factory=ReadAgain)
+    markers: MarkerSurvey | None = None
+    """None: nobody asks about markers, or there was no decision about records."""
 
 
 def paused(snapshot: ZoneSnapshot) -> bool:

@@ -10,6 +10,7 @@ from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit.dirty_names import at_names
 from libdnsapi.engine.zoneunit.plan._marker_proofs import OwnMarkers, note_own_markers
+from libdnsapi.engine.zoneunit.plan._marker_removal import work_on_markers
 from libdnsapi.engine.zoneunit.plan._neighbours import note_neighbours
 from libdnsapi.engine.zoneunit.plan._pacing import unreported
 from libdnsapi.engine.zoneunit.plan._previews import decide_previews, is_decided, without_previews
@@ -61,6 +62,7 @@ def work_on_records(
     _note_deletions(snapshot, context, work)
     work.open_removals = _leaves_anything(snapshot, plan, leaving)
     work.read_again = _read_again(snapshot, plan, context)
+    work_on_markers(snapshot, observation, context, plan, work)
     send(snapshot, observation, plan, work, exempt=exempt)
     store_proofs(items, context, work)
     sent = {*context.intents, *(each.key for group in plan.groups for each in group.affected)}

@@ -1,0 +1,34 @@
+"""What plans hand on about ExternalDNS's markers, so that only a complete list causes a look at the whole zone. Pure.
+
+A marker has no item. In stored changes, refusals and the deletion guard, a key without a namespace stands for it.
+"""
+
+from dataclasses import dataclass
+
+from libdnsapi.api.dns._marker_report import KeptMarker, MarkerReport
+from libdnsapi.api.meta import ObjectKey
+
+
+def marker_key(name: str) -> ObjectKey:
+    """Return the key for the marker at this name. No RecordSet can have it."""
+    return ObjectKey("", name)
+
+
+def is_marker(key: ObjectKey) -> bool:
+    """Return True if a key stands for a marker and not for an item."""
+    return not key.namespace
+
+
+@dataclass(frozen=True, slots=True)
+class MarkerSurvey:
+    """One owner's markers at the last complete list, without those that were removed since."""
+
+    report: MarkerReport
+    """The Zone's status."""
+    open_names: frozenset[str] = frozenset()
+    """The names whose markers are to be removed, now or when nothing is in the way."""
+    due: frozenset[str] = frozenset()
+    """The open names that no RecordSet needs. A hold or a confirmation lasts for them until they are gone."""
+    lasting: tuple[KeptMarker, ...] = ()
+    """The first of the markers that stay, at least until the next complete list."""
+    lasting_count: int = 0

@@ -1,0 +1,100 @@
+"""The change that removes one owner's markers from a TXT record set, and what forbids it. Pure."""
+
+from collections.abc import Collection, Container, Sequence
+from dataclasses import dataclass, replace
+
+from libdnsapi.api.dns._marker_report import MAX_MESSAGE, MAX_NAME, KeptMarker, KeptReason
+from libdnsapi.dns._markers import marker_names, owner_of, owners_in
+from libdnsapi.engine.adapter import Dialect, RecordSet
+from libdnsapi.engine.zoneunit._marker_survey import marker_key
+from libdnsapi.engine.zoneunit.plan._fingerprints import has_ids
+from libdnsapi.engine.zoneunit.plan._ownership import picked
+from libdnsapi.engine.zoneunit.plan.batches import fits
+from libdnsapi.engine.zoneunit.plan.names import Affected, ChangeGroup, Seen
+from libdnsapi.engine.zoneunit.snapshot import Item, ZoneSnapshot
+
+TXT = "TXT"
+_ALIASED = ("A", "AAAA", "CNAME")
+"""The marker of one of these types may also serve an alias of another, or the AAAA alias that is taken over next."""
+_MESSAGES = {
+    KeptReason.STILL_NEEDED: "A RecordSet needs this marker, because it has not taken over its record yet.",
+    KeptReason.WRITTEN_BY_RECORD_SET: "A RecordSet manages this TXT record, or did so. Remove the value there.",
+    KeptReason.OTHER_NAME: (
+        "It belongs to no record, and its name does not fit the prefix or suffix. Another deployment may use the same "
+        "owner id. If not, remove it at the provider."
+    ),
+    KeptReason.NOT_REMOVABLE: (
+        "dnsapi cannot change this record set safely, for example because of a routing policy or its size. "
+        "Remove the marker at the provider."
+    ),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class MarkerRemoval(ChangeGroup):
+    """Removes markers. It counts as a deletion even if other values of the record set stay."""
+
+    @property
+    def removal(self) -> bool:
+        """Always True: `after` has nothing new."""
+        return True
+
+    @property
+    def gone(self) -> Seen:
+        """The record set with the markers."""
+        return self.before
+
+
+def kept(name: str, reason: KeptReason, message: str = "") -> KeptMarker:
+    """Return the status entry for a marker that stays."""
+    return KeptMarker(name=name[:MAX_NAME], reason=reason.value, message=(message or _MESSAGES[reason])[:MAX_MESSAGE])
+
+
+def has_marker(record_set: RecordSet, owner: str) -> bool:
+    """Return True if this is a TXT record set with a marker of this owner."""
+    return record_set.key.type == TXT and owner in owners_in(record_set.values)
+
+
+def removal_of(markers: RecordSet, seen: Seen, owner: str, dialect: Dialect) -> MarkerRemoval | None:
+    """Return the change that leaves all other values, or None if there is no safe one."""
+    name = markers.key.name
+    staying = [place for place, value in enumerate(markers.values) if owner_of(value) != owner]
+    if not staying:
+        after: Seen = ()
+    elif has_ids(markers):
+        after = (picked(markers, staying),)
+    elif dialect.traits.atomic:
+        after = (replace(markers, values=tuple(markers.values[place] for place in staying), handles=()),)
+    else:
+        return None  # a failure between deletion and creation would lose values that nobody restores
+    if markers.foreign or markers.key.set_identifier or not fits(dialect.load((markers, *after)), dialect):
+        return None
+    # With `again`, a marker that still shows after its removal is not sent at once a second time.
+    affected = Affected(*marker_key(name), type=TXT, again=True)
+    return MarkerRemoval(name, (markers,), after, (affected,), tuple(each for each in seen if each is not markers))
+
+
+def needed_names(snapshot: ZoneSnapshot, owner: str) -> set[str]:
+    """Return the names of this owner's markers with which items may still take over a record."""
+    names: set[str] = set()
+    for item in snapshot.restless.values():
+        settings = item.marker
+        if settings is None or settings.txt_owner_id != owner or item.leaving:
+            continue
+        if item.facts.mark != item.mark_in(snapshot.state.zone_id):
+            for type_ in _ALIASED if item.type in _ALIASED else (item.type,):
+                names.update(marker_names(item.name, type_, settings))
+    return names
+
+
+def is_claimed(items: Sequence[Item], owner: str, changing: Container[bytes]) -> bool:
+    """Return True if one of a name's items owns its TXT record set, or may own it soon."""
+    return any(
+        item.facts.mark is not None or item.hash in changing or item.adopts or owner in owners_in(_values(item))
+        for item in items
+        if item.type == TXT
+    )
+
+
+def _values(item: Item) -> Collection[str]:
+    return () if item.desired is None else item.desired.values
