@@ -36,9 +36,11 @@ from sources_controller.objects.installed import (
 )
 from sources_controller.objects.reconciler import SourceReconciler
 from sources_controller.objects.references import References
+from sources_controller.objects.remarks import Remarks
 from sources_controller.objects.sources import SourceWatches
 from sources_controller.objects.watches import Tasks, Watch, all_settled
 from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
+from sources_controller.pipelines.object_filter import RunningSources
 from sources_controller.pipelines.reconciler import TABLE, PipelineReconciler
 from sources_controller.pipelines.selectable import Selectable
 from sources_controller.pipelines.tables import PipelineStores, PipelineTables
@@ -101,8 +103,9 @@ class Assembly:
             add=self._source_queue.add,
             all_hosts=self._publications.all_hosts_soon,
         )
-        adapters = [one for name in settings.source for one in adapters_of(name, self._sources)]
-        self.adapters: dict[str, Adapter[Any]] = {one.kind: one for one in adapters}
+        adapters = {name: adapters_of(name, self._sources) for name in settings.source}
+        self.adapters: dict[str, Adapter[Any]] = {one.kind: one for some in adapters.values() for one in some}
+        self._running: RunningSources = {name: frozenset(one.kind for one in some) for name, some in adapters.items()}
         self._selectable = Selectable(
             self._sources.watches,
             self._tables.table,
@@ -116,6 +119,7 @@ class Assembly:
         self._waiting = WaitingHosts(self.complete, self._host_queue.add, manager.clock)
         self._withheld = Grace[HostKey, Held](manager.clock, settings.gateway_address_grace)
         self._events = SourceEvents(manager.recorder, self._reference, self._metrics)
+        self._remarks = Remarks(self._events, self._tables.table, settings.objects()[1])
 
     def _caches(self) -> None:
         """Make the caches that every deployment has."""
@@ -131,7 +135,7 @@ class Assembly:
         cluster_pipelines = inform(CLUSTER_DNS_PROVIDERS, ClusterDNSProvider, optional=True).store
         zones = inform(ZONES, Zone).store
         self._stores = PipelineStores(pipelines, cluster_pipelines, zones, self._namespaces, identities)
-        self._tables = PipelineTables(self._stores, self._home)
+        self._tables = PipelineTables(self._stores, self._home, lambda: self._running)
 
     def add(self) -> None:
         """Add the runnables, the mappers and the controllers to the manager."""
@@ -163,12 +167,16 @@ class Assembly:
             self._sources.relabelled(change.key.name)
             self._pipeline_queue.add(TABLE)
 
+    def _pipelines_differ(self, keys: frozenset[ObjectKey]) -> None:
+        self._publications.pipelines_differ(keys)
+        self._remarks.pipelines_changed()
+
     def _add_controllers(self) -> None:
         manager, settings = self._manager, self._settings
         sources = SourceReconciler(
             adapters=self.adapters,
             evaluations=self.evaluations,
-            events=self._events,
+            remarks=self._remarks,
             published=self._publications.published,
             enqueue=self._host_queue.add_after,
             clock=manager.clock,
@@ -193,7 +201,7 @@ class Assembly:
             stores=self._stores,
             tables=self._tables,
             record_sets=self._record_sets,
-            changed=self._publications.pipelines_differ,
+            changed=self._pipelines_differ,
             metrics=self._metrics,
             clock=manager.clock,
             home=self._home,

@@ -223,8 +223,12 @@ SOURCES: dict[str, Advice] = {
         "To publish its routes here, remove the annotation or write `dns-controller`.",
     ),
     "NotSelected": Advice(
-        "The pipeline selects other Gateways, classes or networks.",
-        "Correct `gateways`, `ingressClassNames` or `targetNetFilter` of the pipeline, or the object.",
+        "The pipeline selects other objects, record types, Gateways, classes or networks.",
+        "If that is not intended, correct the pipeline's [filters](../how-to/sources.md#filters), or the object.",
+    ),
+    "PipelineNotValid": Advice(
+        f"An annotation names a pipeline with a mistake in its filters. {_KEPT}",
+        "Correct what the pipeline's status names.",
     ),
     "LeftOutByFilter": Advice(
         "A setting of the sources excludes the object or its name. Existing records stay for the grace time.",

@@ -1,4 +1,4 @@
-"""Regular expressions from users. They use RE2 and must match the whole text.
+"""Regular expressions from users. They use RE2, and in policies they must match the whole text.
 
 RE2 needs linear time, while Python's `re` takes seconds for `(a+)+b`. A search with `^` and `$` would be wrong for
 `a|ab`, so RE2's own full match is used.
@@ -35,6 +35,14 @@ def matches_fully(pattern: str, text: str) -> bool:
     """Return True if the pattern matches the whole text. A pattern that does not compile matches nothing."""
     try:
         return _compiled(pattern).fullmatch(text) is not None
+    except re2.error:
+        return False
+
+
+def matches_anywhere(pattern: str, text: str) -> bool:
+    """Return True if the pattern matches a part of the text. A pattern that does not compile matches nothing."""
+    try:
+        return _compiled(pattern).search(text) is not None
     except re2.error:
         return False
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Protocol
 
-from libdnsapi.api.dns.identity import MAX_DISCOVERED
+from libdnsapi.api.dns.identity import MAX_DISCOVERED, ZoneDiscovery
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.route53.identity import DiscoveredHostedZone, Route53Identity, Route53IdentityStatus
 from libdnsapi.api.verdicts import ready, unready
@@ -43,16 +43,29 @@ async def checked(identity: Route53Identity, client: IdentityClient) -> CheckedC
     if discovery is None or not discovery.enabled:
         return CheckedCredentials(ready(message), status)
     try:
-        found = await client.list_hosted_zones(
-            limit=MAX_DISCOVERED, matching=lambda zone: not zone.private and discovery.includes(zone.name)
-        )
+        listed = await _discovered(client, discovery)
     except ServiceError as error:
-        old = identity.status
-        listed = {"hosted_zones": old.hosted_zones, "hosted_zones_truncated": old.hosted_zones_truncated}
+        listed = identity.status
         message = f"{message}; hosted zones could not be listed: {error.message}"
-    else:
-        listed = {"hosted_zones": _listed(found), "hosted_zones_truncated": len(found) > MAX_DISCOVERED or None}
-    return CheckedCredentials(ready(message), status.model_copy(update=listed))
+    return CheckedCredentials(ready(message), listed.model_copy(update={"account_id": account}))
+
+
+async def _discovered(client: IdentityClient, discovery: ZoneDiscovery) -> Route53IdentityStatus:
+    """List the hosted zones once. Private ones are noted on the way, so that they do not count towards the limit."""
+    private: list[HostedZone] = []
+
+    def is_public(zone: HostedZone) -> bool:
+        is_included = discovery.includes(zone.name)
+        if is_included and zone.private:
+            private.append(zone)
+        return is_included and not zone.private
+
+    found = await client.list_hosted_zones(limit=MAX_DISCOVERED, matching=is_public)
+    return Route53IdentityStatus(
+        hosted_zones=_listed(found),
+        hosted_zones_truncated=len(found) > MAX_DISCOVERED or None,
+        private_hosted_zones=_listed(tuple(private)) or None,
+    )
 
 
 def _listed(found: tuple[HostedZone, ...]) -> tuple[DiscoveredHostedZone, ...]:

@@ -1,6 +1,7 @@
 """From caches to evaluations: what decides about an object is gathered and handed to the pure part of its kind."""
 
 from collections.abc import Callable, Container
+from dataclasses import replace
 from typing import Any, Generic, TypeVar
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, PartialObject
@@ -9,6 +10,7 @@ from libdnsapi.runtime import rest
 from sources_controller.objects.annotations import Annotations
 from sources_controller.objects.claimant import Claimant, Rules, template_data
 from sources_controller.objects.endpoints import SourceEvaluation, SourceHold, SourceKey, Targets, legal_hostnames
+from sources_controller.objects.metadata import SourceMetadata
 from sources_controller.objects.references import References
 from sources_controller.objects.target_from import declared_targets
 from sources_controller.objects.watches import Watch
@@ -62,6 +64,7 @@ class Claimants:
             document=document,
             lapsed=lapsed,
             ignored=legal_hostnames(annotations.items("hostname"))[0] if self.rules.ignore_hostname_annotation else (),
+            metadata=SourceMetadata.read(source.metadata.labels, source.metadata.annotations),
         )
 
     def declared(
@@ -134,4 +137,4 @@ class Adapter(Generic[T]):
             return SourceEvaluation(source, hold=NOT_READ)
         raw = self._watch.raw(key)
         claimant = self._claimants.claimant(source, found, raw, lapsed=lapsed, legacy_ingress=self._legacy_ingress)
-        return self._evaluate(claimant, found, self._claimants.rules)
+        return replace(self._evaluate(claimant, found, self._claimants.rules), metadata=claimant.metadata)

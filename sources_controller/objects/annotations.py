@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 
 CONTROLLER = "dns-controller"
+UNSUPPORTED = "AnnotationNotSupported"
 KNOWN = frozenset(
     {
         "access",
@@ -119,7 +120,7 @@ class Annotations:
         keys = (key for key in self._annotations if key.startswith(ANNOTATION_PREFIXES))
         unknown = sorted(key for key in keys if key.partition("/")[2] not in KNOWN)
         note = f"not supported, ignored: {', '.join(unknown)}"
-        return (SourceFinding("AnnotationNotSupported", note[:NOTE_MAX_LENGTH]),) if unknown else ()
+        return (SourceFinding(UNSUPPORTED, note[:NOTE_MAX_LENGTH]),) if unknown else ()
 
     def meaningless(self) -> tuple[SourceFinding, ...]:
         """Name the options whose values mean nothing."""

@@ -27,6 +27,7 @@ from sources_controller.objects.endpoints import (
     refusal,
 )
 from sources_controller.objects.go_fields import with_go_fields
+from sources_controller.objects.metadata import SourceMetadata
 from sources_controller.templates import MissingKey, TemplateError, TextTemplate
 from sources_controller.templates.values import as_value
 
@@ -92,6 +93,7 @@ class Claimant:
     document: JsonObject = field(default_factory=dict)
     lapsed: Container[SourceHold] = frozenset()
     ignored: tuple[str, ...] = ()
+    metadata: SourceMetadata = field(default_factory=SourceMetadata)
 
     @property
     def dismissed(self) -> SourceEvaluation | None:
@@ -118,7 +120,8 @@ class Claimant:
 
     def options(self) -> tuple[EndpointOptions, tuple[SourceFinding, ...]]:
         """Return the options that the annotations give."""
-        return read_options(self.annotations)
+        options, findings = read_options(self.annotations)
+        return replace(options, metadata=self.metadata), findings
 
     def names(self, own: Iterable[str], rules: Rules) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
         """Return the object's canonical names: its own, those of the annotation, then those of the template."""

@@ -11,6 +11,8 @@ from sources_controller.objects.annotations import yes_or_no
 PROXIED, COMMENT, TAGS = "cloudflare-proxied", "cloudflare-record-comment", "cloudflare-tags"
 """Names of the annotations, and of the flags where there is one."""
 PROXIABLE = frozenset({RecordType.A, RecordType.AAAA, RecordType.CNAME})
+AUTOMATIC_TTL = 1
+"""Cloudflare's API, and therefore ExternalDNS, writes the TTL Auto as 1."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,9 +47,12 @@ def with_options(type_: RecordType, fields: JsonObject, wishes: Iterable[Cloudfl
     for one in wishes:
         wish = wish.over(one)
     options: JsonObject = {}
-    if wish.proxied and type_ in PROXIABLE:
+    is_proxied = wish.proxied and type_ in PROXIABLE
+    if is_proxied or fields.get("ttl") == AUTOMATIC_TTL:
         fields = {name: value for name, value in fields.items() if name != "ttl"}
-        options = {"ttl": "Auto", "proxied": True}
+        options["ttl"] = "Auto"
+    if is_proxied:
+        options["proxied"] = True
     if wish.comment:
         options["comment"] = wish.comment
     if wish.tags:

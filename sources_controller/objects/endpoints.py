@@ -12,6 +12,7 @@ from libdnsapi.dns.names import is_subdomain, target_name_problem
 from sources_controller.objects.annotations import Annotations, SourceFinding, ttl_seconds, yes_or_no
 from sources_controller.objects.cloudflare import NOTHING, CloudflareWish
 from sources_controller.objects.hostnames import canonical, hostname_problem
+from sources_controller.objects.metadata import SourceMetadata
 from sources_controller.objects.underscores import narrow_problem
 
 ALIAS_TYPES = (RecordType.A, RecordType.AAAA)
@@ -19,6 +20,7 @@ TARGET_TYPES = (*ALIAS_TYPES, RecordType.CNAME)
 """Types that replace each other when an object's targets change."""
 INVALID_HOSTNAME = "InvalidHostname"
 LEFT_OUT_BY_FILTER = "LeftOutByFilter"
+NOT_SELECTED = "NotSelected"
 _CLUSTER_ONLY = ("svc", "localhost")
 
 
@@ -64,6 +66,7 @@ class EndpointOptions:
     """What annotations say about the records of one object; `asked` says whether it asks for DNS at all.
 
     `alias_types` are the types of the aliases that a host name target becomes; empty leaves them to the target.
+    `metadata` is what pipelines select the object by.
     """
 
     ttl: int | None = None
@@ -75,6 +78,7 @@ class EndpointOptions:
     cloudflare: CloudflareWish = NOTHING
     wish: Wish = field(default_factory=Wish)
     asked: bool = False
+    metadata: SourceMetadata = field(default_factory=SourceMetadata)
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,7 +86,7 @@ class WithheldCause:
     """Why an object does not get a name that it asks for, though its owner changed nothing.
 
     `note` names who or what is responsible; `ended` is its text where the name was published before. An `over` cause
-    has no grace time left; a quiet one is intended.
+    has no grace time left; a quiet one is intended. One that is no `warning` may be intended.
     """
 
     reason: str
@@ -90,16 +94,21 @@ class WithheldCause:
     ended: str = ""
     over: bool = False
     quiet: bool = False
+    warning: bool = True
 
 
 @dataclass(frozen=True, slots=True)
 class Through:
-    """The Gateway or the class of Ingress that serves an object: pipelines select by it."""
+    """The Gateway or the class of Ingress that serves an object: pipelines select by it.
+
+    `tls_only` says that an Ingress has the name only in `spec.tls`.
+    """
 
     gateway: ObjectKey | None = None
     gateway_class: str = ""
     gateway_labels: tuple[tuple[str, str], ...] = ()
     ingress_class: str | None = None
+    tls_only: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,7 +158,7 @@ class SourceEvaluation:
     """What to publish for one object, or a hold, and what to tell about it.
 
     `withheld` endpoints are not published, each for its cause. `borrows_names` says that the object names nothing
-    itself and has the names of its listeners.
+    itself and has the names of its listeners. `metadata` is None where the object was not read.
     """
 
     source: SourceKey
@@ -158,6 +167,7 @@ class SourceEvaluation:
     findings: tuple[SourceFinding, ...] = ()
     withheld: tuple[SourceEndpoint, ...] = ()
     borrows_names: bool = False
+    metadata: SourceMetadata | None = None
 
 
 def read_options(annotations: Annotations) -> tuple[EndpointOptions, tuple[SourceFinding, ...]]:

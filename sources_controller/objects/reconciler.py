@@ -10,13 +10,13 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import UndecodableError
 from libdnsapi.runtime.reconciler import Result
-from sources_controller.events import SourceEvents
 from sources_controller.objects.adapters import Adapter
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceEvaluation, SourceHold, SourceKey
 from sources_controller.objects.evaluations import Evaluations
 from sources_controller.objects.grace import End, Grace
 from sources_controller.objects.lost_names import LostNames, Published
+from sources_controller.objects.remarks import Remarks
 from sources_controller.records.recordsets import HostKey
 
 WITHDRAWAL_DELAY = timedelta(seconds=1)
@@ -35,7 +35,7 @@ class SourceReconciler:
         *,
         adapters: Mapping[str, Adapter[Any]],
         evaluations: Evaluations,
-        events: SourceEvents,
+        remarks: Remarks,
         published: Published,
         enqueue: Callable[[HostKey, timedelta], None],
         clock: Clock,
@@ -45,7 +45,7 @@ class SourceReconciler:
         """Keep the parts; `enqueue` has a host name planned after a while, `naming` is as for the HostReconciler."""
         self._adapters = adapters
         self._evaluations = evaluations
-        self._events = events
+        self._remarks = remarks
         self._published = published
         self._enqueue = enqueue
         self._grace = Grace[SourceKey, SourceHold](clock, grace)
@@ -69,10 +69,10 @@ class SourceReconciler:
         if evaluation is not None:
             is_published = bool(hosts)
             hosts |= self._evaluations.put(evaluation)
-            self._events.tell(key, "evaluation", self._findings(evaluation, ends, published=is_published), "Evaluate")
+            self._remarks.put(key, evaluation.metadata, self._findings(evaluation, ends, published=is_published))
         else:
             hosts |= self._evaluations.remove(key)
-            self._events.forget(key)
+            self._remarks.forget(key)
             self._lost.forget(key)
         delay = WITHDRAWAL_DELAY if evaluation is None else timedelta()
         for host in sorted(hosts, key=str):

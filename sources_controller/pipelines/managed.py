@@ -98,7 +98,7 @@ def managed_objects(
         ManagedObject(account.identities.resource, ObjectKey(home, name), labels, account.identity(source.spec)),
         ManagedObject(ZONE_CLASSES, ObjectKey(home, name), labels, _zone_class(source.spec.type, name)),
     ]
-    for zone in sorted((zone for zone in found if _is_wanted(pipeline, zone.domain)), key=lambda zone: zone.id):
+    for zone in sorted((zone for zone in found if is_wanted(pipeline, zone.domain)), key=lambda zone: zone.id):
         key = ObjectKey(home, f"{zone.domain[:_NAME_LENGTH].rstrip('.-')}-{hashed(pipeline.label + zone.id)[:8]}")
         first: JsonObject = {PREVIEW_ANNOTATION: "true"} if pipeline.preview else {}
         spec, annotations = _zone(source, name, zone), _zone_annotations(source)
@@ -162,7 +162,7 @@ def _admission(source: ClusterDNSProvider) -> list[JsonValue]:
     return [admitted]
 
 
-def _is_wanted(pipeline: Pipeline, domain: str) -> bool:
+def is_wanted(pipeline: Pipeline, domain: str) -> bool:
     """Whether a zone can hold names that the pipeline is responsible for."""
     if any(is_subdomain(domain, suffix) for suffix in pipeline.exclude):
         return False

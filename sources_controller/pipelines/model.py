@@ -18,12 +18,18 @@ from libdnsapi.api.externaldns.dnsprovider import (
     pipeline_resource,
 )
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
-from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
+from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
 from libdnsapi.dns.names import is_subdomain
 from sources_controller.objects.cloudflare import NOTHING, CloudflareWish
+from sources_controller.objects.endpoints import ALIAS_TYPES, SourceEndpoint, SourceKey
 from sources_controller.objects.hostnames import WILDCARD, canonical
+from sources_controller.objects.metadata import SourceMetadata
+from sources_controller.pipelines.object_filter import RunningSources
+from sources_controller.pipelines.regex_filter import RegexFilter
 from sources_controller.pipelines.selection import PipelineSelection, selection_of
+from sources_controller.pipelines.zone_ids import ZoneIDFilter
 
 PipelineObject = DNSProvider | ClusterDNSProvider
 Policy = Literal["sync", "upsert-only", "create-only"]
@@ -60,7 +66,11 @@ class TargetZone:
 
 @dataclass(frozen=True, slots=True)
 class Pipeline:
-    """One pipeline; a cluster-scoped one has no namespace in its key."""
+    """One pipeline; a cluster-scoped one has no namespace in its key.
+
+    One with a `problem` in its filters covers no name, so it publishes and deletes nothing. One that `is_starting` has
+    not yet made the Zones for all zones at its provider.
+    """
 
     key: ObjectKey
     owner_id: str
@@ -77,6 +87,10 @@ class Pipeline:
     cloudflare: CloudflareWish = NOTHING
     selection: PipelineSelection = field(default_factory=PipelineSelection)
     rdata_types: frozenset[str] = frozenset()
+    regex: RegexFilter = field(default_factory=RegexFilter)
+    zone_ids: ZoneIDFilter = field(default_factory=ZoneIDFilter)
+    problem: str | None = None
+    is_starting: bool = False
 
     @property
     def kind(self) -> str:
@@ -97,7 +111,16 @@ class Pipeline:
         """Whether the domain filter includes a name; without `include` the domains of its Zones count."""
         bare = name.removeprefix(WILDCARD)
         included = self.include or tuple(zone.domain for zone in self.zones)
-        return _below_any(bare, included) and not _below_any(bare, self.exclude)
+        is_listed = _below_any(bare, included) and not _below_any(bare, self.exclude)
+        return is_listed and self.problem is None and self.regex.admits(name)
+
+    def takes_type(self, endpoint: SourceEndpoint) -> bool:
+        """Whether it selects a type that the endpoint can have: at Route 53 a host name may become an alias."""
+        types = self.selection.types
+        if endpoint.type in types:
+            return True
+        may_be_alias = endpoint.type is RecordType.CNAME and any(one.is_route53 for one in self.zones_of(endpoint.name))
+        return may_be_alias and not types.isdisjoint(ALIAS_TYPES)
 
     def publishes(self, type_: RecordType) -> bool:
         """Whether it publishes a type. Those with `rdata` must be listed, so that no upgrade starts to publish them."""
@@ -130,8 +153,13 @@ class PipelineTable:
         usable = (one for key, one in self.pipelines.items() if key.namespace in ("", namespace))
         return tuple(sorted(usable, key=lambda one: one.key))
 
+    def ignores(self, source: SourceKey, metadata: SourceMetadata) -> bool:
+        """Whether an object has pipelines within reach, and all of them filter it out."""
+        usable = self.candidates(source.namespace)
+        return bool(usable) and all(one.selection.objects.rejecting_field(source, metadata) for one in usable)
 
-def pipeline_of(source: PipelineObject, zones: Iterable[Zone], namespaces: Mapping[str, Labels], home: str) -> Pipeline:
+
+def pipeline_of(source: PipelineObject, zones: Iterable[Zone], namespaces: Mapping[str, Labels], home: str, running: RunningSources | None = None) -> Pipeline:
     """Read a pipeline's object; `zones` are all Zones, of which it takes those that it may and shall use.
 
     A managed pipeline uses the Zones that carry its label in the namespace where they are made: its own, or `home` for
@@ -140,10 +168,13 @@ def pipeline_of(source: PipelineObject, zones: Iterable[Zone], namespaces: Mappi
     spec = source.spec
     filters, config = spec.domain_filter, spec.config or {}
     defaults = spec.defaults
+    problem = next(map(str, pipeline_filter_problems(spec, source.metadata.namespace)), None)
+    ids = ZoneIDFilter(spec.zone_id_filter or ())
+    taken = (zone for zone in _sorted(zones) if _takes(source, zone, namespaces, home))
     return Pipeline(
         key=source.key,
         owner_id=spec.owner_id(source.key),
-        zones=tuple(_target(zone) for zone in _sorted(zones) if _takes(source, zone, namespaces, home)),
+        zones=tuple(_target(zone) for zone in taken if ids.admits(zone.spec.adoption, _provider_data(zone))),
         include=tuple(map(_suffix, (filters.include if filters is not None else None) or ())),
         exclude=tuple(map(_suffix, (filters.exclude if filters is not None else None) or ())),
         policy=spec.policy or "sync",
@@ -154,8 +185,11 @@ def pipeline_of(source: PipelineObject, zones: Iterable[Zone], namespaces: Mappi
         prefer_cname=config.get("aws-prefer-cname") == "true",
         evaluate_target_health=config.get("aws-evaluate-target-health", "true") == "true",
         cloudflare=CloudflareWish.read(config.get),
-        selection=selection_of(spec, source.metadata.namespace),
-        rdata_types=frozenset(spec.rdata_types or ()),
+        selection=PipelineSelection() if problem else selection_of(spec, source.metadata.namespace, running or {}),
+        rdata_types=frozenset((*(spec.rdata_types or ()), *(spec.managed_record_types or ()))),
+        regex=RegexFilter(filters.regex_include, filters.regex_exclude) if filters is not None else RegexFilter(),
+        zone_ids=ids,
+        problem=problem,
     )
 
 
@@ -196,8 +230,12 @@ def _may_use(source: PipelineObject, zone: Zone, namespaces: Mapping[str, Labels
     return any(rule.namespaces.selector.matches(labels) for rule in zone.spec.allowed_record_sets or ())
 
 
+def _provider_data(zone: Zone) -> JsonObject | None:
+    return zone.status.provider.data if zone.status.provider is not None else None
+
+
 def _target(zone: Zone) -> TargetZone:
-    data = zone.status.provider.data if zone.status.provider is not None else None
+    data = _provider_data(zone)
     return TargetZone(zone.key, zone.spec.domain_name, zone.spec.provider, str((data or {}).get("hostedZoneID") or ""))
 
 

@@ -19,6 +19,7 @@ from sources_controller.pipelines.managed import ManagedObject, found_zones, man
 from sources_controller.pipelines.model import Pipeline, PipelineObject
 from sources_controller.pipelines.status import PipelineState, status_of
 from sources_controller.pipelines.tables import PipelineStores, PipelineTables
+from sources_controller.pipelines.zone_filter import matching_zones, private_zones
 from sources_controller.records.patches import replacing
 from sources_controller.records.reconciler import BY_PIPELINE
 
@@ -60,33 +61,41 @@ class PipelineReconciler:
     async def reconcile(self, key: ObjectKey) -> Result:
         """Rebuild the table, or bring one pipeline's objects and status up to date."""
         if key == TABLE:
-            changed = self._tables.rebuild()
-            if changed:
-                self._changed(changed)
+            self._rebuild()
             return Result()
         source = self._stores.get(key)
         if source is None or source.metadata.deleting:
             return Result()
         pipeline = self._tables.pipeline(source)
         refusal = None
-        if source.spec.is_managed and spec_problem(source) is None and key not in self._tables.owner_conflicts:
+        is_valid = pipeline.problem is None and key not in self._tables.owner_conflicts
+        if source.spec.is_managed and is_valid and spec_problem(source) is None:
             refusal = await self._manage(source, pipeline)
+        if (refusal is not None) != (key in self._tables.refused):
+            self._tables.refused ^= {key}
+            self._rebuild()
         await self._report(source, pipeline, refusal)
         return Result(requeue_after=CHECK)
+
+    def _rebuild(self) -> None:
+        if changed := self._tables.rebuild():
+            self._changed(changed)
 
     async def _report(self, source: PipelineObject, pipeline: Pipeline, refusal: str | None) -> None:
         records = self._record_sets.count(BY_PIPELINE, pipeline.label)
         self._metrics.records.labels(pipeline.full_name).set(records)
+        identity = self._tables.identity(source, pipeline)
         state = PipelineState(
             source,
             pipeline,
             records,
             self._clock.now(),
-            self._tables.identity(source, pipeline),
+            identity,
             self._tables.owner_conflicts.get(source.key),
             refusal,
             tuple(found for zone in pipeline.zones if (found := self._stores.zones.fitting(zone.key)) is not None),
             self._idle(pipeline),
+            tuple(private_zones(source, pipeline, identity)),
         )
         status = status_of(state)
         if status == source.status:
@@ -107,7 +116,7 @@ class PipelineReconciler:
     async def _manage(self, source: PipelineObject, pipeline: Pipeline) -> str | None:
         """Make what a managed pipeline needs; return what the API does not let us make."""
         home = source.metadata.namespace or self._home
-        found = found_zones(source, self._tables.identity(source, pipeline))
+        found = matching_zones(source, pipeline, found_zones(source, self._tables.identity(source, pipeline)))
         zones = [
             zone.key
             for zone in self._stores.all_zones()

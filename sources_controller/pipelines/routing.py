@@ -2,7 +2,8 @@
 
 Each endpoint is routed alone, before the endpoints of a name are merged. A pipeline that an annotation names wins; else
 the domain filters must match exactly one. One that selects other Gateways, classes or networks does not match, so that
-several pipelines can publish one route, each with the addresses that it selects.
+several pipelines can publish one route, each with the addresses that it selects. Pipelines that all say which objects
+they read are separate deployments: each publishes into its own Zone.
 """
 
 from dataclasses import dataclass, replace
@@ -45,9 +46,7 @@ class Routing:
 
 def route(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
     """Return where one endpoint is published, and what to tell about it."""
-    if endpoint.type.has_rdata and not any(
-        one.publishes(endpoint.type) for one in table.candidates(endpoint.source.namespace)
-    ):
+    if endpoint.type.has_rdata and _nobody_lists(endpoint, table.candidates(endpoint.source.namespace)):
         return _unlisted(endpoint, "the pipeline")
     wish = endpoint.options.wish
     if not wish.is_explicit:
@@ -57,6 +56,16 @@ def route(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
     return _joined([_named(endpoint, key, table) for key in dict.fromkeys(keys)])
 
 
+def _nobody_lists(endpoint: SourceEndpoint, candidates: tuple[Pipeline, ...]) -> bool:
+    """Whether a type with `rdata` is left out only because no pipeline lists it."""
+    willing = [one for one in candidates if one.selection.reads(endpoint) and one.takes_type(endpoint)]
+    return not candidates or (bool(willing) and not any(one.publishes(endpoint.type) for one in willing))
+
+
+def _taken(endpoint: SourceEndpoint, pipeline: Pipeline) -> SourceEndpoint | None:
+    return pipeline.selection.taken(endpoint) if pipeline.takes_type(endpoint) else None
+
+
 def _named(endpoint: SourceEndpoint, key: ObjectKey, table: PipelineTable) -> Routing:
     name = endpoint.name
     pipeline = table.get(key)
@@ -64,10 +73,13 @@ def _named(endpoint: SourceEndpoint, key: ObjectKey, table: PipelineTable) -> Ro
     if pipeline is None:
         note = f"{name}: an annotation names {shown}, which does not exist"
         return Routing(kept=True, findings=(SourceFinding("PipelineNotFound", note),))
+    if pipeline.problem is not None:
+        note = f"{name}: an annotation names {shown}, whose spec is not valid; see its status"
+        return Routing(kept=True, findings=(SourceFinding("PipelineNotValid", note),))
     if not pipeline.covers(name):
         note = f"{name}: an annotation names {shown}, whose domain filter excludes it"
-        return Routing(kept=True, findings=(SourceFinding("OutsideDomainFilter", note),))
-    if pipeline.selection.taken(endpoint) is None:
+        return Routing(kept=True, findings=(SourceFinding("OutsideDomainFilter", note, quiet=_may_cover(pipeline)),))
+    if _taken(endpoint, pipeline) is None:
         return Routing(unselected=(pipeline,))
     return _placed(endpoint, pipeline)
 
@@ -76,11 +88,10 @@ def _by_domain(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
     name = endpoint.name
     matches = [one for one in table.candidates(endpoint.source.namespace) if one.covers(name)]
     if not matches:
-        note = f"no ClusterDNSProvider, and no DNSProvider of this namespace, covers {name}"
-        return Routing(findings=(SourceFinding(UNROUTED, note, quiet=not endpoint.options.asked),))
-    takers = [(one, taken) for one in matches if (taken := one.selection.taken(endpoint)) is not None]
+        return _unrouted(endpoint, table)
+    takers = [(one, taken) for one in matches if (taken := _taken(endpoint, one)) is not None]
     unselected = tuple(one for one in matches if one not in [taker for taker, _ in takers])
-    if _meet([set(taken.values) for _, taken in takers]):
+    if _meet([set(taken.values) for _, taken in takers]) and not _are_separate([one for one, _ in takers], name):
         contenders = ", ".join(f"{one.kind} {one.key.name}" for one, _ in takers)
         note = (
             f"{name} matches {contenders}: nothing new is published. Name one or more in the annotation"
@@ -91,6 +102,24 @@ def _by_domain(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
         )
     found = [_placed(endpoint, one) for one, _ in takers]
     return replace(found[0] if len(found) == 1 else _joined(found), unselected=unselected)
+
+
+def _unrouted(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
+    source, options = endpoint.source, endpoint.options
+    is_expected = table.ignores(source, options.metadata) or any(map(_may_cover, table.candidates(source.namespace)))
+    note = f"no ClusterDNSProvider, and no DNSProvider of this namespace, covers {endpoint.name}"
+    return Routing(findings=(SourceFinding(UNROUTED, note, quiet=is_expected or not options.asked),))
+
+
+def _may_cover(pipeline: Pipeline) -> bool:
+    """Whether a pipeline may cover more names in a moment: it covers those of its Zones, and has not made all yet."""
+    return pipeline.is_starting and not pipeline.include
+
+
+def _are_separate(pipelines: list[Pipeline], name: str) -> bool:
+    """Whether each pipeline says which objects it reads, and no two would publish a name into one Zone."""
+    zones = [zone.key for one in pipelines for zone in one.zones_of(name)]
+    return all(one.selection.objects.fields for one in pipelines) and len(zones) == len(set(zones))
 
 
 def _meet(values: list[set[str]]) -> bool:
@@ -112,7 +141,9 @@ def _placed(endpoint: SourceEndpoint, pipeline: Pipeline) -> Routing:
         return _unlisted(endpoint, shown)
     if not zones:
         note = f"{name}: {shown} has no Zone for it"
-        return Routing(kept=True, findings=(SourceFinding("ZoneNotFound", note, pipelines=_listed([pipeline])),))
+        # Patient, because a pipeline and its Zone are often applied together.
+        finding = SourceFinding("ZoneNotFound", note, pipelines=pipeline.full_name, quiet=pipeline.is_starting, patient=True)
+        return Routing(kept=True, findings=(finding,))
     if len(zones) > 1:
         note = f"{name}: {shown} has {len(zones)} Zones for {zones[0].domain}, so nothing new is published"
         return Routing(held=True, findings=(SourceFinding("AmbiguousZone", note, pipelines=_listed([pipeline])),))

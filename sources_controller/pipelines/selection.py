@@ -1,14 +1,16 @@
-"""Which sources and addresses a pipeline publishes: by Gateway, by class of Ingress, by network. Pure.
+"""Which objects, record types and addresses a pipeline publishes. Pure.
 
-Each member restricts its own kind of source alone, as ExternalDNS's flags do; networks restrict the addresses of all.
+As with ExternalDNS's flags, Gateways restrict only routes, and classes and `spec.tls` only Ingresses.
 """
 
 import ipaddress
 from dataclasses import dataclass, field, replace
 
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns.dnsprovider import GatewaySelection, PipelineSpec
 from libdnsapi.api.meta import ObjectKey
 from sources_controller.objects.endpoints import ALIAS_TYPES, SourceEndpoint, TargetNets, Through
+from sources_controller.pipelines.object_filter import ObjectFilter, RunningSources, object_filter_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,9 +21,22 @@ class PipelineSelection:
     ingress_classes: frozenset[str] | None = None
     nets: TargetNets = field(default_factory=TargetNets)
     home: str = ""
+    objects: ObjectFilter = field(default_factory=ObjectFilter)
+    types: frozenset[RecordType] = frozenset(RecordType)
+    ignores_tls: bool = False
+
+    def reads(self, endpoint: SourceEndpoint) -> bool:
+        """Whether the pipeline reads the endpoint's object."""
+        return self.objects.rejecting_field(endpoint.source, endpoint.options.metadata) is None
+
+    def ignores_name(self, endpoint: SourceEndpoint) -> bool:
+        """Whether the name comes from a part of the object that the pipeline ignores."""
+        return self.ignores_tls and endpoint.through is not None and endpoint.through.tls_only
 
     def taken(self, endpoint: SourceEndpoint) -> SourceEndpoint | None:
         """Return an endpoint with the values that the pipeline takes of it; None where there are none."""
+        if not self.reads(endpoint) or self.ignores_name(endpoint):
+            return None
         if endpoint.through is not None and not self.admits(endpoint.through):
             return None
         if endpoint.type not in ALIAS_TYPES or not endpoint.values:
@@ -43,8 +58,9 @@ class PipelineSelection:
         return wanted.selector is not None and wanted.selector.matches(dict(through.gateway_labels))
 
 
-def selection_of(spec: PipelineSpec, home: str) -> PipelineSelection:
-    """Read what a pipeline's spec selects."""
+def selection_of(spec: PipelineSpec, home: str, running: RunningSources) -> PipelineSelection:
+    """Read what a pipeline's spec selects. Its filters must be valid."""
+    types = set(spec.managed_record_types or RecordType) - set(spec.exclude_record_types or ())
     classes, nets = spec.ingress_class_names, spec.target_net_filter
     return PipelineSelection(
         gateways=spec.gateways,
@@ -54,4 +70,7 @@ def selection_of(spec: PipelineSpec, home: str) -> PipelineSelection:
             tuple(map(ipaddress.ip_network, (nets.exclude if nets is not None else None) or ())),
         ),
         home=home,
+        objects=object_filter_of(spec, running),
+        types=frozenset(map(RecordType, types)),
+        ignores_tls=bool(spec.ignore_ingress_tls_spec),
     )

@@ -11,8 +11,10 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.dnsprovider import DNSProvider, PipelineStatus, PipelineZone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.managed import spec_problem
 from sources_controller.pipelines.model import Pipeline, PipelineObject
+from sources_controller.pipelines.status_notes import left_out, without_records
 from sources_controller.records.outcomes import PASSING
 
 PROVIDER_INITIALIZED = "ProviderInitialized"
@@ -28,7 +30,8 @@ class PipelineState:
     """All that decides about a pipeline's status at one moment.
 
     `older_owner` is an older pipeline with its owner id; `refusal` says what the controller may not make for it;
-    `zones` are the objects of its Zones; `idle` says which member of its spec selects nothing.
+    `zones` are the objects of its Zones; `idle` says which member of its spec selects nothing; `private` are the
+    zones at the provider that match its filters and that it cannot serve.
     """
 
     source: PipelineObject
@@ -40,6 +43,7 @@ class PipelineState:
     refusal: str | None = None
     zones: tuple[Zone, ...] = ()
     idle: str | None = None
+    private: tuple[FoundZone, ...] = ()
 
 
 def status_of(state: PipelineState) -> PipelineStatus:
@@ -86,11 +90,17 @@ def owner_conflicts(sources: Iterable[PipelineObject], owners: Mapping[ObjectKey
 def _verdict(state: PipelineState) -> Verdict:
     source = state.source
     problem = owner_problem(source) or (spec_problem(source) if source.spec.is_managed else None)
+    if state.pipeline.problem is not None:
+        problem = f"{state.pipeline.problem}. The pipeline publishes and deletes nothing until this is corrected"
     if state.older_owner is not None:
         problem = f"registry.txtOwnerId {state.pipeline.owner_id} is the owner id of an older pipeline; choose another"
     if problem is not None or state.refusal is not None:
         return _ready(ConditionStatus.FALSE, INVALID_SPEC, problem or state.refusal or "")
-    return _identity_verdict(state) or _zone_verdict(state)
+    verdict = _identity_verdict(state) or _zone_verdict(state)
+    notes = [*left_out(state.pipeline, state.private)]
+    if verdict.is_true and not state.records and (causes := [*without_records(state.pipeline)]):
+        notes += ["it has no records", *causes]
+    return _ready(verdict.status, verdict.reason, "; ".join((verdict.message, *notes)))
 
 
 def _identity_verdict(state: PipelineState) -> Verdict | None:
@@ -117,6 +127,10 @@ def _zone_verdict(state: PipelineState) -> Verdict:
         hint = "no zone has been found under domainFilter yet"
     else:
         hint = "no Zone matches spec.zones, or none of them may be used by this object and type"
+    if state.pipeline.zone_ids.entries:
+        hint += "; only zones whose id is in spec.zoneIDFilter count"
+    if state.source.spec.is_managed and state.pipeline.regex.include is not None:
+        hint += "; spec.domainFilter.regexInclude must match the name of the zone too"
     return _ready(ConditionStatus.FALSE, ZONE_NOT_FOUND, hint)
 
 

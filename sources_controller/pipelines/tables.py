@@ -1,6 +1,6 @@
 """The table of pipelines, made anew when a pipeline, a Zone or a namespace's labels change."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 
 from libdnsapi.api.dns.identity import Identity
@@ -8,9 +8,11 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
 from libdnsapi.api.meta import Namespace, ObjectKey
 from libdnsapi.runtime.store import Store
-from sources_controller.pipelines.managed import found_zones, managed_name, without_lost
+from sources_controller.pipelines.managed import found_zones, managed_name, spec_problem, without_lost
 from sources_controller.pipelines.model import Labels, Pipeline, PipelineObject, PipelineTable, pipeline_of
+from sources_controller.pipelines.object_filter import RunningSources
 from sources_controller.pipelines.status import owner_conflicts, owner_problem
+from sources_controller.pipelines.zone_filter import admits_domain, is_listing, matching_zones
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,10 +44,13 @@ class PipelineStores:
 class PipelineTables:
     """Holds the current table. A pipeline that must not act stays in it without Zones, so that it withdraws nothing."""
 
-    def __init__(self, stores: PipelineStores, home: str) -> None:
+    def __init__(self, stores: PipelineStores, home: str, running: Callable[[], RunningSources]) -> None:
         """Start with an empty table; `home` is where the Zones of managed ClusterDNSProviders are made."""
         self._stores = stores
         self._home = home
+        self._running = running
+        self.refused: set[ObjectKey] = set()
+        """The managed pipelines whose objects cannot be made."""
         self.current = PipelineTable()
         self.owner_conflicts: dict[ObjectKey, ObjectKey] = {}
         self._built = False
@@ -63,7 +68,7 @@ class PipelineTables:
 
     def pipeline(self, source: PipelineObject) -> Pipeline:
         """Return a pipeline as the table has it; one that is newer than the table has no Zones yet."""
-        return self.current.get(source.key) or pipeline_of(source, (), {}, self._home)
+        return self.current.get(source.key) or pipeline_of(source, (), {}, self._home, self._running())
 
     def identity(self, source: PipelineObject, pipeline: Pipeline) -> Identity | None:
         """Return the identity of a managed pipeline, if it exists."""
@@ -78,10 +83,11 @@ class PipelineTables:
         zones = self._stores.all_zones()
         labels = {one.metadata.namespace: self._labels(one.metadata.namespace) for one in objects}
         made = {one.key: self._made(one, zones, labels) for one in objects}
+        self.refused &= made.keys()
         self.owner_conflicts = owner_conflicts(objects, {key: one.owner_id for key, one in made.items()})
         for one in objects:
             if one.key in self.owner_conflicts or owner_problem(one) is not None:
-                made[one.key] = replace(made[one.key], zones=())
+                made[one.key] = replace(made[one.key], zones=(), is_starting=False)
         before, self.current = self.current, PipelineTable(made)
         self._users = _users(self.current)
         self._built = True
@@ -89,13 +95,20 @@ class PipelineTables:
 
     def _made(self, source: PipelineObject, zones: list[Zone], labels: Mapping[str, Labels]) -> Pipeline:
         """Return a pipeline; a managed one without the Zones whose zone at the provider was replaced by another."""
-        made = pipeline_of(source, zones, labels, self._home)
+        made = pipeline_of(source, zones, labels, self._home, self._running())
         if not source.spec.is_managed:
             return made
-        found = found_zones(source, self.identity(source, made))
-        own = {zone.key for zone in made.zones}
+        identity = self.identity(source, made)
+        found = found_zones(source, identity)
+        own = {zone.key for zone in made.zones if admits_domain(source, made, zone.domain)}
         left = {zone.key for zone in without_lost((zone for zone in zones if zone.key in own), found)}
-        return replace(made, zones=tuple(zone for zone in made.zones if zone.key in left))
+        lacking = {zone.domain for zone in matching_zones(source, made, found)} - {zone.domain for zone in made.zones}
+        can_start = made.problem is None and spec_problem(source) is None and source.key not in self.refused
+        return replace(
+            made,
+            zones=tuple(zone for zone in made.zones if zone.key in left),
+            is_starting=can_start and (is_listing(identity) or bool(lacking)),
+        )
 
     def _labels(self, namespace: str) -> Labels:
         found = self._stores.namespaces.get(ObjectKey("", namespace)) if namespace else None

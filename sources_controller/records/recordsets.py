@@ -24,9 +24,10 @@ from libdnsapi.api.externaldns.names import (
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.names import APEX
 from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import SourceEndpoint, SourceKey, WithheldCause
+from sources_controller.objects.endpoints import SourceEndpoint, SourceKey
 from sources_controller.pipelines.model import Pipeline, PipelineTable, TargetZone, hashed
 from sources_controller.pipelines.routing import Routing, ZonePlacement, route
+from sources_controller.pipelines.unselected import unselected
 from sources_controller.records.contents import Content, merge
 from sources_controller.records.object_names import RecordIdentity, object_name
 from sources_controller.records.precedence import rejoined
@@ -133,7 +134,8 @@ def desired(
         merged = merge(relative, placement, rejoined(same), _live(placement, existing))
         result.findings += merged.findings
         result.kept |= merged.refused
-        result.record_sets += [_record_set(host, placement, content, existing, naming) for content in merged.contents]
+        contents = _of_selected_types(result, placement.pipeline, same, merged.contents)
+        result.record_sets += [_record_set(host, placement, content, existing, naming) for content in contents]
     return result
 
 
@@ -144,14 +146,22 @@ def _note(result: Desired, endpoint: SourceEndpoint, found: Routing) -> None:
         result.kept.add((endpoint.source, endpoint.type))
     if found.kept:
         result.placed[endpoint.source] = frozenset(placement.pipeline.key for placement in found.placements)
-    result.withheld += [(_unselected(endpoint, one), one.key) for one in found.unselected]
+    result.withheld += [(unselected(endpoint, one), one.key) for one in found.unselected]
 
 
-def _unselected(endpoint: SourceEndpoint, pipeline: Pipeline) -> SourceEndpoint:
-    """Return an endpoint that a pipeline would have and does not select."""
-    at = f" at Gateway {endpoint.through.gateway}" if endpoint.through and endpoint.through.gateway else ""
-    cause = WithheldCause("NotSelected", f"{pipeline.kind} {pipeline.key.name} does not select it{at}")
-    return replace(endpoint, values=(), withheld=cause)
+def _of_selected_types(
+    result: Desired, pipeline: Pipeline, endpoints: list[SourceEndpoint], contents: list[Content]
+) -> list[Content]:
+    """Withhold the types that a pipeline leaves out. Only now is it known which host names are aliases."""
+    kept = [one for one in contents if one.type in pipeline.selection.types]
+    if len(kept) == len(contents):
+        return kept
+    by_source = {one.source: one for one in endpoints}
+    left = [(source, one.type) for one in contents if one not in kept for source in one.contributors]
+    result.withheld += [(unselected(replace(by_source[key], type=type_), pipeline), pipeline.key) for key, type_ in left]
+    with_nothing = {key for key, _ in left} - {source for one in kept for source in one.contributors}
+    result.given -= {(source, pipeline.key) for source in with_nothing}
+    return kept
 
 
 def _live(placement: ZonePlacement, existing: Iterable[RecordSet]) -> tuple[RecordSet, ...]:

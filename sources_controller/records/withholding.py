@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from libdnsapi.api.dns.recordset import RecordSet
 from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import SourceEndpoint, SourceKey, WithheldCause
+from sources_controller.objects.endpoints import NOT_SELECTED, SourceEndpoint, SourceKey, WithheldCause
 from sources_controller.pipelines.model import PipelineTable
 from sources_controller.pipelines.routing import route
 from sources_controller.records.published import comes_from, pipeline_key, targets_of
@@ -23,6 +23,7 @@ def held_by(record_set: RecordSet, wanted: Desired, table: PipelineTable) -> set
     pipeline = table.get(key) if key is not None else None
     if pipeline is None or pipeline.policy != "sync":
         return set()
+    is_left_out = record_set.spec.type not in pipeline.selection.types
     return {
         (one.source, one.withheld)
         for one, only in wanted.withheld
@@ -30,7 +31,7 @@ def held_by(record_set: RecordSet, wanted: Desired, table: PipelineTable) -> set
         and not one.withheld.over
         and only in (None, key)
         and comes_from(record_set, one.source)
-        and ((one.source, key) not in wanted.given or targets_of(record_set) & set(one.values))
+        and (is_left_out or (one.source, key) not in wanted.given or targets_of(record_set) & set(one.values))
     }
 
 
@@ -49,8 +50,8 @@ def unpublished(
     """Tell each object that has nothing under a full name, and asks for it, why it does not."""
     first: dict[SourceKey, SourceEndpoint] = {}
     for one, _ in wanted.withheld:
-        if one.withheld is not None and (one.source not in first or not one.withheld.quiet):
-            first.setdefault(one.source, one)
+        if one.withheld is not None and (one.source not in first or _rank(first[one.source]) > _rank(one)):
+            first[one.source] = one
     has_it = {source for source, _ in wanted.given}
     has_it |= {source for source in first for record_set in existing if comes_from(record_set, source)}
     return [
@@ -67,7 +68,15 @@ def _reasons(name: str, one: SourceEndpoint, table: PipelineTable) -> Iterable[S
     concerned = (*(placement.pipeline for placement in found.placements), *found.unselected)
     if not concerned and not found.held:
         yield from found.findings
-    elif one.withheld is not None:
+    elif (cause := one.withheld) is not None:
+        if cause.reason != NOT_SELECTED and concerned and not any(each.selection.reads(one) for each in concerned):
+            return
         pipelines = ",".join(pipeline.full_name for pipeline in concerned)
-        note = f"{name} is not published: {one.withheld.note}"
-        yield SourceFinding(one.withheld.reason, note, pipelines=pipelines, quiet=one.withheld.quiet, patient=True)
+        note = f"{name} is not published: {cause.note}"
+        yield SourceFinding(cause.reason, note, cause.warning, pipelines, quiet=cause.quiet, patient=True)
+
+
+def _rank(one: SourceEndpoint) -> int:
+    """Rank what one pipeline leaves out on purpose last, so that it does not hide why another publishes nothing."""
+    cause = one.withheld
+    return cause.quiet + (not cause.warning) if cause is not None and cause.reason == NOT_SELECTED else 0

@@ -42,6 +42,17 @@ ACCEPTED = {
         spec__ingressClassNames=["nginx-internal"],
         spec__targetNetFilter={"include": ["10.0.0.0/8", "fd00::/8"], "exclude": ["10.1.0.0/16"]},
     ),
+    "one with the filters of a deployment": cluster_dns_provider(
+        spec__domainFilter={"include": [], "regexInclude": "example[.]com$", "regexExclude": "^staging"},
+        spec__zoneIDFilter=["/hostedzone/Z1"],
+        spec__sources=["ingress"],
+        spec__namespaces=["apps"],
+        spec__labelFilter="dns=public",
+        spec__annotationFilter="!internal",
+        spec__managedRecordTypes=["A", "AAAA"],
+        spec__excludeRecordTypes=["AAAA"],
+        spec__ignoreIngressTLSSpec=True,
+    ),
     "a managed one at Cloudflare": dns_provider(spec__type="cloudflare", spec__config=None),
     "one of a DNS server": dns_provider(
         spec__type="rfc2136",
@@ -54,6 +65,16 @@ ACCEPTED = {
 }
 
 REFUSED = {
+    "a regular expression beside a list of domains": (
+        dns_provider(spec__domainFilter={"include": ["example.com"], "regexExclude": "^staging"}),
+        "spec.domainFilter",
+        "ExternalDNS ignores the lists beside a regular expression",
+    ),
+    "ids of zones on a DNS server": (
+        dns_provider(spec__type="rfc2136", spec__zones=SELECTED, spec__zoneIDFilter=["Z1"]),
+        "spec.zoneIDFilter",
+        "zones on a DNS server have no id",
+    ),
     "an unknown type": (dns_provider(spec__type="google"), "spec.type", "Unsupported value"),
     "no zones to choose": (dns_provider(spec__zones={}), "spec.zones", "name Zones by selector, by refs, or by both"),
     "any provider without zones": (

@@ -2,7 +2,7 @@
 
 import pytest
 
-from sources_controller.label_filters import parse_selector
+from libdnsapi.api._selector_text import parse_selector
 from sources_controller.objects.annotations import Annotations, ttl_seconds
 from sources_controller.objects.endpoints import read_options, sort_targets
 
@@ -135,6 +135,7 @@ LABELS = {"a": "1", "b": "2"}
         ("!c", True),
         ("!a", False),
         ("a in (1, 3)", True),
+        ("a in(1)", True),
         ("a notin (1,3)", False),
         ("c notin (1)", True),
         ("a in (3),b", False),

@@ -70,3 +70,19 @@ def test_a_host_name_stands_at_the_apex() -> None:
     found, reasons = merged(endpoint("CNAME", "lb.example.net"), name="@", placement=AT_CLOUDFLARE)
     assert found == {"CNAME": {"ttl": 300, "cname": {"target": "lb.example.net"}}}
     assert reasons == []
+
+
+@pytest.mark.parametrize(
+    ("own", "default", "expected"),
+    [
+        (1, 300, {**A, "options": {"ttl": "Auto"}}),
+        (None, 1, {**A, "options": {"ttl": "Auto"}}),
+        (120, 1, {**A, "ttl": 120}),
+    ],
+)
+def test_a_ttl_of_one_means_auto_at_cloudflare_only(own: int | None, default: int, expected: dict[str, Any]) -> None:
+    at_cloudflare, elsewhere = (replace(one, pipeline=replace(one.pipeline, ttl=default)) for one in (AT_CLOUDFLARE, PLACEMENT))
+    asked = endpoint("A", "192.0.2.1", ttl=own)
+
+    assert merged(asked, placement=at_cloudflare)[0] == {"A": expected}
+    assert merged(asked, placement=elsewhere)[0] == {"A": {**A, "ttl": own or default}}

@@ -22,6 +22,9 @@ from libdnsapi.runtime.events import EventRecorder, Reporter
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes
+from libdnsapi.api.selectors import LabelSelector
+from sources_controller.objects.remarks import Remarks
+from sources_controller.pipelines.model import PipelineTable
 from sources_controller.events import SourceEvents
 from sources_controller.metrics import SourcesMetrics
 from sources_controller.objects.annotations import Annotations
@@ -71,10 +74,11 @@ async def test_an_object_that_meets_a_fault_of_ours_holds_its_own_records_and_no
     clock, evaluations, metrics = FakeClock(), Evaluations(), Metrics()
     evaluations.expect(WEB)
     recorder = EventRecorder(FakeKubernetes(clock), Reporter("dns.appthrust.io/test", "test"), clock)
+    events = SourceEvents(recorder, lambda _: None, SourcesMetrics(metrics.registry))
     reconciler = SourceReconciler(
         adapters={"HTTPRoute": Broken()},
         evaluations=evaluations,
-        events=SourceEvents(recorder, lambda _: None, SourcesMetrics(metrics.registry)),
+        remarks=Remarks(events, PipelineTable, LabelSelector()),
         published=lambda _: {},
         enqueue=lambda _host, _delay: None,
         clock=clock,

@@ -18,6 +18,7 @@ from libdnsapi.api.externaldns.dnsprovider import (
     ZoneSelection,
 )
 from libdnsapi.api.reasons import ReasonTable
+from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
 from libdnsapi.dns.patterns import pattern_problem
 from libdnsapi.dns.problems import Problem
 from webhook.answer import AdmissionAnswer
@@ -52,7 +53,7 @@ def validate_namespaced(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         _namespaced_problems(source.spec),
         _prefix_problems(review, source.spec.registry),
     )
-    return AdmissionAnswer(problems, tuple(idle_settings(source.spec)))
+    return AdmissionAnswer(problems, (*idle_settings(source.spec), *_idle_types(source.spec)))
 
 
 def validate_cluster(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
@@ -61,7 +62,7 @@ def validate_cluster(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     if isinstance(source, tuple):
         return AdmissionAnswer(source)
     problems = enough(_common_problems(review, source.spec, snapshot), _cluster_problems(source.spec))
-    return AdmissionAnswer(problems, (*idle_settings(source.spec), *_idle_grants(source.spec)))
+    return AdmissionAnswer(problems, (*idle_settings(source.spec), *_idle_types(source.spec), *_idle_grants(source.spec)))
 
 
 def validate_namespaced_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
@@ -95,6 +96,7 @@ def _common_problems(review: Review, spec: PipelineSpec, snapshot: Snapshot) -> 
         )
     yield from _selection_problems(spec.zones, cluster=not review.namespace)
     yield from filter_problems(spec.domain_filter)
+    yield from pipeline_filter_problems(spec, review.namespace)
     yield from _rdata_type_problems(spec)
     yield from config_problems(spec)
     if spec.credentials_ref is not None:
@@ -108,6 +110,12 @@ def _rdata_type_problems(spec: PipelineSpec) -> Iterator[Problem]:
         if name not in RDATA_TYPES:
             wrong = "is published without being listed" if name in list(RecordType) else "is no record type"
             yield Problem(f"spec.rdataTypes[{position}]", f'"{name}" {wrong}; write one of {", ".join(RDATA_TYPES)}')
+
+
+def _idle_types(spec: PipelineSpec) -> Iterator[str]:
+    managed = spec.managed_record_types
+    if managed is not None and (unused := [name for name in spec.rdata_types or () if name not in managed]):
+        yield f"spec.rdataTypes has no effect for {', '.join(unused)}: add it to spec.managedRecordTypes"
 
 
 def _selection_problems(zones: ZoneSelection | None, *, cluster: bool) -> Iterator[Problem]:

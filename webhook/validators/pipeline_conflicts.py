@@ -1,7 +1,7 @@
 """Decides whether two pipelines could publish the same name. If that is uncertain, the answer is yes. Pure.
 
 Their selections may exclude each other: `gateways` for routes, `ingressClassNames` for Ingresses, and `targetNetFilter`
-for the addresses of all sources.
+for the addresses of all sources, and their record types. Two that both say which objects they read do not conflict.
 """
 
 import ipaddress
@@ -9,6 +9,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from itertools import pairwise
 
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns.dnsprovider import GatewaySelection, PipelineSpec, TargetNetFilter
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.selectors import LabelSelector, LabelSelectorRequirement
@@ -38,6 +39,8 @@ class Selected:
     ingress_classes: frozenset[str] | None = None
     addresses: Spans | None = None
     home: str = ""
+    filters_objects: bool = False
+    types: frozenset[str] = frozenset(RecordType)
 
 
 def selected(spec: PipelineSpec, home: str) -> Selected:
@@ -48,6 +51,8 @@ def selected(spec: PipelineSpec, home: str) -> Selected:
         ingress_classes=frozenset(classes) if classes is not None else None,
         addresses=_admitted(nets) if nets is not None else None,
         home=home,
+        filters_objects=any((spec.sources, spec.namespaces, spec.label_filter, spec.annotation_filter)),
+        types=frozenset(spec.managed_record_types or RecordType) - frozenset(spec.exclude_record_types or ()),
     )
 
 
@@ -57,6 +62,8 @@ def contested(one: Selected, other: Selected) -> str | None:
     If their networks have no common address, the result is None. These filters do not apply to host names as targets.
     Such a conflict is reported at the source object.
     """
+    if (one.filters_objects and other.filters_objects) or one.types.isdisjoint(other.types):
+        return None
     if one.addresses is not None and other.addresses is not None and not _meet(one.addresses, other.addresses):
         return None
     return _LEFT[_other_gateways(one, other), _other_classes(one, other)]

@@ -9,7 +9,10 @@ from webhook.validators.pipeline_conflicts import selected
 from webhook.validators.snapshot import KnownPipeline
 
 PipelineObject = DNSProvider | ClusterDNSProvider
-SELECTING = ("domainFilter", "gateways", "ingressClassNames", "targetNetFilter")
+SELECTING = (
+    *("domainFilter", "gateways", "ingressClassNames", "targetNetFilter"),
+    *("sources", "namespaces", "labelFilter", "annotationFilter", "managedRecordTypes", "excludeRecordTypes"),
+)
 """The fields of a pipeline's spec that decide with which other pipelines it conflicts."""
 
 

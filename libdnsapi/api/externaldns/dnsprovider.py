@@ -56,6 +56,10 @@ UNSUPPORTED_CONFIG = {
     "rfc2136-use-tls": "is not supported: updates are signed, but not encrypted",
 }
 """Flags of ExternalDNS that users often keep, and why `spec.config` does not accept them."""
+REGEX_BESIDE_LISTS = (
+    "set either regexInclude and regexExclude, or include and exclude: ExternalDNS ignores the lists beside a regular"
+    " expression"
+)
 DEFAULT_TTL = 300
 DEFAULT_TYPES = ("A", "AAAA", "CNAME")
 ORDINARY_NAMES = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*"
@@ -125,16 +129,26 @@ class ZoneSelection(WireModel):
 
 
 class DomainFilter(WireModel):
-    """Which names the pipeline is responsible for, by suffixes on whole labels."""
+    """Which names the pipeline is responsible for, by suffixes on whole labels or by regular expressions."""
+
+    model_config = ConfigDict(
+        json_schema_extra=validations(
+            rule(
+                "!(has(self.regexInclude) || has(self.regexExclude))"
+                " || !((has(self.include) && size(self.include) > 0) || (has(self.exclude) && size(self.exclude) > 0))",
+                REGEX_BESIDE_LISTS,
+            )
+        )
+    )
 
     include: tuple[_SUFFIX, ...] | None = Field(default=None, max_length=100)
     """Domains that the pipeline serves, each with everything below it; omitted: those of its Zones."""
     exclude: tuple[_SUFFIX, ...] | None = Field(default=None, max_length=100)
     """Domains that it does not serve although include names one above them."""
     regex_include: str | None = Field(default=None, min_length=1, max_length=1024)
-    """An RE2 expression that names must match, as --regex-domain-filter."""
+    """An RE2 expression that must be found in a name, and in the name of a discovered zone."""
     regex_exclude: str | None = Field(default=None, min_length=1, max_length=1024)
-    """An RE2 expression that names must not match, as --regex-domain-exclusion."""
+    """An RE2 expression that must not be found in a name, nor in the name of a discovered zone."""
 
 
 class GatewaySelection(WireModel):
@@ -198,7 +212,7 @@ class PipelineDefaults(WireModel):
     """What holds where the source object says nothing."""
 
     ttl: int | None = Field(default=None, ge=1, le=2147483647)
-    """Seconds; omitted: 300."""
+    """Seconds; omitted: 300. At Cloudflare, 1 means Auto."""
 
 
 class PublishedRecords(WireModel):
@@ -214,6 +228,7 @@ class PublishedRecords(WireModel):
 
 _COMMON_RULES = (
     rule("self.type != 'dns-api' || has(self.zones)", "zones is required when type is dns-api", "zones"),
+    rule("self.type != 'rfc2136' || !has(self.zoneIDFilter)", "zones on a DNS server have no id", "zoneIDFilter"),
     rule(
         f"!has(self.config) || self.config.all(k, k in {list(CONFIG_KEYS)})",
         f"known settings are {', '.join(CONFIG_KEYS)}",
@@ -263,7 +278,7 @@ class PipelineSpec(WireModel):
     domain_filter: DomainFilter | None = None
     """Which names the pipeline is responsible for."""
     zone_id_filter: tuple[_WORD, ...] | None = Field(default=None, alias="zoneIDFilter", min_length=1, max_length=100)
-    """The ids of the provider's zones that the pipeline may use; omitted: all."""
+    """The ids of the provider's zones that the pipeline may use, or the ends of these ids; omitted: all."""
     sources: tuple[_WORD, ...] | None = Field(default=None, min_length=1, max_length=32)
     """The kinds of objects that are published, named as in --source; omitted: all that the controller reads."""
     namespaces: tuple[_WORD, ...] | None = Field(default=None, min_length=1, max_length=100)
@@ -273,7 +288,7 @@ class PipelineSpec(WireModel):
     annotation_filter: str | None = Field(default=None, min_length=1, max_length=2048)
     """A selector that the annotations of an object must match; omitted: all objects."""
     managed_record_types: tuple[_WORD, ...] | None = Field(default=None, min_length=1, max_length=64)
-    """The record types that are published; omitted: all."""
+    """The record types that are published; omitted: all without rdata, and those in rdataTypes."""
     exclude_record_types: tuple[_WORD, ...] | None = Field(default=None, min_length=1, max_length=64)
     """The record types that are not published."""
     ignore_ingress_tls_spec: bool | None = Field(default=None, alias="ignoreIngressTLSSpec")

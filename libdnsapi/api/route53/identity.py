@@ -86,7 +86,7 @@ class Route53IdentitySpec(WireModel):
 
 
 class DiscoveredHostedZone(WireModel):
-    """One public hosted zone of the account."""
+    """One hosted zone of the account."""
 
     id: str = Field(max_length=64)
     """The hosted zone id."""
@@ -107,6 +107,7 @@ class Route53IdentityStatus(IdentityStatus):
             "nextCredentialCheckTime",
             "hostedZones",
             "hostedZonesTruncated",
+            "privateHostedZones",
             "conditions",
         )
     )
@@ -121,6 +122,12 @@ class Route53IdentityStatus(IdentityStatus):
     """The account's public hosted zones, when zoneDiscovery is enabled."""
     hosted_zones_truncated: bool | None = None
     """True: the account has more hosted zones than are listed."""
+    private_hosted_zones: tuple[DiscoveredHostedZone, ...] | None = Field(
+        default=None,
+        max_length=MAX_DISCOVERED,
+        json_schema_extra=list_map("id"),
+    )
+    """The account's private hosted zones, when zoneDiscovery is enabled. dnsapi cannot serve them."""
 
 
 class Route53Identity(Identity):

@@ -1,12 +1,14 @@
 """Ingresses: the hosts of their rules and certificates, and their load balancer's addresses. Pure."""
 
+from dataclasses import replace
+
 from pydantic import Field
 
 from libdnsapi.api.meta import JsonObject, KubernetesObject, WireModel
 from sources_controller.kinds.service.model import LoadBalancerStatus
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.claimant import Claimant, Rules
-from sources_controller.objects.endpoints import SourceEvaluation, SourceHold, Targets, Through
+from sources_controller.objects.endpoints import SourceEndpoint, SourceEvaluation, SourceHold, Targets, Through
 
 CLASS_ANNOTATION = "kubernetes.io/ingress.class"
 
@@ -66,7 +68,19 @@ def evaluate_ingress(claimant: Claimant, ingress: Ingress, rules: Rules) -> Sour
     wanted = dict.fromkeys(names, targets)
     without += claimant.left_out(wanted, rules, through)
     findings += claimant.without_target(wanted, rules)
-    return claimant.evaluation(claimant.publish(wanted, rules, through), findings=findings, withheld=without)
+    endpoints = _with_tls_only(claimant.publish(wanted, rules, through), claimant, ingress, rules)
+    return claimant.evaluation(endpoints, findings=findings, withheld=without)
+
+
+def _with_tls_only(
+    endpoints: tuple[SourceEndpoint, ...], claimant: Claimant, ingress: Ingress, rules: Rules
+) -> tuple[SourceEndpoint, ...]:
+    """Mark the names that only `spec.tls` gives, because a pipeline can ignore them."""
+    if not ingress.spec.tls:
+        return endpoints
+    others = set(_names(claimant, IngressSpec(rules=ingress.spec.rules), rules)[0])
+    through = Through(ingress_class=ingress.class_name, tls_only=True)
+    return tuple(one if one.name in others else replace(one, through=through) for one in endpoints)
 
 
 def _names(claimant: Claimant, spec: IngressSpec, rules: Rules) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:

@@ -31,6 +31,10 @@ class AccountType(Generic[IdentityT]):
     problem: Callable[[dict[str, str]], str | None] = lambda _: None
     """Says why no identity can be made from `spec.config`."""
     parameters: JsonObject = field(default_factory=dict)
+    matches_zone_names: Callable[[PipelineSpec], bool] = lambda _: True
+    """Says whether the name of a zone must match the regular expressions of the domain filter, as in ExternalDNS."""
+    private_zones: Callable[[PipelineSpec, IdentityT], Iterable[FoundZone]] = lambda _spec, _identity: ()
+    """Returns the zones that ExternalDNS would serve and that dnsapi cannot."""
 
 
 def discovery(spec: PipelineSpec) -> JsonObject:

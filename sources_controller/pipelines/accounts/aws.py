@@ -4,7 +4,7 @@ import re
 
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITY_KIND, Route53Identity
+from libdnsapi.api.route53.identity import ROUTE53_IDENTITY_KIND, DiscoveredHostedZone, Route53Identity
 from sources_controller.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery
 
 REGIONS = {
@@ -51,10 +51,17 @@ def _identity(spec: PipelineSpec) -> JsonObject:
 
 
 def _zones(_: PipelineSpec, identity: Route53Identity) -> list[FoundZone]:
-    return [
-        FoundZone(zone.id, zone.name, {"hostedZoneId": zone.id.removeprefix("/hostedzone/")})
-        for zone in identity.status.hosted_zones or ()
-    ]
+    return [_found(zone) for zone in identity.status.hosted_zones or ()]
+
+
+def _private_zones(spec: PipelineSpec, identity: Route53Identity) -> list[FoundZone]:
+    if (spec.config or {}).get("aws-zone-type") == "public":
+        return []
+    return [_found(zone) for zone in identity.status.private_hosted_zones or ()]
+
+
+def _found(zone: DiscoveredHostedZone) -> FoundZone:
+    return FoundZone(zone.id, zone.name, {"hostedZoneId": zone.id.removeprefix("/hostedzone/")})
 
 
 def _problem(config: dict[str, str]) -> str | None:
@@ -66,4 +73,4 @@ def _problem(config: dict[str, str]) -> str | None:
     return None
 
 
-ACCOUNT = AccountType(ROUTE53_IDENTITY_KIND, _identity, _zones, _problem, ONLY_ADOPTS)
+ACCOUNT = AccountType(ROUTE53_IDENTITY_KIND, _identity, _zones, _problem, ONLY_ADOPTS, private_zones=_private_zones)

@@ -26,4 +26,4 @@ def _problem(config: dict[str, str]) -> str | None:
     return f"without zones, config needs {', '.join(missing)}" if missing else None
 
 
-ACCOUNT = AccountType(RFC2136_IDENTITY_KIND, _identity, _zones, _problem)
+ACCOUNT = AccountType(RFC2136_IDENTITY_KIND, _identity, _zones, _problem, matches_zone_names=lambda _: False)

@@ -237,10 +237,12 @@ async def test_discovery_lists_public_zones_at_and_below_the_domains_and_changes
     for name in ("example.com", "a.example.com", "notexample.com", "example.org"):
         account.add_zone(name)
     account.add_zone("example.com", private=True)
+    account.add_zone("example.org", private=True)
     world.put(identity(spec=DISCOVERY))
     await world.reconcile()
     assert [zone["name"] for zone in world.status()["hostedZones"]] == ["a.example.com", "example.com"]
     assert world.status()["hostedZones"][0]["recordSetCount"] == 2
+    assert [zone["name"] for zone in world.status()["privateHostedZones"]] == ["example.com"]
     assert "hostedZonesTruncated" not in world.status()
     assert set(account.calls) == {"GetCallerIdentity", "ListHostedZones"}
 

@@ -150,6 +150,11 @@ SELECTIONS: list[tuple[JsonObject, JsonObject, str]] = [
         {**_classes("outside"), "ingressClassNames": ["outside"]},
         NEITHER,
     ),
+    ({"sources": ["ingress"]}, {"sources": ["ingress", "service"]}, ""),
+    ({"labelFilter": "dns=public"}, {"namespaces": ["apps"]}, ""),
+    ({"sources": ["ingress"]}, {}, "names in both are"),
+    ({"managedRecordTypes": ["TXT"]}, {"excludeRecordTypes": ["TXT"]}, ""),
+    ({"managedRecordTypes": ["TXT", "A"]}, {"excludeRecordTypes": ["TXT"]}, "names in both are"),
 ]
 
 

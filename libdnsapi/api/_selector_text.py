@@ -2,10 +2,13 @@
 
 import re
 
+from pydantic import ValidationError
+
+from libdnsapi.api._labels import key_problem, value_problem
 from libdnsapi.api.selectors import LabelSelector, LabelSelectorRequirement
 
 _KEY = r"[A-Za-z0-9](?:[-A-Za-z0-9._/]*[A-Za-z0-9])?"
-_SET = re.compile(rf"(?P<key>{_KEY})\s+(?P<operator>in|notin)\s+\((?P<values>[^()]*)\)")
+_SET = re.compile(rf"(?P<key>{_KEY})\s+(?P<operator>in|notin)\s*\((?P<values>[^()]*)\)")
 _EQUAL = re.compile(rf"(?P<key>{_KEY})\s*(?P<operator>==?|!=)\s*(?P<value>[^\s,()]*)")
 _PRESENT = re.compile(rf"(?P<absent>!?)\s*(?P<key>{_KEY})")
 _SEPARATOR = re.compile(r"\s*,\s*|\s*$")
@@ -24,6 +27,18 @@ def parse_selector(text: str) -> LabelSelector:
             raise ValueError(f"unexpected {text[at:]!r} in selector {text!r}")
         at = separator.end()
     return LabelSelector(match_expressions=tuple(requirements))
+
+
+def selector_problem(text: str) -> str | None:
+    """Return why Kubernetes would refuse a selector, or None."""
+    try:
+        parts = parse_selector(text).match_expressions
+    except ValidationError:
+        return "is too long: a selector has at most 100 parts, each with one key and at most 100 values"
+    except ValueError as error:
+        return f"{error}; write parts such as a=b, a!=b, a in (b,c), a or !a, with commas between them"
+    problems = (one for part in parts for one in (key_problem(part.key), *map(value_problem, part.values)))
+    return next(filter(None, problems), None)
 
 
 def _requirement(text: str, at: int) -> tuple[LabelSelectorRequirement, int]:

@@ -1,0 +1,53 @@
+"""Checks the filters of a pipeline that its CRD cannot check. The webhook and the sources use the same rules. Pure."""
+
+from collections.abc import Iterator
+
+from libdnsapi.api._selector_text import selector_problem
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.references import is_namespace_name
+from libdnsapi.api.externaldns.dnsprovider import REGEX_BESIDE_LISTS, DomainFilter, PipelineSpec
+from libdnsapi.dns.patterns import pattern_problem
+from libdnsapi.dns.problems import Problem
+
+SOURCE_NAMES = (
+    *("crd", "gateway-grpcroute", "gateway-httproute", "gateway-tcproute", "gateway-tlsroute", "gateway-udproute"),
+    *("ingress", "istio-gateway", "istio-virtualservice", "openshift-route", "service", "traefik-proxy"),
+)
+"""The names that `--source` and `spec.sources` accept."""
+
+
+def pipeline_filter_problems(spec: PipelineSpec, home: str) -> Iterator[Problem]:
+    """Yield the mistakes in a pipeline's filters. `home` is its namespace, "" for a ClusterDNSProvider."""
+    for field, text in (("labelFilter", spec.label_filter), ("annotationFilter", spec.annotation_filter)):
+        if wrong := selector_problem(text or ""):
+            yield Problem(f"spec.{field}", wrong)
+    yield from _regex_problems(spec.domain_filter or DomainFilter())
+    for position, name in enumerate(spec.sources or ()):
+        if name not in SOURCE_NAMES:
+            yield Problem(f"spec.sources[{position}]", f'"{name}" is no source; write one of {", ".join(SOURCE_NAMES)}')
+    yield from _namespace_problems(spec.namespaces or (), home)
+    yield from _type_problems("spec.managedRecordTypes", spec.managed_record_types or ())
+    yield from _type_problems("spec.excludeRecordTypes", spec.exclude_record_types or ())
+
+
+def _regex_problems(filters: DomainFilter) -> Iterator[Problem]:
+    for field, pattern in (("regexInclude", filters.regex_include), ("regexExclude", filters.regex_exclude)):
+        if pattern is not None and (wrong := pattern_problem(pattern)):
+            yield Problem(f"spec.domainFilter.{field}", wrong)
+    if (filters.regex_include or filters.regex_exclude) and (filters.include or filters.exclude):
+        yield Problem("spec.domainFilter", REGEX_BESIDE_LISTS)
+
+
+def _namespace_problems(names: tuple[str, ...], home: str) -> Iterator[Problem]:
+    for position, name in enumerate(names):
+        path = f"spec.namespaces[{position}]"
+        if not is_namespace_name(name):
+            yield Problem(path, f'"{name}" is no namespace name; write one name in each entry')
+        elif home and name != home:
+            yield Problem(path, f"a DNSProvider serves only its own namespace; for {name} use a ClusterDNSProvider")
+
+
+def _type_problems(path: str, names: tuple[str, ...]) -> Iterator[Problem]:
+    for position, name in enumerate(names):
+        if name not in list(RecordType):
+            yield Problem(f"{path}[{position}]", f'"{name}" is no record type; write one of {", ".join(RecordType)}')

@@ -1,0 +1,63 @@
+"""Reports what is wrong with source objects, as far as it matters to a pipeline.
+
+An object that no pipeline reads gets no such Event, and an annotation that a filter selects by is not unsupported.
+"""
+
+from collections.abc import Callable, Iterable
+
+from libdnsapi.api.selectors import LabelSelector
+from sources_controller.events import SourceEvents
+from sources_controller.objects.annotations import UNSUPPORTED, Annotations, SourceFinding
+from sources_controller.objects.endpoints import SourceKey
+from sources_controller.objects.metadata import SourceMetadata
+from sources_controller.pipelines.model import PipelineTable
+
+
+class Remarks:
+    """The findings of evaluations; used from one event loop."""
+
+    def __init__(self, events: SourceEvents, table: Callable[[], PipelineTable], annotations: LabelSelector) -> None:
+        """Start with none; `annotations` is the controller's own annotation filter."""
+        self._events = events
+        self._table = table
+        self._selector = annotations
+        self._found: dict[SourceKey, tuple[SourceMetadata | None, tuple[SourceFinding, ...]]] = {}
+
+    def put(self, source: SourceKey, metadata: SourceMetadata | None, findings: Iterable[SourceFinding]) -> None:
+        """Report the findings of an object. Without `metadata` it could not be read, and all are reported."""
+        found = tuple(findings)
+        if found:
+            self._found[source] = metadata, found
+        else:
+            self._found.pop(source, None)
+        self._tell(source, metadata, found)
+
+    def forget(self, source: SourceKey) -> None:
+        """Forget an object that is gone."""
+        self._found.pop(source, None)
+        self._events.forget(source)
+
+    def pipelines_changed(self) -> None:
+        """Report the findings that matter now and did not before."""
+        for source, (metadata, findings) in self._found.items():
+            self._tell(source, metadata, findings)
+
+    def _tell(self, source: SourceKey, metadata: SourceMetadata | None, findings: tuple[SourceFinding, ...]) -> None:
+        if findings and metadata is not None:
+            findings = self._relevant(source, metadata, findings)
+        self._events.tell(source, "evaluation", findings, "Evaluate")
+
+    def _relevant(
+        self, source: SourceKey, metadata: SourceMetadata, findings: tuple[SourceFinding, ...]
+    ) -> tuple[SourceFinding, ...]:
+        table = self._table()
+        if table.ignores(source, metadata):
+            return ()
+        others = tuple(one for one in findings if one.reason != UNSUPPORTED)
+        pipelines = table.candidates(source.namespace)
+        if len(others) == len(findings) or not pipelines:  # the first pipeline may select by the annotation
+            return others
+        selectors = (self._selector, *(one.selection.objects.annotations for one in pipelines))
+        used = {part.key for selector in selectors if selector is not None for part in selector.match_expressions}
+        unused = {key: value for key, value in metadata.annotations if key not in used}
+        return (*others, *Annotations(unused).unsupported())

@@ -1,0 +1,26 @@
+"""What a pipeline's Ready message adds, so that nothing is left out in silence. Pure."""
+
+from collections.abc import Iterator, Sequence
+
+from sources_controller.pipelines.accounts.account import FoundZone
+from sources_controller.pipelines.model import Pipeline
+
+ZONES_SHOWN = 5
+
+
+def left_out(pipeline: Pipeline, private: Sequence[FoundZone]) -> Iterator[str]:
+    """Yield what the spec asks for and the pipeline does not serve."""
+    if missing := pipeline.selection.objects.not_running:
+        yield f"the controller does not read {', '.join(missing)} of spec.sources: add it to the controller's --source"
+    if private:
+        shown = ", ".join(f"{zone.domain} ({zone.id})" for zone in private[:ZONES_SHOWN])
+        more = f" and {len(private) - ZONES_SHOWN} more" if len(private) > ZONES_SHOWN else ""
+        yield f"private hosted zones are not supported, so these match and get no updates: {shown}{more}"
+
+
+def without_records(pipeline: Pipeline) -> Iterator[str]:
+    """Yield the likely causes why a pipeline that works has no records."""
+    if namespace := pipeline.key.namespace:
+        yield f"a DNSProvider serves only its own namespace, {namespace}: for other namespaces use a ClusterDNSProvider"
+    if fields := pipeline.selection.objects.fields:
+        yield f"it reads only objects that pass {', '.join(fields)}"

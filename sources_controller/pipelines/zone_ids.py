@@ -1,0 +1,28 @@
+"""`spec.zoneIDFilter`: as in ExternalDNS, a zone passes if its id ends with an entry. Pure."""
+
+from dataclasses import dataclass
+
+from pydantic import JsonValue
+
+from libdnsapi.api.meta import JsonObject
+
+_PLACES = {("hostedZoneId",): "/hostedzone/", ("hostedZoneID",): "/hostedzone/", ("zoneID",): "", ("zone", "id"): ""}
+"""Where an adoption or a Zone's provider data has the id, and what the provider's API writes before it."""
+
+
+@dataclass(frozen=True, slots=True)
+class ZoneIDFilter:
+    """Without entries, all zones pass."""
+
+    entries: tuple[str, ...] = ()
+
+    def admits(self, *documents: JsonObject | None) -> bool:
+        """Whether the id in a Zone's adoption or provider data passes. A zone whose id is unknown does not."""
+        ids = ((prefix, _at(one, path)) for one in documents for path, prefix in _PLACES.items())
+        return not self.entries or any(f"{prefix}{id_}".endswith(self.entries) for prefix, id_ in ids if id_)
+
+
+def _at(value: JsonValue, path: tuple[str, ...]) -> JsonValue:
+    for name in path:
+        value = value.get(name) if isinstance(value, dict) else None
+    return value
