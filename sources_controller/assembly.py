@@ -40,7 +40,6 @@ from sources_controller.objects.remarks import Remarks
 from sources_controller.objects.sources import SourceWatches
 from sources_controller.objects.watches import Tasks, Watch, all_settled
 from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
-from sources_controller.pipelines.object_filter import RunningSources
 from sources_controller.pipelines.reconciler import TABLE, PipelineReconciler
 from sources_controller.pipelines.selectable import Selectable
 from sources_controller.pipelines.tables import PipelineStores, PipelineTables
@@ -105,7 +104,7 @@ class Assembly:
         )
         adapters = {name: adapters_of(name, self._sources) for name in settings.source}
         self.adapters: dict[str, Adapter[Any]] = {one.kind: one for some in adapters.values() for one in some}
-        self._running: RunningSources = {name: frozenset(one.kind for one in some) for name, some in adapters.items()}
+        self._running = {name: frozenset(one.kind for one in some) for name, some in adapters.items()}
         self._selectable = Selectable(
             self._sources.watches,
             self._tables.table,

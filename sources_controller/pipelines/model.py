@@ -159,7 +159,13 @@ class PipelineTable:
         return bool(usable) and all(one.selection.objects.rejecting_field(source, metadata) for one in usable)
 
 
-def pipeline_of(source: PipelineObject, zones: Iterable[Zone], namespaces: Mapping[str, Labels], home: str, running: RunningSources | None = None) -> Pipeline:
+def pipeline_of(
+    source: PipelineObject,
+    zones: Iterable[Zone],
+    namespaces: Mapping[str, Labels],
+    home: str,
+    running: RunningSources | None = None,
+) -> Pipeline:
     """Read a pipeline's object; `zones` are all Zones, of which it takes those that it may and shall use.
 
     A managed pipeline uses the Zones that carry its label in the namespace where they are made: its own, or `home` for

@@ -142,7 +142,9 @@ def _placed(endpoint: SourceEndpoint, pipeline: Pipeline) -> Routing:
     if not zones:
         note = f"{name}: {shown} has no Zone for it"
         # Patient, because a pipeline and its Zone are often applied together.
-        finding = SourceFinding("ZoneNotFound", note, pipelines=pipeline.full_name, quiet=pipeline.is_starting, patient=True)
+        finding = SourceFinding(
+            "ZoneNotFound", note, pipelines=pipeline.full_name, quiet=pipeline.is_starting, patient=True
+        )
         return Routing(kept=True, findings=(finding,))
     if len(zones) > 1:
         note = f"{name}: {shown} has {len(zones)} Zones for {zones[0].domain}, so nothing new is published"

@@ -158,7 +158,9 @@ def _of_selected_types(
         return kept
     by_source = {one.source: one for one in endpoints}
     left = [(source, one.type) for one in contents if one not in kept for source in one.contributors]
-    result.withheld += [(unselected(replace(by_source[key], type=type_), pipeline), pipeline.key) for key, type_ in left]
+    result.withheld += [
+        (unselected(replace(by_source[key], type=type_), pipeline), pipeline.key) for key, type_ in left
+    ]
     with_nothing = {key for key, _ in left} - {source for one in kept for source in one.contributors}
     result.given -= {(source, pipeline.key) for source in with_nothing}
     return kept

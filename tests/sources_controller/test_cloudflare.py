@@ -81,7 +81,9 @@ def test_a_host_name_stands_at_the_apex() -> None:
     ],
 )
 def test_a_ttl_of_one_means_auto_at_cloudflare_only(own: int | None, default: int, expected: dict[str, Any]) -> None:
-    at_cloudflare, elsewhere = (replace(one, pipeline=replace(one.pipeline, ttl=default)) for one in (AT_CLOUDFLARE, PLACEMENT))
+    at_cloudflare, elsewhere = (
+        replace(one, pipeline=replace(one.pipeline, ttl=default)) for one in (AT_CLOUDFLARE, PLACEMENT)
+    )
     asked = endpoint("A", "192.0.2.1", ttl=own)
 
     assert merged(asked, placement=at_cloudflare)[0] == {"A": expected}

@@ -62,7 +62,9 @@ def validate_cluster(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     if isinstance(source, tuple):
         return AdmissionAnswer(source)
     problems = enough(_common_problems(review, source.spec, snapshot), _cluster_problems(source.spec))
-    return AdmissionAnswer(problems, (*idle_settings(source.spec), *_idle_types(source.spec), *_idle_grants(source.spec)))
+    return AdmissionAnswer(
+        problems, (*idle_settings(source.spec), *_idle_types(source.spec), *_idle_grants(source.spec))
+    )
 
 
 def validate_namespaced_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:

@@ -18,4 +18,10 @@ def _zones(_: PipelineSpec, identity: CloudflareIdentity) -> list[FoundZone]:
     return [FoundZone(zone.id, zone.name, {"zoneID": zone.id}) for zone in identity.status.zones or ()]
 
 
-ACCOUNT = AccountType(CLOUDFLARE_IDENTITY_KIND, _identity, _zones, parameters=ONLY_ADOPTS, matches_zone_names=lambda spec: not spec.zone_id_filter)
+ACCOUNT = AccountType(
+    CLOUDFLARE_IDENTITY_KIND,
+    _identity,
+    _zones,
+    parameters=ONLY_ADOPTS,
+    matches_zone_names=lambda spec: not spec.zone_id_filter,
+)

@@ -4,12 +4,12 @@ from typing import Any
 
 import pytest
 
+from libdnsapi.api._selector_text import parse_selector
 from libdnsapi.api.meta import NAMESPACES, ResourceType
 from sources_controller.kinds.gateway.evaluation import evaluate_route
 from sources_controller.kinds.gateway.model import Gateway, GatewayRoute, ListenerSet
 from sources_controller.kinds.gateway.parents import GatewayFilters, ListenerSets, Surroundings
 from sources_controller.kinds.gateway.targets import RouteView
-from libdnsapi.api._selector_text import parse_selector
 from sources_controller.objects.annotations import Annotations
 from sources_controller.objects.claimant import Claimant, Rules
 from sources_controller.objects.endpoints import SourceEvaluation, SourceKey

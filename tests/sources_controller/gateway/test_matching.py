@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
+from libdnsapi.api._selector_text import parse_selector
 from libdnsapi.api.meta import ObjectKey
 from sources_controller.kinds.gateway.parents import GatewayFilters
-from libdnsapi.api._selector_text import parse_selector
 from sources_controller.objects.claimant import Rules
 from sources_controller.objects.endpoints import SourceEvaluation, SourceKey
 from sources_controller.templates import parse
