@@ -147,13 +147,20 @@ spec:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                    description: An RE2 expression that names must match, as --regex-domain-filter.
+                    description: An RE2 expression that must be found in a name, and in the name of a discovered
+                      zone.
                   regexExclude:
                     maxLength: 1024
                     minLength: 1
                     type: string
-                    description: An RE2 expression that names must not match, as --regex-domain-exclusion.
+                    description: An RE2 expression that must not be found in a name, nor in the name of a discovered
+                      zone.
                 type: object
+                x-kubernetes-validations:
+                - message: 'set either regexInclude and regexExclude, or include and exclude: ExternalDNS ignores
+                    the lists beside a regular expression'
+                  rule: '!(has(self.regexInclude) || has(self.regexExclude)) || !((has(self.include) && size(self.include)
+                    > 0) || (has(self.exclude) && size(self.exclude) > 0))'
               zoneIDFilter:
                 items:
                   maxLength: 63
@@ -162,7 +169,8 @@ spec:
                 maxItems: 100
                 minItems: 1
                 type: array
-                description: 'The ids of the provider''s zones that the pipeline may use; omitted: all.'
+                description: 'The ids of the provider''s zones that the pipeline may use, or the ends of these ids;
+                  omitted: all.'
               sources:
                 items:
                   maxLength: 63
@@ -201,7 +209,7 @@ spec:
                 maxItems: 64
                 minItems: 1
                 type: array
-                description: 'The record types that are published; omitted: all.'
+                description: 'The record types that are published; omitted: all without rdata, and those in rdataTypes.'
               excludeRecordTypes:
                 items:
                   maxLength: 63
@@ -410,7 +418,7 @@ spec:
                     maximum: 2147483647
                     minimum: 1
                     type: integer
-                    description: 'Seconds; omitted: 300.'
+                    description: 'Seconds; omitted: 300. At Cloudflare, 1 means Auto.'
                     format: int32
                 type: object
               adoption:
@@ -542,6 +550,9 @@ spec:
             - fieldPath: .zones
               message: zones is required when type is dns-api
               rule: self.type != 'dns-api' || has(self.zones)
+            - fieldPath: .zoneIDFilter
+              message: zones on a DNS server have no id
+              rule: self.type != 'rfc2136' || !has(self.zoneIDFilter)
             - fieldPath: .config
               message: known settings are aws-account-id, aws-assume-role, aws-assume-role-external-id, aws-evaluate-target-health,
                 aws-prefer-cname, aws-region, aws-zone-type, cloudflare-account-id, cloudflare-proxied, cloudflare-record-comment,

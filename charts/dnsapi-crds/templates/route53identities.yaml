@@ -150,7 +150,7 @@ spec:
                 description: About when the next live check is due; absent while none is scheduled.
               hostedZones:
                 items:
-                  description: One public hosted zone of the account.
+                  description: One hosted zone of the account.
                   properties:
                     id:
                       description: The hosted zone id.
@@ -178,6 +178,34 @@ spec:
               hostedZonesTruncated:
                 type: boolean
                 description: 'True: the account has more hosted zones than are listed.'
+              privateHostedZones:
+                items:
+                  description: One hosted zone of the account.
+                  properties:
+                    id:
+                      description: The hosted zone id.
+                      maxLength: 64
+                      type: string
+                    name:
+                      description: The zone's name without a final dot.
+                      maxLength: 255
+                      type: string
+                    recordSetCount:
+                      minimum: 0
+                      type: integer
+                      description: How many record sets it holds.
+                      format: int64
+                  required:
+                  - id
+                  - name
+                  type: object
+                maxItems: 500
+                type: array
+                description: The account's private hosted zones, when zoneDiscovery is enabled. dnsapi cannot serve
+                  them.
+                x-kubernetes-list-map-keys:
+                - id
+                x-kubernetes-list-type: map
               conditions:
                 description: Accepted (the spec is usable) and Ready (the credentials work).
                 items:
