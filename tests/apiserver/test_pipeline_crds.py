@@ -110,7 +110,7 @@ REFUSED = {
     "a registry of TXT records": (
         dns_provider(spec__registry={"type": "txt"}),
         "spec.registry.type",
-        "set spec.adoption to Matching",
+        "run kubectl dns migrate external-dns",
     ),
     "a prefix of TXT records": (
         dns_provider(spec__registry={"txtPrefix": "edns-"}),

@@ -39,7 +39,7 @@ REASONS: ReasonTable = {
         ConditionStatus.UNKNOWN: frozenset(),
     }
 }
-_MOVING = "to take over records of another deployment set spec.adoption to Matching and see the migration page"
+_MOVING = "to take over records of another deployment run kubectl dns migrate external-dns"
 _OWNER = "spec.registry.txtOwnerId"
 
 

@@ -29,7 +29,7 @@ from webhook.validators.snapshot import KnownPipeline, Snapshot
 
 SELECTED: JsonObject = {"refs": [{"name": "example-com"}]}
 CLUSTER_SELECTED: JsonObject = {"refs": [{"namespace": "dns", "name": "example-com"}]}
-MOVING = "to take over records of another deployment set spec.adoption to Matching and see the migration page"
+MOVING = "to take over records of another deployment run kubectl dns migrate external-dns"
 KNOWN = f"known settings: {', '.join(CONFIG_KEYS)}"
 
 
