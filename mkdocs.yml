@@ -50,6 +50,7 @@ nav:
       - Conditions: reference/conditions.md
       - Chart values: reference/values.md
       - Metrics and logs: reference/metrics.md
+      - Flags of ExternalDNS: reference/external-dns.md
       - Limits: reference/limits.md
       - Support: reference/support.md
       - CEL: reference/cel.md

@@ -6,7 +6,7 @@ It imports next to nothing, since it runs whenever somebody presses the tabulato
 import sys
 
 from kubectl_dns.generated.completions import WORDS
-from kubectl_dns.program import COMMANDS, HANDED_OVER, PRINTING
+from kubectl_dns.program import COMMANDS, GROUPS, HANDED_OVER, PRINTING, command_in
 
 SECONDS = 0.3
 """How long the cluster has to answer."""
@@ -35,7 +35,8 @@ def run(typed: list[str]) -> str:
     """Return what kubectl prints for the words after `kubectl dns`, of which the last is to be completed."""
     *before, last = typed or [""]
     number = next((number for number, word in enumerate(before) if not word.startswith("-")), len(before))
-    command, given = "".join(before[number : number + 1]), before[number + 1 :]
+    command = command_in(before[number:])
+    given = before[number + len(command.split()) :]
     arguments, options = words_of(command)
     position, flags = _read(given, options)
     name, equals, value = last.partition("=")
@@ -46,8 +47,8 @@ def run(typed: list[str]) -> str:
         return values_of(options[name][0], value, flags)
     if last.startswith("-"):
         return _offered({name: text for name, (_, text) in options.items()}, last)
-    if not command:
-        return _offered(COMMANDS | PRINTING, last)
+    if not command or command in GROUPS:
+        return _offered(GROUPS.get(command, COMMANDS | PRINTING), last)
     return values_of(arguments.get(str(position), arguments.get("*", "")), last, flags)
 
 

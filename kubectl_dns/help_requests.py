@@ -1,6 +1,6 @@
 """Finds the command whose help a command line asks for, without importing click or the command."""
 
-from kubectl_dns.program import COMMANDS, HANDED_OVER
+from kubectl_dns.program import COMMANDS, HANDED_OVER, command_in
 
 HELP = ("-h", "--help")
 
@@ -15,7 +15,8 @@ def subject(arguments: list[str]) -> str | None:
         place += 2 if words[place] in HANDED_OVER else 1
     if place >= len(words) or words[place] not in COMMANDS:
         return None
-    command = words.pop(place)
+    command = command_in(words[place:])
+    del words[place : place + len(command.split())]
     return command if (len(words) == 1 and words[0] in HELP) or _asks(command, words) else None
 
 

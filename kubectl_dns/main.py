@@ -12,7 +12,7 @@ import click
 
 from kubectl_dns import output
 from kubectl_dns.errors import CommandError, ExitCode
-from kubectl_dns.program import COMMANDS, HANDED_OVER, PRINTING, called
+from kubectl_dns.program import COMMANDS, HANDED_OVER, PRINTING, called, command_in
 from libdnsapi import __version__
 
 
@@ -60,7 +60,8 @@ def ordered(arguments: Sequence[str]) -> list[str]:
         before.append(left.pop(0))
         if left and before[-1] in HANDED_OVER:
             before.append(left.pop(0))
-    return [*left[:1], *before, *left[1:]]
+    length = len(command_in(left).split())
+    return [*left[:length], *before, *left[length:]]
 
 
 def run() -> int:

@@ -10,6 +10,7 @@ COMMANDS = {
     "plan": "Show what manifests would change in DNS.",
     "import": "Write manifests for the records of an existing zone.",
     "export": "Write the records of a Zone, for a backup or another tool.",
+    "migrate": "Move in from ExternalDNS.",
     "check": "Check the installation.",
     "confirm": "Confirm held deletions.",
     "reconcile": "Compare a Zone with its provider now.",
@@ -19,6 +20,13 @@ COMMANDS = {
     "release": "Remove finalizers when no controller runs any more.",
 }
 """Each is the function `command` of `kubectl_dns.commands.NAME`, with _ behind a keyword of Python."""
+
+GROUPS = {
+    "migrate": {
+        "external-dns": "Translate an installation into a pipeline.",
+    },
+}
+"""Commands with commands below them. `migrate external-dns` is in `kubectl_dns.commands.migrate_external_dns`."""
 
 PRINTING = {
     "crds": "Print the CustomResourceDefinitions as YAML.",
@@ -38,6 +46,12 @@ KUBECTL = (
 )
 """kubectl's options for the connection: they are handed to it."""
 HANDED_OVER = {"-n", "--namespace", "--as-group", *(name for name, _ in KUBECTL)}
+
+
+def command_in(words: list[str]) -> str:
+    """Return the command that these arguments begin with, such as "plan" or "migrate status"."""
+    is_below = len(words) > 1 and words[1] in GROUPS.get(words[0], ())
+    return " ".join(words[: 2 if is_below else 1])
 
 
 def called() -> str:

@@ -6,16 +6,21 @@ import click
 from click.shell_completion import CompletionItem
 
 from kubectl_dns.completion import FILES, values_of, words_of
-from kubectl_dns.program import COMMANDS, PRINTING
+from kubectl_dns.program import COMMANDS, GROUPS, PRINTING
 
 
 def run() -> int:
     """Answer the request in the variable `_DNSAPI_COMPLETE`. click ends the process."""
-    commands = [
-        click.Command(name, params=_parameters(name), short_help=summary, add_help_option=False)
-        for name, summary in (COMMANDS | PRINTING).items()
-    ]
+    commands = [_command(name, summary) for name, summary in (COMMANDS | PRINTING).items()]
     click.Group(commands=commands, params=_parameters(""), add_help_option=False).main([], prog_name="dnsapi")
+
+
+def _command(path: str, summary: str) -> click.Command:
+    name, parameters = path.rpartition(" ")[2], _parameters(path)
+    if path not in GROUPS:
+        return click.Command(name, params=parameters, short_help=summary, add_help_option=False)
+    below = [_command(f"{path} {one}", text) for one, text in GROUPS[path].items()]
+    return click.Group(name, below, params=parameters, short_help=summary, add_help_option=False)
 
 
 def _parameters(command: str) -> list[click.Parameter]:

@@ -10,7 +10,6 @@ import click
 
 from kubectl_dns.main import program
 from kubectl_dns.options import Named
-from kubectl_dns.program import COMMANDS
 from tools.generated import ROOT, run
 
 FOLDER = ROOT / "kubectl_dns" / "generated"
@@ -38,10 +37,7 @@ def helps() -> str:
     """Return the module with the help of all commands."""
     context = click.Context(program, info_name="kubectl dns", terminal_width=WIDTH, **program.context_settings)
     found = {"": program.get_help(context)}
-    for name in COMMANDS:
-        command = program.get_command(context, name)
-        if command is not None:
-            found[name] = command.get_help(click.Context(command, context, name))
+    found |= {name: inner.command.get_help(inner) for name, inner in _commands(program, context)}
     quoted = (f'    "{name}": """\\\n{text}\n""",\n' for name, text in found.items())
     return HELPS_HEAD + "".join(quoted) + "}\n"
 
@@ -50,11 +46,20 @@ def text() -> str:
     """Return the module with the words of all commands; those of the program itself come first."""
     context = click.Context(program, **program.context_settings)
     lines = [*_lines("", program, context)]
-    for name in COMMANDS:
-        command = program.get_command(context, name)
-        if command is not None:
-            lines += _lines(name, command, click.Context(command, context, name))
+    for name, inner in _commands(program, context):
+        lines += _lines(name, inner.command, inner)
     return HEAD + "\n".join(lines) + '\n"""\n'
+
+
+def _commands(group: click.Group, context: click.Context) -> Iterator[tuple[str, click.Context]]:
+    """Yield the name and the context of each command of a group, and of those below it."""
+    for name in group.list_commands(context):
+        if (command := group.get_command(context, name)) is None:
+            continue
+        inner = click.Context(command, context, name)
+        yield name, inner
+        if isinstance(command, click.Group):
+            yield from ((f"{name} {below}", one) for below, one in _commands(command, inner))
 
 
 def _lines(name: str, command: click.Command, context: click.Context) -> Iterator[str]:

@@ -158,6 +158,34 @@ export|--as|text|User to impersonate.
 export|--request-timeout|text|How long to wait for one request, such as 30s.
 export|-h||Show this message and exit.
 export|--help||Show this message and exit.
+migrate|-h||Show this message and exit.
+migrate|--help||Show this message and exit.
+migrate external-dns|*|text|
+migrate external-dns|-f|files|Read a manifest, Helm values or a HelmRelease (- for standard input); can be given several times.
+migrate external-dns|--filename|files|Read a manifest, Helm values or a HelmRelease (- for standard input); can be given several times.
+migrate external-dns|--chart|official,bitnami|The chart that the values are for. Default: detected.
+migrate external-dns|--var|text|The value of a variable that cannot be read; can be given several times.
+migrate external-dns|--set|text|Translate as if ExternalDNS had this value for a flag; FLAG= leaves it out. Can be given several times.
+migrate external-dns|--aws-account-id|text|The AWS account, if no role names it.
+migrate external-dns|--name|text|The name of the pipeline. Default: that of the Deployment.
+migrate external-dns|--zone|zone|Publish into this existing Zone; can be given several times. Default: the controller creates Zones.
+migrate external-dns|--create-zones||Create Zones although others have the same domains.
+migrate external-dns|--pipeline-namespace|namespace|The namespace of the pipeline's Zones and Secret. Default: that of dnsapi.
+migrate external-dns|--values-file|files|Write the values for dnsapi's chart to this file.
+migrate external-dns|--offline||Read only the files, and ask no cluster.
+migrate external-dns|-n|namespace|The namespace. Default: that of the kubeconfig context.
+migrate external-dns|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
+migrate external-dns|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+migrate external-dns|--as-group|text|Group to impersonate; can be given several times.
+migrate external-dns|--kubeconfig|files|Path of the kubeconfig file to use.
+migrate external-dns|--context|text|The kubeconfig context to use.
+migrate external-dns|--cluster|text|The kubeconfig cluster to use.
+migrate external-dns|--user|text|The kubeconfig user to use.
+migrate external-dns|--token|text|Bearer token for authentication to the API server.
+migrate external-dns|--as|text|User to impersonate.
+migrate external-dns|--request-timeout|text|How long to wait for one request, such as 30s.
+migrate external-dns|-h||Show this message and exit.
+migrate external-dns|--help||Show this message and exit.
 check|--wait|text|Repeat until nothing fails, for up to this time, such as 5m.
 check|--pre||Check whether dnsapi can be installed here.
 check|--dns||Ask whether Zones are delegated to.

@@ -22,6 +22,7 @@ Commands:
   plan       Show what manifests would change in DNS.
   import     Write manifests for the records of an existing zone.
   export     Write the records of a Zone, for a backup or another tool.
+  migrate    Move in from ExternalDNS.
   check      Check the installation.
   confirm    Confirm held deletions.
   reconcile  Compare a Zone with its provider now.
@@ -279,6 +280,73 @@ Usage: kubectl dns export [OPTIONS] [NAMESPACE/]ZONE
 Options:
   -o, --output [manifests|bind|octodns|json]
                                   Output format.  [default: manifests]
+  -n, --namespace NAMESPACE       The namespace. Default: that of the
+                                  kubeconfig context.
+  --color [auto|always|never]     Colour the answer. Default: on terminals,
+                                  unless NO_COLOR is set.
+  --as-group TEXT                 Group to impersonate; can be given several
+                                  times.
+  --kubeconfig TEXT               Path of the kubeconfig file to use.
+  --context TEXT                  The kubeconfig context to use.
+  --cluster TEXT                  The kubeconfig cluster to use.
+  --user TEXT                     The kubeconfig user to use.
+  --token TEXT                    Bearer token for authentication to the API
+                                  server.
+  --as TEXT                       User to impersonate.
+  --request-timeout TEXT          How long to wait for one request, such as
+                                  30s.
+  -h, --help                      Show this message and exit.
+""",
+    "migrate": """\
+Usage: kubectl dns migrate [OPTIONS] COMMAND [ARGS]...
+
+  Move in from ExternalDNS, without a gap in DNS.
+
+Options:
+  -h, --help  Show this message and exit.
+
+Commands:
+  external-dns  Translate an installation into a pipeline.
+""",
+    "migrate external-dns": """\
+Usage: kubectl dns migrate external-dns [OPTIONS] [[NAMESPACE/]DEPLOYMENT]...
+
+  Print a ClusterDNSProvider for each ExternalDNS, as a preview that changes
+  no record.
+
+  It reads running Deployments: those that you name, or all that it finds.
+  With --filename it reads files instead.
+
+  A report on standard error says what became of each flag, and names the
+  chart values, the missing rights and the next steps. No secret is printed.
+  The exit status is 1 if an installation cannot be translated, if dnsapi
+  could publish more than ExternalDNS did, or if an upgrade of dnsapi has not
+  finished.
+
+Options:
+  -f, --filename PATH             Read a manifest, Helm values or a
+                                  HelmRelease (- for standard input); can be
+                                  given several times.
+  --chart [official|bitnami]      The chart that the values are for. Default:
+                                  detected.
+  --var NAME=VALUE                The value of a variable that cannot be read;
+                                  can be given several times.
+  --set FLAG=VALUE                Translate as if ExternalDNS had this value
+                                  for a flag; FLAG= leaves it out. Can be
+                                  given several times.
+  --aws-account-id ID             The AWS account, if no role names it.
+  --name TEXT                     The name of the pipeline. Default: that of
+                                  the Deployment.
+  --zone NAMESPACE/NAME           Publish into this existing Zone; can be
+                                  given several times. Default: the controller
+                                  creates Zones.
+  --create-zones                  Create Zones although others have the same
+                                  domains.
+  --pipeline-namespace NAMESPACE  The namespace of the pipeline's Zones and
+                                  Secret. Default: that of dnsapi.
+  --values-file FILE              Write the values for dnsapi's chart to this
+                                  file.
+  --offline                       Read only the files, and ask no cluster.
   -n, --namespace NAMESPACE       The namespace. Default: that of the
                                   kubeconfig context.
   --color [auto|always|never]     Colour the answer. Default: on terminals,

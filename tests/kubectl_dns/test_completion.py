@@ -84,6 +84,11 @@ def test_names_come_from_the_cluster_that_the_options_name(asked: Path) -> None:
     assert second.endswith("{end} --context=prod --as=ada -n=team")
 
 
+def test_the_commands_of_a_group_and_their_options_are_offered() -> None:
+    assert run(["migrate", "ext"]).startswith("external-dns\t")
+    assert run(["migrate", "external-dns", "--chart", ""]).splitlines() == ["official", "bitnami", ":4"]
+
+
 def test_without_kubectl_no_names_are_offered(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PATH", str(tmp_path))
 
@@ -105,6 +110,8 @@ def test_completion_imports_nothing_slow(words: list[str], first: str) -> None:
     ("typed", "offered"),
     [
         ("dnsapi pl", ["plain,plan"]),
+        ("dnsapi migrate ext", ["plain,external-dns"]),
+        ("dnsapi migrate external-dns --chart bit", ["plain,bitnami"]),
         ("dnsapi --ver", ["plain,--version"]),
         ("dnsapi plan --off", ["plain,--offline"]),
         ("dnsapi plan -o mark", ["plain,markdown"]),

@@ -39,6 +39,8 @@ def test_help_imports_nothing_slow(arguments: list[str]) -> None:
         "--context plan records --help",
         "-n=a -A records -ojson --zone=x -h --debug",
         "move team/www --to other --help",
+        "migrate external-dns --help",
+        "--context prod migrate external-dns -f x -h",
     ],
 )
 def test_help_among_other_words_is_as_quick_and_is_what_click_would_print(typed: str) -> None:

@@ -42,6 +42,7 @@ REASONS = {
     ),
     "Reference pages explain the Events, reasons, labels and limits of single providers.": (
         "tools/*_advice.py",
+        "tools/external_dns_flags.py",
         "tools/limits.py",
         "tools/metrics.py",
         "tools/reference.py",
@@ -50,6 +51,7 @@ REASONS = {
     "Zone files and octoDNS have forms for the options of single providers, and a backup has the id of a zone.": (
         "kubectl_dns/exports/*.py",
     ),
+    "Flags and chart values of ExternalDNS are named after providers.": ("kubectl_dns/migration/*.py",),
     "The flags of ExternalDNS in a pipeline's config are named after providers, and have their rules.": (
         "libdnsapi/api/externaldns/dnsprovider.py",
         "webhook/routes.py",

@@ -1,0 +1,1 @@
+"""Translates an installation of ExternalDNS into a pipeline, chart values and a report."""

@@ -1,0 +1,59 @@
+"""Joins the chart values of several pipelines with those that dnsapi runs with. Pure."""
+
+from collections.abc import Sequence
+from functools import reduce
+
+from kubectl_dns.cluster import Document
+from kubectl_dns.migration.draft import Draft
+from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.reading.shapes import at, mapping, merged, nested, text, texts
+from kubectl_dns.migration.table.lookup import FLAGS
+from kubectl_dns.migration.target import Target
+from libdnsapi.api._providers import BUILT_IN
+
+SETTINGS = "sources.settings"
+_LISTS = {
+    f"{SETTINGS}.source": ("sources", "source"),
+    **{f"{row.name}.settings.secretNamespaces": (row.name, "secret-namespaces") for row in BUILT_IN},
+}
+"""Helm replaces a list, so these keep what the component runs with: its name, and the flag."""
+_ROLE = "route53.aws.roleARN"
+
+
+def joined(drafts: Sequence[Draft], target: Target) -> Document:
+    """Return the values for all pipelines. Drafts get a warning about settings that would hold for others, too."""
+    values: Document = reduce(merged, (one.values for one in reversed(drafts)), {})
+    for path, running in _LISTS.items():
+        if wanted := [value for one in drafts for value in texts(one.values, path)]:
+            values = merged(values, nested(path, list(dict.fromkeys((*target.setting(*running), *wanted)))))
+    names = {one.name for one in drafts}
+    others = [
+        one for one in target.pipelines if one["metadata"].get("namespace") or one["metadata"]["name"] not in names
+    ]
+    for key in [key for key in mapping(values, SETTINGS) if key not in {"source", "pipelineNamespace"}]:
+        _check_setting(key, drafts, values, has_others=bool(others))
+    for one in (one for one in drafts if at(one.values, _ROLE) not in {None, at(values, _ROLE)}):
+        words = "the controller has one role. Let it assume this one: add --set aws-assume-role=ARN"
+        one.note(Fate.UNSUPPORTED, "the role of the service account", words)
+    if at(values, _ROLE) and any(text(one, "spec.provider.name").startswith("route53.") for one in target.zones):
+        words = "replaces the role of the controller, which has Zones. To keep it, add --set aws-assume-role=ARN"
+        drafts[0].note(Fate.REMARK, _ROLE, f"{words}, and leave this value out")
+    if any("sources" not in one["spec"] for one in others):
+        words = "those without spec.sources publish every kind that the controller reads, also one that is added now"
+        drafts[0].note(Fate.REMARK, "existing pipelines", words)
+    return values
+
+
+def _check_setting(key: str, drafts: Sequence[Draft], values: Document, *, has_others: bool) -> None:
+    path = f"{SETTINGS}.{key}"
+    row = next(row for name, row in FLAGS.items() if name.replace("-", "") == key.lower())
+    affected = [one for one in drafts if any(source.startswith(row.only) for source in one.spec["sources"])]
+    advice = ". Give it --gateway-name and --gateway-namespace with --set" if key.startswith("gateway") else ""
+    if any(at(one.values, path) != at(affected[0].values, path) for one in affected):
+        del values["sources"]["settings"][key]
+        for one in (one for one in affected if at(one.values, path)):
+            one.note(Fate.WIDER, path, f"is left out: it holds for all pipelines, and the deployments differ{advice}")
+    elif has_others:
+        affected[0].note(Fate.WIDER, path, f"also changes what the cluster's other pipelines publish{advice}")
+    else:
+        affected[0].note(Fate.REMARK, path, "holds for all pipelines. Set it before you apply this one")

@@ -1,0 +1,70 @@
+"""A translation while it is being made."""
+
+from dataclasses import dataclass, field
+
+from kubectl_dns.cluster import Document
+from kubectl_dns.migration.flags import Given
+from kubectl_dns.migration.installation import Installation
+from kubectl_dns.migration.notes import Fate, Note
+from kubectl_dns.migration.reading.shapes import merged, nested
+from kubectl_dns.migration.request import Request
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """Something that the user does, with lines to copy."""
+
+    text: str
+    lines: tuple[str, ...] = ()
+
+
+@dataclass(slots=True)
+class Draft:
+    """One installation, and what it becomes."""
+
+    installation: Installation
+    request: Request
+    name: str
+    """That of the pipeline."""
+    home: str
+    """The namespace of the pipeline's Zones and Secret."""
+    release_namespace: str
+    """The namespace that dnsapi runs in."""
+    flags: dict[str, Given] = field(default_factory=dict)
+    """Those that have an effect."""
+    spec: Document = field(default_factory=dict)
+    values: Document = field(default_factory=dict)
+    """For dnsapi's chart."""
+    notes: list[Note] = field(default_factory=list)
+    rights: list[Step] = field(default_factory=list)
+    steps: list[Step] = field(default_factory=list)
+    """What must be done before the pipeline is applied."""
+
+    def many(self, flag: str) -> list[str]:
+        """Return the values of a flag."""
+        return list(self.flags[flag].values) if flag in self.flags else []
+
+    def one(self, flag: str) -> str:
+        """Return the value of a flag, or ""."""
+        return next(iter(self.many(flag)), "")
+
+    def put(self, path: str, value: object) -> None:
+        """Set a field of the pipeline (`spec.…`) or a chart value. An empty value sets nothing."""
+        if value and path.startswith("spec."):
+            self.spec = merged(self.spec, nested(path.removeprefix("spec."), value))
+        elif value:
+            self.values = merged(self.values, nested(path, value))
+
+    def note(self, fate: Fate, subject: str, text: str) -> None:
+        """Add a line to the report."""
+        self.notes.append(Note(fate, subject, text))
+
+    def revise(self, flag: str, fate: Fate, text: str) -> None:
+        """Replace what the table says about a flag."""
+        subject = self.flags[flag].subject if flag in self.flags else f"--{flag}"
+        self.notes = [one for one in self.notes if one.subject != subject]
+        self.note(fate, subject, text)
+
+    def has(self, fate: Fate) -> bool:
+        """Return True if any note has this fate."""
+        return any(one.fate is fate for one in self.notes)

@@ -1,0 +1,64 @@
+"""One ExternalDNS, as it was read from a cluster or a file."""
+
+import re
+from dataclasses import dataclass, field
+
+from kubectl_dns.migration.notes import Note
+
+_PLACEHOLDER = re.compile(r"\$\(([\w.-]+)\)|\$\{([A-Za-z_][\w.-]*)[^{}]{0,200}\}")
+_HELM = re.compile(r"\{\{-? *(?:\$?\.(?:Values|Release|Chart)\b|include |tpl |template )")
+
+
+@dataclass(frozen=True, slots=True)
+class SecretKey:
+    """A key of a Secret in the namespace of ExternalDNS."""
+
+    name: str
+    key: str
+
+
+@dataclass(slots=True)
+class Installation:
+    """The container of ExternalDNS and what surrounds it."""
+
+    name: str
+    namespace: str
+    """Empty if a file does not say it."""
+    kind: str = "Deployment"
+    arguments: list[str] = field(default_factory=list)
+    variables: dict[str, str] = field(default_factory=dict)
+    """A value that is in a Secret or cannot be read stays `$(NAME)`."""
+    secrets: dict[str, SecretKey] = field(default_factory=dict)
+    """The variables whose values are in Secrets."""
+    literals: set[str] = field(default_factory=set)
+    """The arguments, and the variables as NAME=value, as the workload itself has them."""
+    referenced: set[str] = field(default_factory=set)
+    """The variables that arguments or other variables use."""
+    unread_secrets: list[str] = field(default_factory=list)
+    """Secrets of `envFrom` whose keys are not known."""
+    annotations: dict[str, str] = field(default_factory=dict)
+    """Those of the pod and of its service account."""
+    mounts: list[str] = field(default_factory=list)
+    defaults: dict[str, list[str]] = field(default_factory=dict)
+    """Flags that a chart sets unless its values do."""
+    notes: list[Note] = field(default_factory=list)
+
+    @property
+    def title(self) -> str:
+        """What the report calls it."""
+        return f"{self.namespace}/{self.name}" if self.namespace else self.name
+
+    @property
+    def in_namespace(self) -> list[str]:
+        """The arguments of kubectl that select its namespace."""
+        return ["--namespace", self.namespace] if self.namespace else []
+
+
+def unresolved(value: str) -> str:
+    """Say which part of a value is not known, and how to give it; "" if the value is complete."""
+    if names := dict.fromkeys(first or second for first, second in _PLACEHOLDER.findall(value)):
+        options = " ".join(f"--var {name}=VALUE" for name in names)
+        return f"the value needs {', '.join(names)}, which is in a Secret or is not known here. Add {options}"
+    if _HELM.search(value):
+        return "the value is a template of Helm. Pass the output of helm template, or add --set FLAG=VALUE"
+    return "the value is encrypted. Decrypt the file, or add --set FLAG=VALUE" if value.startswith("ENC[") else ""

@@ -1,0 +1,124 @@
+"""Route 53: the account, the credentials, and the actions that ExternalDNS's policy lacks. Pure."""
+
+import json
+import re
+from collections.abc import Mapping
+
+from kubectl_dns.migration.draft import Draft, Step
+from kubectl_dns.migration.flags import Given
+from kubectl_dns.migration.installation import unresolved
+from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.providers import secrets
+from kubectl_dns.migration.providers.ttls import seconds
+
+TTL = 300
+"""ExternalDNS's default at Route 53."""
+MISSING_ACTIONS = {
+    "*": ["route53:ListHostedZonesByName"],
+    "hostedzone/*": ["route53:GetHostedZone", "route53:ListTagsForResource", "route53:ChangeTagsForResource"],
+    "change/*": ["route53:GetChange"],
+}
+"""By resource: what dnsapi calls, and the policy in ExternalDNS's documentation does not allow."""
+IRSA, KUBE2IAM = "eks.amazonaws.com/role-arn", "iam.amazonaws.com/role"
+_KEYS = {
+    "aws_access_key_id": ("AWS_ACCESS_KEY_ID", "AWS_ACCESS_KEY"),
+    "aws_secret_access_key": ("AWS_SECRET_ACCESS_KEY", "AWS_SECRET_KEY"),
+}
+_ROLE = re.compile(r"arn:(?P<partition>aws[a-z-]*):iam::(?P<account>[0-9]{12}):role/[\w+=,.@/-]+")
+
+
+def translate(draft: Draft, given: Mapping[str, Given]) -> None:
+    """Set the config and the TTL. Without existing Zones, also the identity."""
+    del given
+    draft.put("spec.defaults.ttl", seconds(draft, "min-ttl") or TTL)
+    for flag in ("aws-evaluate-target-health", "aws-prefer-cname", "aws-zone-type"):
+        draft.put(f"spec.config.{flag}", draft.one(flag))
+    if draft.one("aws-zone-type") not in {"", "public"}:
+        draft.revise("aws-zone-type", Fate.REFUSED, "dnsapi serves only public hosted zones. Keep this ExternalDNS")
+    elif not draft.one("aws-zone-type"):
+        words = "ExternalDNS also served those that match, and dnsapi does not. The pipeline's status names them"
+        draft.note(Fate.UNSUPPORTED, "private hosted zones", words)
+    if not draft.request.zones and not draft.has(Fate.REFUSED):
+        _identity(draft)
+
+
+def _identity(draft: Draft) -> None:
+    found, assumed = draft.installation, draft.one("aws-assume-role")
+    own = "" if _keys(draft) else found.variables.get("AWS_ROLE_ARN") or found.annotations.get(IRSA, "")
+    for subject, role in (("--aws-assume-role", assumed), ("the role of the service account", own)):
+        if role and not _ROLE.fullmatch(role):
+            draft.note(Fate.REFUSED, subject, unresolved(role) or "is not the ARN of an IAM role")
+    role = _ROLE.fullmatch(assumed or own or found.annotations.get(KUBE2IAM, ""))
+    partition = role["partition"] if role else "aws"
+    _account(draft, role["account"] if role else "")
+    _region(draft, is_needed=partition != "aws" and not assumed)
+    draft.put("spec.config.aws-assume-role", assumed)
+    if assumed:
+        draft.put("spec.config.aws-assume-role-external-id", draft.one("aws-assume-role-external-id"))
+    elif draft.one("aws-assume-role-external-id"):
+        draft.revise("aws-assume-role-external-id", Fate.NOT_NEEDED, "no effect without --aws-assume-role")
+    draft.put("route53.aws.roleARN", own)
+    holder = f"the role {assumed or own}" if assumed or own else "the role or user of ExternalDNS"
+    draft.rights.append(Step(f"Add these statements to the policy of {holder}:", _statements(partition)))
+    if keys := _keys(draft):
+        secrets.require(draft, keys, "the access key")
+    else:
+        draft.rights.append(_trust(draft, own))
+
+
+def _keys(draft: Draft) -> dict[str, str]:
+    """Return the variable for each key of the Secret, "" for keys in a file. Nothing if ExternalDNS has a role."""
+    found = draft.installation
+    named = {key: next(filter(found.variables.get, names), "") for key, names in _KEYS.items()}
+    has_file = found.variables.get("AWS_SHARED_CREDENTIALS_FILE") or any(".aws" in one for one in found.mounts)
+    if any(named.values()) or has_file:
+        return named
+    has_role = IRSA in found.annotations or KUBE2IAM in found.annotations or "AWS_ROLE_ARN" in found.variables
+    return {key: names[0] for key, names in _KEYS.items()} if found.unread_secrets and not has_role else {}
+
+
+def _account(draft: Draft, of_role: str) -> None:
+    chosen = draft.request.aws_account_id
+    if not re.fullmatch(r"[0-9]{12}", of_role or chosen):
+        draft.note(Fate.REFUSED, "the AWS account", "no role names it. Add --aws-account-id with its twelve digits")
+    elif of_role and chosen and chosen != of_role:
+        draft.note(Fate.REMARK, "--aws-account-id", "is not used here, because the role names another account")
+    draft.put("spec.config.aws-account-id", of_role or chosen)
+
+
+def _region(draft: Draft, *, is_needed: bool) -> None:
+    names, variables = ("AWS_REGION", "AWS_DEFAULT_REGION"), draft.installation.variables
+    region = draft.request.variable(names[0]) or next(filter(None, map(variables.get, names)), "")
+    if re.fullmatch(r"[a-z]+(-[a-z]+)+-[0-9]", region):
+        draft.put("spec.config.aws-region", region)
+    elif is_needed:
+        draft.note(Fate.REFUSED, "the AWS region", "this partition needs one. Add --var AWS_REGION=REGION")
+    elif region:
+        draft.notes = [one for one in draft.notes if one.subject not in names]
+        subject = ", ".join(filter(variables.get, names))
+        draft.note(Fate.NOT_NEEDED, subject, "its value is not known here, and Route 53 is a global service")
+
+
+def _statements(partition: str) -> tuple[str, ...]:
+    resources = {part: part if part == "*" else f"arn:{partition}:route53:::{part}" for part in MISSING_ACTIONS}
+    statements = [
+        json.dumps({"Effect": "Allow", "Action": actions, "Resource": resources[part]})
+        for part, actions in MISSING_ACTIONS.items()
+    ]
+    return (
+        '{"Version": "2012-10-17", "Statement": [',
+        *(f"  {one}," for one in statements[:-1]),
+        f"  {statements[-1]}",
+        "]}",
+    )
+
+
+def _trust(draft: Draft, own: str) -> Step:
+    if own:
+        words = f"The role {own} must also trust dnsapi's service account. Add it to the condition on `sub`:"
+        return Step(words, (f"system:serviceaccount:{draft.release_namespace}:dnsapi-route53",))
+    account = f"the service account {draft.release_namespace}/dnsapi-route53"
+    words = f"Give {account} the role that ExternalDNS runs with, as docs/providers/route53.md#credentials shows."
+    if draft.one("aws-assume-role"):
+        words += " If it gets another role, the assumed role must trust that one, which needs sts:AssumeRole."
+    return Step(words)

@@ -1,0 +1,1 @@
+"""Finds the flags and variables of ExternalDNS in Deployments, Helm values and HelmReleases."""

@@ -1,0 +1,61 @@
+"""The variables and Secrets that Bitnami's chart gives the container of ExternalDNS."""
+
+from collections.abc import Iterator
+
+from kubectl_dns.cluster import Document
+from kubectl_dns.migration.reading.charts import CHARTS
+from kubectl_dns.migration.reading.shapes import at, mapping, objects, text, texts
+from kubectl_dns.migration.request import BITNAMI
+
+_READ = {
+    "aws": {"credentials", "region"},
+    "cloudflare": {"apiKey", "apiToken", "email", "secretName"},
+    "rfc2136": {"kerberosConfig", "kerberosPassword", "kerberosUsername", "secretName", "tsigSecret"},
+}
+"""The keys that become variables, by provider."""
+
+
+def container(values: Document, name: str, provider: str) -> Document:
+    """Return members of the container. `name` is that of the Deployment, and of the chart's own Secret."""
+    sources = (("configMapRef", "extraEnvVarsCM"), ("secretRef", "extraEnvVarsSecret"))
+    return {
+        "env": [*_variables(values, name, provider), *objects(values, "extraEnvVars")],
+        "envFrom": [{kind: {"name": text(values, key)}} for kind, key in sources if values.get(key)],
+        **{key: texts(values, key) for key in ("command", "args") if values.get(key)},
+    }
+
+
+def unknown(values: Document) -> Iterator[str]:
+    """Yield the paths below a provider's key that are not read."""
+    for provider, known in _READ.items():
+        paths = (f"{provider}.{key}" for key in mapping(values, provider) if key not in known)
+        yield from (path for path in paths if path not in CHARTS[BITNAMI].flags)
+
+
+def _variables(values: Document, name: str, provider: str) -> Iterator[Document]:
+    if provider not in _READ:
+        return
+    own = mapping(values, provider)
+    secret = text(own, "secretName") or name
+    if provider == "aws":
+        yield from _aws(own)
+    elif provider == "rfc2136":
+        yield _from_secret("EXTERNAL_DNS_RFC2136_TSIG_SECRET", {"name": secret, "key": "rfc2136_tsig_secret"})
+    elif own.get("apiKey") and not own.get("apiToken"):
+        yield _from_secret("CF_API_KEY", {"name": secret, "key": "cloudflare_api_key"})
+    else:
+        yield _from_secret("CF_API_TOKEN", {"name": secret, "key": "cloudflare_api_token"})
+
+
+def _aws(own: Document) -> Iterator[Document]:
+    if own.get("region"):
+        yield {"name": "AWS_DEFAULT_REGION", "value": text(own, "region")}
+    if at(own, "credentials.accessKeyIDSecretRef.name"):
+        yield _from_secret("AWS_ACCESS_KEY_ID", mapping(own, "credentials.accessKeyIDSecretRef"))
+        yield _from_secret("AWS_SECRET_ACCESS_KEY", mapping(own, "credentials.secretAccessKeySecretRef"))
+    elif at(own, "credentials.secretName") or at(own, "credentials.secretKey"):
+        yield {"name": "AWS_SHARED_CREDENTIALS_FILE", "value": "/.aws/credentials"}
+
+
+def _from_secret(variable: str, reference: Document) -> Document:
+    return {"name": variable, "valueFrom": {"secretKeyRef": reference}}

@@ -1,0 +1,124 @@
+"""Makes from Helm values the Deployment that the chart would make, as far as it decides about DNS."""
+
+import re
+from collections.abc import Iterator
+
+from kubectl_dns.cluster import Document
+from kubectl_dns.errors import CommandError
+from kubectl_dns.migration.installation import Installation
+from kubectl_dns.migration.notes import Fate, Note
+from kubectl_dns.migration.reading import bitnami
+from kubectl_dns.migration.reading.charts import BITNAMI_DEFAULTS, CHARTS
+from kubectl_dns.migration.reading.shapes import as_text, at, mapping, objects, text, texts
+from kubectl_dns.migration.reading.surroundings import Surroundings
+from kubectl_dns.migration.reading.workloads import installation_of
+from kubectl_dns.migration.request import BITNAMI, OFFICIAL, Request
+
+NAME = "external-dns"
+_SCIENTIFIC = 1_000_000
+"""Helm writes numbers from here on as 1e+06."""
+_QUOTED_TEMPLATE = re.compile(r'\{\{ *(?:`([^`]*)`|"([^"]*)") *\}\}')
+
+
+def unwrapped(values: Document) -> Document:
+    """Return the values of ExternalDNS, also from those of a chart that depends on it."""
+    inner = next((values[key] for key in (NAME, "externalDns", "externaldns") if key in values), None)
+    return inner if isinstance(inner, dict) else values
+
+
+def are_values(document: Document) -> bool:
+    """Return True if a document is no Kubernetes object and has a key that one of the charts reads."""
+    keys = unwrapped(document).keys()
+    return "kind" not in document and any(keys & chart.keys for chart in CHARTS.values())
+
+
+def detected(values: Document) -> str:
+    """Return the chart that values are for. Raises if that is unclear and changes their meaning."""
+    official, other = CHARTS[OFFICIAL].keys, CHARTS[BITNAMI].keys
+    if isinstance(values.get("provider"), dict):
+        return OFFICIAL
+    if "bitnami" in str(values.get("image")):
+        return BITNAMI
+    is_official, is_bitnami = bool(values.keys() & official - other), bool(values.keys() & other - official)
+    if is_official != is_bitnami:
+        return OFFICIAL if is_official else BITNAMI
+    if is_official or text(values, "provider") in BITNAMI_DEFAULTS:
+        message = "these values fit both charts of ExternalDNS, which read them differently"
+        raise CommandError(message, "Add --chart official or --chart bitnami.")
+    return OFFICIAL
+
+
+def from_values(values: Document, chart: str, release: str, around: Surroundings, request: Request) -> Installation:
+    """Return the installation of a release in the namespace of the request."""
+    own = text(values, "nameOverride") or NAME
+    name = text(values, "fullnameOverride") or (release if own in release else f"{release}-{own}")[:63].rstrip("-")
+    namespace = text(values, "namespaceOverride") or request.namespace
+    provider = text(values, "provider.name" if isinstance(values.get("provider"), dict) else "provider")
+    arguments = [*([f"--provider={provider}"] if provider else ()), *_flags(values, chart), *_extra(values, chart)]
+    if values.get("namespaced" if chart == OFFICIAL else "watchReleaseNamespace"):
+        watched = (chart == OFFICIAL and text(values, "sourceNamespace")) or namespace or "$(RELEASE_NAMESPACE)"
+        arguments = [*(one for one in arguments if not one.startswith("--namespace=")), f"--namespace={watched}"]
+    container = {"args": arguments, "volumeMounts": objects(values, "extraVolumeMounts")}
+    container |= (
+        bitnami.container(values, name, provider or "aws") if chart == BITNAMI else _official(values, container)
+    )
+    pod = {
+        "metadata": {"annotations": mapping(values, "podAnnotations") | mapping(values, "serviceAccount.annotations")},
+        "spec": {
+            "serviceAccountName": text(values, "serviceAccount.name") or name,
+            "containers": [container, *objects(values, "sidecars" if chart == BITNAMI else "extraContainers")],
+        },
+    }
+    kind = "DaemonSet" if chart == BITNAMI and values.get("useDaemonset") else "Deployment"
+    workload = {"kind": kind, "metadata": {"name": name, "namespace": namespace}, "spec": {"template": pod}}
+    found = installation_of(workload, container, around, request)
+    if not (chart == BITNAMI and values.get("args")):
+        found.defaults = {**CHARTS[chart].defaults, **(BITNAMI_DEFAULTS.get(provider, {}) if chart == BITNAMI else {})}
+    found.notes += _notes(values, chart)
+    return found
+
+
+def _official(values: Document, container: Document) -> Document:
+    mounted = [mapping(values, "secretConfiguration")] if at(values, "secretConfiguration.enabled") else []
+    return {"env": objects(values, "env"), "volumeMounts": [*container["volumeMounts"], *mounted]}
+
+
+def _flags(values: Document, chart: str) -> Iterator[str]:
+    for path, flag in CHARTS[chart].flags.items():
+        value = at(values, path)
+        if flag == "ignore-hostname-annotation" and not values.get("fqdnTemplates"):
+            continue  # the chart passes it only beside a template
+        yield from (f"--{flag}={word}" for word in _words(value, path) if word)
+
+
+def _extra(values: Document, chart: str) -> Iterator[str]:
+    extra = values.get("extraArgs")
+    if not isinstance(extra, dict):
+        yield from (_QUOTED_TEMPLATE.sub(r"\1\2", word) for word in texts(values, "extraArgs"))
+        return
+    for flag, value in extra.items():
+        if value is None or (chart == BITNAMI and not value):  # Bitnami's chart switches a flag on for false, too
+            yield f"--{flag}"
+        else:
+            words = _words(value, f"extraArgs.{flag}")
+            yield from (f"--{flag}=" + _QUOTED_TEMPLATE.sub(r"\1\2", word) for word in words)
+
+
+def _words(value: object, path: str) -> list[str]:
+    if path == "txtOwnerId" and isinstance(value, int | float) and value >= _SCIENTIFIC:
+        message = f"{path} is a large number without quotes, which Helm may have written as 1.2e+11"
+        raise CommandError(message, "Translate the running Deployment, or quote the id as it stands there.")
+    return [as_text(one, path) for one in (value if isinstance(value, list) else [value])]
+
+
+def _notes(values: Document, chart: str) -> Iterator[Note]:
+    own, (other,) = CHARTS[chart], (one for name, one in CHARTS.items() if name != chart)
+    yield Note(Fate.REMARK, "values", f"read as those of {own.title}, with its defaults; --chart chooses another")
+    unread = [key for key in values if key not in own.keys and key not in {"fullnameOverride", "nameOverride"}]
+    if foreign := [key for key in unread if key in other.keys]:
+        words = f"only {other.title} reads this, so ExternalDNS never got it, and it is not translated"
+        yield Note(Fate.UNSUPPORTED, f"values {', '.join(foreign)}", words)
+    if rest := [key for key in unread if key not in foreign]:
+        yield Note(Fate.NOT_NEEDED, f"values {', '.join(rest)}", "the chart makes no flag of them for this provider")
+    if chart == BITNAMI and (unknown := list(bitnami.unknown(values))):
+        yield Note(Fate.UNSUPPORTED, f"values {', '.join(unknown)}", "not known here, and not translated")

@@ -1,0 +1,98 @@
+"""The files that were given, and the objects that an installation refers to."""
+
+import base64
+import sys
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from kubectl_dns.cluster import Cluster, Document
+from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
+from kubectl_dns.imports import yaml_input
+from kubectl_dns.imports.documents import JSON, documents
+from kubectl_dns.imports.expansion import Expansion
+from kubectl_dns.imports.files import decoded, hints
+from kubectl_dns.migration.reading.shapes import as_text, mapping, objects, text
+
+EXPECTED = "Pass a manifest with a Deployment, the values of its Helm chart, or a HelmRelease."
+
+
+@dataclass(frozen=True, slots=True)
+class Surroundings:
+    """Looks for objects in the files, then in the cluster."""
+
+    documents: Sequence[Document] = ()
+    cluster: Cluster | None = None
+
+    def of_kind(self, kind: str) -> list[Document]:
+        """Return the objects of a kind that the files have."""
+        return [one for one in self.documents if one.get("kind") == kind]
+
+    def find(self, kind: str, name: str, namespace: str) -> Document | None:
+        """Return a ConfigMap, Secret or ServiceAccount; None if it does not exist or may not be read."""
+        if (found := self.in_files(kind, name, namespace)) is not None:
+            return found
+        if self.cluster is None or not namespace or not name:
+            return None
+        try:
+            return self.cluster.get(f"{kind.lower()}s", name, namespace, "v1")
+        except RequestError as error:
+            if error.status not in {FORBIDDEN, NOT_FOUND}:
+                raise
+            return None
+
+    def in_files(self, kind: str, name: str, namespace: str) -> Document | None:
+        """Return an object of the files. A missing namespace matches every namespace."""
+        named = (one for one in self.of_kind(kind) if text(one, "metadata.name") == name)
+        return next((one for one in named if not namespace or text(one, "metadata.namespace") in {"", namespace}), None)
+
+    def data(self, kind: str, name: str, namespace: str) -> dict[str, str] | None:
+        """Return the content of a ConfigMap or Secret. What SOPS has encrypted stays encrypted."""
+        if (found := self.find(kind, name, namespace)) is None:
+            return None
+        data, plain = (
+            {key: as_text(value, f"{kind} {name}") for key, value in mapping(found, part).items()}
+            for part in ("data", "stringData")
+        )
+        return {key: _unpacked(value) if kind == "Secret" else value for key, value in data.items()} | plain
+
+
+def _unpacked(value: str) -> str:
+    try:
+        return base64.b64decode(value, validate=True).decode()
+    except ValueError:
+        return "ENC[]"
+
+
+def read(paths: Sequence[str]) -> list[Document]:
+    """Return the documents of files, with the items of Lists in their place."""
+    expansion = Expansion()
+    return [one for path in paths for one in parsed(_content(path), "stdin" if path == "-" else path, expansion)]
+
+
+def _content(path: str) -> str:
+    try:
+        return decoded(sys.stdin.buffer.read() if path == "-" else Path(path).read_bytes())
+    except OSError as error:
+        raise CommandError(f"{path}: {error.strerror}") from error
+
+
+def parsed(content: str, name: str, expansion: Expansion) -> list[Document]:
+    """Return the objects of a JSON or YAML text, within the limits for files."""
+    with hints(content):
+        if content.lstrip().startswith("{{"):
+            raise CommandError(f"{name} is a template", "Pass the output of helm template.")
+        if content.lstrip().startswith(JSON):
+            return list(_flat(documents(content, name, lists=True), name))
+        return list(_flat(yaml_input.documents(content, name, expansion, None, plain=False), name))
+
+
+def _flat(found: Sequence[object], name: str) -> Iterator[Document]:
+    for one in found:
+        if not isinstance(one, dict):
+            raise CommandError(f"{name} has a document that is no object with keys", EXPECTED)
+        if str(one.get("kind")).endswith("List"):
+            kind = str(one["kind"]).removesuffix("List")  # the API server leaves it out of the items
+            yield from _flat([{"kind": kind, **item} for item in objects(one, "items")], name)
+        else:
+            yield one

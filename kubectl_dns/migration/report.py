@@ -1,0 +1,104 @@
+"""The report on standard error: the fate of each setting, the rights, the chart values and the next steps. Pure."""
+
+import shlex
+import textwrap
+from collections.abc import Iterable, Iterator, Sequence
+
+from kubectl_dns import yaml_output
+from kubectl_dns.cluster import Document
+from kubectl_dns.migration.draft import Draft, Step
+from kubectl_dns.migration.notes import Fate
+
+WIDTH = 118
+PAGE = "docs/reference/external-dns.md"
+_STOPS = {
+    "DaemonSet": ("delete", "daemonset"),
+    "CronJob": ("delete", "cronjob"),
+    "Deployment": ("scale", "--replicas=0", "deployment"),
+    "StatefulSet": ("scale", "--replicas=0", "statefulset"),
+}
+
+
+def lines(drafts: Sequence[Draft], values: Document, unchecked: Sequence[str]) -> Iterator[str]:
+    """Yield the report. What needs attention is repeated at the end, where a terminal shows it."""
+    for draft in drafts:
+        yield from _section(draft)
+    if printed := [one for one in drafts if not one.has(Fate.REFUSED)]:
+        yield from ("Values for the chart dnsapi:", *_indented(yaml_output.text(values).splitlines(), 4), "")
+        yield "Next steps:"
+        for number, step in enumerate(_steps(printed), 1):
+            yield from _step(step, f"{number:>3}. ")
+        yield ""
+    for text in unchecked:
+        yield from _wrapped(f"{text}.", "")
+    for draft in drafts:
+        if draft.has(Fate.REFUSED):
+            yield f"error: no pipeline for {draft.installation.title}: see {_subjects(draft, Fate.REFUSED)} above."
+        elif draft.has(Fate.WIDER):
+            causes = _subjects(draft, Fate.WIDER)
+            yield f"WARNING: {draft.name} could publish more than ExternalDNS: see {causes} above."
+
+
+def _subjects(draft: Draft, fate: Fate) -> str:
+    return ", ".join(dict.fromkeys(one.subject for one in draft.notes if one.fate is fate))
+
+
+def _section(draft: Draft) -> Iterator[str]:
+    is_refused = draft.has(Fate.REFUSED)
+    result = "no pipeline" if is_refused else f"ClusterDNSProvider {draft.name}"
+    yield from (f"{draft.installation.kind} {draft.installation.title}: {result}", "")
+    for fate in Fate:
+        subjects: dict[str, list[str]] = {}
+        for note in (one for one in draft.notes if one.fate is fate):
+            subjects.setdefault(note.text, []).append(note.subject)
+        if subjects:
+            yield "Can be translated:" if is_refused and fate is Fate.TRANSLATED else f"{fate.value}:"
+            for text, names in subjects.items():
+                yield from _wrapped(f"{', '.join(names)}: {text}", "  - ")
+            yield ""
+    if draft.rights and not is_refused:
+        yield "Rights that the credentials need:"
+        for step in draft.rights:
+            yield from _step(step, "  - ")
+        yield ""
+
+
+def _steps(drafts: Sequence[Draft]) -> Iterator[Step]:
+    if any(one.rights for one in drafts):
+        yield Step("Grant the rights above.")
+    file = drafts[0].request.values_file
+    upgrade = ["helm", "upgrade", "--install", "dnsapi", "charts/dnsapi", "--namespace", drafts[0].release_namespace]
+    yield Step(
+        f"Set the values{'' if file else ' (--values-file FILE writes them)'}. Helm replaces lists as a whole:",
+        (shlex.join([*upgrade, "--reset-then-reuse-values", "--values", file or "FILE"]),),
+    )
+    yield from (step for one in drafts for step in one.steps)
+    yield Step("Apply this command's output with kubectl apply. It is a preview, and changes nothing at the provider.")
+    yield Step("See what the switch would change:", tuple(f"kubectl dns migrate status {one.name}" for one in drafts))
+    found = [one.installation for one in drafts]
+    stops = tuple(shlex.join(["kubectl", *_STOPS[one.kind], one.name, *one.in_namespace]) for one in found)
+    yield Step("Stop ExternalDNS, also in Helm or GitOps, and wait until its pod is gone:", stops)
+    patch = """kubectl patch clusterdnsprovider %s --type merge --patch '{"spec":{"preview":false}}'"""
+    yield Step(
+        "Switch. docs/how-to/migrate.md says how to finish or go back:", tuple(patch % one.name for one in drafts)
+    )
+
+
+def _step(step: Step, sign: str) -> Iterator[str]:
+    yield from _wrapped(step.text, sign)
+    yield from _indented(step.lines, len(sign) + 2)
+
+
+def _wrapped(text: str, sign: str) -> list[str]:
+    return textwrap.wrap(
+        text,
+        WIDTH,
+        initial_indent=sign,
+        subsequent_indent=" " * len(sign),
+        break_on_hyphens=False,
+        break_long_words=False,
+    )
+
+
+def _indented(texts: Iterable[str], width: int) -> Iterator[str]:
+    return (" " * width + text for text in texts)

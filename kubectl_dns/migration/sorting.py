@@ -1,0 +1,72 @@
+"""Gives each flag and variable its line in the report, and keeps the flags that have an effect. Pure."""
+
+from collections.abc import Mapping
+
+from kubectl_dns.migration import flags
+from kubectl_dns.migration.draft import Draft
+from kubectl_dns.migration.flags import Given
+from kubectl_dns.migration.installation import unresolved
+from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.table.lookup import FLAGS, VARIABLES, row_of
+from kubectl_dns.migration.table.rows import Row, Takes
+
+
+def sort(draft: Draft) -> dict[str, Given]:
+    """Fill the draft's flags and notes. Return all flags, also those without effect."""
+    found, notes = flags.read(draft.installation, draft.request.flags)
+    draft.notes += [*draft.installation.notes, *notes]
+    for name, given in found.items():
+        fate, text = _verdict(name, given, found)
+        draft.note(fate, given.subject, text)
+        if fate is Fate.TRANSLATED:
+            draft.flags[name] = given
+    for variable in draft.installation.variables:
+        if flags.flag_of(variable, draft.installation) is None:
+            fate, text = _variable_verdict(variable, draft, found)
+            draft.note(fate, variable, text)
+    return found
+
+
+def _verdict(name: str, given: Given, found: Mapping[str, Given]) -> tuple[Fate, str]:
+    row = row_of(name)
+    if row.fate is Fate.NOT_NEEDED or (name not in FLAGS and given.values):
+        return row.fate, row.words
+    if not _applies(row, found):
+        return Fate.NOT_NEEDED, "no effect with this provider and these sources"
+    if set(given.values) <= set(row.idle or (("false",) if row.takes is Takes.NOTHING else ())):
+        return Fate.NOT_NEEDED, "dnsapi behaves so without a setting"
+    if problem := _problem(name, given, row):
+        return Fate.REFUSED, problem
+    return row.fate, row.words
+
+
+def _problem(name: str, given: Given, row: Row) -> str:
+    if row.is_secret or row.fate in {Fate.UNSUPPORTED, Fate.WIDER}:
+        return ""
+    if problem := next(filter(None, map(unresolved, given.values)), ""):
+        return problem
+    if name != "fqdn-template" and any("{{" in value for value in given.values):
+        return f"the value is a template. Render the file, or add --set {name}=VALUE"
+    if row.takes is Takes.NOTHING and not set(given.values) <= {"true", "false"}:
+        return "is a switch, and its value is neither true nor false"
+    if row.takes is not Takes.MANY and len(given.values) > 1:
+        return f"has several values, which ExternalDNS does not accept. Add --set {name}=VALUE"
+    return ""
+
+
+def _applies(row: Row, found: Mapping[str, Given]) -> bool:
+    provider, sources = (found[name].values if name in found else () for name in ("provider", "source"))
+    return not row.only or row.only in provider or any(source.startswith(row.only) for source in sources)
+
+
+def _variable_verdict(variable: str, draft: Draft, found: Mapping[str, Given]) -> tuple[Fate, str]:
+    row = VARIABLES.get(variable.upper() if variable.lower().endswith("_proxy") else variable)
+    if row is not None and not draft.installation.variables[variable]:
+        return Fate.NOT_NEEDED, "it is empty"
+    if row is not None and _applies(row, found):
+        return row.fate, row.words
+    if variable in draft.installation.referenced:
+        return Fate.NOT_NEEDED, "it only fills in other settings"
+    if row is not None:
+        return Fate.NOT_NEEDED, "no effect with this provider and these sources"
+    return Fate.UNSUPPORTED, "not known here, and not copied"

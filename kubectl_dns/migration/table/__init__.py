@@ -1,0 +1,1 @@
+"""What becomes of each flag and variable of ExternalDNS. The reference page is generated from it."""

@@ -1,0 +1,21 @@
+"""The whole table, and the row of a name."""
+
+from kubectl_dns.migration.table import general, providers
+from kubectl_dns.migration.table.rows import Row
+
+SECTIONS = {
+    "Names, types and policy": general.NAMES,
+    "Ownership": general.MARKERS,
+    "Sources": general.SOURCES,
+    "Route 53": providers.AWS,
+    "Cloudflare": providers.CLOUDFLARE,
+    "DNS servers": providers.RFC2136,
+    "The process": general.PROCESS,
+}
+FLAGS = {name: row for rows in SECTIONS.values() for row in rows for name in row.names.split()}
+VARIABLES = {name: row for row in providers.VARIABLES for name in row.names.split()}
+
+
+def row_of(flag: str) -> Row:
+    """Return the row of any flag, also of an unknown one."""
+    return FLAGS.get(flag, providers.OF_ANOTHER if flag.startswith(providers.OTHER_PROVIDERS) else providers.UNKNOWN)

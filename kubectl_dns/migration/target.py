@@ -1,0 +1,94 @@
+"""What the cluster has of dnsapi, and whether its upgrade has finished."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+
+from kubectl_dns.check.leaders import CORE
+from kubectl_dns.check.pods import COMPONENT, SELECTOR, VERSION
+from kubectl_dns.cluster import DNS, Cluster, Document
+from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
+from kubectl_dns.migration.reading.shapes import at, objects, text, texts
+from kubectl_dns.migration.translation import API_VERSION
+from libdnsapi import __version__
+from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
+
+NAMESPACE = "dns-system"
+"""Where the manual installs dnsapi."""
+UNSEEN = "that dnsapi's upgrade has finished, the existing Zones and pipelines, and the API server's own rules"
+
+
+@dataclass(slots=True)
+class Target:
+    """The installation of dnsapi. Without a cluster, nothing is known of it."""
+
+    is_installed: bool = False
+    pods: Sequence[Document] = ()
+    zones: Sequence[Document] = ()
+    pipelines: Sequence[Document] = ()
+    namespace: str = ""
+    unchecked: list[str] = field(default_factory=list)
+    """What could not be checked, and why."""
+
+    def setting(self, component: str, flag: str) -> list[str]:
+        """Return the values that the running pods of a component have for a flag."""
+        pods = (one for one in self.pods if one["metadata"]["labels"].get(COMPONENT) == component)
+        words = (word for pod in pods for one in objects(pod, "spec.containers") for word in texts(one, "args"))
+        lists = (word.partition("=")[2] for word in words if word.startswith(f"--{flag}="))
+        return list(dict.fromkeys(value for one in lists for value in one.split(",")))
+
+
+def look(cluster: Cluster) -> Target:
+    """Read the installation. Raises if a part of it is too old for the new fields of a pipeline."""
+    groups = {one["name"] for one in cluster.request("GET", "/apis").document["groups"]}
+    if DNS.partition("/")[0] not in groups:
+        return Target(unchecked=[f"dnsapi is not installed in this cluster, so this was not checked: {UNSEEN}"])
+    found = Target(is_installed=True)
+
+    def listed(resource: str, group: str = DNS, selector: str = "") -> list[Document]:
+        try:
+            return cluster.list(resource, group=group, selector=selector)
+        except RequestError as error:
+            if error.status not in {FORBIDDEN, NOT_FOUND}:
+                raise
+            found.unchecked += [f"You may not list {resource}, so they were not checked"] * (error.status == FORBIDDEN)
+            return []
+
+    found.pods = [
+        one for one in listed("pods", "v1", SELECTOR) if at(one, "status.phase") not in {"Succeeded", "Failed"}
+    ]
+    leases = listed("leases", "coordination.k8s.io/v1")
+    if old := [*_old_schemas(cluster, listed("providers")), *_old_pods(found.pods)]:
+        message = (
+            "the upgrade of dnsapi has not finished, and older parts would ignore the preview and publish too much"
+        )
+        raise CommandError(message, *old, "Finish the upgrade: docs/how-to/upgrade.md", code=ExitCode.NO)
+    homes = [*found.pods, *(one for one in leases if text(one, "metadata.name") == CORE)]
+    found.namespace = next((text(one, "metadata.namespace") for one in homes), "")
+    found.zones = listed("zones")
+    kinds = (CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS)
+    found.pipelines = [one for kind in kinds for one in listed(kind.plural, API_VERSION)]
+    return found
+
+
+def _old_schemas(cluster: Cluster, providers: Sequence[Document]) -> Iterator[str]:
+    """Ask for the OpenAPI document, which everybody may read, unlike the CRDs."""
+    if '"takeOver"' not in cluster.text(f"/openapi/v3/apis/{API_VERSION}"):
+        yield "The CRD of ClusterDNSProvider has no spec.takeOver."
+    built_in = {row.group for row in BUILT_IN}
+    for one in providers:
+        if text(one, "metadata.name") in built_in and "'whenDifferent'" not in str(one["spec"]):
+            yield f"The Provider {text(one, 'metadata.name')} has no adoption.whenDifferent."
+
+
+def _old_pods(pods: Sequence[Document]) -> Iterator[str]:
+    for pod in pods:
+        version = pod["metadata"]["labels"].get(VERSION, "")
+        if _numbers(version) < _numbers(__version__):
+            name = f"{text(pod, 'metadata.namespace')}/{text(pod, 'metadata.name')}"
+            yield f"The pod {name} runs {version or 'an unknown version'}; this program is {__version__}."
+
+
+def _numbers(version: str) -> list[int]:
+    return [int(number) for number in re.findall(r"\d+", version)[:3]]

@@ -1,0 +1,68 @@
+"""Turns one installation into a pipeline, chart values and notes. Pure."""
+
+from collections.abc import Iterator
+
+from pydantic import ValidationError
+
+from kubectl_dns.cluster import Document
+from kubectl_dns.migration import domains, selection, sorting
+from kubectl_dns.migration.draft import Draft
+from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.providers import aws, cloudflare, rfc2136
+from kubectl_dns.migration.table.lookup import FLAGS
+from kubectl_dns.migration.table.rows import Takes
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
+from libdnsapi.api.dns.references import is_object_name
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, ClusterDNSProviderSpec
+from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
+from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
+
+API_VERSION = f"{EXTERNALDNS_GROUP}/{EXTERNALDNS_VERSION}"
+PROVIDERS = {"aws": aws.translate, "cloudflare": cloudflare.translate, "rfc2136": rfc2136.translate}
+"""By ExternalDNS's name for the provider, which is also the type of the pipeline."""
+
+
+def translate(draft: Draft) -> None:
+    """Fill a draft. If it gets a note that refuses, its pipeline is incomplete."""
+    given = sorting.sort(draft)
+    provider = draft.one("provider")
+    if provider not in PROVIDERS and (provider or "provider" not in given or not given["provider"].values):
+        words = f"dnsapi has no provider {provider[:63]}" if provider else "is missing"
+        draft.revise("provider", Fate.REFUSED, f"{words}. Supported are {', '.join(PROVIDERS)}")
+    if draft.has(Fate.REFUSED):
+        return
+    draft.spec = {"type": provider, "preview": True}
+    draft.values = {"sources": {"enabled": True}}
+    for name, row in ((name, FLAGS[name]) for name in FLAGS if name in draft.flags and FLAGS[name].is_copied):
+        draft.put(row.text, {Takes.NOTHING: True, Takes.ONE: draft.one(name), Takes.MANY: draft.many(name)}[row.takes])
+    domains.translate(draft, may_have_parent=provider == "cloudflare" and "zone-id-filter" in draft.flags)
+    draft.put("spec.zoneIDFilter", draft.many("zone-id-filter"))
+    selection.translate(draft)
+    PROVIDERS[provider](draft, given)
+    if not draft.request.zones:
+        draft.put("sources.managed.enabled", value=True)
+        draft.put(f"{PIPELINE_PROVIDERS[provider].name}.enabled", value=True)
+        draft.put("sources.settings.pipelineNamespace", draft.request.pipeline_namespace)
+    for subject, problem in () if draft.has(Fate.REFUSED) else list(_problems(draft)):
+        draft.note(Fate.REFUSED, subject, problem)
+
+
+def manifest(draft: Draft) -> Document:
+    """Return the pipeline."""
+    kind = CLUSTER_DNS_PROVIDERS.kind
+    return {"apiVersion": API_VERSION, "kind": kind, "metadata": {"name": draft.name}, "spec": draft.spec}
+
+
+def _problems(draft: Draft) -> Iterator[tuple[str, str]]:
+    """Yield what the API server would refuse, as far as that is known without it."""
+    if not is_object_name(draft.name):
+        yield "metadata.name", "is no name of a Kubernetes object. Add --name"
+    if {"txt-prefix", "txt-suffix"} <= draft.flags.keys():
+        yield "spec.takeOver", "ExternalDNS accepts either --txt-prefix or --txt-suffix"
+    try:
+        spec = ClusterDNSProviderSpec.model_validate(draft.spec)
+    except ValidationError as error:
+        yield from ((".".join(map(str, ("spec", *one["loc"]))), one["msg"]) for one in error.errors())
+    else:
+        problems = (str(one).partition(": ") for one in pipeline_filter_problems(spec, ""))
+        yield from ((path, words) for path, _, words in problems)

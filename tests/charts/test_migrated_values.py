@@ -1,0 +1,13 @@
+"""The values that `kubectl dns migrate external-dns` prints fit the chart."""
+
+import pytest
+
+from tests.charts.conftest import Render
+from tests.kubectl_dns.migration.installations import SAMPLES, translated
+
+
+@pytest.mark.parametrize("sample", ["everything at cloudflare", "plain rfc2136", "a role and a Gateway"])
+def test_the_chart_accepts_the_values_and_gives_the_sources_their_kinds(sample: str, render: Render) -> None:
+    done = translated(*SAMPLES[sample], options="--pipeline-namespace dns")
+
+    assert f"--source={','.join(done.spec['sources'])}" in str(render(done.values))

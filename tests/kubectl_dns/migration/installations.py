@@ -1,0 +1,105 @@
+"""Installations of ExternalDNS, and their translation without a cluster."""
+
+import tempfile
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from tests.kubectl_dns.calls import called
+
+Document = dict[str, Any]
+ROLE = "arn:aws:iam::123456789012:role/dns"
+AWS = ("--provider=aws", "--source=ingress", f"--aws-assume-role={ROLE}")
+CLOUDFLARE = ("--provider=cloudflare", "--source=ingress")
+BIND = (
+    *("--provider=rfc2136", "--source=ingress", "--rfc2136-host=192.0.2.53", "--rfc2136-port=53"),
+    *("--rfc2136-zone=example.com", "--rfc2136-tsig-keyname=key", "--rfc2136-tsig-axfr"),
+)
+BASES = {"aws": AWS, "cloudflare": CLOUDFLARE, "rfc2136": BIND}
+
+
+def deployment(*arguments: str, name: str = "external-dns", namespace: str = "edns", **container: object) -> Document:
+    """Return a Deployment that an API server accepts."""
+    own = {"name": "external-dns", "image": "registry.k8s.io/external-dns/external-dns:v0.20.0", "args": [*arguments]}
+    pod = {"metadata": {"labels": {"app": name}}, "spec": {"containers": [own | container]}}
+    spec = {"replicas": 0, "selector": {"matchLabels": {"app": name}}, "template": pod}
+    return {
+        "apiVersion": "apps/v1",
+        "kind": "Deployment",
+        "metadata": {"name": name, "namespace": namespace},
+        "spec": spec,
+    }
+
+
+def variables(**values: str) -> list[Document]:
+    return [{"name": name, "value": value} for name, value in values.items()]
+
+
+def from_secret(variable: str, name: str, key: str) -> Document:
+    return {"name": variable, "valueFrom": {"secretKeyRef": {"name": name, "key": key}}}
+
+
+def holder(kind: str, name: str, data: dict[str, str], namespace: str = "edns") -> Document:
+    """Return a ConfigMap or a Secret."""
+    key = "stringData" if kind == "Secret" else "data"
+    return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "namespace": namespace}, key: data}
+
+
+@dataclass(frozen=True)
+class Translated:
+    status: int
+    out: str
+    report: str
+    """In one line, with single spaces."""
+    values: Document
+
+    @property
+    def pipelines(self) -> list[Document]:
+        return list(yaml.safe_load_all(self.out))
+
+    @property
+    def spec(self) -> Document:
+        (pipeline,) = self.pipelines
+        return dict(pipeline["spec"])
+
+
+def translated(*documents: Document | str, options: str = "") -> Translated:
+    with tempfile.TemporaryDirectory() as folder:
+        file, values = Path(folder, "in.yaml"), Path(folder, "out.yaml")
+        file.write_text("---\n".join(one if isinstance(one, str) else yaml.safe_dump(one) for one in documents))
+        done = called("migrate", "external-dns", "--offline", "-f", file, "--values-file", values, *options.split())
+        written = yaml.safe_load(values.read_text()) if values.exists() else {}
+    return Translated(done.status, done.out, " ".join(done.err.split()), written)
+
+
+EVERYTHING = (
+    *("--source=service", "--source=crd", "--source=gateway-httproute", "--source=traefik-proxy"),
+    *("--source=openshift-route", "--domain-filter=Example.com.", "--exclude-domains=in.example.com"),
+    *("--txt-owner-id=prod", "--txt-prefix=%{record_type}-", "--txt-wildcard-replacement=any", "--policy=upsert-only"),
+    *("--namespace=shop", "--label-filter=dns in (a,b)", "--annotation-filter=kubernetes.io/ingress.class=alb"),
+    *("--ingress-class=alb", "--ignore-ingress-tls-spec", "--gateway-label-filter=a=b", "--min-ttl=1m30s"),
+    *("--managed-record-types=A", "--managed-record-types=SRV", "--exclude-record-types=TXT", "--zone-id-filter=Z1"),
+    *("--target-net-filter=10.1.2.3/8", "--exclude-target-net=fd00::/8", "--fqdn-template={{.Name}}.example.com"),
+    *("--combine-fqdn-annotation", "--ignore-hostname-annotation", "--openshift-router-name=default"),
+    *("--traefik-enable-legacy", "--traefik-disable-new", "--no-aws-evaluate-target-health", "--aws-prefer-cname"),
+    *("--aws-zone-type=public", "--aws-assume-role-external-id=id", "--cloudflare-proxied"),
+    *("--cloudflare-record-comment=by: us", "--rfc2136-tsig-secret-alg=hmac-sha512"),
+)
+SAMPLES = {
+    **{f"plain {name}": [deployment(*base)] for name, base in BASES.items()},
+    **{f"everything at {name}": [deployment(*base, *EVERYTHING)] for name, base in BASES.items()},
+    "expressions": [deployment(*AWS, r"--regex-domain-filter=\.com$", "--regex-domain-exclusion=^x")],
+    "a role and a Gateway": [
+        deployment(
+            *("--provider=aws", "--source=gateway-httproute", "--gateway-name=outside"),
+            env=variables(AWS_ROLE_ARN=ROLE, AWS_REGION="eu-central-1"),
+        )
+    ],
+    "shared zones": [
+        deployment(*CLOUDFLARE, name="a"),
+        deployment(*CLOUDFLARE, "--source=gateway-httproute", "--gateway-name=a", "--gateway-namespace=b", name="b"),
+    ],
+}
+"""Installations that together use every translated flag."""

@@ -1,0 +1,92 @@
+"""The table of flags agrees with itself, with the translation, and with the rest of the product."""
+
+from collections import Counter
+
+import pytest
+
+from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.providers.aws import MISSING_ACTIONS
+from kubectl_dns.migration.reading.charts import BITNAMI_DEFAULTS, CHARTS
+from kubectl_dns.migration.reading.shapes import at
+from kubectl_dns.migration.table import providers
+from kubectl_dns.migration.table.lookup import FLAGS, SECTIONS, VARIABLES, row_of
+from kubectl_dns.migration.table.rows import Takes
+from kubectl_dns.migration.translation import PROVIDERS
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
+from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
+from tests.docs.test_iam import granted
+from tests.kubectl_dns.migration.installations import AWS, BASES, SAMPLES, deployment, translated, variables
+
+SOURCES = [f"--source={name}" for name in SOURCE_NAMES]
+VALUES = {
+    "aws-zone-type": "public",
+    "exclude-record-types": "A",
+    "managed-record-types": "MX",
+    "policy": "create-only",
+    "aws-assume-role": "arn:aws:iam::123456789012:role/other",
+    "rfc2136-tsig-secret-alg": "hmac-sha384",
+    "source": "crd",
+    "provider": "cloudflare",
+    **dict.fromkeys(("min-ttl", "rfc2136-min-ttl", "rfc2136-port"), "77"),
+    **dict.fromkeys(("target-net-filter", "exclude-target-net"), "10.0.0.0/8"),
+    **dict.fromkeys(("domain-filter", "exclude-domains", "rfc2136-zone"), "example.org"),
+    "aws-evaluate-target-health": "false",
+}
+
+
+def test_no_name_has_two_rows() -> None:
+    rows = [*(row for rows in SECTIONS.values() for row in rows), *providers.VARIABLES]
+    counts = Counter(name for row in rows for name in row.names.split())
+
+    assert [name for name, count in counts.items() if count > 1 or name.startswith(providers.OTHER_PROVIDERS)] == []
+
+
+def test_rows_and_charts_name_only_what_exists() -> None:
+    of_charts = {flag for chart in CHARTS.values() for flag in (*chart.flags.values(), *chart.defaults)}
+    of_charts |= {flag for defaults in BITNAMI_DEFAULTS.values() for flag in defaults}
+    conditions = {row.only for row in (*FLAGS.values(), *VARIABLES.values())}
+
+    assert [flag for flag in of_charts if row_of(flag) is providers.UNKNOWN] == []
+    assert [one for one in conditions if not any(name.startswith(one) for name in (*SOURCE_NAMES, *PROVIDERS))] == []
+    assert PROVIDERS.keys() == PIPELINE_PROVIDERS.keys()
+
+
+@pytest.mark.parametrize("flag", FLAGS)
+def test_a_flag_is_named_and_does_what_its_row_says(flag: str) -> None:
+    row = FLAGS[flag]
+    base = deployment(*BASES.get(row.only, AWS), *SOURCES)
+    value = VALUES.get(flag, "true" if row.takes is Takes.NOTHING else "other")
+    before, after = translated(base), translated(base, options=f"--set {flag}={value}")
+
+    assert f"--{flag} (from --set)" in after.report
+    assert after.status == (1 if row.fate in {Fate.WIDER, Fate.REFUSED} else 0)
+    if row.fate is Fate.REFUSED:
+        assert after.out == ""
+    elif row.fate is not Fate.TRANSLATED or row.is_secret:
+        assert (after.spec, after.values) == (before.spec, before.values)
+    else:
+        path = f"sources.settings.gateway{flag[8:].title()}" if flag.startswith("gateway-name") else row.text
+        old, new = (at({"spec": one.spec, **one.values}, path) for one in (before, after))
+        assert new not in (None, old)
+
+
+@pytest.mark.parametrize("variable", VARIABLES)
+def test_a_variable_is_named(variable: str) -> None:
+    done = translated(deployment(*BASES.get(VARIABLES[variable].only, AWS), env=variables(**{variable: "eu-west-1"})))
+
+    assert f"{variable}: {VARIABLES[variable].words}" in done.report
+
+
+def test_the_samples_use_every_translated_flag() -> None:
+    used = str(SAMPLES).replace("--no-", "--")
+    translated_flags = {name for name, row in FLAGS.items() if row.fate is Fate.TRANSLATED and not row.is_secret}
+
+    assert {name for name in translated_flags if f"--{name}" not in used} == {"txt-suffix", "rfc2136-min-ttl"}
+
+
+def test_the_missing_actions_complete_the_policy_of_external_dns_for_adopted_zones() -> None:
+    theirs = {"ChangeResourceRecordSets", "ListResourceRecordSets", "ListHostedZones"}
+    unused = {"CreateHostedZone", "DeleteHostedZone"}
+    missing = {one.removeprefix("route53:"): part for part, actions in MISSING_ACTIONS.items() for one in actions}
+
+    assert missing == {name: one.rpartition(":")[2] for name, one in granted().items() if name not in theirs | unused}

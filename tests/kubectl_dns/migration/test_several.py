@@ -1,0 +1,85 @@
+"""Several deployments, and Zones that exist."""
+
+import pytest
+
+from libdnsapi.api.externaldns.names import PIPELINE_LABEL
+from libdnsapi.api.meta import ObjectKey
+from sources_controller.pipelines.model import Pipeline
+from tests.kubectl_dns.migration.installations import AWS, BIND, CLOUDFLARE, deployment, translated
+
+ROUTES = ("--provider=cloudflare", "--source=gateway-httproute")
+
+
+def test_two_deployments_with_one_owner_id_give_two_pipelines_with_their_own_sources() -> None:
+    inside = deployment(*(one.replace("ingress", "service") for one in BIND), namespace="inside")
+    done = translated(deployment(*AWS, namespace="outside"), inside)
+
+    assert {one["metadata"]["name"]: (one["spec"]["sources"], one["spec"]["takeOver"]) for one in done.pipelines} == {
+        "outside-external-dns": (["ingress"], {"txtOwnerId": "default"}),
+        "inside-external-dns": (["service"], {"txtOwnerId": "default"}),
+    }
+    assert (done.status, sorted(done.values["sources"]["settings"]["source"])) == (0, ["ingress", "service"])
+
+
+def test_the_narrower_of_two_deployments_uses_the_zones_of_the_wider_one_which_admit_both() -> None:
+    narrow = deployment(*AWS, "--domain-filter=a.example.com", "--managed-record-types=MX", "--namespace=a", name="a")
+    done = translated(narrow, deployment(*AWS, "--domain-filter=example.com", "--namespace=b", name="b"))
+    first, second = (one["spec"] for one in done.pipelines)
+
+    assert second["zones"] == {"selector": {"matchLabels": {PIPELINE_LABEL: Pipeline(ObjectKey("", "b"), "b").label}}}
+    assert {"config", "allowedRecords", "allowedNamespaces"}.isdisjoint(second)
+    assert first["allowedRecords"]["types"] == ["A", "AAAA", "CNAME", "MX"]
+    assert first["allowedNamespaces"]["selector"]["matchExpressions"][0]["values"] == ["b", "a"]
+    assert (first["namespaces"], first["managedRecordTypes"]) == (["b"], ["A", "AAAA", "CNAME"])
+
+
+@pytest.mark.parametrize(
+    ("one", "other"),
+    [
+        ((*AWS, "--domain-filter=a.example"), (*AWS, "--domain-filter=b.example")),
+        ((*AWS, "--zone-id-filter=Z1"), (*AWS, "--zone-id-filter=/hostedzone/Z2")),
+        ((*AWS, "--exclude-domains=a.example"), (*AWS, "--domain-filter=a.example")),
+        (BIND, tuple(one.replace("192.0.2.53", "192.0.2.54") for one in BIND)),
+        (AWS, CLOUDFLARE),
+    ],
+)
+def test_deployments_with_different_zones_create_their_own(one: tuple[str, ...], other: tuple[str, ...]) -> None:
+    done = translated(deployment(*one, name="a"), deployment(*other, name="b"))
+
+    assert ["zones" in pipeline["spec"] for pipeline in done.pipelines] == [False, False]
+
+
+def test_a_deployment_that_shares_only_some_zones_is_left_for_later() -> None:
+    both = (*AWS, "--domain-filter=a.example")
+    done = translated(*(deployment(*both, f"--domain-filter={name}.example", name=name) for name in "bc"))
+
+    assert (done.status, len(done.pipelines)) == (1, 1)
+    assert "translate this one with --zone" in done.report
+
+
+def test_a_setting_of_the_whole_controller_on_which_deployments_differ_is_a_warning() -> None:
+    done = translated(*(deployment(*ROUTES, f"--gateway-name={name}", name=name) for name in "ab"))
+
+    assert (done.status, done.out.count("# WARNING")) == (1, 2)
+    assert "gatewayName" not in done.values["sources"]["settings"]
+
+
+def test_a_setting_for_gateways_does_not_concern_a_deployment_without_routes() -> None:
+    done = translated(deployment(*AWS, name="a"), deployment(*ROUTES, "--gateway-name=b", name="b"))
+
+    assert (done.status, done.values["sources"]["settings"]["gatewayName"]) == (0, "b")
+
+
+def test_one_deployment_that_cannot_be_translated_does_not_hide_the_other() -> None:
+    documents = deployment(*AWS, name="a"), deployment("--provider=google", "--source=ingress", name="b")
+    both, named = translated(*documents), translated(*documents, options="deployment/a")
+
+    assert (both.status, named.status, both.out) == (1, 0, named.out)
+
+
+def test_existing_zones_need_no_identity_but_the_permission_to_take_over() -> None:
+    done = translated(deployment(*AWS, "--aws-prefer-cname"), options="--zone dns/example-com")
+
+    assert done.spec["zones"] == {"refs": [{"namespace": "dns", "name": "example-com"}]}
+    assert (done.spec["config"], "managed" in done.values["sources"]) == ({"aws-prefer-cname": "true"}, False)
+    assert "--namespace dns example-com dns.appthrust.io/allow-adoption=true" in done.report
