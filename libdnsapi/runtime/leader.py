@@ -16,6 +16,7 @@ from datetime import timedelta
 
 import structlog
 
+from libdnsapi.api._leader_version import annotations_of
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.runtime import rest
 from libdnsapi.runtime.backoff import Random
@@ -272,7 +273,8 @@ class LeaderElector:
         now = micro_time(self._clock.now())
         lease = self._candidate.lease
         spec: JsonObject = {**self._held(now), "acquireTime": now, "leaseTransitions": 0}
-        return LEASES, lease.namespace, {"metadata": {"name": lease.name, "namespace": lease.namespace}, "spec": spec}
+        metadata = self._annotated({"name": lease.name, "namespace": lease.namespace})
+        return LEASES, lease.namespace, {"metadata": metadata, "spec": spec}
 
     def _claimed(self, lease: JsonObject) -> JsonObject:
         now = micro_time(self._clock.now())
@@ -281,7 +283,11 @@ class LeaderElector:
             transitions = spec.get("leaseTransitions")
             spec["acquireTime"] = now
             spec["leaseTransitions"] = (transitions if isinstance(transitions, int) else 0) + 1
-        return {**lease, "spec": spec}
+        return {**lease, "metadata": self._annotated(lease.get("metadata")), "spec": spec}
+
+    def _annotated(self, metadata: object) -> JsonObject:
+        found = metadata if isinstance(metadata, dict) else {}
+        return {**found, "annotations": {**found.get("annotations", {}), **annotations_of(self._candidate.identity)}}
 
     def _held(self, now: str) -> JsonObject:
         return {

@@ -5,6 +5,8 @@ from datetime import timedelta
 
 import pytest
 
+from libdnsapi import __version__
+from libdnsapi.api._leader_version import version_of
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.runtime.errors import ConflictError, UnavailableError
 from libdnsapi.runtime.kubernetes import Kubernetes
@@ -96,6 +98,16 @@ async def test_the_first_one_leads_and_renews(server: Hanging, clock: FakeClock)
     }
     first.end.set()
     await first.task
+
+
+async def test_a_lease_names_the_version_of_its_holder_and_of_no_other(server: Hanging, clock: FakeClock) -> None:
+    for name, other in ("ab", "ba"):
+        process = Process(server, clock, name)
+        await wait(clock, 3)
+        annotations = server.read(LEASES, LEASE)["metadata"]["annotations"]
+        assert (version_of(name, annotations), version_of(other, annotations)) == (__version__, "")
+        process.end.set()
+        await process.task
 
 
 async def test_the_second_one_waits_and_takes_over_a_released_lease_at_once(server: Hanging, clock: FakeClock) -> None:
