@@ -3,17 +3,22 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 
-from kubectl_dns.check.leaders import CORE
+from kubectl_dns.check.leaders import CORE, leader
 from kubectl_dns.check.pods import COMPONENT, SELECTOR, VERSION
 from kubectl_dns.cluster import DNS, Cluster, Document
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
-from kubectl_dns.migration.reading.shapes import at, objects, text, texts
+from kubectl_dns.explain.explanation import ExplanationResult
+from kubectl_dns.migration.reading.shapes import at, mapping, objects, text, texts
 from kubectl_dns.migration.translation import API_VERSION
 from libdnsapi import __version__
+from libdnsapi.api._leader_version import version_of
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 
+SOURCES = "dnsapi-sources"
+"""The Lease of the sources controller."""
 NAMESPACE = "dns-system"
 """Where the manual installs dnsapi."""
 UNSEEN = "that dnsapi's upgrade has finished, the existing Zones and pipelines, and the API server's own rules"
@@ -59,7 +64,7 @@ def look(cluster: Cluster) -> Target:
         one for one in listed("pods", "v1", SELECTOR) if at(one, "status.phase") not in {"Succeeded", "Failed"}
     ]
     leases = listed("leases", "coordination.k8s.io/v1")
-    if old := [*_old_schemas(cluster, listed("providers")), *_old_pods(found.pods)]:
+    if old := [*_old_schemas(cluster, listed("providers")), *_old_pods(found.pods), *_old_leaders(leases)]:
         message = (
             "the upgrade of dnsapi has not finished, and older parts would ignore the preview and publish too much"
         )
@@ -88,6 +93,16 @@ def _old_pods(pods: Sequence[Document]) -> Iterator[str]:
         if _numbers(version) < _numbers(__version__):
             name = f"{text(pod, 'metadata.namespace')}/{text(pod, 'metadata.name')}"
             yield f"The pod {name} runs {version or 'an unknown version'}; this program is {__version__}."
+
+
+def _old_leaders(leases: Sequence[Document]) -> Iterator[str]:
+    """Leases also show processes outside of pods, and pods whose image is older than their label."""
+    names, now = {CORE, SOURCES, *(row.process for row in BUILT_IN)}, datetime.now(UTC)
+    for lease in (one for one in leases if text(one, "metadata.name") in names):
+        name, holder = text(lease, "metadata.name"), text(lease, "spec.holderIdentity")
+        version = version_of(holder, mapping(lease, "metadata.annotations"))
+        if leader(name, [lease], now, "").result is ExplanationResult.OK and _numbers(version) < _numbers(__version__):
+            yield f"The leader of {name}, {holder}, runs {version or 'an older version'}."
 
 
 def _numbers(version: str) -> list[int]:

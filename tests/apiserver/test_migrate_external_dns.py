@@ -4,15 +4,20 @@ import base64
 import os
 import subprocess
 from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
 import yaml
 
+from core_controller.main import SOURCES_NAME
+from dnsapi import manifests
 from e2e.controlplane import ControlPlane
 from e2e.kube import Kube
 from e2e.polling import eventually
 from libdnsapi import __version__
+from libdnsapi.api._leader_version import annotations_of
+from libdnsapi.runtime.clock import micro_time
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import ZONE, Document, changed
 from tests.apiserver.program import needs_kubectl
@@ -149,3 +154,31 @@ def test_an_older_pod_stops_the_translation(
     assert (f"The pod {HOME}/sources runs 0.2.0" if status else "- crd - service - ingress") in " ".join(
         done.err.split()
     )
+
+
+@pytest.mark.parametrize(
+    ("annotated", "age", "status"), [("", 0, 1), ("former", 0, 1), ("leader", 0, 0), ("", 7200, 0)], ids=str
+)
+def test_a_living_leader_that_does_not_name_this_version_stops_the_translation(
+    annotated: str, age: int, status: int, kube: Kube, kubeconfig: Path, applied: list[Document]
+) -> None:
+    renewed = micro_time(datetime.now(UTC) - timedelta(seconds=age))
+    lease = {
+        "apiVersion": "coordination.k8s.io/v1",
+        "kind": "Lease",
+        "metadata": {"name": SOURCES_NAME, "namespace": HOME, "annotations": annotations_of(annotated) if annotated else {}},
+        "spec": {"holderIdentity": "leader", "leaseDurationSeconds": 3600, "renewTime": renewed},
+    }
+    applied += map(kube.apply, (deployment(*CLOUDFLARE), lease))
+
+    assert migrate(kubeconfig).status == status
+
+
+def test_a_provider_without_the_new_fields_stops_the_translation(kube: Kube, kubeconfig: Path, applied: list[Document]) -> None:
+    (file,) = (file for name, file in manifests.providers().items() if "cloudflare" in name)
+    applied.append(kube.apply(deployment(*CLOUDFLARE)))
+    applied.append(kube.apply(yaml.safe_load(file.read_text().replace("whenDifferent", "whenOlder"))))
+    done = migrate(kubeconfig)
+
+    assert (done.status, done.out) == (1, "")
+    assert "has no adoption.whenDifferent" in done.err
