@@ -6,12 +6,12 @@ from datetime import timedelta
 from pydantic import BaseModel, ConfigDict, Field, field_validator
 
 from libdnsapi.api._selector_text import parse_selector
+from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.runtime.settings import Duration
 from sources_controller.kinds.table import KINDS, ON_REQUEST
 from sources_controller.objects.claimant import CLUSTER_DOMAIN, GatewayFilters, Rules
 from sources_controller.objects.endpoints import TargetNets
-from sources_controller.pipelines.model import hashed
 from sources_controller.templates import TemplateError, TextTemplate, parse
 
 KNOWN_SOURCES = tuple(KINDS)

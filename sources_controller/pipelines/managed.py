@@ -12,6 +12,7 @@ from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
+from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ORDINARY_NAMES, ClusterDNSProvider
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
@@ -19,7 +20,7 @@ from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PREVIEW_ANNOTATION, V
 from libdnsapi.dns.names import is_subdomain
 from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
-from sources_controller.pipelines.model import PROVIDERS, Pipeline, PipelineObject, hashed
+from sources_controller.pipelines.model import PROVIDERS, Pipeline, PipelineObject
 
 _NAME_LENGTH = 200
 

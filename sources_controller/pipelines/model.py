@@ -1,6 +1,5 @@
 """Pipelines as routing sees them: one frozen table of all DNSProviders and ClusterDNSProviders. Pure."""
 
-import hashlib
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Literal
@@ -10,6 +9,7 @@ from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.dnsprovider import (
     DEFAULT_TTL,
     ClusterDNSProvider,
@@ -34,7 +34,6 @@ from sources_controller.pipelines.zone_ids import ZoneIDFilter
 PipelineObject = DNSProvider | ClusterDNSProvider
 Policy = Literal["sync", "upsert-only", "create-only"]
 Labels = Mapping[str, str]
-HASH_LENGTH = 16
 PROVIDERS = {type_: row.group for type_, row in PIPELINE_PROVIDERS.items()}
 """Whose Zones a pipeline of a type uses; all others use any."""
 
@@ -197,16 +196,6 @@ def pipeline_of(
         zone_ids=ids,
         problem=problem,
     )
-
-
-def pipeline_name(key: ObjectKey) -> str:
-    """Return what annotations and metrics name a pipeline by: `DNSProvider/<key>` or `ClusterDNSProvider/<key>`."""
-    return f"{pipeline_resource(key).kind}/{key}"
-
-
-def hashed(text: str) -> str:
-    """Return a short hash of a text, for labels and names."""
-    return hashlib.sha256(text.encode()).hexdigest()[:HASH_LENGTH]
 
 
 def _takes(source: PipelineObject, zone: Zone, namespaces: Mapping[str, Labels], home: str) -> bool:

@@ -13,12 +13,12 @@ from pydantic import JsonValue
 
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, SETTINGS_ANNOTATION, SOURCE_LABEL
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns.records import content_problems
 from libdnsapi.dns.validations import RecordSetValidation
 from sources_controller.objects.endpoints import SourceKey
-from sources_controller.pipelines.model import hashed
 from sources_controller.records.published import settings_annotation, settings_of
 from sources_controller.records.recordsets import DesiredRecordSet
 

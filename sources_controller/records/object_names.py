@@ -14,9 +14,9 @@ from dataclasses import dataclass
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, ProviderRef
+from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, OWNER_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
-from sources_controller.pipelines.model import hashed
 from sources_controller.records.published import competes, has_record, is_live
 
 _NOT_IN_NAMES = re.compile(r"[^a-z0-9.-]+")

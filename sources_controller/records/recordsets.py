@@ -9,6 +9,7 @@ from typing import Self
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
     FOLLOWS_ALIAS_ANNOTATION,
@@ -25,7 +26,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.names import APEX
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceEndpoint, SourceKey
-from sources_controller.pipelines.model import Pipeline, PipelineTable, TargetZone, hashed
+from sources_controller.pipelines.model import Pipeline, PipelineTable, TargetZone
 from sources_controller.pipelines.routing import Routing, ZonePlacement, route
 from sources_controller.pipelines.unselected import unselected
 from sources_controller.records.contents import Content, merge

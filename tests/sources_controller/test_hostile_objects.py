@@ -8,6 +8,7 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
@@ -32,7 +33,7 @@ from sources_controller.objects.reconciler import SourceReconciler
 from sources_controller.objects.remarks import Remarks
 from sources_controller.objects.sources import SourceWatches
 from sources_controller.objects.target_from import declared_targets, parse_reference
-from sources_controller.pipelines.model import PipelineTable, hashed
+from sources_controller.pipelines.model import PipelineTable
 from sources_controller.records.recordsets import HostKey
 from tests.sources_controller.test_managed import SPEC as MANAGED
 from tests.sources_controller.world import DNS_ENDPOINTS, GATEWAYS, HTTP_ROUTES, World, gateway, http_route
