@@ -166,7 +166,11 @@ def test_a_living_leader_that_does_not_name_this_version_stops_the_translation(
     lease = {
         "apiVersion": "coordination.k8s.io/v1",
         "kind": "Lease",
-        "metadata": {"name": SOURCES_NAME, "namespace": HOME, "annotations": annotations_of(annotated) if annotated else {}},
+        "metadata": {
+            "name": SOURCES_NAME,
+            "namespace": HOME,
+            "annotations": annotations_of(annotated) if annotated else {},
+        },
         "spec": {"holderIdentity": "leader", "leaseDurationSeconds": 3600, "renewTime": renewed},
     }
     applied += map(kube.apply, (deployment(*CLOUDFLARE), lease))
@@ -174,7 +178,9 @@ def test_a_living_leader_that_does_not_name_this_version_stops_the_translation(
     assert migrate(kubeconfig).status == status
 
 
-def test_a_provider_without_the_new_fields_stops_the_translation(kube: Kube, kubeconfig: Path, applied: list[Document]) -> None:
+def test_a_provider_without_the_new_fields_stops_the_translation(
+    kube: Kube, kubeconfig: Path, applied: list[Document]
+) -> None:
     (file,) = (file for name, file in manifests.providers().items() if "cloudflare" in name)
     applied.append(kube.apply(deployment(*CLOUDFLARE)))
     applied.append(kube.apply(yaml.safe_load(file.read_text().replace("whenDifferent", "whenOlder"))))

@@ -45,9 +45,9 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
 def _identity(draft: Draft) -> None:
     found, assumed = draft.installation, draft.one("aws-assume-role")
     own = "" if _keys(draft) else found.variables.get("AWS_ROLE_ARN") or found.annotations.get(IRSA, "")
-    for subject, role in (("--aws-assume-role", assumed), ("the role of the service account", own)):
-        if role and not _ROLE.fullmatch(role):
-            draft.note(Fate.REFUSED, subject, unresolved(role) or "is not the ARN of an IAM role")
+    for subject, arn in (("--aws-assume-role", assumed), ("the role of the service account", own)):
+        if arn and not _ROLE.fullmatch(arn):
+            draft.note(Fate.REFUSED, subject, unresolved(arn) or "is not the ARN of an IAM role")
     role = _ROLE.fullmatch(assumed or own or found.annotations.get(KUBE2IAM, ""))
     partition = role["partition"] if role else "aws"
     _account(draft, role["account"] if role else "")
