@@ -1,6 +1,6 @@
 """Reports what is wrong with source objects, as far as it matters to a pipeline.
 
-An object that no pipeline reads gets no such Event, and an annotation that a filter selects by is not unsupported.
+An object that no pipeline reads gets no such Event, and an annotation that a filter selects by is no mistake.
 """
 
 from collections.abc import Callable, Iterable
@@ -20,7 +20,7 @@ class Remarks:
         """Start with none; `annotations` is the controller's own annotation filter."""
         self._events = events
         self._table = table
-        self._selector = annotations
+        self._selected_by = frozenset(part.key for part in annotations.match_expressions)
         self._found: dict[SourceKey, tuple[SourceMetadata | None, tuple[SourceFinding, ...]]] = {}
 
     def put(self, source: SourceKey, metadata: SourceMetadata | None, findings: Iterable[SourceFinding]) -> None:
@@ -53,11 +53,13 @@ class Remarks:
         table = self._table()
         if table.ignores(source, metadata):
             return ()
-        others = tuple(one for one in findings if one.reason != UNSUPPORTED)
         pipelines = table.candidates(source.namespace)
-        if len(others) == len(findings) or not pipelines:  # the first pipeline may select by the annotation
+        used = self._selected_by.union(*(one.selection.objects.annotation_keys for one in pipelines))
+        selecting = Annotations({key: value for key, value in metadata.annotations if key in used})
+        explained = selecting.meaningless()
+        others = tuple(one for one in findings if one.reason != UNSUPPORTED and one not in explained)
+        # Without a pipeline it is too early to say: the first one may select by the annotation.
+        if not pipelines or all(one.reason != UNSUPPORTED for one in findings):
             return others
-        selectors = (self._selector, *(one.selection.objects.annotations for one in pipelines))
-        used = {part.key for selector in selectors if selector is not None for part in selector.match_expressions}
-        unused = {key: value for key, value in metadata.annotations if key not in used}
-        return (*others, *Annotations(unused).unsupported())
+        rest = Annotations({key: value for key, value in metadata.annotations if key not in used})
+        return (*others, *rest.unsupported())

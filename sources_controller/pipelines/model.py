@@ -67,8 +67,8 @@ class TargetZone:
 class Pipeline:
     """One pipeline; a cluster-scoped one has no namespace in its key.
 
-    One with a `problem` in its filters covers no name, so it publishes and deletes nothing. One that `is_starting` has
-    not yet made the Zones for all zones at its provider.
+    One with a `problem` in its filters covers no name, so it publishes and deletes nothing. One that `is_starting`
+    waits for Zones that the controller is about to make.
     """
 
     key: ObjectKey

@@ -37,6 +37,11 @@ class ObjectFilter:
         }
         return tuple(name for name, member in members.items() if member is not None)
 
+    @property
+    def annotation_keys(self) -> frozenset[str]:
+        """The annotations that the pipeline selects by."""
+        return frozenset(part.key for part in self.annotations.match_expressions) if self.annotations else frozenset()
+
     def rejecting_field(self, source: SourceKey, metadata: SourceMetadata) -> str | None:
         """Return the first field of the spec that leaves an object out, or None if the pipeline reads it."""
         if self.kinds is not None and source.kind not in self.kinds:

@@ -9,6 +9,7 @@ they read are separate deployments: each publishes into its own Zone.
 from dataclasses import dataclass, replace
 
 from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
+from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from libdnsapi.api.meta import ObjectKey
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceEndpoint
@@ -16,6 +17,7 @@ from sources_controller.pipelines.model import Pipeline, PipelineTable, TargetZo
 
 AMBIGUOUS = "AmbiguousPipeline"
 UNROUTED = "NoPipeline"
+_NAMING = frozenset(prefix + name for prefix in ANNOTATION_PREFIXES for name in ("provider", "cluster-provider"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +55,16 @@ def route(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
         return _by_domain(endpoint, table)
     keys = [ObjectKey(endpoint.source.namespace, name) for name in wish.providers]
     keys += [ObjectKey("", name) for name in wish.cluster_providers]
+    if not any(map(table.get, keys)) and (selecting := _selecting_by_wish(endpoint, table)):
+        return _by_domain(endpoint, PipelineTable(selecting))
     return _joined([_named(endpoint, key, table) for key in dict.fromkeys(keys)])
+
+
+def _selecting_by_wish(endpoint: SourceEndpoint, table: PipelineTable) -> dict[ObjectKey, Pipeline]:
+    """Return the pipelines that filter by the object's annotation `provider`, which has no meaning in ExternalDNS."""
+    written = _NAMING.intersection(key for key, _ in endpoint.options.metadata.annotations)
+    candidates = table.candidates(endpoint.source.namespace)
+    return {one.key: one for one in candidates if written & one.selection.objects.annotation_keys}
 
 
 def _nobody_lists(endpoint: SourceEndpoint, candidates: tuple[Pipeline, ...]) -> bool:

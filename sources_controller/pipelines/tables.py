@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
+from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import Namespace, ObjectKey
 from libdnsapi.runtime.store import Store
 from sources_controller.pipelines.managed import found_zones, managed_name, spec_problem, without_lost
@@ -88,6 +89,10 @@ class PipelineTables:
         for one in objects:
             if one.key in self.owner_conflicts or owner_problem(one) is not None:
                 made[one.key] = replace(made[one.key], zones=(), is_starting=False)
+        starting = [one for one in made.values() if one.is_starting]
+        for one in objects:
+            if any(_awaits_zones(one, other) for other in starting):
+                made[one.key] = replace(made[one.key], is_starting=True)
         before, self.current = self.current, PipelineTable(made)
         self._users = _users(self.current)
         self._built = True
@@ -113,6 +118,14 @@ class PipelineTables:
     def _labels(self, namespace: str) -> Labels:
         found = self._stores.namespaces.get(ObjectKey("", namespace)) if namespace else None
         return found.metadata.labels if found is not None else {}
+
+
+def _awaits_zones(source: PipelineObject, starting: Pipeline) -> bool:
+    """Whether a pipeline selects the Zones that another is about to make. A namespace's own holds up only its own."""
+    selector = source.spec.zones.selector if source.spec.zones is not None else None
+    if selector is None or starting.key.namespace not in ("", source.metadata.namespace):
+        return False
+    return selector.matches({MANAGED_BY_LABEL: MANAGED_BY, PIPELINE_LABEL: starting.label})
 
 
 def _changed(before: PipelineTable, after: PipelineTable) -> frozenset[ObjectKey]:

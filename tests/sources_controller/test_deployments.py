@@ -288,6 +288,20 @@ async def test_an_annotation_that_a_filter_selects_by_is_not_called_unsupported(
     assert EXPOSE not in world.notes()
 
 
+@pytest.mark.parametrize(("name", "value"), [("access", "internal"), ("provider", "cloudflare")])
+async def test_a_filter_can_select_by_an_annotation_that_has_another_meaning(
+    world: World, name: str, value: str
+) -> None:
+    await horizons(world, {"annotationFilter": f"{PREFIX}{name}={value}"}, {"sources": ["service"]})
+    world.put(INGRESSES, ingress(annotations={PREFIX + name: value}))
+    world.put(INGRESSES, ingress("blog", annotations={PREFIX + name: "other"}))
+    await world.start()
+    await world.settle(12)
+
+    assert by_zone(world) == {("public", "shop"), ("internal", "db")}
+    assert warnings(world) == []
+
+
 async def test_the_pipeline_of_a_namespace_without_records_says_that_it_serves_no_other(world: World) -> None:
     told = "it has no records; a DNSProvider serves only its own namespace, dns"
     await world.delete(CLUSTER_DNS_PROVIDERS, "", "main")

@@ -6,10 +6,11 @@ import pytest
 
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, ClusterDNSProvider
+from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
 from libdnsapi.testing.faults import Fault, refused
-from sources_controller.pipelines.model import pipeline_of
+from sources_controller.pipelines.model import hashed, pipeline_of
 from sources_controller.pipelines.regex_filter import RegexFilter
 from sources_controller.pipelines.zone_filter import admits_domain
 from sources_controller.pipelines.zone_ids import ZoneIDFilter
@@ -154,6 +155,18 @@ async def test_a_first_start_warns_only_about_names_whose_zone_the_provider_does
     await world.settle(12)
     assert warnings(world) == [reason]
     assert "org.example.org" in world.notes()
+
+
+async def test_a_pipeline_that_shares_the_zones_of_a_starting_one_waits_with_it(world: World) -> None:
+    zones = {"selector": {"matchLabels": {PIPELINE_LABEL: hashed("ClusterDNSProvider/main")}}}
+    domains = {"include": ["example.com", "example.org"]}
+    world.cluster_provider("second", "", zones=zones, domainFilter=domains, sources=["service"])
+    await started(world, domainFilter=domains, sources=["ingress"])
+    await world.settle(12)
+    await listed(world)
+
+    assert names(world) == {"com", "staging", "org"}
+    assert warnings(world) == []
 
 
 async def test_a_pipeline_that_cannot_start_does_not_keep_its_warnings_back(world: World) -> None:

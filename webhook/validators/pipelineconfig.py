@@ -66,8 +66,6 @@ def config_problems(spec: PipelineSpec) -> Iterator[Problem]:
 
 def idle_settings(spec: PipelineSpec) -> Iterator[str]:
     """Yield warnings about settings without effect."""
-    if spec.type == "cloudflare" and spec.adoption == "Matching":
-        yield "spec.adoption has no effect at Cloudflare: only a RecordSet with spec.adoption takes over records"
     if spec.is_managed:
         return
     for key in _OF_IDENTITY:

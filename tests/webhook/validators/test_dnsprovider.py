@@ -426,6 +426,6 @@ def test_a_managed_pipeline_of_the_cluster_needs_a_secret_and_a_policy(type_: st
     assert [text.partition(":")[0] for text in found] == ["spec.credentialsRef", "spec.allowedRecords"]
 
 
-def test_adoption_at_cloudflare_draws_a_warning() -> None:
+def test_adoption_at_cloudflare_draws_no_warning() -> None:
     answer = _check(creation(dns_provider(spec__type="cloudflare", spec__config=None, spec__adoption="Matching")))
-    assert [text.partition(":")[0] for text in answer.warnings] == ["spec.adoption has no effect at Cloudflare"]
+    assert (answer.problems, answer.warnings) == ((), ())
