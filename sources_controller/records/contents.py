@@ -12,6 +12,7 @@ from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import FOLLOWS_ALIAS_ANNOTATION
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns._alias_zones import AliasZone, alias_zone, hosted_zone_id
 from libdnsapi.dns.names import APEX, fqdn, record_name_problem
 from libdnsapi.dns.records import content_problems
@@ -291,7 +292,7 @@ def _left_ipv6(name: str, target: str) -> SourceFinding:
         f"{name}: only the A alias to {target} is taken over. The AAAA alias beside it"
         ' does not follow: take it over with the annotation external-dns.kubernetes.io/dualstack: "true", or delete it'
     )
-    return SourceFinding("AliasLeftBehind", note)
+    return SourceFinding(WarningReason.ALIAS_LEFT_BEHIND, note)
 
 
 def _no_ttl(name: str, target: str) -> SourceFinding:
