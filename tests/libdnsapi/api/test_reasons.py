@@ -16,6 +16,8 @@ FAILURES = (
     "ProviderChangePending ProviderIdentityNotReady ExternalResourceNotFound ExternalResourceMismatch ProviderConflict "
     "ProviderAccessDenied ProviderInvalidRequest ProviderUnavailable ReconcileError"
 )
+TAKE_OVER = "ExternalResourceNotMarked WouldAdopt WouldCorrect WouldOverwrite WouldCreate"
+"""Not in the specification. Only RecordSets with `adoption.marker` or `adoption.preview` get them."""
 ROWS: list[tuple[ReasonTable, str, str, str]] = [
     (ZONE_REASONS, "Accepted", "True", "Accepted"),
     (
@@ -53,7 +55,7 @@ ROWS: list[tuple[ReasonTable, str, str, str]] = [
         "ProviderConversionUnavailable OwnerStateNotResolved ReconcileError",
     ),
     (RECORD_SET_REASONS, "Programmed", "True", "Programmed"),
-    (RECORD_SET_REASONS, "Programmed", "False", f"{FAILURES} ProviderChangeDeferred"),
+    (RECORD_SET_REASONS, "Programmed", "False", f"{FAILURES} ProviderChangeDeferred {TAKE_OVER}"),
     (
         RECORD_SET_REASONS,
         "Programmed",
