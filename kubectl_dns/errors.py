@@ -13,7 +13,7 @@ class ExitCode(IntEnum):
     UNKNOWN = 2
     """There is no answer: wrong usage, unreadable input, no connection, no rights."""
     CHANGES = 3
-    """`plan --exit-code`: all would be accepted, and there are changes."""
+    """`plan --exit-code`: all would be accepted, and there are changes. `migrate status`: an answer would change."""
     TIMEOUT = 4
     """`wait`: time is up, and it may still come."""
 

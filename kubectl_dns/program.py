@@ -24,6 +24,8 @@ COMMANDS = {
 GROUPS = {
     "migrate": {
         "external-dns": "Translate an installation into a pipeline.",
+        "status": "Show what a pipeline takes over, and whether an answer would change.",
+        "remove-markers": "Remove the TXT markers of ExternalDNS after the switch.",
     },
 }
 """Commands with commands below them. `migrate external-dns` is in `kubectl_dns.commands.migrate_external_dns`."""

@@ -50,6 +50,8 @@ def command(  # noqa: PLR0913 — one argument an option
         going = [one for one in listed if one["metadata"].get("deletionTimestamp") and claims.zone_of(one) == key]
         records = claims.records(going, claims.domains([found]))
         _show(deletions, records, "/".join(key), shape, everything=everything)
+        if (found["status"].get("markers") or {}).get("removing"):
+            output.say("The held deletions include the TXT markers of ExternalDNS that this Zone is asked to remove.")
         if dry_run:
             return ExitCode.DONE
         if not _agreed(deletions["token"], token, deletions["count"], yes=yes):

@@ -186,6 +186,42 @@ migrate external-dns|--as|text|User to impersonate.
 migrate external-dns|--request-timeout|text|How long to wait for one request, such as 30s.
 migrate external-dns|-h||Show this message and exit.
 migrate external-dns|--help||Show this message and exit.
+migrate status|0|text|
+migrate status|--timeout|text|How long to wait, such as 90s or 3m.
+migrate status|-o|text,json,yaml|Output format.
+migrate status|--output|text,json,yaml|Output format.
+migrate status|-n|namespace|The namespace. Default: that of the kubeconfig context.
+migrate status|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
+migrate status|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+migrate status|--as-group|text|Group to impersonate; can be given several times.
+migrate status|--kubeconfig|files|Path of the kubeconfig file to use.
+migrate status|--context|text|The kubeconfig context to use.
+migrate status|--cluster|text|The kubeconfig cluster to use.
+migrate status|--user|text|The kubeconfig user to use.
+migrate status|--token|text|Bearer token for authentication to the API server.
+migrate status|--as|text|User to impersonate.
+migrate status|--request-timeout|text|How long to wait for one request, such as 30s.
+migrate status|-h||Show this message and exit.
+migrate status|--help||Show this message and exit.
+migrate remove-markers|0|text|
+migrate remove-markers|--yes||Do not ask for confirmation.
+migrate remove-markers|--dry-run||Only show what would be removed.
+migrate remove-markers|--timeout|text|How long to wait for each step, such as 90s or 3m.
+migrate remove-markers|-o|text,json,yaml|Output format.
+migrate remove-markers|--output|text,json,yaml|Output format.
+migrate remove-markers|-n|namespace|The namespace. Default: that of the kubeconfig context.
+migrate remove-markers|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
+migrate remove-markers|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+migrate remove-markers|--as-group|text|Group to impersonate; can be given several times.
+migrate remove-markers|--kubeconfig|files|Path of the kubeconfig file to use.
+migrate remove-markers|--context|text|The kubeconfig context to use.
+migrate remove-markers|--cluster|text|The kubeconfig cluster to use.
+migrate remove-markers|--user|text|The kubeconfig user to use.
+migrate remove-markers|--token|text|Bearer token for authentication to the API server.
+migrate remove-markers|--as|text|User to impersonate.
+migrate remove-markers|--request-timeout|text|How long to wait for one request, such as 30s.
+migrate remove-markers|-h||Show this message and exit.
+migrate remove-markers|--help||Show this message and exit.
 check|--wait|text|Repeat until nothing fails, for up to this time, such as 5m.
 check|--pre||Check whether dnsapi can be installed here.
 check|--dns||Ask whether Zones are delegated to.

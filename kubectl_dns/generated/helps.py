@@ -306,7 +306,10 @@ Options:
   -h, --help  Show this message and exit.
 
 Commands:
-  external-dns  Translate an installation into a pipeline.
+  external-dns    Translate an installation into a pipeline.
+  status          Show what a pipeline takes over, and whether an answer would
+                  change.
+  remove-markers  Remove the TXT markers of ExternalDNS after the switch.
 """,
     "migrate external-dns": """\
 Usage: kubectl dns migrate external-dns [OPTIONS] [[NAMESPACE/]DEPLOYMENT]...
@@ -363,6 +366,79 @@ Options:
   --request-timeout TEXT          How long to wait for one request, such as
                                   30s.
   -h, --help                      Show this message and exit.
+""",
+    "migrate status": """\
+Usage: kubectl dns migrate status [OPTIONS] [NAMESPACE/]PIPELINE
+
+  Compare a pipeline with the provider now, and list what the switch does to
+  each name and type.
+
+  A name is taken over as it is, corrected, created, left to another owner, no
+  longer managed, or blocked. After the switch, the list shows what dnsapi
+  manages and what it does not.
+
+  PIPELINE is a DNSProvider or ClusterDNSProvider. You need the right to
+  annotate its Zones.
+
+  Exit status: 0 no answer would change (a TTL may), 3 an answer would change,
+  2 it cannot tell, 4 timed out.
+
+Options:
+  --timeout TEXT                 How long to wait, such as 90s or 3m.
+                                 [default: 5m]
+  -o, --output [text|json|yaml]  Output format.  [default: text]
+  -n, --namespace NAMESPACE      The namespace. Default: that of the
+                                 kubeconfig context.
+  --color [auto|always|never]    Colour the answer. Default: on terminals,
+                                 unless NO_COLOR is set.
+  --as-group TEXT                Group to impersonate; can be given several
+                                 times.
+  --kubeconfig TEXT              Path of the kubeconfig file to use.
+  --context TEXT                 The kubeconfig context to use.
+  --cluster TEXT                 The kubeconfig cluster to use.
+  --user TEXT                    The kubeconfig user to use.
+  --token TEXT                   Bearer token for authentication to the API
+                                 server.
+  --as TEXT                      User to impersonate.
+  --request-timeout TEXT         How long to wait for one request, such as
+                                 30s.
+  -h, --help                     Show this message and exit.
+""",
+    "migrate remove-markers": """\
+Usage: kubectl dns migrate remove-markers [OPTIONS] [NAMESPACE/]PIPELINE
+
+  Remove the TXT markers of the owner in a pipeline's takeOver from its Zones.
+  No other record is changed.
+
+  Stop ExternalDNS first. Without its markers, you cannot go back to it.
+
+  If the deletion guard holds the removal, confirm it with `kubectl dns
+  confirm` and run this command again.
+
+  Exit status: 0 removed, 1 refused, held, or some markers stay, 4 timed out.
+
+Options:
+  --yes                          Do not ask for confirmation.
+  --dry-run                      Only show what would be removed.
+  --timeout TEXT                 How long to wait for each step, such as 90s
+                                 or 3m.  [default: 10m]
+  -o, --output [text|json|yaml]  Output format.  [default: text]
+  -n, --namespace NAMESPACE      The namespace. Default: that of the
+                                 kubeconfig context.
+  --color [auto|always|never]    Colour the answer. Default: on terminals,
+                                 unless NO_COLOR is set.
+  --as-group TEXT                Group to impersonate; can be given several
+                                 times.
+  --kubeconfig TEXT              Path of the kubeconfig file to use.
+  --context TEXT                 The kubeconfig context to use.
+  --cluster TEXT                 The kubeconfig cluster to use.
+  --user TEXT                    The kubeconfig user to use.
+  --token TEXT                   Bearer token for authentication to the API
+                                 server.
+  --as TEXT                      User to impersonate.
+  --request-timeout TEXT         How long to wait for one request, such as
+                                 30s.
+  -h, --help                     Show this message and exit.
 """,
     "check": """\
 Usage: kubectl dns check [OPTIONS]

@@ -1,0 +1,136 @@
+"""`kubectl dns migrate remove-markers`: remove ExternalDNS's TXT markers after the switch."""
+
+import sys
+import time
+from collections.abc import Iterable, Sequence
+
+import click
+
+from kubectl_dns import output
+from kubectl_dns.claims import Document
+from kubectl_dns.errors import CommandError, ExitCode
+from kubectl_dns.options import ConnectionOptions, connected, seconds
+from kubectl_dns.options import output as output_option
+from kubectl_dns.program import called
+from kubectl_dns.takeover import pipelines, report
+from kubectl_dns.takeover.comparison import Comparison, compare
+from kubectl_dns.takeover.pipelines import PipelineRef, annotations, status
+from kubectl_dns.takeover.removal import ZoneRemoval, remove
+from kubectl_dns.takeover.results import Result
+from libdnsapi.api.names import REMOVE_MARKERS_ANNOTATION
+
+NOT_A_MARKER = "WrittenByRecordSet"
+"""The reason of a value that only looks like a marker. It is no failure that it stays."""
+
+
+@click.command("remove-markers")
+@click.argument("pipeline", metavar="[NAMESPACE/]PIPELINE")
+@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
+@click.option("--dry-run", is_flag=True, help="Only show what would be removed.")
+@click.option("--timeout", default="10m", show_default=True, help="How long to wait for each step, such as 90s or 3m.")
+@output_option("text", "json", "yaml")
+@connected
+def command(connection: ConnectionOptions, *, pipeline: str, yes: bool, dry_run: bool, timeout: str, shape: str) -> int:
+    """Remove the TXT markers of the owner in a pipeline's takeOver from its Zones. No other record is changed.
+
+    Stop ExternalDNS first. Without its markers, you cannot go back to it.
+
+    If the deletion guard holds the removal, confirm it with `kubectl dns confirm` and run this command again.
+
+    Exit status: 0 removed, 1 refused, held, or some markers stay, 4 timed out.
+    """
+    patience = seconds("--timeout", timeout)
+    with connection.open() as cluster:
+        ref = pipelines.find(cluster, pipeline, connection)
+        request = _request(ref, ref.get(cluster))
+        if not (yes or dry_run or sys.stdin.isatty()):
+            raise CommandError("without a terminal, use --yes", "--dry-run shows what would be removed.")
+        found = compare(cluster, ref, time.monotonic() + patience)
+        begun = {
+            key for key, zone in found.zones.items() if annotations(zone).get(REMOVE_MARKERS_ANNOTATION) == request
+        }
+        zones = [ZoneRemoval(key, one) for key, one in found.reports.items()]
+        keys = [one.key for one in zones if one.due or one.key in begun]
+        _check(found, [found.zones[key] for key in keys])
+        _announce(found, zones, shape)
+        if keys and not dry_run:
+            if not (yes or begun >= set(keys) or click.confirm("Remove them at the provider?", err=True)):
+                output.say("Nothing was removed.")
+                return ExitCode.NO
+            done = {one.key: one for one in remove(cluster, keys, request, time.monotonic() + patience)}
+            zones = [done.get(one.key, one) for one in zones]
+    if shape == "json":
+        output.document("MarkerRemoval", _json(found, zones, dry_run=dry_run))
+    else:
+        _show_kept(zones)
+    return ExitCode.DONE if dry_run else _conclude(found, zones)
+
+
+def _request(ref: PipelineRef, pipeline: Document) -> str:
+    if pipeline["spec"].get("preview"):
+        hint = "Stop ExternalDNS and remove preview from the pipeline first."
+        raise CommandError(f"{ref} is a preview, and it needs the markers for the switch", hint, code=ExitCode.NO)
+    if not (request := pipelines.marker_request(pipeline)):
+        raise CommandError(f"{ref} has no spec.takeOver, which says whose markers are meant")
+    return request
+
+
+def _check(found: Comparison, zones: Iterable[Document]) -> None:
+    if problems := list(report.problems(found)):
+        raise CommandError("no removal was started, because the comparison is incomplete", *problems, code=found.code)
+    for metadata in (zone["metadata"] for zone in zones if status(zone).get("paused")):
+        name = f"{metadata['namespace']}/{metadata['name']}"
+        raise CommandError(f"Zone {name} is paused", f"To resume it: {called()} resume {name}", code=ExitCode.NO)
+
+
+def _announce(found: Comparison, zones: Sequence[ZoneRemoval], shape: str) -> None:
+    """Say what a removal means, before the question."""
+    owner, due = found.pipeline["spec"]["takeOver"]["txtOwnerId"], sum(one.due for one in zones)
+    if not due:
+        return
+    if unmanaged := found.counts[Result.UNMANAGED]:
+        output.say(f"Nobody manages {output.count(unmanaged, 'marked record')}. They stay, but lose their markers:")
+        for row in (row for row in found.rows if row.result is Result.UNMANAGED):
+            (output.say if shape == "json" else output.line)(f"  {row.name}  {row.type}")
+        if found.unlisted:
+            output.say(f"  ... {found.unlisted} more")
+    output.say(f"{output.count(due, 'marker')} of the owner {owner} can be removed. After that, you cannot go back.")
+    output.say(f"Every ExternalDNS with the owner id {owner} must be stopped in these zones.")
+
+
+def _kept(zones: Iterable[ZoneRemoval]) -> list[Document]:
+    return [marker for one in zones for marker in one.report.get("kept") or ()]
+
+
+def _show_kept(zones: Sequence[ZoneRemoval]) -> None:
+    if kept := _kept(zones):
+        output.table(("MARKER THAT STAYS", "REASON", "DETAIL"), ((m["name"], m["reason"], m["message"]) for m in kept))
+
+
+def _json(found: Comparison, zones: Sequence[ZoneRemoval], *, dry_run: bool) -> Document:
+    return {
+        "pipeline": found.ref.as_json(),
+        "dryRun": dry_run,
+        "markers": found.total("count"),
+        "left": sum((one.report or found.reports[one.key])["count"] for one in zones),
+        "kept": _kept(zones),
+        "heldZones": ["/".join(one.key) for one in zones if one.is_held and not one.is_done],
+        "unmanaged": [row.as_json() for row in found.rows if row.result is Result.UNMANAGED],
+        "unmanagedCount": found.counts[Result.UNMANAGED],
+    }
+
+
+def _conclude(found: Comparison, zones: Sequence[ZoneRemoval]) -> ExitCode:
+    if unfinished := [one for one in zones if not one.is_done]:
+        for one in unfinished:
+            name = "/".join(one.key)
+            held = f"Zone {name} holds the deletions, because they are many. Confirm them: {called()} confirm {name}"
+            late = f"Timed out; Zone {name} goes on. {one.report.get('waiting', '')}".rstrip()
+            output.say(held if one.is_held else late)
+        output.say(f"Then run this command again. To cancel, remove the Zone's annotation {REMOVE_MARKERS_ANNOTATION}.")
+        return ExitCode.NO if all(one.is_held for one in unfinished) else ExitCode.TIMEOUT
+    left = sum(one.report["count"] for one in zones)
+    if (removed := found.total("count") - left) > 0:
+        output.say(f"{output.count(removed, 'marker')} removed.")
+    output.say(f"This owner has {output.count(left, 'marker') if left else 'no markers'} left.")
+    return ExitCode.DONE if left == sum(marker["reason"] == NOT_A_MARKER for marker in _kept(zones)) else ExitCode.NO

@@ -1,0 +1,135 @@
+"""Has a pipeline's Zones compared with the provider, and waits until the pipeline and its RecordSets show it."""
+
+import time
+from collections import Counter
+from dataclasses import dataclass, replace
+
+from kubectl_dns import output
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import Cluster
+from kubectl_dns.errors import ExitCode
+from kubectl_dns.takeover import pipelines, results
+from kubectl_dns.takeover.pipelines import PipelineRef
+from kubectl_dns.takeover.results import CHANGING, Result, Row
+from kubectl_dns.takeover.zone_requests import ZoneRequests, taken_back
+from libdnsapi.api.names import LIST_MARKERS_ANNOTATION
+from libdnsapi.api.states import CONDITIONS, State, summarise
+
+PAUSE_SECONDS = 1.0
+QUIET_SECONDS = 4.0
+"""How long a result must stay the same. A Zone's status can be ahead of its RecordSets', and those of their sources."""
+DOUBT_SECONDS = 20.0
+"""The same for a pipeline that is not Ready or has no RecordSets, as every new one for a moment."""
+PROGRESS_SECONDS = 5.0
+
+
+@dataclass(frozen=True, slots=True)
+class Comparison:
+    """What is known at one moment. `waits` says what is still to come, `problems` why the result is incomplete."""
+
+    ref: PipelineRef
+    pipeline: Document
+    zones: dict[ZoneKey, Document]
+    reports: dict[ZoneKey, Document]
+    rows: list[Row]
+    problems: tuple[str, ...] = ()
+    waits: str = ""
+
+    @property
+    def is_preview(self) -> bool:
+        """True before the switch."""
+        return bool(self.pipeline["spec"].get("preview"))
+
+    @property
+    def counts(self) -> Counter[Result]:
+        """The number of each result, with the marked records beyond the limit of a Zone's list."""
+        return Counter(row.result for row in self.rows) + Counter({Result.UNMANAGED: self.unlisted})
+
+    @property
+    def unlisted(self) -> int:
+        """How many records that are no longer managed have no row."""
+        return sum(one.get("unmanagedCount", 0) - len(one.get("unmanaged") or ()) for one in self.reports.values())
+
+    def total(self, field: str) -> int:
+        """Return the sum of a number in the reports about markers."""
+        return sum(report.get(field) or 0 for report in self.reports.values())
+
+    @property
+    def code(self) -> ExitCode:
+        """Whether the switch would change an answer."""
+        counts = self.counts
+        if self.problems or counts[Result.UNKNOWN] or (self.total("encryptedCount") and not self.total("count")):
+            return ExitCode.UNKNOWN
+        if self.waits:
+            return ExitCode.TIMEOUT
+        return ExitCode.DONE if CHANGING.isdisjoint(counts) else ExitCode.CHANGES
+
+
+class Progress:
+    """Tells the person what a command waits for: when that changes, and not too often."""
+
+    def __init__(self) -> None:
+        """Start without a word."""
+        self._said, self._next_at = "", 0.0
+
+    def say(self, text: str) -> None:
+        """Print a text, if it is news."""
+        if text and text != self._said and time.monotonic() >= self._next_at:
+            output.say(text)
+            self._said, self._next_at = text, time.monotonic() + PROGRESS_SECONDS
+
+
+def compare(cluster: Cluster, ref: PipelineRef, until: float) -> Comparison:
+    """Return the result of a fresh comparison, or what is known at the time `until` of the monotonic clock."""
+    requests, progress = ZoneRequests(cluster, pipelines.marker_request(ref.get(cluster))), Progress()
+    asked_for: object = None
+    last: object = None
+    since = time.monotonic()
+    with taken_back(cluster, LIST_MARKERS_ANNOTATION, requests.annotated):
+        while True:
+            now, found = time.monotonic(), _look(cluster, ref, requests)
+            # The list of marked records is right only if the ledger had all RecordSets when it was made.
+            subject = ({row.owner for row in found.rows if row.owner}, set(found.zones))
+            if not found.counts[Result.PENDING] and subject != asked_for:
+                requests.ask(found.zones)
+                asked_for, found = subject, replace(found, waits=found.waits or "Comparing with the provider.")
+            else:
+                requests.ask(
+                    key for key in requests.asked & found.zones.keys() if requests.was_withdrawn(found.zones[key])
+                )
+            if (picture := (found.rows, found.problems, found.waits)) != last:
+                last, since = picture, now
+            if not found.waits and now - since >= _quiet(found):
+                return found
+            if now >= until:
+                return replace(found, waits=found.waits or "The result may still change.")
+            progress.say(found.waits or next(iter(found.problems), ""))
+            time.sleep(PAUSE_SECONDS)
+
+
+def _quiet(found: Comparison) -> float:
+    is_ready = summarise(found.pipeline, CONDITIONS[found.ref.kind]).state is State.LIVE
+    return QUIET_SECONDS if is_ready and any(row.owner for row in found.rows) else DOUBT_SECONDS
+
+
+def _look(cluster: Cluster, ref: PipelineRef, requests: ZoneRequests) -> Comparison:
+    pipeline = ref.get(cluster)
+    keys = pipelines.zone_keys(pipeline)
+    zones = requests.read(keys)
+    answered = {key for key in requests.asked & zones.keys() if requests.is_answered(zones[key])}
+    reports = {key: report for key in sorted(answered) if (report := requests.report(zones[key]))}
+    domains = dict(zip(keys, (one["domainName"] for one in pipelines.status(pipeline).get("zones") or ()), strict=True))
+    found = Comparison(ref, pipeline, zones, reports, results.rows(ref.record_sets(cluster), domains, zones, reports))
+    problems = tuple(problem for key in keys if (problem := requests.problem(key, zones.get(key))))
+    ready = summarise(pipeline, CONDITIONS[ref.kind])
+    if ready.state is State.PENDING:
+        return replace(found, problems=problems, waits=f"Waiting for the sources' controller to check {ref}.")
+    if ready.state is not State.LIVE:
+        return replace(found, problems=(f"{ref} is not Ready: {ready.reason}: {ready.message}", *problems))
+    return replace(found, problems=problems, waits=_waits(found, set(keys) - answered - requests.forbidden))
+
+
+def _waits(found: Comparison, open_zones: set[ZoneKey]) -> str:
+    if pending := found.counts[Result.PENDING]:
+        return f"Waiting for {pending} of {output.count(sum(bool(row.owner) for row in found.rows), 'RecordSet')}."
+    return f"Waiting for the comparison of {output.count(len(open_zones), 'Zone')}." if open_zones else ""

@@ -1,0 +1,60 @@
+"""Has the markers of a pipeline's Zones removed, and follows the progress."""
+
+import time
+from collections.abc import Collection
+from dataclasses import dataclass
+
+from kubectl_dns import output
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import Cluster
+from kubectl_dns.takeover import comparison
+from kubectl_dns.takeover.pipelines import annotations, status
+from kubectl_dns.takeover.zone_requests import taken_back
+from kubectl_dns.zone_actions import annotate
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, REMOVE_MARKERS_ANNOTATION
+
+
+@dataclass(frozen=True, slots=True)
+class ZoneRemoval:
+    """How far one Zone is. `report` is empty until the Zone answers."""
+
+    key: ZoneKey
+    report: Document
+    is_held: bool = False
+    """True if deletions wait for a confirmation that nobody has given yet."""
+
+    @property
+    def due(self) -> int:
+        """How many markers are still to be removed."""
+        return int(self.report.get("count", 0) - self.report.get("keptCount", 0))
+
+    @property
+    def is_done(self) -> bool:
+        """True if only markers are left that stay."""
+        return bool(self.report) and not self.due
+
+
+def removal_in(key: ZoneKey, zone: Document, request: str) -> ZoneRemoval:
+    """Read a Zone's status."""
+    report, token = status(zone).get("markers") or {}, (status(zone).get("heldDeletions") or {}).get("token")
+    if not report.get("removing") or report.get("request") != request:
+        return ZoneRemoval(key, {})
+    return ZoneRemoval(key, report, token not in {None, annotations(zone).get(CONFIRM_DELETIONS_ANNOTATION)})
+
+
+def remove(cluster: Cluster, keys: Collection[ZoneKey], request: str, until: float) -> list[ZoneRemoval]:
+    """Annotate the Zones, and wait until each is done or held. Only those that are not done keep the annotation."""
+    annotated, progress = set[ZoneKey](), comparison.Progress()
+    with taken_back(cluster, REMOVE_MARKERS_ANNOTATION, annotated):
+        for key in keys:
+            annotated.add(key)
+            annotate(cluster, "zones", key, {REMOVE_MARKERS_ANNOTATION: request})
+        while True:
+            found = [removal_in(key, cluster.get("zones", key[1], key[0]), request) for key in keys]
+            if all(one.is_done or one.is_held for one in found) or time.monotonic() >= until:
+                annotated.intersection_update(one.key for one in found if one.is_done)
+                return found
+            if all(one.report for one in found):
+                why = next((f" {one.report['waiting']}" for one in found if one.report.get("waiting")), "")
+                progress.say(f"{output.count(sum(one.due for one in found), 'marker')} left.{why}")
+            time.sleep(comparison.PAUSE_SECONDS)

@@ -1,0 +1,134 @@
+"""Prints a comparison: a row for each name and type, warnings, a summary and the next step."""
+
+import shlex
+from collections.abc import Iterator, Sequence
+
+from kubectl_dns import output
+from kubectl_dns.claims import Document
+from kubectl_dns.cluster import conditions
+from kubectl_dns.errors import ExitCode
+from kubectl_dns.program import called
+from kubectl_dns.takeover.comparison import Comparison
+from kubectl_dns.takeover.results import CHANGING, WORDS, Result, Row
+from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+
+VERDICTS = {
+    ExitCode.DONE: "unchanged",
+    ExitCode.CHANGES: "changes",
+    ExitCode.UNKNOWN: "unknown",
+    ExitCode.TIMEOUT: "timeout",
+}
+_SWITCH = '{"spec":{"preview":null}}'
+_WITH_DIFFERENCE = frozenset({Result.CORRECTED, Result.OVERWRITTEN, Result.CREATED, Result.LEFT})
+_WITH_CAUSE = frozenset({Result.HELD, Result.BLOCKED, Result.UNKNOWN, Result.PENDING})
+
+
+def as_json(found: Comparison) -> Document:
+    """Return the fields that scripts read."""
+    counts = found.counts
+    return {
+        "pipeline": found.ref.as_json(),
+        "preview": found.is_preview,
+        "result": VERDICTS[found.code],
+        "summary": {result.value: counts[result] for result in Result},
+        "markers": found.total("count"),
+        "items": [row.as_json() for row in found.rows],
+        "message": _pipeline_says(found),
+        "warnings": list(warnings(found)),
+        "problems": list(problems(found)),
+    }
+
+
+def show(found: Comparison, flags: Sequence[str]) -> None:
+    """Print the table on standard output, and all else on standard error. `flags` are those of the connection."""
+    if found.rows:
+        cells = ((row.name, row.type, WORDS[row.result], _detail(row)) for row in found.rows)
+        output.table(("NAME", "TYPE", "RESULT", "DETAIL"), cells)
+    counts = found.counts
+    parts = "; ".join(f"{counts[result]} {WORDS[result]}" for result in Result if counts[result])
+    output.say(f"{found.ref}{' (preview)' if found.is_preview else ''}: {parts or 'no records'}.")
+    if message := _pipeline_says(found):
+        output.say(f"The pipeline {message}.")
+    for warning in warnings(found):
+        output.say(f"warning: {warning}")
+    for problem in problems(found):
+        output.say(f"error: {problem}")
+    for line in _conclusion(found, flags):
+        output.say(line)
+
+
+def _detail(row: Row) -> str:
+    if row.result in _WITH_CAUSE and row.reason:
+        return f"{row.reason}: {row.message}"
+    if row.result is Result.UNMANAGED:
+        return "It has the marker, but no object asks for it. It stays as it is."
+    return row.message if row.result in _WITH_DIFFERENCE else ""
+
+
+def problems(found: Comparison) -> Iterator[str]:
+    """Yield why the result is incomplete."""
+    yield from found.problems
+    if unknown := [row for row in found.rows if row.result is Result.UNKNOWN]:
+        first = unknown[0]
+        yield f"{output.count(len(unknown), 'name')} cannot be compared, such as {first.name}: {_detail(first)}"
+    if found.total("encryptedCount") and not found.total("count"):
+        yield (
+            "The markers seem to be encrypted, and dnsapi cannot read them. Use adoption: Matching instead of "
+            "takeOver, or have ExternalDNS write plain markers first."
+        )
+    if found.waits:
+        yield f"Timed out. {found.waits}"
+
+
+def warnings(found: Comparison) -> Iterator[str]:
+    """Yield what the rows do not show."""
+    if found.unlisted:
+        yield f"{found.unlisted} more records are no longer managed. A Zone lists only the first ones."
+    if hint := _settings_hint(found):
+        yield hint
+
+
+def _pipeline_says(found: Comparison) -> str:
+    """Return the message of a Ready pipeline. It names the zones that match and that the pipeline does not serve."""
+    ready = conditions(found.pipeline).get(ConditionType.READY) or {}
+    return str(ready.get("message", "")) if ready.get("status") == ConditionStatus.TRUE else ""
+
+
+def _settings_hint(found: Comparison) -> str | None:
+    """Return advice if records exist, but the settings select none of them."""
+    counts = found.counts
+    taken = (Result.LIVE, Result.ADOPTED, Result.CORRECTED, Result.OVERWRITTEN)
+    if not found.reports or not counts[Result.LEFT] or any(counts[result] for result in taken):
+        return None
+    owner = found.pipeline["spec"]["takeOver"]["txtOwnerId"]
+    if total := found.total("count"):
+        return (
+            f"Owner {owner} has {output.count(total, 'marker')}, but none for a record of this pipeline. Check "
+            "txtPrefix, txtSuffix and txtWildcardReplacement in spec.takeOver."
+        )
+    others = sorted({other for report in found.reports.values() for other in report.get("otherOwners") or ()})
+    seen = f" The markers there name: {', '.join(others)}." if others else ""
+    return f"No marker names the owner {owner}. Check spec.takeOver.txtOwnerId.{seen}"
+
+
+def _conclusion(found: Comparison, flags: Sequence[str]) -> Iterator[str]:
+    counts, ref = found.counts, found.ref
+    changes = output.count(sum(counts[result] for result in CHANGING), "answer")
+    if found.code not in {ExitCode.DONE, ExitCode.CHANGES}:
+        yield "The result is incomplete. Run this command again when the errors are solved."
+        return
+    if found.is_preview:
+        yield f"The switch would change {changes if found.code is ExitCode.CHANGES else 'no answer'}."
+    elif found.code is ExitCode.CHANGES:
+        yield f"The switch is not complete: {changes} will still change."
+    if stale := counts[Result.BLOCKED] + counts[Result.UNMANAGED]:
+        yield f"dnsapi does not update the {output.count(stale, 'record')} listed as blocked or no longer managed."
+    shown = [flag for flag in flags if not flag.startswith("--token=")]
+    if found.is_preview:
+        where = ["-n", ref.namespace] if ref.namespace else []
+        patch = ["kubectl", "patch", ref.kind.lower(), ref.name, *where, "--type=merge", "-p", _SWITCH, *shown]
+        yield "Next, if the list is right: stop ExternalDNS, then remove preview from the pipeline's manifest, or run"
+        yield f"  {shlex.join(patch)}"
+    elif found.total("count") > found.total("keptCount"):
+        yield "Next, when you no longer want to go back to ExternalDNS, run"
+        yield f"  {called()} migrate remove-markers {shlex.join([ref.path, *shown])}"

@@ -1,0 +1,108 @@
+"""What the switch means for each name and type. Decided by reasons, never by the text of a message. Pure."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from enum import StrEnum
+
+from kubectl_dns import claims
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.takeover.pipelines import annotations
+from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.states import State, Summary
+
+
+class Result(StrEnum):
+    """The result for one name and type. The value is what scripts read."""
+
+    LIVE = "Live"
+    ADOPTED = "TakenOver"
+    CORRECTED = "Corrected"
+    OVERWRITTEN = "Overwritten"
+    CREATED = "Created"
+    HELD = "Held"
+    LEFT = "LeftToOwner"
+    UNMANAGED = "Unmanaged"
+    BLOCKED = "Blocked"
+    UNKNOWN = "Unknown"
+    PENDING = "Pending"
+
+
+WORDS = {
+    Result.LIVE: "managed by dnsapi",
+    Result.ADOPTED: "taken over as it is",
+    Result.CORRECTED: "corrected, same answers",
+    Result.OVERWRITTEN: "corrected, other answers",
+    Result.CREATED: "created",
+    Result.HELD: "change held",
+    Result.LEFT: "left to another owner",
+    Result.UNMANAGED: "no longer managed",
+    Result.BLOCKED: "blocked",
+    Result.UNKNOWN: "cannot be compared",
+    Result.PENDING: "not decided yet",
+}
+CHANGING = frozenset({Result.OVERWRITTEN, Result.CREATED, Result.HELD})
+"""The results that change an answer."""
+_BY_REASON: Mapping[str, Result] = {
+    Reason.WOULD_ADOPT: Result.ADOPTED,
+    Reason.WOULD_CORRECT: Result.CORRECTED,
+    Reason.WOULD_OVERWRITE: Result.OVERWRITTEN,
+    Reason.WOULD_CREATE: Result.CREATED,
+    Reason.EXTERNAL_RESOURCE_NOT_MARKED: Result.LEFT,
+    Reason.PROVIDER_CHANGE_DEFERRED: Result.HELD,
+    Reason.PROVIDER_ACCESS_DENIED: Result.UNKNOWN,
+    Reason.ZONE_NOT_ACCEPTED: Result.UNKNOWN,
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """One name and type. `owner` is its RecordSet; a marked record that nobody asks for has none."""
+
+    name: str
+    type: str
+    result: Result
+    zone: ZoneKey
+    owner: ZoneKey | None = None
+    reason: str = ""
+    message: str = ""
+
+    def as_json(self) -> Document:
+        """Return the fields that scripts read."""
+        zone, owner = (key and {"namespace": key[0], "name": key[1]} for key in (self.zone, self.owner))
+        said = {"result": self.result.value, "reason": self.reason, "message": self.message}
+        return {"name": self.name, "type": self.type, **said, "zone": zone, "owner": owner}
+
+
+def rows(
+    record_sets: Iterable[Document],
+    domains: Mapping[ZoneKey, str],
+    zones: Mapping[ZoneKey, Document],
+    reports: Mapping[ZoneKey, Document],
+) -> list[Row]:
+    """Return the rows of a pipeline's RecordSets and of its Zones' reports about markers, sorted as zones are read."""
+    found = [_row(one, domains, zones) for one in record_sets]
+    asked = {(row.zone, row.name, row.type) for row in found}
+    for zone, report in reports.items():
+        marked = ((one["name"], one["type"]) for one in report.get("unmanaged") or ())
+        found += [Row(*one, Result.UNMANAGED, zone) for one in marked if (zone, *one) not in asked]
+    return sorted(found, key=lambda row: (row.name.split(".")[::-1], row.type, row.zone, row.owner or ("", "")))
+
+
+def _row(claim: Document, domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Document]) -> Row:
+    record = claims.record(claim, domains)
+    summary, zone = record.summary, zones.get(record.zone)
+    is_foreign = record.owner[0] != record.zone[0] and "marker" in (claim["spec"].get("adoption") or {})
+    allows = zone is not None and is_true(annotations(zone).get(ALLOW_ADOPTION_ANNOTATION))
+    result = result_of(summary, lacks_permission=is_foreign and not allows)
+    return Row(record.name, record.type, result, record.zone, record.owner, summary.reason, summary.message)
+
+
+def result_of(summary: Summary, *, lacks_permission: bool) -> Result:
+    """Return the result for a RecordSet's state. `lacks_permission`: its Zone does not allow it to take over."""
+    if summary.state is State.LIVE:
+        return Result.LIVE
+    if summary.reason == Reason.NOT_ALLOWED_BY_ZONE and lacks_permission:
+        return Result.UNKNOWN
+    return _BY_REASON.get(summary.reason, Result.PENDING if summary.state.passes else Result.BLOCKED)
