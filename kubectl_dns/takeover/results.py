@@ -1,7 +1,7 @@
 """What the switch means for each name and type. Decided by reasons, never by the text of a message. Pure."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from kubectl_dns import claims
@@ -44,6 +44,9 @@ WORDS = {
 }
 CHANGING = frozenset({Result.OVERWRITTEN, Result.CREATED, Result.HELD})
 """The results that change an answer."""
+_CONTESTED = (
+    "Objects of several namespaces ask for different answers, and either may get the name. Keep it in one of them."
+)
 _BY_REASON: Mapping[str, Result] = {
     Reason.WOULD_ADOPT: Result.ADOPTED,
     Reason.WOULD_CORRECT: Result.CORRECTED,
@@ -82,12 +85,29 @@ def rows(
     reports: Mapping[ZoneKey, Document],
 ) -> list[Row]:
     """Return the rows of a pipeline's RecordSets and of its Zones' reports about markers, sorted as zones are read."""
-    found = [_row(one, domains, zones) for one in record_sets]
+    listed = list(record_sets)
+    found = _with_contests([_row(one, domains, zones) for one in listed], listed)
     asked = {(row.zone, row.name, row.type) for row in found}
     for zone, report in reports.items():
         marked = ((one["name"], one["type"]) for one in report.get("unmanaged") or ())
         found += [Row(*one, Result.UNMANAGED, zone) for one in marked if (zone, *one) not in asked]
     return sorted(found, key=lambda row: (row.name.split(".")[::-1], row.type, row.zone, row.owner or ("", "")))
+
+
+def _with_contests(found: list[Row], record_sets: list[Document]) -> list[Row]:
+    """Mark the previews that lose their name to another with other answers. At the switch, either can come first."""
+    winners: dict[tuple[ZoneKey, str], list[tuple[str, set[str]]]] = {}
+    previews = [(row, one) for row, one in zip(found, record_sets, strict=True) if claims.is_preview(one)]
+    for row, one in previews:
+        if claims.accepted(one):
+            winners.setdefault((row.zone, row.name), []).append((row.type, set(claims.values(one["spec"]))))
+    contested = {
+        row.owner
+        for row, one in previews
+        if row.reason == Reason.RECORD_SET_CONFLICT and (row.zone, row.name) in winners
+        if (row.type, set(claims.values(one["spec"]))) not in winners[row.zone, row.name]
+    }
+    return [replace(row, result=Result.UNKNOWN, message=_CONTESTED) if row.owner in contested else row for row in found]
 
 
 def _row(claim: Document, domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Document]) -> Row:

@@ -14,6 +14,7 @@ import pytest
 from kubectl_dns.cluster import Cluster, ClusterAnswer
 from kubectl_dns.errors import RequestError
 from kubectl_dns.options import ConnectionOptions
+from kubectl_dns.takeover.results import Result, rows
 from libdnsapi.api import names
 from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
@@ -294,3 +295,16 @@ def test_markers_that_stay_are_named(world: World, reason: str, status: int) -> 
     document = json.loads(ended.out)
 
     assert (ended.status, document["markers"], document["left"], document["kept"]) == (status, 2, 1, kept)
+
+
+@pytest.mark.parametrize(("address", "result"), [("192.0.2.1", Result.BLOCKED), ("192.0.2.2", Result.UNKNOWN)])
+def test_a_name_that_two_namespaces_want_is_uncertain_only_if_their_answers_differ(
+    address: str, result: Result
+) -> None:
+    first, second = record_set("www", "WouldAdopt"), record_set("www", "RecordSetConflict")
+    second["metadata"]["namespace"] = "other"
+    for one, value in ((first, "192.0.2.1"), (second, address)):
+        one["spec"] |= {"a": {"addresses": [value]}, "adoption": {"preview": True}}
+
+    found = rows([first, second], {("dns", "z"): "example.com"}, {}, {})
+    assert [row.result for row in found] == [Result.ADOPTED, result]
