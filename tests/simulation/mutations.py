@@ -30,6 +30,7 @@ class Mutation(NamedTuple):
     new: str
     provider: str
     story: str = ""
+    seed: int = 0
 
     @contextmanager
     def applied(self) -> Iterator[None]:
@@ -56,12 +57,13 @@ def try_out(mutation: Mutation) -> tuple[bool, str]:
     if mutation.story:
         return _try_kept_story(mutation)
     with mutation.applied():
-        failure = search(mutation.provider, range(STORIES)).failure
+        failure = search(mutation.provider, (mutation.seed, *range(STORIES))).failure
     if failure is None:
         return False, f"not noticed in {STORIES} stories"
     if "reconcile failed" in str(failure.error) or failure.story.play() is not None:
         return False, f"seed {failure.seed} fails for another reason: {failure.error}"
-    return True, f"story {failure.seed + 1} breaks: {failure.error.promise}"
+    advice = "" if failure.seed == mutation.seed else " (record this seed in mutations.yaml)"
+    return True, f"seed {failure.seed} breaks: {failure.error.promise}{advice}"
 
 
 def _try_kept_story(mutation: Mutation) -> tuple[bool, str]:

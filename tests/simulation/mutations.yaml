@@ -1,28 +1,34 @@
 # Safety rules, and the edit that switches each off. `function` begins with engine or core.
 # `story` names a test in test_stories.py, for a race that too few random stories have.
+# `seed` is played first, because its story noticed the edit last time. If it no longer does, all seeds from 0 follow.
 
 # The stored intent
 - rule: The intent is stored before the call
+  seed: 3
   function: engine.apply:Applier._store_and_send
   old: await self._writer.write_unit(snapshot, with_intent)
   new: pass
   provider: route53
 - rule: An intent stays after a call without an answer
+  seed: 10
   function: engine.submission:Submission._failed
   old: 'if batch and consequence(error).maybe_applied:'
   new: 'if False:'
   provider: rfc2136
 - rule: A call without an answer gets 30 seconds
+  seed: 138
   function: engine.polling:_count_lost_answers
   old: ' + snapshot.settings.unconfirmed_wait'
   new: ''
   provider: route53
 - rule: A finished change leaves its proof in the status
+  seed: 9
   function: engine.plan._proofs:store_proofs
   old: and not _is_final(result)
   new: and False
   provider: cloudflare
 - rule: An accepted change waits for a read that shows it
+  seed: 57
   function: engine.plan.stored_changes:read_changes
   old: if may_lag and
   new: if False and
@@ -40,11 +46,13 @@
   new: return False and
   provider: route53
 - rule: A mark stops counting with a deletion
+  seed: 33
   function: engine.plan._ownership:is_marked
   old: ' and item.key not in context.deleted'
   new: ''
   provider: rfc2136
 - rule: An accepted change that was compared is a proof
+  seed: 377
   function: engine.plan._ownership:is_marked
   old: if context.left.get(item.key) and
   new: if False and
@@ -65,11 +73,13 @@
   new: ''
   provider: cloudflare
 - rule: The values of an intent tell our records from others
+  seed: 9
   function: engine.plan._ownership:own_part
   old: ', *ours_within(item, observed, context)'
   new: ''
   provider: cloudflare
 - rule: A zone with our token is ours
+  seed: 69
   function: engine.plan.provider_zone:_is_ours
   old: not zone.unfit and
   new: False and
@@ -82,6 +92,7 @@
   new: return
   provider: rfc2136
 - rule: A reconcile request causes a comparison
+  seed: 23
   function: engine.observe:_read_on
   old: whole=_needs_all(snapshot, memory)
   new: whole=not memory.list_at or snapshot.now >= memory.list_at
@@ -92,6 +103,7 @@
   new: 'if True:'
   provider: no-promises
 - rule: Only equal content is adopted
+  seed: 25
   function: engine.plan.records:_decide_foreign
   old: if same and meant and
   new: if meant and
@@ -113,6 +125,7 @@
   new: ''
   provider: cloudflare
 - rule: One empty list does not complete a deletion
+  seed: 18
   function: engine.plan.records:_absence_is_unproven
   old: return may_exist and
   new: return False and
@@ -120,6 +133,7 @@
 
 # The guard against mass deletion
 - rule: Many deletions are held
+  seed: 7
   function: engine.plan.deletions:_too_many
   old: return total >
   new: return False and total >
@@ -130,11 +144,13 @@
   new: 'if True:'
   provider: route53
 - rule: A terminating namespace counts at once
+  seed: 16
   function: engine.plan.deletions:judge
   old: ' + coming'
   new: ''
   provider: rfc2136
 - rule: A paused Zone is not written
+  seed: 26
   function: engine.plan.sending:send
   old: 'if paused(snapshot):'
   new: 'if False:'
@@ -153,6 +169,7 @@
   new: 'if False:'
   provider: rfc2136
 - rule: Core keeps a record for a successor that it refuses
+  seed: 9
   function: core.plan.successors:wait_for_refused
   old: if not successors or
   new: if True or

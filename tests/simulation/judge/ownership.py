@@ -28,6 +28,8 @@ class Ownership:
         self._has_ids, self._compares = guard is Guard.PRESENCE, guard is Guard.CONTENT
         self.records: Records = {}
         self._reads: list[tuple[float, Records]] = [(-inf, {})]
+        self._read_at: dict[str, list[float]] = defaultdict(list)
+        """By name; "" stands for the whole zone."""
         self.history: dict[Key, list[tuple[float, Content]]] = defaultdict(list)
         self.written_at: dict[Key, list[float]] = defaultdict(list)
         self.last_written_at: dict[Key, float] = {}
@@ -51,8 +53,8 @@ class Ownership:
     def shown_at(self, time: float) -> Records:
         return next(shown for read_at, shown in reversed(self._reads) if read_at <= time)
 
-    def was_read(self, since: float, until: float) -> bool:
-        return any(since <= read_at <= until for read_at, _ in self._reads)
+    def was_read(self, name: str, since: float, until: float) -> bool:
+        return any(since <= time <= until for time in (*self._read_at[name], *self._read_at[""]))
 
     def ours_at(self, key: Key) -> list[Record]:
         return [record for record in at(self.records, key) if record.id in self.ours]
@@ -99,6 +101,8 @@ class Ownership:
         kept = {id_: each for id_, each in self.shown.items() if names is not None and each.key.name not in names}
         new = {id_: each for id_, each in shown.items() if names is None or each.key.name in names}
         self._reads.append((self._objects.now, kept | new))
+        for name in [""] if names is None else names:
+            self._read_at[name].append(self._objects.now)
         for claim in self._objects.claims.values():
             if claim.placed_at < inf and (names is None or claim.key.name in names):
                 self._offer(claim, in_doubt=in_doubt)

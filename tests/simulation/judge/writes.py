@@ -42,7 +42,7 @@ class KeyWrite:
     def came_after_the_last_list(self) -> bool:
         """True if a stranger's record set goes with the zone, and the list right before the call did not show it."""
         sent_at, ownership = self.write.sent_at, self.ownership
-        if not self.write.deletes_zone or not ownership.was_read(sent_at - PREPARATION, sent_at):
+        if not self.write.deletes_zone or not self._was_just_read():
             return False
         return not any(
             record.id in ownership.shown_at(sent_at) or record.id in ownership.ours for record in self.removed
@@ -69,11 +69,14 @@ class KeyWrite:
             yield "One owner", f"{self.key} was written while the Zone was paused"
 
     def _strangers_are_safe(self) -> Iterator[Finding]:
-        unprotected = self.provider.dialect.traits.guard is Guard.NONE
+        unprotected = self.provider.dialect.traits.guard is Guard.NONE and self._was_just_read()
         for record in self.removed:
             came_after_the_read = self.ownership.shown_at(self.write.sent_at).get(record.id) != record
             if record.id not in self.ownership.writable and not (unprotected and came_after_the_read):
                 yield "Strangers are safe", f"a stranger's record was changed or deleted: {record}"
+
+    def _was_just_read(self) -> bool:
+        return self.ownership.was_read(self.key.name, self.write.sent_at - PREPARATION, self.write.sent_at)
 
     def _has_one_owner(self) -> Iterator[Finding]:
         if not self.writers:
