@@ -5,7 +5,8 @@ from itertools import product
 from random import Random
 from typing import TypeVar
 
-from tests.simulation.actors.contents import DELEGATING_TYPES, NAMES, TYPES
+from tests.simulation import migration
+from tests.simulation.actors.contents import DELEGATING_TYPES, NAMES, NAMESPACES, TYPES
 from tests.simulation.actors.stranger import ACTIONS, THEIRS
 from tests.simulation.judge.objects import Claim, Objects
 from tests.simulation.story import Step, step
@@ -13,7 +14,6 @@ from tests.simulation.world.process import MOST_DELETIONS
 
 T = TypeVar("T")
 SCENES = 25
-NAMESPACES = ("team-a", "team-a", "team-a", "team-b", "dns")
 ROUTES = ("write", "write", "write", "engine", "engine", "read", "core")
 LEDGER = ("ZoneUnit", "ZoneUnitSlice", "ZoneUnitSlice")
 WATCHES = (*product(("engine", "core"), LEDGER), *product(["core"], ("RecordSet", "RecordSet", "Zone", "Namespace")))
@@ -28,6 +28,7 @@ class Author:
         self._random = Random(seed)  # noqa: S311 — no secret
         self._namespace, self._name, self._type, self._claim = "team-a", "www", "A", "team-a/www-a"
         self._types = DELEGATING_TYPES if seed % 4 == 3 else TYPES
+        self._migrates = seed % 6 == 2
         # A story has only some kinds of fault, so that these meet each other often.
         self._faults = self._random.sample(self._all_faults(), self.one(2, 3, 5, 8))
         # In some stories one watch is behind most of the time.
@@ -39,6 +40,8 @@ class Author:
 
     def steps(self, objects: Objects) -> Iterator[Step]:
         """Yield the story. Each step must be played before the next is asked for."""
+        if self._migrates:
+            yield from migration.opening(self._random)
         for _ in range(self.one(2, 4, 7)):
             yield self._creation(near=False)
         yield step("time.wait", self.one(0, 60, 60, 60))
@@ -48,7 +51,8 @@ class Author:
                 yield step("machine.delay_watch", *self._slow_watch, self.one(20, 100, 100, 800))
             yield from (self.one(*self._faults)() for _ in range(self.one(0, 0, 1, 1, 2)))
             for draw in (self._main_step, *[self._follow_up] * self.one(0, 1, 1, 2)):
-                yield draw(objects)
+                migrates = self._migrates and self.one(False, True)
+                yield migration.draw(self._random, objects, self._name, self._type) if migrates else draw(objects)
                 yield step("time.wait", self.one(*PAUSES))
             if self._random.random() < 0.12:
                 yield step("time.wait", self.one(*JUMPS))

@@ -3,6 +3,7 @@
 from typing import Self
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from tests.simulation.actors.external_dns import ExternalDns
 from tests.simulation.actors.faults import FaultyProvider, Machine
 from tests.simulation.actors.owner import Owner
 from tests.simulation.actors.stranger import Stranger
@@ -19,6 +20,7 @@ class Simulation:
         self.world = world = World(PROVIDERS[provider], deletes_zones=deletes_zones)
         self.tenants, self.owner, self.stranger = Tenants(world), Owner(world), Stranger(world)
         self.provider, self.machine = FaultyProvider(world), Machine(world)
+        self.external_dns = ExternalDns(world)
         self.time = world
         self.owner.create_zone()
 

@@ -3,10 +3,13 @@
 from libdnsapi.api.meta import JsonObject
 from tests.simulation.world.zone import DOMAIN, Key
 
+NAMESPACES = ("team-a", "team-a", "team-a", "team-b", "dns")
 NAMES = ("www", "api", "mail", "shop")
 TYPES = ("A", "AAAA", "CNAME", "TXT")
 DELEGATING_TYPES = ("NS", "DS", "DS", "SRV", "CNAME")
 """Those of the stories about delegations."""
+OWNERS = ("blue", "blue", "green")
+"""The owner ids of ExternalDNS."""
 _FORMS = {
     "A": "192.0.{}.{}",
     "AAAA": "2001:db8::{}:{}",
@@ -26,6 +29,14 @@ def key(name: str, type_: str) -> Key:
 def values(type_: str, series: int, size: int) -> list[str]:
     """Return the first values of a series. Two series have no value in common."""
     return [_FORMS[type_].format(series, number + 1) for number in range(1 if type_ == "CNAME" else size)]
+
+
+def marker(owner: str) -> str:
+    return f"heritage=external-dns,external-dns/owner={owner}"
+
+
+def marker_name(name: str, type_: str) -> str:
+    return f"{type_.lower()}-{name}"
 
 
 def body(type_: str, ttl: int, found: list[str]) -> JsonObject:

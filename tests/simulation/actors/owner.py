@@ -1,5 +1,7 @@
 """What the Zone's owner does."""
 
+import json
+
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
@@ -43,6 +45,13 @@ class Owner:
 
     def allow_retain(self, *, allowed: bool) -> None:
         self._world.annotate(ZONES, ZONE, "allow-retain", "true" if allowed else None)
+
+    def allow_adoption(self, *, allowed: bool) -> None:
+        self._world.annotate(ZONES, ZONE, "allow-adoption", "true" if allowed else None)
+
+    def remove_markers(self, owner: str | None) -> None:
+        """Ask for the removal of one owner's markers, or end that request."""
+        self._world.annotate(ZONES, ZONE, "remove-markers", owner and json.dumps({"txtOwnerId": owner}))
 
     def pause(self) -> None:
         self._world.annotate(ZONES, ZONE, "paused", "true")

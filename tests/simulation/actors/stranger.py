@@ -19,8 +19,11 @@ class Stranger:
         self._world = world
         self._zone = world.zone
 
-    def write(self, action: str, name: str, type_: str, *, series: int = THEIRS, new_version: bool = True) -> None:
-        self._write(action, contents.key(name, type_), series, new_version=new_version)
+    def write(
+        self, action: str, name: str, type_: str, *, series: int = THEIRS, value: str = "", new_version: bool = True
+    ) -> None:
+        value = value or contents.values(type_, series, 1)[0]
+        self._write(action, contents.key(name, type_), value, new_version=new_version)
         self._world.wait(0)
 
     def write_at_call(self, action: str, route: Route, *, after: bool, type_: str = "", series: int = THEIRS) -> None:
@@ -28,15 +31,16 @@ class Stranger:
 
         async def happen(_: Request) -> None:
             last = self._zone.last_written
-            self._write(action, Key(last.name, type_ or last.type), series)
+            key = Key(last.name, type_ or last.type)
+            self._write(action, key, contents.values(key.type, series, 1)[0])
 
         self._world.network.accidents.append(Accident(route, 0, after, happen))
 
-    def _write(self, action: str, key: Key, series: int, *, new_version: bool = True) -> None:
+    def _write(self, action: str, key: Key, value: str, *, new_version: bool = True) -> None:
         before, after = self._zone.records, dict(self._zone.records)
         if not self._zone.id or self._zone.obstacle(before, key):
             return
-        self._change(action, after, key, contents.values(key.type, series, 1)[0], at(before, key))
+        self._change(action, after, key, value, at(before, key))
         self._zone.store(Write(False, self._world.clock.monotonic(), before, after), new_version=new_version)
 
     def _change(self, action: str, records: Records, key: Key, value: str, there: Sequence[Record]) -> None:

@@ -1,6 +1,7 @@
 """What application teams do. A RecordSet is written as `namespace/name`; a step that is impossible does nothing."""
 
 import asyncio
+import re
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
@@ -30,6 +31,32 @@ class Tenants:
             adoption = {"recordIDs": [record.id for record in found]} if by_id else {"enabled": True}
             body = contents.body(type_, found[0].ttl, [record.value for record in found])
             self._create(namespace, name, type_, {**body, "adoption": adoption}, twin)
+
+    def take_over(
+        self,
+        claim: str,
+        *,
+        owner: str = "",
+        overwrite: bool = True,
+        preview: bool = False,
+        series: int = 1,
+        size: int = 1,
+    ) -> None:
+        """Create a RecordSet that takes whatever is there, or only what is marked for this owner id."""
+        namespace, name, type_, twin = re.fullmatch(r"(.+)/(\w+)-(\w+)(-b|)", claim).groups()
+        adoption = {"enabled": True, "whenMissing": "Create", "whenDifferent": "Overwrite" if overwrite else "Fail"}
+        adoption |= ({"marker": {"txtOwnerId": owner}} if owner else {}) | ({"preview": True} if preview else {})
+        body = contents.body(type_.upper(), 300, contents.values(type_.upper(), series, size))
+        self._create(namespace, name, type_.upper(), {**body, "adoption": adoption}, twin)
+
+    def end_preview(self, claim: str) -> None:
+        if "preview" in (self._spec(claim) or {}).get("adoption", {}):
+            self._world.patch(RECORD_SETS, _key(claim), {"spec": {"adoption": {"preview": None}}})
+
+    def forge_marker(self, namespace: str, name: str, type_: str, owner: str) -> None:
+        """Publish a TXT record that looks like the marker of a record."""
+        body = contents.body("TXT", 300, [contents.marker(owner)])
+        self._create(namespace, contents.marker_name(name, type_), "TXT", body, "")
 
     def edit(self, claim: str, *, series: int = 1, size: int = 1, ttl: int = 300) -> None:
         if spec := self._spec(claim):

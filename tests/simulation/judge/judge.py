@@ -1,7 +1,7 @@
 """Checks the seven promises. It shares no code with the planners, and sees only objects and the provider's log."""
 
 from collections import deque
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 from datetime import datetime
 from math import inf
 
@@ -83,10 +83,7 @@ class Judge:
                 self.ownership.written_at.pop(key, None)
 
     def written(self, write: Write) -> None:
-        """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
-        in_time = write.ours and self.objects.now - write.sent_at <= LONGEST_CALL
-        parts = (KeyWrite(write, key, self.objects, self.ownership, self._provider) for key in changed_keys(write))
-        ours = [part for part in parts if in_time and not (part.outlived_its_claim or part.came_after_the_last_list)]
+        ours = [*self._parts_for_claims(write)]
         guarded = not (self._deletes_zones and self.objects.zone_deleted_at < inf)
         for part in ours:
             self._found(part.findings(guarded=guarded))
@@ -104,6 +101,18 @@ class Judge:
                 self.ownership.give_up(part.key)
                 self.ownership.unanswered[part.key] = set() if self._provider.has_ids else {content(part.removed)}
 
+    def _parts_for_claims(self, write: Write) -> Iterator[KeyWrite]:
+        """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
+        in_time = write.ours and self.objects.now - write.sent_at <= LONGEST_CALL
+        for key in changed_keys(write) if in_time else ():
+            self.ownership.overwrite(write, key)
+            part = KeyWrite(write, key, self.objects, self.ownership, self._provider)
+            if part.removes_markers:
+                self.last_write = self.objects.now
+                self._found(part.respects_the_pause())
+            elif not (part.outlived_its_claim or part.came_after_the_last_list):
+                yield part
+
     def object_changed(self, kind: str, event: str, document: Document) -> None:
         self._count_change(kind, document)
         match kind:
@@ -117,6 +126,8 @@ class Judge:
                 self.objects.namespace_changed(document)
             case "ZoneUnit":
                 self._unit_changed(document)
+                if event == "DELETED":
+                    self.ownership.markers.ledger_deleted(self.ownership.records)
                 self._ledger_changed(document)
             case "ZoneUnitSlice":
                 self._ledger_changed(document)
@@ -130,6 +141,8 @@ class Judge:
 
     def _claim_changed(self, claim: Claim, *, gone: bool) -> None:
         if (said := claim.condition("Programmed"))["status"] == "True":
+            if claim.is_preview:
+                self.broken("The status is true", f"the preview {claim} is Programmed")
             asked_at = claim.versions[said["observedGeneration"]].since
             since = max((time for time in self.ownership.written_at[claim.key] if time < asked_at), default=-inf)
             self._found(statuses.false_claims(claim, self.ownership, since))
@@ -167,7 +180,7 @@ class Judge:
         entries = {_claim_key(entry): entry for entry in ledger.get("status", {}).get("recordSets", ())}
         for item in ledger["spec"].get("recordSets", ()):
             claim, entry = self.objects.claims.get(_claim_key(item)), entries.get(_claim_key(item), {})
-            if claim is None or entry.get("deletionCompleted"):
+            if claim is None or entry.get("deletionCompleted") or item.get("adoption", {}).get("preview"):
                 continue
             said = condition(entry, "Programmed")
             if item.get("deletionRequested"):

@@ -1,5 +1,6 @@
 """What a person learns by watching the objects in the cluster."""
 
+import json
 import re
 from dataclasses import dataclass, field
 from math import inf
@@ -32,8 +33,13 @@ class Claim:
     adopts: bool
     versions: dict[int, Version] = field(default_factory=dict)
     document: Document = field(default_factory=dict)
+    overwrites: bool = False
+    marked_by: str = ""
+    """The owner id whose marker a record needs before this claim adopts it."""
+    real_since: float = inf
+    """When it was created, or when its preview ended."""
     placed_at: float = inf
-    """When it entered the ledger."""
+    """When it entered the ledger, other than as a preview."""
     deleted_at: float = inf
     gone_at: float = inf
     retains_since: float = inf
@@ -51,8 +57,12 @@ class Claim:
         return f"{self.namespace}/{self.name}"
 
     @property
-    def created_at(self) -> float:
-        return self.versions[1].since
+    def is_preview(self) -> bool:
+        return self.real_since == inf
+
+    @property
+    def needs_permission(self) -> bool:
+        return self.namespace != "dns" and (self.overwrites or bool(self.marked_by))
 
     @property
     def deleting(self) -> bool:
@@ -75,6 +85,10 @@ class Objects:
         self.policies: list[tuple[float, str]] = []
         """Since when other namespaces may write which names."""
         self.pauses: list[tuple[float, bool]] = []
+        self.permissions: list[tuple[float, bool]] = []
+        """Since when other namespaces may overwrite, and adopt by marker."""
+        self.removals: list[tuple[float, str]] = []
+        """Since when the markers of which owner id are to be removed."""
         self.requests: dict[str, float] = {}
         self.confirmed: set[str] = set()
         self.terminating: dict[str, float] = {}
@@ -84,7 +98,8 @@ class Objects:
         return self.network.clock.monotonic()
 
     def at(self, name: str) -> list[Claim]:
-        return [claim for claim in self.claims.values() if claim.key.name == name]
+        """Return the claims to a name. A preview is none."""
+        return [claim for claim in self.claims.values() if claim.key.name == name and not claim.is_preview]
 
     def noticed(self, event: float, by: float) -> bool:
         """Return True if the controllers must have known at the time `by` what happened at the time `event`."""
@@ -99,7 +114,12 @@ class Objects:
         """Return what each policy since this time says about a claim."""
         name = claim.key.name.removesuffix(f".{DOMAIN}")
         is_owners = claim.namespace == "dns"
-        return [is_owners or bool(re.fullmatch(each, name)) for each in self.believable(self.policies, since)]
+        matches = [is_owners or bool(re.fullmatch(each, name)) for each in self.believable(self.policies, since)]
+        return [match and permitted for match in matches for permitted in self.permits(claim, since)]
+
+    def permits(self, claim: Claim, since: float) -> list[bool]:
+        """Return whether the Zone has permitted a claim's kind of adoption since this time."""
+        return self.believable(self.permissions, since) if claim.needs_permission else [True]
 
     def retained_since(self, claim: Claim) -> float:
         """Return since when a claim asks for Retain and may do so."""
@@ -110,6 +130,10 @@ class Objects:
         key = Key(f"{spec['name']}.{DOMAIN}", spec["type"])
         new = Claim(metadata["namespace"], metadata["name"], key, "adoption" in spec)
         claim = self.claims.setdefault((new.namespace, new.name), new)
+        adoption = spec.get("adoption", {})
+        claim.overwrites = adoption.get("whenDifferent") == "Overwrite"
+        claim.marked_by = adoption.get("marker", {}).get("txtOwnerId", "")
+        claim.real_since = inf if adoption.get("preview") else min(claim.real_since, self.now)
         body = spec.get("rdata") or spec[spec["type"].lower()]
         values = body.get("addresses") or body.get("values") or body.get("nameServers") or [body["target"]]
         claim.versions.setdefault(
@@ -134,7 +158,12 @@ class Objects:
             min(self.zone_deleted_at, self.now) if "deletionTimestamp" in document["metadata"] else inf
         )
         pattern = document["spec"]["allowedRecordSets"][0]["records"][0]["name"]["pattern"]
-        for history, value in ((self.policies, pattern), (self.pauses, _annotation(document, "paused") == "true")):
+        for history, value in (
+            (self.policies, pattern),
+            (self.pauses, _annotation(document, "paused") == "true"),
+            (self.permissions, _annotation(document, "allow-adoption") == "true"),
+            (self.removals, json.loads(_annotation(document, "remove-markers") or "{}").get("txtOwnerId", "")),
+        ):
             if not history or history[-1][1] != value:
                 history.append((self.now, value))
         permits = _annotation(document, "allow-retain") == "true"

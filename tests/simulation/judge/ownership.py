@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable
 from math import inf
 
 from libdnsapi.engine.adapter import Guard
+from tests.simulation.judge.markers import Markers, marker_names
 from tests.simulation.judge.objects import Claim, Content, Objects
 from tests.simulation.world.zone import Key, Record, Records, Write, at
 
@@ -27,6 +28,7 @@ class Ownership:
         self._objects = objects
         self._has_ids, self._compares = guard is Guard.PRESENCE, guard is Guard.CONTENT
         self.records: Records = {}
+        self.markers = Markers()
         self._reads: list[tuple[float, Records]] = [(-inf, {})]
         self._read_at: dict[str, list[float]] = defaultdict(list)
         """By name; "" stands for the whole zone."""
@@ -74,6 +76,7 @@ class Ownership:
     def note(self, write: Write, ours: Collection[Key]) -> None:
         """Follow a write. All record sets but `ours` count as written by a stranger."""
         self.records = write.after
+        self.markers.note(write)
         for key in changed_keys(write):
             self.history[key].append((self._objects.now, content(at(write.after, key))))
             if key not in ours:
@@ -106,12 +109,26 @@ class Ownership:
         for claim in self._objects.claims.values():
             if claim.placed_at < inf and (names is None or claim.key.name in names):
                 self._offer(claim, in_doubt=in_doubt)
+            elif claim.marked_by and names is not None and marker_names(claim.key)[0] in names:
+                self._offer_equal(claim)
+
+    def overwrite(self, write: Write, key: Key) -> None:
+        """Grant a stranger's record set to a claim that may overwrite it and does so now. That happens only once."""
+        seen = at(self.shown_at(write.sent_at), key)
+        kept = content(set(seen) - (set(write.before.values()) - set(write.after.values())))
+        for claim in self._objects.at(key.name):
+            if claim.key != key or not claim.overwrites or claim.was_programmed:
+                continue
+            is_free = claim in self.owners[key] or not self.ours_at(key)
+            writes = key in write.creates or any(kept == each.content for each in claim.versions.values())
+            if is_free and writes and self._may_adopt(claim, write.sent_at):
+                self._grant(claim, seen)
 
     def claim_changed(self, claim: Claim) -> None:
         """An owner may add a stranger's values to its RecordSet, and a successor may take over."""
-        if claim in self.owners[claim.key] and self._is_equal(claim):
-            self._grant(claim, at(self.shown, claim.key))
-        if any(self._is_back(claim, old) for old in self._objects.former):
+        if claim in self.owners[claim.key] or claim.needs_permission:
+            self._offer_equal(claim)
+        if not claim.is_preview and any(self._is_back(claim, old) for old in self._objects.former):
             self._grant(claim, at(self.records, claim.key))
         for heir in self._objects.at(claim.key.name):
             owners = self.owners[heir.key]
@@ -121,8 +138,7 @@ class Ownership:
     def _offer(self, claim: Claim, *, in_doubt: bool) -> None:
         """Grant a claim what it may take after a read."""
         seen = at(self.shown, claim.key)
-        if self._is_equal(claim) and (claim.adopts or claim in self.owners[claim.key]):
-            self._grant(claim, seen)
+        self._offer_equal(claim)
         if not in_doubt:
             return
         contents = self.unanswered[claim.key]
@@ -130,6 +146,18 @@ class Ownership:
             self._grant(claim, [each for each in seen if any((each.ttl, each.value) in sent for sent in contents)])
         elif content(seen) in contents:
             self._grant(claim, seen)
+
+    def _offer_equal(self, claim: Claim) -> None:
+        if self._is_equal(claim) and (claim in self.owners[claim.key] or self._may_adopt(claim, self._objects.now)):
+            self._grant(claim, at(self.shown, claim.key))
+
+    def _may_adopt(self, claim: Claim, time: float) -> bool:
+        """The record and its marker must have been read since the claim came."""
+        if not claim.adopts or not self.was_read(claim.key.name, claim.placed_at, time):
+            return False
+        places = self.markers.places(claim.key, claim.marked_by, self.shown_at(time))
+        is_marked = not claim.marked_by or any(self.was_read(name, claim.placed_at, time) for name in places)
+        return is_marked and any(self._objects.permits(claim, time))
 
     def _is_back(self, claim: Claim, old: Claim) -> bool:
         """A RecordSet that is retained with a pending change, and created again soon, may get its own record back."""

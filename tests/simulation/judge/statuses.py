@@ -3,8 +3,9 @@
 from collections.abc import Iterator
 from math import inf
 
+from tests.simulation.judge.markers import marker_names
 from tests.simulation.judge.objects import REACTION, Claim, Document, Objects, condition
-from tests.simulation.judge.ownership import Ownership
+from tests.simulation.judge.ownership import Ownership, content
 from tests.simulation.judge.writes import Finding
 from tests.simulation.world.zone import Key, at
 
@@ -56,13 +57,44 @@ def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
         return not objects.zone or objects.pauses[-1][1]
     if claim.deleting:
         return _may_wait(claim, objects)
-    if programmed["reason"] == "ProviderConflict":
+    if accepted["reason"] == "RecordSetConflict":
+        return any(other is not claim for other in objects.at(claim.key.name))
+    return accepted["status"] == "False" or _has_result(claim, programmed, objects, ownership)
+
+
+def _has_result(claim: Claim, programmed: Document, objects: Objects, ownership: Ownership) -> bool:
+    """Return True if an accepted claim is programmed, or has a true reason not to be."""
+    reason = programmed["reason"]
+    if reason.startswith("Would"):
+        return claim.is_preview and reason == _forecast(claim, ownership)
+    if reason == "ExternalResourceNotMarked":
+        return _lacks_marker(claim, objects, ownership)
+    if reason == "ProviderConflict":
         at_name = (each for each in ownership.records.values() if each.key.name == claim.key.name)
         return not all(ownership.is_surely_of(each, claim) for each in at_name)
     if "Waiting for an NS record" in programmed["message"]:
         return claim.key.type == "DS" and _lacks_delegation(Key(claim.key.name, "NS"), objects, ownership)
-    is_refused = accepted["status"] == "False" or programmed["reason"] in REFUSALS
-    return programmed["status"] == "True" or is_refused or _follows_a_deletion(claim, objects)
+    return programmed["status"] == "True" or reason in REFUSALS or _follows_a_deletion(claim, objects)
+
+
+def _forecast(claim: Claim, ownership: Ownership) -> str:
+    """Return what a preview must say if nothing is in its way."""
+    there, wanted = content(at(ownership.records, claim.key)), claim.versions[max(claim.versions)].content
+    if not there:
+        return "WouldCreate"
+    if claim.marked_by and not ownership.markers.places(claim.key, claim.marked_by, ownership.records):
+        return "ExternalResourceNotMarked"
+    if {value for _, value in there} != {value for _, value in wanted}:
+        return "WouldOverwrite"
+    return "WouldAdopt" if there == wanted else "WouldCorrect"
+
+
+def _lacks_marker(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
+    """Return True unless a typed marker names the claim's owner id, at a name that no RecordSet ever wanted."""
+    typed = marker_names(claim.key)[0]
+    was_wanted = any(each.key.name == typed for each in (*objects.claims.values(), *objects.former))
+    is_marked = typed in ownership.markers.places(claim.key, claim.marked_by, ownership.records)
+    return bool(claim.marked_by and at(ownership.records, claim.key)) and (was_wanted or not is_marked)
 
 
 def _lacks_delegation(key: Key, objects: Objects, ownership: Ownership) -> bool:
@@ -75,7 +107,7 @@ def _may_wait(claim: Claim, objects: Objects) -> bool:
     """A deletion may wait for a confirmation, for the permission to retain, and for a successor."""
     said = (claim.condition("Accepted"), claim.condition("Programmed"))
     if is_held(said[1]):
-        return "heldDeletions" in objects.zone["status"]
+        return not claim.is_preview and "heldDeletions" in objects.zone["status"]
     if said[0]["reason"] == "NotAllowedByZone" and claim.retains_since < inf:
         return True
     if said[0]["reason"] == "OwnerStateNotResolved":  # Retain, or its permission, ended after core had acted on it

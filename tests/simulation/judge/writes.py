@@ -49,6 +49,28 @@ class KeyWrite:
         )
 
     @property
+    def removes_markers(self) -> bool:
+        """True if only genuine markers go, whose removal the Zone's owner asked for.
+
+        Where the provider does not compare contents, what counts is the read right before the call.
+        """
+        sent_at, ownership = self.write.sent_at, self.ownership
+        there = self.removed
+        if self.provider.dialect.traits.guard is not Guard.CONTENT and self._was_just_read():
+            ids = {record.id for record in self.removed}
+            there = [
+                each
+                for each in at(ownership.shown_at(sent_at), self.key)
+                if each.id in ids or not self.provider.has_ids
+            ]
+        going = [record for record in there if (record.ttl, record.value) not in content(self.added)]
+        is_repair = self.added and self.writers and self.owners
+        if not going or is_repair or not content(self.added) <= content(there):
+            return False
+        asked = self.objects.believable(self.objects.removals, sent_at)
+        return all(ownership.markers.owner(each) in asked and each.id not in ownership.ours for each in going)
+
+    @property
     def is_unconfirmed_deletion(self) -> bool:
         """True if a published record goes for good, and nobody confirmed that."""
         asking = [claim for claim in self.owners if claim.may_be_deleted and claim.was_programmed]
@@ -65,6 +87,9 @@ class KeyWrite:
             if not self.is_replaced:
                 yield from self._leaves_no_gap()
                 yield from self._was_confirmed() if guarded else ()
+        yield from self.respects_the_pause()
+
+    def respects_the_pause(self) -> Iterator[Finding]:
         if all(self.objects.believable(self.objects.pauses, self.write.sent_at)):
             yield "One owner", f"{self.key} was written while the Zone was paused"
 
@@ -148,6 +173,6 @@ class KeyWrite:
 
     def _waits_for(self, old: Claim, new: Claim, sent_at: float) -> bool:
         """Return True if the successor was admitted all the time, and came early enough."""
-        came_in_time = new.created_at <= old.deleted_at or self.objects.noticed(new.placed_at, sent_at)
-        is_admitted = all(self.objects.admissions(new, min(new.created_at, old.deleted_at, sent_at)))
+        came_in_time = new.real_since <= old.deleted_at or self.objects.noticed(new.placed_at, sent_at)
+        is_admitted = all(self.objects.admissions(new, min(new.real_since, old.deleted_at, sent_at)))
         return old.namespace == new.namespace and came_in_time and is_admitted
