@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 import yaml
 
-from tests.simulation import test_stories
+from tests.simulation import test_migration_stories, test_stories
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.search import search
 
@@ -68,7 +68,7 @@ def try_out(mutation: Mutation) -> tuple[bool, str]:
 
 def _try_kept_story(mutation: Mutation) -> tuple[bool, str]:
     """Only the judge counts, not an assertion of the test."""
-    play = getattr(test_stories, mutation.story)
+    play = (vars(test_stories) | vars(test_migration_stories))[mutation.story]
     play()
     try:
         with mutation.applied():

@@ -1,5 +1,5 @@
 # Safety rules, and the edit that switches each off. `function` begins with engine or core.
-# `story` names a test in test_stories.py, for a race that too few random stories have.
+# `story` names a test in test_stories.py or test_migration_stories.py, for a race that too few random stories have.
 # `seed` is played first, because its story noticed the edit last time. If it no longer does, all seeds from 0 follow.
 
 # The stored intent
@@ -98,15 +98,16 @@
   new: whole=not memory.list_at or snapshot.now >= memory.list_at
   provider: rfc2136
 - rule: A name is read right before a write without a guard
+  seed: 9
   function: engine.submission:Submission._as_read
   old: 'if self.dialect.traits.guard is Guard.CONTENT:'
   new: 'if True:'
   provider: no-promises
 - rule: Only equal content is adopted
   seed: 25
-  function: engine.plan.records:_decide_foreign
-  old: if same and meant and
-  new: if meant and
+  function: engine.plan._adoptions:_obstacle
+  old: if not item.overwrites and
+  new: if False and
   provider: rfc2136
 - rule: A name is read before it is adopted
   function: engine.stale_reads:_meets_records
@@ -182,6 +183,7 @@
 
 # Live checks
 - rule: The live ledger is asked for a successor
+  story: test_a_record_stays_for_a_successor_that_only_the_live_ledger_shows
   function: engine.live_checks:LiveChecks._finds_successors
   old: 'if not missing:'
   new: 'if True:'
@@ -268,4 +270,72 @@
   function: core.caches:observe_claim
   old: if known is None or
   new: if True or
+  provider: rfc2136
+
+# Taking over from ExternalDNS
+- rule: Overwriting needs the permission of the Zone's owner
+  seed: 32
+  function: core.plan.adoption:lacks_permission
+  old: if zone is None or
+  new: if True or
+  provider: rfc2136
+- rule: A withdrawn permission stops an overwrite that waits
+  story: test_a_tenant_overwrites_nothing_while_the_permission_is_withdrawn
+  function: core.plan.existing_claims:_decide_live
+  old: ' or lacks_permission(snapshot, facts, stays)'
+  new: ''
+  provider: rfc2136
+- rule: A RecordSet overwrites only once
+  story: test_a_record_set_that_has_overwritten_once_leaves_later_records_of_a_stranger_alone
+  function: engine.plan.records:_decide_owned
+  old: 'elif added is not None:'
+  new: 'elif added is not None and not item.overwrites:'
+  provider: cloudflare
+- rule: An adoption by marker needs a marker
+  seed: 8
+  function: engine.plan._adoptions:_unproven
+  old: if proves(
+  new: if marker is None or proves(
+  provider: route53
+- rule: The marker must name the owner
+  seed: 14
+  function: engine.plan._marker_proofs:proves
+  old: ' and marker.owners == {settings.txt_owner_id}'
+  new: ''
+  provider: rfc2136
+- rule: A marker is read before it counts
+  story: test_a_marker_that_got_another_owner_since_the_last_comparison_is_read_again
+  function: engine.stale_reads:doubtful_claims
+  old: ' *needed_markers(item, records, snapshot.dialect)'
+  new: ''
+  provider: cloudflare
+- rule: A marker of a RecordSet proves nothing
+  seed: 56
+  function: engine.plan._marker_proofs:proves
+  old: ' and marker.name not in own_markers'
+  new: ''
+  provider: rfc2136
+- rule: A retained marker is remembered
+  story: test_a_forged_marker_proves_nothing_also_after_it_was_retained
+  function: engine.plan._marker_proofs:note_own_markers
+  old: coming.add(name_hash(item.name))
+  new: pass
+  provider: route53
+- rule: A preview writes nothing
+  seed: 26
+  function: engine.plan._previews:without_previews
+  old: 'if not previews:'
+  new: 'if not (previews := []):'
+  provider: cloudflare
+- rule: A preview blocks no RecordSet
+  story: test_a_preview_keeps_no_record_set_from_its_name
+  function: core.plan.ownership:name_conflict
+  old: if is_preview(item.adoption) or
+  new: if True or
+  provider: rfc2136
+- rule: A preview is no successor
+  story: test_no_deletion_waits_for_a_preview
+  function: core.plan.successors:_succeeds
+  old: 'not is_preview(wanted.adoption) and '
+  new: ''
   provider: rfc2136

@@ -511,3 +511,12 @@ def test_a_new_ds_waits_while_the_deletion_of_its_ns_is_paused() -> None:
         s.tenants.replace("dns/shop-ns", "DS")
         s.time.wait(90)
         assert "Waiting for an NS record" in status(s, "dns/shop-ds")
+
+
+def test_a_record_stays_for_a_successor_that_only_the_live_ledger_shows() -> None:
+    with Simulation("rfc2136") as s:
+        publish(s, "www", "api")
+        s.machine.delay_watch("engine", "ZoneUnitSlice", 100)
+        s.tenants.replace(WWW, "CNAME")
+        s.time.wait(200)
+        assert (answers(s), answers(s, "www", "CNAME")) == ([], ["host-2-1.example.net"])

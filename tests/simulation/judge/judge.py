@@ -83,7 +83,10 @@ class Judge:
                 self.ownership.written_at.pop(key, None)
 
     def written(self, write: Write) -> None:
-        ours = [*self._parts_for_claims(write)]
+        """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
+        in_time = write.ours and self.objects.now - write.sent_at <= LONGEST_CALL
+        ours = [*self._parts_for_claims(write)] if in_time else []
+        self.ownership.markers.note(write, by_stranger=not in_time)
         guarded = not (self._deletes_zones and self.objects.zone_deleted_at < inf)
         for part in ours:
             self._found(part.findings(guarded=guarded))
@@ -102,9 +105,7 @@ class Judge:
                 self.ownership.unanswered[part.key] = set() if self._provider.has_ids else {content(part.removed)}
 
     def _parts_for_claims(self, write: Write) -> Iterator[KeyWrite]:
-        """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
-        in_time = write.ours and self.objects.now - write.sent_at <= LONGEST_CALL
-        for key in changed_keys(write) if in_time else ():
+        for key in changed_keys(write):
             self.ownership.overwrite(write, key)
             part = KeyWrite(write, key, self.objects, self.ownership, self._provider)
             if part.removes_markers:

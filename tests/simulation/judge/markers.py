@@ -11,10 +11,10 @@ class Markers:
     def __init__(self) -> None:
         self._genuine: set[Record] = set()
 
-    def note(self, write: Write) -> None:
+    def note(self, write: Write, *, by_stranger: bool) -> None:
         kept = {(each.key, each.value) for each in write.before.values() if each in self._genuine}
         new = (each for each in write.after.values() if write.before.get(each.id) != each)
-        self._genuine.update(each for each in new if not write.ours or (each.key, each.value) in kept)
+        self._genuine.update(each for each in new if by_stranger or (each.key, each.value) in kept)
 
     def ledger_deleted(self, records: Records) -> None:
         """Without the ledger, nobody can know who wrote a marker that stays."""

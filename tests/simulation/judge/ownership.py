@@ -76,7 +76,6 @@ class Ownership:
     def note(self, write: Write, ours: Collection[Key]) -> None:
         """Follow a write. All record sets but `ours` count as written by a stranger."""
         self.records = write.after
-        self.markers.note(write)
         for key in changed_keys(write):
             self.history[key].append((self._objects.now, content(at(write.after, key))))
             if key not in ours:

@@ -58,7 +58,8 @@ def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     if claim.deleting:
         return _may_wait(claim, objects)
     if accepted["reason"] == "RecordSetConflict":
-        return any(other is not claim for other in objects.at(claim.key.name))
+        others = (each for each in objects.claims.values() if each.key.name == claim.key.name and each is not claim)
+        return any(claim.is_preview or not other.is_preview for other in others)
     return accepted["status"] == "False" or _has_result(claim, programmed, objects, ownership)
 
 

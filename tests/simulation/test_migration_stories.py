@@ -1,0 +1,96 @@
+"""Stories about a move from ExternalDNS. The judge checks each; the assertions add what a user sees."""
+
+import pytest
+
+from tests.simulation.actors.contents import marker
+from tests.simulation.simulation import Simulation
+from tests.simulation.test_stories import WWW, answers, publish, status
+
+THEIRS, OURS = ["192.0.9.1"], ["192.0.1.1"]
+
+
+def migrating(provider: str) -> Simulation:
+    """Return a zone in which the deployment "blue" has published www, and tenants may take records over."""
+    s = Simulation(provider)
+    s.time.wait(5)
+    s.external_dns.publish("blue", "www", "A")
+    s.owner.allow_adoption(allowed=True)
+    s.owner.ask_for_comparison()
+    s.time.wait(30)
+    return s
+
+
+def test_a_tenant_overwrites_nothing_while_the_permission_is_withdrawn() -> None:
+    with migrating("rfc2136") as s:
+        s.owner.pause()
+        s.time.wait(15)
+        s.tenants.take_over(WWW)
+        s.time.wait(15)
+        s.owner.allow_adoption(allowed=False)
+        s.time.wait(15)
+        s.owner.resume()
+        s.time.wait(60)
+        assert answers(s) == THEIRS
+        s.owner.allow_adoption(allowed=True)
+        s.time.wait(60)
+        assert answers(s) == OURS
+
+
+def test_a_record_set_that_has_overwritten_once_leaves_later_records_of_a_stranger_alone() -> None:
+    with migrating("cloudflare") as s:
+        s.tenants.take_over(WWW)
+        s.time.wait(60)
+        s.stranger.write("add", "www", "A")
+        s.time.wait(800)
+        assert answers(s) == [*OURS, *THEIRS]
+
+
+def test_a_marker_that_got_another_owner_since_the_last_comparison_is_read_again() -> None:
+    with migrating("cloudflare") as s:
+        s.external_dns.mark("green", "www", "A")
+        s.tenants.take_over(WWW, owner="blue")
+        s.time.wait(60)
+        assert "names the owner 'green'" in status(s)
+
+
+def test_a_forged_marker_proves_nothing_also_after_it_was_retained() -> None:
+    with migrating("route53") as s:
+        s.stranger.write("put", "api", "A")
+        s.tenants.forge_marker("team-a", "api", "A", "blue")
+        s.time.wait(60)
+        s.tenants.abandon("team-a/a-api-txt")
+        s.time.wait(800)
+        s.machine.kill("engine")
+        s.tenants.take_over("team-a/api-a", owner="blue")
+        s.time.wait(60)
+        assert (answers(s, "api"), answers(s, "a-api", "TXT")) == (THEIRS, [marker("blue")])
+
+
+@pytest.mark.parametrize(("ends", "expected"), [(True, OURS), (False, THEIRS)])
+def test_a_preview_changes_nothing_unless_it_ends(*, ends: bool, expected: list[str]) -> None:
+    with migrating("rfc2136") as s:
+        s.tenants.take_over(WWW, owner="blue", preview=True)
+        s.time.wait(60)
+        assert (status(s).partition(":")[0], answers(s)) == ("WouldOverwrite", THEIRS)
+        (s.tenants.end_preview if ends else s.tenants.delete)(WWW)
+        s.time.wait(60)
+        assert answers(s) == expected
+
+
+def test_a_preview_keeps_no_record_set_from_its_name() -> None:
+    with migrating("rfc2136") as s:
+        s.tenants.take_over("team-b/api-a", preview=True)
+        s.time.wait(15)
+        publish(s, "api")
+        published = answers(s, "api")
+    assert published == OURS
+
+
+def test_no_deletion_waits_for_a_preview() -> None:
+    with migrating("rfc2136") as s:
+        publish(s, "api")
+        s.tenants.take_over("team-a/api-cname", preview=True)
+        s.tenants.delete("team-a/api-a")
+        s.time.wait(60)
+        left = answers(s, "api")
+    assert left == []
