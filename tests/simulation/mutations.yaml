@@ -334,8 +334,28 @@
   new: if True or
   provider: rfc2136
 - rule: A preview is no successor
-  story: test_no_deletion_waits_for_a_preview
+  story: test_no_deletion_waits_for_a_refused_preview
   function: core.plan.successors:_succeeds
-  old: 'not is_preview(wanted.adoption) and '
+  old: ' or is_preview(claim.spec.adoption)'
   new: ''
   provider: rfc2136
+
+# The removal of markers
+- rule: Only the markers of one owner are removed
+  story: test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones
+  function: engine.plan._marker_changes:removal_of
+  old: owner_of(value) != owner
+  new: owner_of(value) is None
+  provider: route53
+- rule: Values beside a removed marker stay
+  story: test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones
+  function: engine.plan._marker_changes:removal_of
+  old: 'if not staying:'
+  new: 'if True:'
+  provider: route53
+- rule: A marker that a RecordSet wrote is not removed
+  story: test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones
+  function: engine.plan._marker_proofs:OwnMarkers.__contains__
+  old: ' or name_hash(str(name)) in stored'
+  new: ''
+  provider: route53

@@ -86,11 +86,30 @@ def test_a_preview_keeps_no_record_set_from_its_name() -> None:
     assert published == OURS
 
 
-def test_no_deletion_waits_for_a_preview() -> None:
+def test_no_deletion_waits_for_a_refused_preview() -> None:
     with migrating("rfc2136") as s:
         publish(s, "api")
+        s.owner.allow_adoption(allowed=False)
         s.tenants.take_over("team-a/api-cname", preview=True)
         s.tenants.delete("team-a/api-a")
         s.time.wait(60)
         left = answers(s, "api")
     assert left == []
+
+
+def test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones() -> None:
+    with migrating("route53") as s:
+        s.stranger.write("put", "www", "TXT")
+        for owner in ("blue", "green"):
+            s.external_dns.mark(owner, "www", "A", typed=False)
+        s.tenants.forge_marker("team-a", "api", "A", "blue")
+        s.time.wait(60)
+        s.tenants.abandon("team-a/a-api-txt")
+        s.time.wait(15)
+        s.owner.remove_markers("blue")
+        s.time.wait(60)
+        s.owner.confirm()
+        s.time.wait(60)
+        assert (answers(s), answers(s, "a-www", "TXT")) == (THEIRS, [])
+        assert sorted(answers(s, "www", "TXT")) == [marker("green"), "text-9-1"]
+        assert answers(s, "a-api", "TXT") == [marker("blue")]
