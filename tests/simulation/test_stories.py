@@ -520,3 +520,12 @@ def test_a_record_stays_for_a_successor_that_only_the_live_ledger_shows() -> Non
         s.tenants.replace(WWW, "CNAME")
         s.time.wait(200)
         assert (answers(s), answers(s, "www", "CNAME")) == ([], ["host-2-1.example.net"])
+
+
+def test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down() -> None:
+    with Simulation("cloudflare", deletes_zones=True) as s:
+        s.time.wait(60)
+        s.machine.kill("engine", down_for=40)
+        s.owner.delete_zone(with_ledger=True)
+        s.time.wait(200)
+        assert not s.world.zone.id

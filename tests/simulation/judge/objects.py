@@ -114,8 +114,7 @@ class Objects:
         """Return what each policy since this time says about a claim."""
         name = claim.key.name.removesuffix(f".{DOMAIN}")
         is_owners = claim.namespace == "dns"
-        matches = [is_owners or bool(re.fullmatch(each, name)) for each in self.believable(self.policies, since)]
-        return [match and permitted for match in matches for permitted in self.permits(claim, since)]
+        return [is_owners or bool(re.fullmatch(each, name)) for each in self.believable(self.policies, since)]
 
     def permits(self, claim: Claim, since: float) -> list[bool]:
         """Return whether the Zone has permitted a claim's kind of adoption since this time."""

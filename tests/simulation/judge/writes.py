@@ -112,7 +112,12 @@ class KeyWrite:
     def _may_write(self, claim: Claim) -> bool:
         """Return True if a claim in the ledger asks for the new records, and a policy admitted it then."""
         versions = (version for version in claim.versions.values() if content(self.added) <= version.content)
-        return claim.placed_at < inf and any(any(self.objects.admissions(claim, each.since)) for each in versions)
+        return claim.placed_at < inf and any(self._was_admitted(claim, each.since) for each in versions)
+
+    def _was_admitted(self, claim: Claim, since: float) -> bool:
+        """A claim that has its record no longer needs the permission to take one over."""
+        is_permitted = claim in self.owners or any(self.objects.permits(claim, since))
+        return is_permitted and any(self.objects.admissions(claim, since))
 
     def _only_drops_values(self) -> bool:
         """Return True if the write is an edit of a record set with ids that needs no new record."""
@@ -174,5 +179,6 @@ class KeyWrite:
     def _waits_for(self, old: Claim, new: Claim, sent_at: float) -> bool:
         """Return True if the successor was admitted all the time, and came early enough."""
         came_in_time = new.real_since <= old.deleted_at or self.objects.noticed(new.placed_at, sent_at)
-        is_admitted = all(self.objects.admissions(new, min(new.real_since, old.deleted_at, sent_at)))
+        since = min(new.real_since, old.deleted_at, sent_at)
+        is_admitted = all(self.objects.admissions(new, since)) and all(self.objects.permits(new, since))
         return old.namespace == new.namespace and came_in_time and is_admitted
