@@ -213,16 +213,19 @@
   new: is_whole
   provider: cloudflare
 - rule: A Zone gets a finalizer
+  seed: 9
   function: core.plan.passes:_zone_actions
   old: 'if ZONE_FINALIZER not in zone.metadata.finalizers:'
   new: 'if False:'
   provider: route53
 - rule: The ledger gets core's finalizer
+  seed: 9
   function: core.plan.unit:_unit_release
   old: 'if zone is not None and snapshot.holders:'
   new: 'if False:'
   provider: rfc2136
 - rule: The ledger gets the engine's finalizer
+  seed: 54
   story: test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down
   function: engine.writes:LedgerWriter.hold
   old: if ledger_object is None or
@@ -231,6 +234,7 @@
 
 # Delegations
 - rule: A DS waits for its NS
+  seed: 3
   function: engine.plan._delegations:wait_for_delegation
   old: if not signers or
   new: if True or
@@ -238,6 +242,7 @@
 
 # Admission by core
 - rule: The Zone's policy is checked
+  seed: 17
   function: core.plan.record_acceptance:_zone_allows
   old: 'if zone is None:'
   new: 'if True:'
