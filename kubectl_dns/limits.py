@@ -21,3 +21,6 @@ NODE_CHARACTERS = 32
 """So many characters of a text count as one more node."""
 DEPTH = 128
 """Levels of lists and objects. It leaves room for the deepest `options` that admission allows."""
+
+SUBSTITUTED_CHARACTERS = 2_000_000
+"""Characters that variables add to an installation of ExternalDNS. Linux starts no program with more, by default."""

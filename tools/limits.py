@@ -185,6 +185,7 @@ TABLES: dict[str, tuple[Limit, ...]] = {
         Limit("uses of `$INCLUDE` or `!include` in one import", f"{files.INCLUDES:,}", "refused"),
         Limit("levels of included files", f"{files.INCLUDE_DEPTH}", "refused"),
         Limit("characters from files that are included again", f"{files.REPEATED_CHARACTERS:,}", "refused"),
+        Limit("characters that variables add in `migrate`", f"{files.SUBSTITUTED_CHARACTERS:,}", "refused"),
     ),
 }
 

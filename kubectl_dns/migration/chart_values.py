@@ -17,6 +17,12 @@ _LISTS = {
     **{f"{row.name}.settings.secretNamespaces": (row.name, "secret-namespaces") for row in BUILT_IN},
 }
 """Helm replaces a list, so these keep what the component runs with: its name, and the flag."""
+_BOUNDS = {
+    "fqdn-template": Fate.WIDER,
+    **dict.fromkeys(("label-filter", "annotation-filter", "target-net-filter", "exclude-target-net"), Fate.REMARK),
+    **dict.fromkeys(("gateway-name", "gateway-namespace", "gateway-label-filter"), Fate.REMARK),
+}
+"""Flags of a running sources controller that add names to every pipeline, or take some away."""
 _ROLE = "route53.aws.roleARN"
 
 
@@ -32,12 +38,8 @@ def joined(drafts: Sequence[Draft], target: Target) -> Document:
     ]
     for key in [key for key in mapping(values, SETTINGS) if key not in {"source", "pipelineNamespace"}]:
         _check_setting(key, drafts, values, has_others=bool(others))
-    for one in (one for one in drafts if at(one.values, _ROLE) not in {None, at(values, _ROLE)}):
-        words = "the controller has one role. Let it assume this one: add --set aws-assume-role=ARN"
-        one.note(Fate.UNSUPPORTED, "the role of the service account", words)
-    if at(values, _ROLE) and any(text(one, "spec.provider.name").startswith("route53.") for one in target.zones):
-        words = "replaces the role of the controller, which has Zones. To keep it, add --set aws-assume-role=ARN"
-        drafts[0].note(Fate.REMARK, _ROLE, f"{words}, and leave this value out")
+    _check_role(drafts, values, target)
+    _check_running(drafts, target)
     if any("sources" not in one["spec"] for one in others):
         words = "those without spec.sources publish every kind that the controller reads, also one that is added now"
         drafts[0].note(Fate.REMARK, "existing pipelines", words)
@@ -57,3 +59,19 @@ def _check_setting(key: str, drafts: Sequence[Draft], values: Document, *, has_o
         affected[0].note(Fate.WIDER, path, f"also changes what the cluster's other pipelines publish{advice}")
     else:
         affected[0].note(Fate.REMARK, path, "holds for all pipelines. Set it before you apply this one")
+
+
+def _check_role(drafts: Sequence[Draft], values: Document, target: Target) -> None:
+    for one in (one for one in drafts if at(one.values, _ROLE) not in {None, at(values, _ROLE)}):
+        words = "the controller has one role. Let it assume this one: add --set aws-assume-role=ARN"
+        one.note(Fate.UNSUPPORTED, "the role of the service account", words)
+    if at(values, _ROLE) and any(text(one, "spec.provider.name").startswith("route53.") for one in target.zones):
+        words = "replaces the role of the controller, which has Zones. To keep it, add --set aws-assume-role=ARN"
+        drafts[0].note(Fate.REMARK, _ROLE, f"{words}, and leave this value out")
+
+
+def _check_running(drafts: Sequence[Draft], target: Target) -> None:
+    for flag, fate in _BOUNDS.items():
+        running = ",".join(target.setting("sources", flag))
+        for one in (one for one in drafts if running not in {"", ",".join(one.many(flag))}):
+            one.note(fate, f"the controller's --{flag}", "is set already, and also holds for this pipeline")

@@ -38,21 +38,25 @@ def flag_of(variable: str, installation: Installation) -> str | None:
 
 
 def read(installation: Installation, changes: Mapping[str, Sequence[str]]) -> tuple[dict[str, Given], list[Note]]:
-    """Return the flags in force. `changes` win over arguments, these over variables, and these over defaults."""
+    """Return the flags in force. `changes` win over arguments, also a chart's own, and these over variables."""
     notes: list[Note] = []
     arguments: dict[str, list[str]] = {}
     for name, value in _arguments(installation.arguments, notes):
         arguments.setdefault(name, []).append(value)
     found = {name: _given(name, values, f"--{name}") for name, values in arguments.items()}
+    for name, values in installation.defaults.items():
+        if name not in found:
+            found[name] = _given(name, values, f"--{name} (the chart's default)")
+        elif row_of(name).takes is Takes.MANY:
+            found[name] = _given(name, [*values, *found[name].values], f"--{name} (with the chart's default)")
     for variable, value in installation.variables.items():
         if (flag := flag_of(variable, installation)) in found:
             notes.append(Note(Fate.NOT_NEEDED, variable, "the flag of the same name wins"))
         elif flag is not None:
             found[flag] = _given(flag, value.splitlines() if row_of(flag).takes is Takes.MANY else [value], variable)
     found |= {name: _given(name, values, f"--{name} (from --set)") for name, values in changes.items()}
-    for origin, defaults in (("the chart's default", installation.defaults), ("default", DEFAULTS)):
-        missing = (name for name in defaults if name not in found or not found[name].values)
-        found |= {name: _given(name, defaults[name], f"--{name} ({origin})") for name in missing}
+    missing = [name for name in DEFAULTS if name not in found or not found[name].values]
+    found |= {name: _given(name, DEFAULTS[name], f"--{name} (default)") for name in missing}
     return found, notes
 
 

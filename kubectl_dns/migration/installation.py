@@ -34,13 +34,15 @@ class Installation:
     """The arguments, and the variables as NAME=value, as the workload itself has them."""
     referenced: set[str] = field(default_factory=set)
     """The variables that arguments or other variables use."""
+    substituted: int = 0
+    """How many characters their values have added."""
     unread_secrets: list[str] = field(default_factory=list)
     """Secrets of `envFrom` whose keys are not known."""
     annotations: dict[str, str] = field(default_factory=dict)
     """Those of the pod and of its service account."""
     mounts: list[str] = field(default_factory=list)
     defaults: dict[str, list[str]] = field(default_factory=dict)
-    """Flags that a chart sets unless its values do."""
+    """Arguments that a chart adds for values that are not set."""
     notes: list[Note] = field(default_factory=list)
 
     @property

@@ -10,7 +10,7 @@ from pathlib import Path
 from kubectl_dns import output, yaml_output
 from kubectl_dns.cluster import Cluster, Document, collection
 from kubectl_dns.errors import CommandError, ExitCode, RequestError
-from kubectl_dns.migration import chart_values, report, target, zones
+from kubectl_dns.migration import chart_values, report, sharing, target, zones
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.installation import Installation
 from kubectl_dns.migration.notes import Fate
@@ -85,11 +85,11 @@ def drafted(found: Sequence[Installation], request: Request, installed: Target) 
     for draft in drafts:
         translate(draft)
     earlier: list[Draft] = []
-    for draft in sorted(_printed(drafts), key=zones.narrowness):
+    for draft in sorted(_printed(drafts), key=sharing.narrowness):
         if request.zones:
             zones.use_named(draft, installed)
         elif not request.create_zones:
-            zones.share(draft, _printed(earlier))
+            sharing.share(draft, _printed(earlier))
             if "zones" not in draft.spec:
                 zones.refuse_second_zones(draft, installed)
         earlier.append(draft)

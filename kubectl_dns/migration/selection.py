@@ -18,7 +18,6 @@ _NETWORKS = {"target-net-filter": "include", "exclude-target-net": "exclude"}
 
 def translate(draft: Draft) -> None:
     """Set what the pipeline reads, and what its Zones admit."""
-    _sources(draft)
     _gateways(draft)
     _networks(draft)
     draft.put("sources.settings.fqdnTemplate", ",".join(draft.many("fqdn-template")))
@@ -30,13 +29,14 @@ def translate(draft: Draft) -> None:
     draft.put("spec.allowedRecords", {"name": {"pattern": ".*"}, "types": types})
 
 
-def _sources(draft: Draft) -> None:
+def sources(draft: Draft) -> None:
+    """Set the kinds that the pipeline reads, and name the others."""
     named = [name.strip() for value in draft.many("source") for name in value.split(",")]
     served = [name for name in dict.fromkeys(named) if name in SOURCE_NAMES]
     for name in (name for name in named if name not in SOURCE_NAMES and name != "empty"):
         words = "dnsapi does not read this kind. Its records stay, and nobody updates them"
         draft.note(Fate.UNSUPPORTED, f"--source={name[:63]}", words)
-    if not served:
+    if not served and not any(one.subject.startswith("--source") and one.fate is Fate.REFUSED for one in draft.notes):
         draft.revise("source", Fate.REFUSED, f"names none of {', '.join(SOURCE_NAMES)}")
     draft.put("spec.sources", served)
     draft.put("sources.settings.source", [*served])

@@ -29,10 +29,11 @@ def translate(draft: Draft) -> None:
     if provider not in PROVIDERS and (provider or "provider" not in given or not given["provider"].values):
         words = f"dnsapi has no provider {provider[:63]}" if provider else "is missing"
         draft.revise("provider", Fate.REFUSED, f"{words}. Supported are {', '.join(PROVIDERS)}")
-    if draft.has(Fate.REFUSED):
-        return
     draft.spec = {"type": provider, "preview": True}
     draft.values = {"sources": {"enabled": True}}
+    selection.sources(draft)
+    if draft.has(Fate.REFUSED):
+        return
     for name, row in ((name, FLAGS[name]) for name in FLAGS if name in draft.flags and FLAGS[name].is_copied):
         draft.put(row.text, {Takes.NOTHING: True, Takes.ONE: draft.one(name), Takes.MANY: draft.many(name)}[row.takes])
     domains.translate(draft, may_have_parent=provider == "cloudflare" and "zone-id-filter" in draft.flags)

@@ -40,7 +40,7 @@ _FLAGS = {
     "txtSuffix": "txt-suffix",
 }
 _OTHERS = frozenset({"provider", "extraArgs", "serviceAccount", "podAnnotations", "extraVolumeMounts"})
-_DEFAULTS = {"provider": ["aws"], "source": ["service", "ingress"], "policy": ["upsert-only"]}
+_DEFAULTS = {"provider": ["aws"], "source": ["service", "ingress"], "policy": ["upsert-only"], "registry": ["txt"]}
 
 CHARTS = {
     OFFICIAL: Chart(

@@ -1,19 +1,19 @@
 """Reads a HelmRelease of Flux: its chart, its values with `valuesFrom`, and the variables of its Kustomization."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
 from kubectl_dns.cluster import Document
 from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.expansion import Expansion
+from kubectl_dns.limits import SUBSTITUTED_CHARACTERS
 from kubectl_dns.migration.installation import Installation
 from kubectl_dns.migration.notes import Fate, Note
 from kubectl_dns.migration.reading.helm_values import NAME, detected, from_values
 from kubectl_dns.migration.reading.shapes import as_text, at, mapping, merged, nested, objects, text
 from kubectl_dns.migration.reading.surroundings import Surroundings, parsed
-from kubectl_dns.migration.reading.workloads import LONGEST
 from kubectl_dns.migration.request import BITNAMI, OFFICIAL, Request
 
 _VARIABLE = re.compile(r"\$\{([A-Za-z_]\w*)(?::?[-=][^{}]{0,200})?\}")
@@ -35,17 +35,19 @@ def variables(around: Surroundings, request: Request) -> dict[str, str]:
     return agreed | {name: given[-1] for name, given in request.variables.items()}
 
 
-def substituted(value: Any, known: Mapping[str, str]) -> Any:  # noqa: ANN401 — whatever a file has
-    """Replace `${NAME}` in all texts of a document. An unknown variable stays."""
+def substituted(documents: Sequence[Document], known: Mapping[str, str]) -> list[Document]:
+    """Replace `${NAME}` in all texts. An unknown variable stays."""
+    if known and sum(len(known.get(name, "")) for name in _VARIABLE.findall(str(documents))) > SUBSTITUTED_CHARACTERS:
+        raise CommandError(f"variables add more than {SUBSTITUTED_CHARACTERS:,} characters")
+    return [_replaced(one, known) if known else one for one in documents]
+
+
+def _replaced(value: Any, known: Mapping[str, str]) -> Any:  # noqa: ANN401 — whatever a file has
     if isinstance(value, dict):
-        return {key: substituted(one, known) for key, one in value.items()}
+        return {key: _replaced(one, known) for key, one in value.items()}
     if isinstance(value, list):
-        return [substituted(one, known) for one in value]
-    if not isinstance(value, str) or "${" not in value:
-        return value
-    if sum(len(known.get(name, "")) for name in _VARIABLE.findall(value)) > LONGEST:
-        raise CommandError(f"variables make a value longer than {LONGEST} characters")
-    return _VARIABLE.sub(lambda match: known.get(match[1]) or match[0], value)
+        return [_replaced(one, known) for one in value]
+    return _VARIABLE.sub(lambda match: known.get(match[1]) or match[0], value) if isinstance(value, str) else value
 
 
 def is_external_dns(release: Document, around: Surroundings) -> bool:
@@ -80,7 +82,7 @@ def from_release(release: Document, loose: Document, around: Surroundings, reque
 
 def _chart(release: Document, around: Surroundings) -> str:
     origin = text(_repository(release, around), "spec.url") or text(release, "spec.chart.spec.sourceRef.name")
-    major = re.match(r"[~^v]?(\d+)\.", text(release, "spec.chart.spec.version"))
+    major = re.match(r"[~^v>= ]*(\d+)\.", text(release, "spec.chart.spec.version"))
     if "bitnami" in origin:
         return BITNAMI
     if major:  # the official chart has only versions 1.x

@@ -11,7 +11,7 @@ from kubectl_dns.migration.reading import bitnami
 from kubectl_dns.migration.reading.charts import BITNAMI_DEFAULTS, CHARTS
 from kubectl_dns.migration.reading.shapes import as_text, at, mapping, objects, text, texts
 from kubectl_dns.migration.reading.surroundings import Surroundings
-from kubectl_dns.migration.reading.workloads import installation_of
+from kubectl_dns.migration.reading.workloads import SIDECAR, installation_of
 from kubectl_dns.migration.request import BITNAMI, OFFICIAL, Request
 
 NAME = "external-dns"
@@ -73,9 +73,17 @@ def from_values(values: Document, chart: str, release: str, around: Surroundings
     workload = {"kind": kind, "metadata": {"name": name, "namespace": namespace}, "spec": {"template": pod}}
     found = installation_of(workload, container, around, request)
     if not (chart == BITNAMI and values.get("args")):
-        found.defaults = {**CHARTS[chart].defaults, **(BITNAMI_DEFAULTS.get(provider, {}) if chart == BITNAMI else {})}
+        found.defaults = _defaults(values, chart, provider)
     found.notes += _notes(values, chart)
     return found
+
+
+def _defaults(values: Document, chart: str, provider: str) -> dict[str, list[str]]:
+    defaults = {**CHARTS[chart].defaults, **(BITNAMI_DEFAULTS.get(provider, {}) if chart == BITNAMI else {})}
+    replaced = {flag for path, flag in CHARTS[chart].flags.items() if at(values, path) is not None}
+    if "rfc2136-tsig-keyname" in defaults and at(values, "rfc2136.tsigKeyname") == "":
+        defaults["rfc2136-insecure"] = ["true"]
+    return {flag: given for flag, given in defaults.items() if flag not in replaced}
 
 
 def _official(values: Document, container: Document) -> Document:
@@ -119,6 +127,10 @@ def _notes(values: Document, chart: str) -> Iterator[Note]:
         words = f"only {other.title} reads this, so ExternalDNS never got it, and it is not translated"
         yield Note(Fate.UNSUPPORTED, f"values {', '.join(foreign)}", words)
     if rest := [key for key in unread if key not in foreign]:
-        yield Note(Fate.NOT_NEEDED, f"values {', '.join(rest)}", "the chart makes no flag of them for this provider")
+        yield Note(
+            Fate.NOT_NEEDED, f"values {', '.join(rest)}", "the chart makes no flag of them that dnsapi could use"
+        )
+    if at(values, "provider.webhook"):
+        yield Note(Fate.UNSUPPORTED, "values provider.webhook", SIDECAR)
     if chart == BITNAMI and (unknown := list(bitnami.unknown(values))):
         yield Note(Fate.UNSUPPORTED, f"values {', '.join(unknown)}", "not known here, and not translated")

@@ -15,6 +15,7 @@ from kubectl_dns.migration.reading.workloads import container_of, installation_o
 from kubectl_dns.migration.request import Request
 
 APPS = "apps/v1"
+_ARGO = "An Application of Argo CD is not read: pass its values, or leave out --filename to read the Deployment."
 _KINDS = {"deploy", "deployment", "deployments", "deployment.apps", "deployments.apps"}
 
 
@@ -34,7 +35,7 @@ def in_cluster(cluster: Cluster, request: Request, namespace: str) -> list[Insta
 def in_files(documents: Sequence[Document], cluster: Cluster | None, request: Request) -> list[Installation]:
     """Return the installations in files. Several documents with values are merged, as by Helm."""
     known = flux.variables(Surroundings(documents, cluster), request)
-    around = Surroundings([flux.substituted(one, known) for one in documents], cluster)
+    around = Surroundings(flux.substituted(documents, known), cluster)
     found = list(_workloads(around.documents, around, request))
     loose = [unwrapped(one) for one in around.documents if "kind" not in one]
     values = reduce(merged, loose, dict[str, object]()) if any(map(are_values, loose)) else {}
@@ -45,7 +46,8 @@ def in_files(documents: Sequence[Document], cluster: Cluster | None, request: Re
         words = "are merged as by Helm, and give one installation. Later ones win"
         found[-1].notes += [Note(Fate.REMARK, "several files of values", words)] if len(loose) > 1 else []
     if not found:
-        raise CommandError("the files have no installation of ExternalDNS", EXPECTED)
+        hints = [_ARGO] if around.of_kind("Application") else []
+        raise CommandError("the files have no installation of ExternalDNS", EXPECTED, *hints)
     return _named(found, request.deployments)
 
 

@@ -5,6 +5,7 @@ import shlex
 
 from kubectl_dns.cluster import Document
 from kubectl_dns.errors import CommandError
+from kubectl_dns.limits import SUBSTITUTED_CHARACTERS
 from kubectl_dns.migration.installation import Installation, SecretKey
 from kubectl_dns.migration.notes import Fate, Note
 from kubectl_dns.migration.reading.shapes import as_text, at, mapping, objects, text, texts
@@ -16,8 +17,7 @@ TEMPLATES = {
     "CronJob": "spec.jobTemplate.spec.template",
 }
 """Where each kind of workload has its pod."""
-LONGEST = 131_072
-"""Linux starts no program with a longer argument or variable."""
+SIDECAR = "dnsapi runs no sidecars or init containers; its flags and variables are not translated"
 _IMAGE = re.compile(r"(?:^|/)external-?dns(?:-rhel\d+|-fips)?(?:[:@][^/]*)?$")
 _REFERENCE = re.compile(r"\$\$|\$\(([\w.-]+)\)")
 
@@ -65,8 +65,7 @@ def installation_of(workload: Document, container: Document, around: Surrounding
     found.annotations = {key: str(value) for key, value in annotations.items()}
     others = (one for key in ("containers", "initContainers") for one in objects(pod, f"spec.{key}"))
     for other in (one for one in others if one is not container):
-        words = "dnsapi runs no sidecars or init containers; its flags and variables are not translated"
-        found.notes.append(Note(Fate.UNSUPPORTED, f"container {text(other, 'name')}", words))
+        found.notes.append(Note(Fate.UNSUPPORTED, f"container {text(other, 'name')}", SIDECAR))
     return found
 
 
@@ -102,17 +101,14 @@ def _add(found: Installation, variable: Document, around: Surroundings, request:
 
 
 def _expanded(word: str, found: Installation, request: Request) -> str:
-    length = len(word)
-
     def value(match: re.Match[str]) -> str:
-        nonlocal length
         if match[1] is None:
             return "$"
         found.referenced.add(match[1])
         known = found.variables.get(match[1], request.variable(match[1]))
-        length += len(known or "")
-        if length > LONGEST:
-            raise CommandError(f"$({match[1]}) makes a value longer than {LONGEST} characters")
+        found.substituted += len(known or "")
+        if found.substituted > SUBSTITUTED_CHARACTERS:
+            raise CommandError(f"with $({match[1]}), variables add more than {SUBSTITUTED_CHARACTERS:,} characters")
         return match[0] if known is None else known
 
     return _REFERENCE.sub(value, word)

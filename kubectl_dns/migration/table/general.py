@@ -141,8 +141,8 @@ SOURCES = (
         NOTHING,
     ),
     Row(
-        "connector-source-server contour-load-balancer gloo-namespace pod-source-domain "
-        "skipper-routegroup-groupversion unstructured-resource",
+        "cf-api-endpoint cf-password cf-username connector-source-server contour-load-balancer gloo-namespace "
+        "pod-source-domain skipper-routegroup-groupversion unstructured-resource",
         _NOT_NEEDED,
         "only for sources that are not supported",
         MANY,

@@ -1,8 +1,10 @@
 """The table of flags agrees with itself, with the translation, and with the rest of the product."""
 
 from collections import Counter
+from functools import cache
 
 import pytest
+import yaml
 
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.providers.aws import MISSING_ACTIONS
@@ -15,7 +17,7 @@ from kubectl_dns.migration.translation import PROVIDERS
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
 from tests.docs.test_iam import granted
-from tests.kubectl_dns.migration.installations import AWS, BASES, SAMPLES, deployment, translated, variables
+from tests.kubectl_dns.migration.installations import AWS, BASES, SAMPLES, Translated, deployment, translated, variables
 
 SOURCES = [f"--source={name}" for name in SOURCE_NAMES]
 VALUES = {
@@ -32,6 +34,12 @@ VALUES = {
     **dict.fromkeys(("domain-filter", "exclude-domains", "rfc2136-zone"), "example.org"),
     "aws-evaluate-target-health": "false",
 }
+
+
+@cache
+def unchanged(arguments: tuple[str, ...]) -> tuple[str, Translated]:
+    text = yaml.safe_dump(deployment(*arguments, *SOURCES))
+    return text, translated(text)
 
 
 def test_no_name_has_two_rows() -> None:
@@ -54,9 +62,9 @@ def test_rows_and_charts_name_only_what_exists() -> None:
 @pytest.mark.parametrize("flag", FLAGS)
 def test_a_flag_is_named_and_does_what_its_row_says(flag: str) -> None:
     row = FLAGS[flag]
-    base = deployment(*BASES.get(row.only, AWS), *SOURCES)
+    base, before = unchanged(BASES.get(row.only, AWS))
     value = VALUES.get(flag, "true" if row.takes is Takes.NOTHING else "other")
-    before, after = translated(base), translated(base, options=f"--set {flag}={value}")
+    after = translated(base, options=f"--set {flag}={value}")
 
     assert f"--{flag} (from --set)" in after.report
     assert after.status == (1 if row.fate in {Fate.WIDER, Fate.REFUSED} else 0)

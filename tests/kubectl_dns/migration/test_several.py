@@ -5,7 +5,7 @@ import pytest
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import ObjectKey
 from sources_controller.pipelines.model import Pipeline
-from tests.kubectl_dns.migration.installations import AWS, BIND, CLOUDFLARE, deployment, translated
+from tests.kubectl_dns.migration.installations import AWS, BIND, CLOUDFLARE, deployment, from_secret, translated
 
 ROUTES = ("--provider=cloudflare", "--source=gateway-httproute")
 
@@ -55,6 +55,20 @@ def test_a_deployment_that_shares_only_some_zones_is_left_for_later() -> None:
 
     assert (done.status, len(done.pipelines)) == (1, 1)
     assert "translate this one with --zone" in done.report
+
+
+def test_a_deployment_that_only_its_token_restricts_does_not_get_the_zones_of_another_token() -> None:
+    done = translated(
+        *(deployment(*CLOUDFLARE, name=name, env=[from_secret("CF_API_TOKEN", name, "k")]) for name in "ab")
+    )
+
+    assert (done.status, len(done.pipelines)) == (1, 1)
+
+
+def test_two_parts_of_one_zone_on_a_dns_server_share_its_zone() -> None:
+    done = translated(*(deployment(*BIND, f"--domain-filter={name}.example.com", name=name) for name in "ab"))
+
+    assert (done.status, ["zones" in one["spec"] for one in done.pipelines]) == (0, [False, True])
 
 
 def test_a_setting_of_the_whole_controller_on_which_deployments_differ_is_a_warning() -> None:

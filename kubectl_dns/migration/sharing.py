@@ -1,0 +1,83 @@
+"""Lets two deployments that publish into the same zones share their Zones. Pure."""
+
+from collections.abc import Sequence
+
+from kubectl_dns.migration.draft import Draft
+from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.providers.aws import IRSA
+from kubectl_dns.migration.reading.shapes import at, mapping, texts
+from kubectl_dns.migration.table.lookup import VARIABLES
+from kubectl_dns.migration.zones import ACCOUNT, ANYWAY, domains_of, is_below, label_of, use
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
+from libdnsapi.api.externaldns.names import PIPELINE_LABEL
+from libdnsapi.api.externaldns.rfc2136 import zones_of
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
+from libdnsapi.dns.names import is_subdomain
+
+
+def share(draft: Draft, earlier: Sequence[Draft]) -> None:
+    """Let a pipeline use the Zones of an earlier one that finds the same zones."""
+    first = next((one for one in earlier if "zones" not in one.spec and _overlap(one, draft)), None)
+    if first is None:
+        return
+    if not _covers(first, draft):
+        words = f"may share some with the pipeline {first.name}. Apply that one, then translate this one with --zone"
+        draft.note(Fate.REFUSED, "Zones", f"this deployment {words}. {ANYWAY}")
+        return
+    types = [*first.spec["allowedRecords"]["types"], *draft.spec["allowedRecords"]["types"]]
+    first.put("spec.allowedRecords.types", list(dict.fromkeys(types)))
+    (admitted,) = first.spec["allowedNamespaces"]["selector"]["matchExpressions"]
+    if "values" in admitted and "namespaces" in draft.spec:
+        admitted["values"] = list(dict.fromkeys((*admitted["values"], *draft.spec["namespaces"])))
+    elif "values" in admitted:
+        first.put("spec.allowedNamespaces", draft.spec["allowedNamespaces"])
+    use(draft, {"selector": {"matchLabels": {PIPELINE_LABEL: label_of(first)}}})
+    draft.steps, draft.rights = [], []
+    draft.values.pop(PIPELINE_PROVIDERS[draft.spec["type"]].name)
+    words = (
+        f"this pipeline uses those of {first.name}, so switch that one first, and keep its takeOver: it gives them "
+        f"{ALLOW_ADOPTION_ANNOTATION}. If teams may create Zones, replace spec.zones.selector by refs"
+    )
+    draft.note(Fate.REMARK, "Zones", words)
+
+
+def _overlap(one: Draft, other: Draft) -> bool:
+    """Return True if two managed pipelines may find the same zone."""
+    accounts = {(each.spec["type"], *(at(each.spec, f"config.{key}") for key in ACCOUNT)) for each in (one, other)}
+    ids = [{id_.rpartition("/")[2] for id_ in texts(each.spec, "zoneIDFilter")} for each in (one, other)]
+    if len(accounts) > 1 or (all(ids) and ids[0].isdisjoint(ids[1])):
+        return False
+    if zones_of(one.spec.get("config", {})):
+        return not set(domains_of(one)).isdisjoint(domains_of(other))
+    return any(_finds(first, domain) for first, second in ((one, other), (other, one)) for domain in domains_of(second))
+
+
+def _finds(draft: Draft, domain: str) -> bool:
+    return is_below(domain, domains_of(draft)) and not is_below(domain, texts(draft.spec, "domainFilter.exclude"))
+
+
+def _covers(first: Draft, second: Draft) -> bool:
+    """Return True if the first pipeline finds all zones of the second, and the second would use no further one."""
+    filters = mapping(first.spec, "domainFilter")
+    is_same = all(first.spec.get(key) == second.spec.get(key) for key in ("domainFilter", "zoneIDFilter"))
+    if named := zones_of(first.spec.get("config", {})):
+        include = filters.get("include", named)
+        has_all = all(is_below(zone, include) or any(is_subdomain(one, zone) for one in include) for zone in named)
+        return named == domains_of(second) and (is_same or (has_all and "exclude" not in filters))
+    if domains_of(second) == [""] and "zoneIDFilter" not in second.spec and _credentials(first) != _credentials(second):
+        return False  # only its credentials decide which zones it has
+    is_plain = "zoneIDFilter" not in first.spec and filters.keys() <= {"include"}
+    return is_same or (is_plain and all(is_below(domain, domains_of(first)) for domain in domains_of(second)))
+
+
+def _credentials(draft: Draft) -> object:
+    found = draft.installation
+    variables = {name: value for name, value in found.variables.items() if name in VARIABLES}
+    secrets = [(found.namespace, one) for one in (*found.secrets.values(), *found.unread_secrets)]
+    return variables, secrets, draft.one("aws-assume-role"), found.annotations.get(IRSA)
+
+
+def narrowness(draft: Draft) -> tuple[bool, int, int]:
+    """Return a key that sorts the pipeline first whose Zones others can use."""
+    domains = domains_of(draft)
+    return "zoneIDFilter" in draft.spec, min(map(len, domains)), -len(domains)

@@ -1,0 +1,86 @@
+"""What the state of dnsapi in the cluster changes."""
+
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+import yaml
+
+from kubectl_dns.cluster import ClusterAnswer
+from kubectl_dns.errors import FORBIDDEN, CommandError, RequestError
+from kubectl_dns.migration import chart_values, target
+from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.reading.search import in_files
+from kubectl_dns.migration.request import Request
+from kubectl_dns.migration.run import drafted
+from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.migration.installations import AWS, Document, deployment
+
+
+@dataclass
+class Closed:
+    """A cluster in which nothing may be listed."""
+
+    schema: str
+    groups: tuple[Document, ...] = ({"name": "dns.appthrust.io"},)
+
+    def request(self, *_: str) -> ClusterAnswer:
+        return ClusterAnswer({"groups": self.groups})
+
+    def text(self, _: str) -> str:
+        return self.schema
+
+    def list(self, *_: str, **__: str) -> None:
+        raise RequestError("no", FORBIDDEN)
+
+
+def test_an_older_crd_stops_the_translation_also_for_a_user_without_rights() -> None:
+    with pytest.raises(CommandError) as told:
+        target.look(Closed('{"adoption": {}}'))
+
+    assert (told.value.code, told.value.hints[0]) == (1, "The CRD of ClusterDNSProvider has no spec.takeOver.")
+
+
+def test_what_may_not_be_listed_is_named() -> None:
+    assert "You may not list pods, so they were not checked" in target.look(Closed('{"takeOver": {}}')).unchecked
+
+
+def test_a_cluster_without_dnsapi_has_no_upgrade_to_wait_for() -> None:
+    assert not target.look(Closed("", ())).is_installed
+
+
+def test_without_a_cluster_a_file_is_translated_and_the_report_says_what_was_not_checked(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("PATH", str(tmp_path))
+    (file := tmp_path / "in.yaml").write_text(yaml.safe_dump(deployment(*AWS)))
+    done = called("migrate", "external-dns", "-f", file)
+
+    assert (done.status, yaml.safe_load(done.out)["spec"]["type"]) == (0, "aws")
+    assert "No cluster was asked, so this was not checked: that dnsapi's upgrade has finished" in done.err
+
+
+def running(*arguments: str) -> target.Target:
+    metadata = {"labels": {"app.kubernetes.io/component": "sources"}}
+    return target.Target(pods=[{"metadata": metadata, "spec": {"containers": [{"args": [*arguments]}]}}])
+
+
+OTHER = target.Target(pipelines=[{"metadata": {"name": "other"}, "spec": {"sources": ["ingress"]}}])
+
+
+@pytest.mark.parametrize(
+    ("arguments", "installed", "is_wider"),
+    [
+        ((), running("--fqdn-template={{.Name}}.a.example"), True),
+        (("--fqdn-template={{.Name}}.a.example",), running("--fqdn-template={{.Name}}.a.example"), False),
+        (("--fqdn-template={{.Name}}.a.example",), OTHER, True),
+        ((), OTHER, False),
+    ],
+)
+def test_a_template_that_would_also_hold_for_others_is_a_warning(
+    arguments: tuple[str, ...], installed: target.Target, is_wider: bool
+) -> None:
+    drafts = drafted(in_files([deployment(*AWS, *arguments)], None, Request()), Request(), installed)
+    chart_values.joined(drafts, installed)
+
+    assert drafts[0].has(Fate.WIDER) is is_wider
