@@ -60,7 +60,7 @@ def unresolved(value: str) -> str:
     """Say which part of a value is not known, and how to give it; "" if the value is complete."""
     if names := dict.fromkeys(first or second for first, second in _PLACEHOLDER.findall(value)):
         options = " ".join(f"--var {name}=VALUE" for name in names)
-        return f"the value needs {', '.join(names)}, which is in a Secret or is not known here. Add {options}"
+        return f"the value has variables that are in a Secret or are not known here. Add {options}"
     if _HELM.search(value):
         return "the value is a template of Helm. Pass the output of helm template, or add --set FLAG=VALUE"
-    return "the value is encrypted. Decrypt the file, or add --set FLAG=VALUE" if value.startswith("ENC[") else ""
+    return "the value is encrypted. Decrypt the file, or add --set FLAG=VALUE" if "ENC[" in value else ""

@@ -43,7 +43,7 @@ def _verdict(name: str, given: Given, found: Mapping[str, Given]) -> tuple[Fate,
 def _problem(name: str, given: Given, row: Row) -> str:
     if row.is_secret or row.fate in {Fate.UNSUPPORTED, Fate.WIDER}:
         return ""
-    if problem := next(filter(None, map(unresolved, given.values)), ""):
+    if problem := unresolved("\n".join(given.values)):
         return problem
     if name != "fqdn-template" and any("{{" in value for value in given.values):
         return f"the value is a template. Render the file, or add --set {name}=VALUE"

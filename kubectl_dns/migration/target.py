@@ -48,7 +48,9 @@ def look(cluster: Cluster) -> Target:
     """Read the installation. Raises if a part of it is too old for the new fields of a pipeline."""
     groups = {one["name"] for one in cluster.request("GET", "/apis").document["groups"]}
     if DNS.partition("/")[0] not in groups:
-        return Target(unchecked=[f"dnsapi is not installed in this cluster, so this was not checked: {UNSEEN}"])
+        return Target(
+            unchecked=[f"dnsapi is not installed (docs/how-to/install.md), so this was not checked: {UNSEEN}"]
+        )
     found = Target(is_installed=True)
 
     def listed(resource: str, group: str = DNS, selector: str = "") -> list[Document]:

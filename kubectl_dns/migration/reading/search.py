@@ -47,7 +47,10 @@ def in_files(documents: Sequence[Document], cluster: Cluster | None, request: Re
         found[-1].notes += [Note(Fate.REMARK, "several files of values", words)] if len(loose) > 1 else []
     if not found:
         hints = [_ARGO] if around.of_kind("Application") else []
-        raise CommandError("the files have no installation of ExternalDNS", EXPECTED, *hints)
+        kinds = ", ".join(dict.fromkeys(str(one.get("kind") or "a document without kind")[:63] for one in documents))
+        raise CommandError(
+            f"the files have no installation of ExternalDNS; they have {kinds or 'nothing'}", EXPECTED, *hints
+        )
     return _named(found, request.deployments)
 
 

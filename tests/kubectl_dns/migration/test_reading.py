@@ -154,7 +154,7 @@ BOMB = variables(V0="x" * 10, **{f"V{number + 1}": f"$(V{number})" * 10 for numb
         ([{"kind": "Application"}], 2, "An Application of Argo CD is not read"),
         ([release({"a": ["${A}" * 999]}), kustomization(substitute={"A": "x" * 9999})], 2, "variables add more than"),
         ([{"provider": "cloudflare"}], 2, "Add --chart"),
-        ([holder("ConfigMap", "x", {})], 2, "no installation of ExternalDNS"),
+        ([holder("ConfigMap", "x", {})], 2, "no installation of ExternalDNS; they have ConfigMap"),
         (["- a\n"], 2, "no object with keys"),
         (["{{- if .Values.enabled }}\n"], 2, "helm template"),
         (["a: &a [*a]\n"], 2, "line 1"),

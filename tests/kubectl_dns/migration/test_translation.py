@@ -94,7 +94,7 @@ def test_flags_keep_their_meaning(arguments: tuple[str, ...], path: str, value: 
         ((*AWS, "--policy=sync", "--policy=upsert-only"), "has several values"),
         ((*AWS, "--policy=all"), "spec.policy"),
         ((*AWS, "--domain-filter=a.example,b.example"), "does not split at commas"),
-        ((*AWS, "--domain-filter=${DOMAIN}"), "--var DOMAIN=VALUE"),
+        ((*AWS, "--domain-filter=${A}", "--domain-filter=$(B)"), "--var A=VALUE --var B=VALUE"),
         ((*AWS, "--txt-owner-id={{ cluster }}"), "is a template"),
         ((*AWS, "--label-filter=a b"), "spec.labelFilter"),
         ((*AWS, "--regex-domain-filter=("), "regexInclude"),
