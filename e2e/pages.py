@@ -16,13 +16,14 @@ _PROGRAM = re.compile(r"(\w+=\S+ )?(make|kubectl|helm|python -m|docker|kind) \S"
 _COMMENT = re.compile(r"\s{2,}# .*$")
 
 
-def commands(page: Path) -> list[str]:
+def commands(page: Path, heading: str = "") -> list[str]:
     """Return the command lines of a page's code blocks in their order, continued lines joined, comments left out.
 
-    In a block with `$ ` prompts only those lines are commands, what stands below them is output.
+    In a block with `$ ` prompts only those lines are commands, what stands below them is output. With a `heading`,
+    only its section is read.
     """
     found: list[str] = []
-    for block in _blocks(page.read_text()):
+    for block in _blocks(_section(page.read_text(), heading) if heading else page.read_text()):
         prompted = [line[2:] for line in block if line.startswith("$ ")]
         found += prompted or _joined(block)
     return [_COMMENT.sub("", command).strip() for command in found if not command.startswith("#")]
@@ -52,6 +53,14 @@ def manifests(page: Path) -> list[Document]:
 def words(command: str) -> list[str]:
     """Split a command as a shell does; variables in front of it are words too."""
     return shlex.split(command)
+
+
+def _section(text: str, heading: str) -> str:
+    """Return the text under a heading, with its subsections. Raises LookupError."""
+    found = re.search(rf"^(#+) {re.escape(heading)}$", text, re.MULTILINE)
+    if found is None:
+        raise LookupError(f"the page has no heading {heading!r}")
+    return re.split(rf"^#{{1,{len(found[1])}}} ", text[found.end() :], maxsplit=1, flags=re.MULTILINE)[0]
 
 
 def _blocks(text: str) -> Iterator[list[str]]:

@@ -17,7 +17,7 @@ import pytest
 import yaml
 
 from e2e.kube import MERGE, Document, Kube
-from e2e.pages import manifests, pasted, words
+from e2e.pages import commands, manifests, pasted, words
 from tests.apiserver.definitions import install
 from tests.apiserver.documented import runs_on_an_api_server
 
@@ -27,13 +27,16 @@ CLAIMS = [*manifests(HOW_TO / "zones.md"), *manifests(HOW_TO / "records.md")]
 SHOWN = ("kubectl", "jq")
 NOT_HERE = re.compile(r"\b(NAME|TOKEN|restored\.json|port-forward|pods|events)\b")
 """Placeholders, objects of a cluster that was lost, and what needs a node or a controller."""
+ON_THE_STACK = frozenset(commands(HOW_TO / "migrate.md", "From ExternalDNS"))
+"""The end-to-end suite types these."""
 LISTED = {"ResourceRecordSets": [{"Name": "a.example.com.", "Type": "TXT", "TTL": 60, "ResourceRecords": []}]}
 LISTED["ResourceRecordSets"][0]["ResourceRecords"] = [{"Value": '"x"'}]
 
 
 def runnable(page: Path) -> list[str]:
     """Return the commands of a page that can be run here."""
-    mine = [line for line in dict.fromkeys(pasted(page)) if words(line)[0] in SHOWN and not NOT_HERE.search(line)]
+    lines = (line for line in dict.fromkeys(pasted(page)) if line not in ON_THE_STACK)
+    mine = [line for line in lines if words(line)[0] in SHOWN and not NOT_HERE.search(line)]
     return [line for line in mine if words(line)[0] == "jq" or not runs_on_an_api_server(line) or "www" in line]
 
 
