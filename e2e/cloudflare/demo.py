@@ -6,7 +6,7 @@ Emulator and controller are parts of the stack of `.local`, so that `make down` 
 import argparse
 import json
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 
 from e2e.claims import is_true
@@ -25,11 +25,6 @@ EXAMPLE = ROOT / "examples" / "cloudflare"
 EMULATOR, CONTROLLER = "cloudflare-emulator", "cloudflare_controller"
 TOKEN = "emulated-api-token"  # noqa: S105 — of the emulator
 NAMESPACES = ("tenant-a-platform",)
-ONLY_CLOUDFLARE: Document = {
-    **{component: {"enabled": False} for component in ("core", "route53", "webhook")},
-    "rbac": {"aggregateToDefaultRoles": False, "platformRole": False},
-    "cloudflare": {"enabled": True, "settings": {"secretNamespaces": list(NAMESPACES)}},
-}
 
 
 def main() -> int:
@@ -63,7 +58,7 @@ def _administrator(stack: Stack) -> Iterator[Kube]:
         kube.close()
 
 
-def start(stack: Stack, kube: Kube) -> Remote:
+def start(stack: Stack, kube: Kube, secret_namespaces: Sequence[str] = NAMESPACES) -> Remote:
     """Start emulator and controller where they do not run, with what the chart gives them."""
     layout = stack.layout
     port_file = layout.ports(EMULATOR)
@@ -74,14 +69,24 @@ def start(stack: Stack, kube: Kube) -> Remote:
     eventually(port_file.exists, what="the Cloudflare emulator")
     remote = Remote(json.loads(port_file.read_text())["http"])
     if not daemons.running(CONTROLLER, layout.pids):
-        _start_controller(stack, kube, remote)
+        _start_controller(stack, kube, remote, secret_namespaces)
     return remote
 
 
-def _start_controller(stack: Stack, kube: Kube, remote: Remote) -> None:
+@contextmanager
+def running(stack: Stack, kube: Kube, secret_namespaces: Sequence[str] = NAMESPACES) -> Iterator[Remote]:
+    """Run emulator and controller for a while."""
+    try:
+        yield start(stack, kube, secret_namespaces)
+    finally:
+        for name in (CONTROLLER, EMULATOR):
+            daemons.stop_recorded(name, stack.layout.pids)
+
+
+def _start_controller(stack: Stack, kube: Kube, remote: Remote, secret_namespaces: Sequence[str]) -> None:
     layout = stack.layout
-    rendered = charts.render(ONLY_CLOUDFLARE, layout.directory / "cloudflare.json")
-    for namespace in NAMESPACES:
+    rendered = charts.render(charts.only("cloudflare", secret_namespaces), layout.directory / "cloudflare.json")
+    for namespace in secret_namespaces:
         kube.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
     installation.rights(kube, rendered.rights())
     kube.apply_all(rendered.providers())

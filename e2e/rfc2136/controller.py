@@ -21,23 +21,18 @@ NAME = "rfc2136_controller"
 RFC2136 = "rfc2136.dns.appthrust.io/v1alpha1"
 PROVIDER = {"name": "rfc2136.dns.appthrust.io", "version": "v1alpha1"}
 CLASS = "inside"
-ONLY_RFC2136: Document = {
-    **{component: {"enabled": False} for component in ("core", "route53", "webhook")},
-    "rbac": {"aggregateToDefaultRoles": False, "platformRole": False},
-    "rfc2136": {"enabled": True, "settings": {"secretNamespaces": [NAMESPACE]}},
-}
 
 
-def start(stack: Stack, *options: str) -> str:
+def start(stack: Stack, *options: str, secret_namespace: str = NAMESPACE) -> str:
     """Start the controller with the rights of its account, and return the address of its health port.
 
     `Stack.down` ends it. Raises StackError where it ends by itself.
     """
     layout = stack.layout
-    rendered = charts.render(ONLY_RFC2136, layout.directory / "rfc2136.json")
+    rendered = charts.render(charts.only("rfc2136", [secret_namespace]), layout.directory / "rfc2136.json")
     kube = stack.kube()
     try:
-        kube.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
+        kube.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": secret_namespace}})
         installation.rights(kube, rendered.rights())
         kube.apply_all(rendered.providers())
     finally:
@@ -57,10 +52,10 @@ def start(stack: Stack, *options: str) -> str:
 
 
 @contextmanager
-def controller(stack: Stack, *options: str) -> Iterator[str]:
+def controller(stack: Stack, *options: str, secret_namespace: str = NAMESPACE) -> Iterator[str]:
     """Run the controller for a while; it is stopped as a pod is, so that the next one does not wait for its lease."""
     try:
-        yield start(stack, *options)
+        yield start(stack, *options, secret_namespace=secret_namespace)
     finally:
         daemons.stop_recorded(NAME, stack.layout.pids)
 

@@ -2,6 +2,7 @@
 
 import json
 import subprocess
+from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -87,3 +88,12 @@ def _at_url(configuration: Document, address: str) -> Document:
         service = client.pop("service")
         client["url"] = f"https://{address}{service.get('path', '/')}"
     return configuration
+
+
+def only(provider: str, secret_namespaces: Iterable[str]) -> Document:
+    """Return the values for one provider's controller alone, which runs beside a stack."""
+    return {
+        **{component: {"enabled": False} for component in ("core", "route53", "webhook")},
+        "rbac": {"aggregateToDefaultRoles": False, "platformRole": False},
+        provider: {"enabled": True, "settings": {"secretNamespaces": list(secret_namespaces)}},
+    }

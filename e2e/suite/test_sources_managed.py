@@ -20,7 +20,6 @@ from e2e.stack import Stack
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources import EXTERNAL_DNS, document
 from e2e.suite.sources_examples import withdraw_managed
-from e2e.toolchain import daemons
 
 pytest_plugins = ("e2e.suite.sources_process",)
 pytestmark = pytest.mark.usefixtures("sources")
@@ -83,11 +82,8 @@ def test_one_object_publishes_on_a_dns_server(cluster: Cluster, stack: Stack, tm
 @pytest.fixture
 def emulator(cluster: Cluster, stack: Stack) -> Iterator[Remote]:
     """Run Cloudflare's emulator and the controller for it."""
-    try:
-        yield cloudflare.start(stack, cluster.kube)
-    finally:
-        for name in (cloudflare.CONTROLLER, cloudflare.EMULATOR):
-            daemons.stop_recorded(name, stack.layout.pids)
+    with cloudflare.running(stack, cluster.kube) as remote:
+        yield remote
 
 
 def test_one_object_publishes_at_cloudflare_and_leaves_the_zone_as_it_was(cluster: Cluster, emulator: Remote) -> None:

@@ -23,6 +23,11 @@ def add_control(app: web.Application, world: World) -> None:
         del request
         return web.json_response(dict(world.calls))
 
+    async def written(request: web.Request) -> web.Response:
+        """Return name and type of all records that batches have written."""
+        del request
+        return web.json_response(world.written)
+
     async def put(request: web.Request) -> web.Response:
         """Write a record without any rule."""
         return web.json_response(world.put(world.zones[request.match_info["zone"]], **await request.json()))
@@ -35,5 +40,6 @@ def add_control(app: web.Application, world: World) -> None:
     app.router.add_get("/_control/zones", zones)
     app.router.add_post("/_control/zones", add_zone)
     app.router.add_get("/_control/calls", calls)
+    app.router.add_get("/_control/written", written)
     app.router.add_post("/_control/zones/{zone}/records", put)
     app.router.add_delete("/_control/zones/{zone}/records/{record}", delete)

@@ -129,6 +129,8 @@ def _change_records(world: World, call: Call) -> Reply:
     zone.records, answer = batch.apply(
         zone.records, zone.name, zone.plan, call.body, points=world.points, ids=world.ids
     )
+    done: list[Any] = list(answer.values())
+    world.written += [(record["name"], record["type"]) for section in done for record in section]
     return answer, None
 
 

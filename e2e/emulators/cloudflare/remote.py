@@ -30,6 +30,10 @@ class Remote:
         found: dict[str, int] = self._request("GET", "/calls")
         return found
 
+    def written(self) -> list[tuple[str, str]]:
+        """Return name and type of each record that a batch has created, changed or deleted since the start."""
+        return [(name, type_) for name, type_ in self._request("GET", "/written")]
+
     def put(self, zone_id: str, **fields: object) -> dict[str, Any]:
         """Write a record as a stranger would, with the given id or a new one."""
         record: dict[str, Any] = self._request("POST", f"/zones/{zone_id}/records", fields)

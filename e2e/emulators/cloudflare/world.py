@@ -86,6 +86,8 @@ class World:
     ids: Callable[[], str] = new_id
     """Makes the ids of tokens, zones and records. Replace it to repeat a run exactly."""
     calls: Counter[str] = field(default_factory=Counter)
+    written: list[tuple[str, str]] = field(default_factory=list)
+    """Name and type of each record that a batch has created, changed or deleted, in order."""
     faults: deque[tuple[str, CloudflareError]] = field(default_factory=deque)
     """Errors for the next calls whose name they have, in order."""
     edits: deque[Callable[[], None]] = field(default_factory=deque)
