@@ -225,7 +225,6 @@
   new: 'if False:'
   provider: rfc2136
 - rule: The ledger gets the engine's finalizer
-  seed: 54
   story: test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down
   function: engine.writes:LedgerWriter.hold
   old: if ledger_object is None or
