@@ -326,6 +326,12 @@
   old: coming.add(name_hash(item.name))
   new: pass
   provider: route53
+- rule: A retained marker is remembered while its call may arrive
+  story: test_a_forged_marker_that_arrives_after_another_record_set_has_left_its_name_proves_nothing
+  function: engine.plan._marker_proofs:note_own_markers
+  old: going.clear()
+  new: pass
+  provider: rfc2136
 - rule: A preview writes nothing
   seed: 26
   function: engine.plan._previews:without_previews
@@ -364,3 +370,9 @@
   old: ' or name_hash(str(name)) in stored'
   new: ''
   provider: route53
+- rule: An adoption waits for a removal that may still arrive
+  story: test_a_marker_is_not_adopted_while_its_removal_may_still_arrive
+  function: engine.plan._marker_removal:names_in_removal
+  old: if pending else
+  new: if False else
+  provider: rfc2136

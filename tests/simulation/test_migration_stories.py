@@ -113,3 +113,30 @@ def test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones() -
         assert (answers(s), answers(s, "a-www", "TXT")) == (THEIRS, [])
         assert sorted(answers(s, "www", "TXT")) == [marker("green"), "text-9-1"]
         assert answers(s, "a-api", "TXT") == [marker("blue")]
+
+
+def test_a_marker_is_not_adopted_while_its_removal_may_still_arrive() -> None:
+    with migrating("rfc2136") as s:
+        s.provider.apply_late(20)
+        s.owner.remove_markers("blue")
+        s.time.wait(5)
+        s.tenants.adopt("team-a", "a-www", "TXT")
+        s.time.wait(60)
+        assert status(s, "team-a/a-www-txt").startswith("ExternalResourceNotFound")
+
+
+def test_a_forged_marker_that_arrives_after_another_record_set_has_left_its_name_proves_nothing() -> None:
+    with migrating("rfc2136") as s:
+        s.stranger.write("put", "api", "A")
+        s.provider.apply_late(20)
+        s.tenants.forge_marker("team-a", "api", "A", "blue")
+        s.time.wait(5)
+        s.tenants.abandon("team-a/a-api-txt")
+        s.time.wait(2)
+        s.tenants.create("dns", "a-api", "TXT")
+        s.time.wait(2)
+        s.tenants.delete("dns/a-api-txt")
+        s.time.wait(300)
+        s.tenants.take_over("team-a/api-a", owner="blue")
+        s.time.wait(60)
+        assert (answers(s, "api"), answers(s, "a-api", "TXT")) == (THEIRS, [marker("blue")])

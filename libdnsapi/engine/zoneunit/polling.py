@@ -113,7 +113,12 @@ def _names(change: PendingChange | PendingZoneChange, snapshot: ZoneSnapshot, me
     contents = change.contents
     names = [item.name for item in snapshot.items.values() if item.hash in contents]
     if len(names) < len(contents):  # the others may be markers, whose removal may have been cancelled since
-        names += (name for name in memory.changed | memory.marker_names if item_hash(marker_key(name)) in contents)
+        waiting = (item.name for item in snapshot.restless.values() if item.type == "TXT")
+        names += (
+            name
+            for name in {*memory.changed, *memory.marker_names, *waiting}
+            if item_hash(marker_key(name)) in contents
+        )
     return frozenset(names)
 
 

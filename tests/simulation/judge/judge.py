@@ -81,6 +81,7 @@ class Judge:
             for key in {record.key for record in hidden if record.id in self.ownership.ours}:
                 self.ownership.ours -= {record.id for record in at(self.ownership.records, key)}
                 self.ownership.written_at.pop(key, None)
+                self.ownership.markers.disown(at(self.ownership.records, key))
 
     def written(self, write: Write) -> None:
         """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
@@ -128,7 +129,7 @@ class Judge:
             case "ZoneUnit":
                 self._unit_changed(document)
                 if event == "DELETED":
-                    self.ownership.markers.ledger_deleted(self.ownership.records)
+                    self.ownership.markers.disown(self.ownership.records.values())
                 self._ledger_changed(document)
             case "ZoneUnitSlice":
                 self._ledger_changed(document)

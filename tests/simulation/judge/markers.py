@@ -1,5 +1,7 @@
 """Which TXT markers of ExternalDNS are genuine, and what they say."""
 
+from collections.abc import Iterable
+
 from tests.simulation.world.zone import Key, Record, Records, Write, at
 
 HERITAGE = "heritage=external-dns,external-dns/owner="
@@ -16,9 +18,9 @@ class Markers:
         new = (each for each in write.after.values() if write.before.get(each.id) != each)
         self._genuine.update(each for each in new if by_stranger or (each.key, each.value) in kept)
 
-    def ledger_deleted(self, records: Records) -> None:
-        """Without the ledger, nobody can know who wrote a marker that stays."""
-        self._genuine.update(records.values())
+    def disown(self, records: Iterable[Record]) -> None:
+        """Count records as a stranger's: the ledger that knew them is gone, or reads showed them too late."""
+        self._genuine.update(records)
 
     def owner(self, record: Record) -> str | None:
         """Return the owner id of a genuine marker."""

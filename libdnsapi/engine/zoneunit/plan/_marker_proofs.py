@@ -79,7 +79,9 @@ def outdated_markers(snapshot: ZoneSnapshot, known: Records, read: Records) -> s
     return {name for item in there for name in needed_markers(item, read, snapshot.dialect)} - read.keys()
 
 
-def note_own_markers(items: Iterable[Item], sent: Container[object], records: Records, work: ZoneWork) -> None:
+def note_own_markers(
+    snapshot: ZoneSnapshot, items: Iterable[Item], sent: Container[object], records: Records, work: ZoneWork
+) -> None:
     """Store the names of markers that these items own or are about to write, and forget those that they deleted.
 
     `sent` are the keys of items with a planned or stored change.
@@ -92,6 +94,8 @@ def note_own_markers(items: Iterable[Item], sent: Container[object], records: Re
             going.add(name_hash(item.name))
         elif owned and item.desired is not None and owners_in(item.desired.values):
             coming.add(name_hash(item.name))
+    if going and not snapshot.state.changing <= {item.hash for item in snapshot.items.values()}:
+        going.clear()  # the call of a retained item may still bring a marker
     work.state = _with_own_markers(work.state, coming, going)
 
 

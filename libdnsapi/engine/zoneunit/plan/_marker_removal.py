@@ -3,6 +3,7 @@
 A removal goes on from the survey of the last complete list. Each plan decides again about the names that are left.
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 
@@ -17,7 +18,7 @@ from libdnsapi.engine.zoneunit.plan.names import ChangeGroup, NameContext
 from libdnsapi.engine.zoneunit.plan.outcomes import short_hash
 from libdnsapi.engine.zoneunit.plan.records import RecordPlan
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork, paused, zone_notice
-from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot, earliest
+from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot, earliest
 from libdnsapi.engine.zoneunit.state import item_hash
 
 LAG_PAUSE = timedelta(seconds=15)
@@ -56,6 +57,14 @@ def work_on_markers(
         work.markers = _waiting(_with(known, found), failure_message(failure.error) if failure and found.due else None)
         plan.groups.extend(found.groups)
         _follow_up(found, len(known.open_names), owner, snapshot, context, work)
+
+
+def names_in_removal(snapshot: ZoneSnapshot, observation: Observation, items: Iterable[Item]) -> set[str]:
+    """Return the names where a new TXT item must wait, because a removal of markers may still arrive there."""
+    changes = snapshot.state.pending_record_set_changes
+    pending = [change.contents for change in changes if change.ref not in observation.settled]
+    new = (item.name for item in items if item.type == "TXT" and item.facts.mark is None) if pending else ()
+    return {name for name in new if any(item_hash(marker_key(name)) in contents for contents in pending)}
 
 
 def _is_held(known: MarkerSurvey, snapshot: ZoneSnapshot) -> bool:

@@ -10,7 +10,7 @@ from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit.dirty_names import at_names
 from libdnsapi.engine.zoneunit.plan._marker_proofs import OwnMarkers, note_own_markers
-from libdnsapi.engine.zoneunit.plan._marker_removal import work_on_markers
+from libdnsapi.engine.zoneunit.plan._marker_removal import names_in_removal, work_on_markers
 from libdnsapi.engine.zoneunit.plan._neighbours import note_neighbours
 from libdnsapi.engine.zoneunit.plan._pacing import unreported
 from libdnsapi.engine.zoneunit.plan._previews import decide_previews, is_decided, without_previews
@@ -66,7 +66,7 @@ def work_on_records(
     send(snapshot, observation, plan, work, exempt=exempt)
     store_proofs(items, context, work)
     sent = {*context.intents, *(each.key for group in plan.groups for each in group.affected)}
-    note_own_markers(items, sent, observation.records, work)
+    note_own_markers(snapshot, items, sent, observation.records, work)
     note_neighbours(snapshot, observation.records, (*items, *previews), work.items)
 
 
@@ -112,7 +112,7 @@ def name_context(
         dialect=snapshot.dialect,
         zone_id=snapshot.state.zone_id,
         records=observation.records or {},
-        doubtful=observation.doubtful,
+        doubtful=observation.doubtful | names_in_removal(snapshot, observation, items),
         in_flight=changes.in_flight,
         intents=changes.intents,
         left=changes.left,
