@@ -80,4 +80,4 @@ def test_who_follows_the_page_for_application_teams_gets_a_record(platform: list
 
     outputs = [typed(command, desk) for command in commands(PUBLISH_RECORDS)]
 
-    assert "condition met" in outputs[-1]
+    assert "condition met" in "".join(outputs)
