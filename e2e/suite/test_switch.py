@@ -24,7 +24,7 @@ from e2e.switch.steps import (
     ttl_corrections,
     written_records,
 )
-from e2e.switch.workloads import PREFIX, publish, publish_usual
+from e2e.switch.workloads import publish, publish_usual
 from e2e.switch.zones import Record, Records
 
 pytest_plugins = ("e2e.suite.sources_process", "e2e.switch.fixtures")
@@ -80,7 +80,7 @@ def test_the_switch_changes_no_answer_and_leaves_other_owners_alone(
     eventually(now, ["192.0.2.99", ""].__eq__, what="records that follow their Ingress")
 
 
-def test_the_way_back_deletes_no_record_and_no_marker(
+def test_the_way_there_and_back_writes_no_record_and_gives_no_false_warning(
     cluster: Cluster, applied: Applied, team: str, installation: Installation, reader: Reader
 ) -> None:
     zone, ours = installation.zone, publish_usual(applied, team, installation)
@@ -93,6 +93,9 @@ def test_the_way_back_deletes_no_record_and_no_marker(
     leave(cluster, reader, "Go back")
 
     assert written_records(zone) == set()
+    events = cluster.kube.list("events.k8s.io/v1", "Event", team)
+    # NoPipeline is true before the pipeline is applied, and after it is deleted.
+    assert {one["reason"] for one in events if one["type"] == "Warning"} <= {"NoPipeline"}
 
 
 def test_a_preview_shows_answers_that_would_change_and_can_be_abandoned(
@@ -148,8 +151,9 @@ def test_two_deployments_with_one_owner_id_become_two_pipelines_that_keep_their_
     cluster, public, domain = applied.cluster, installation.zone, installation.zone.domain
     www, db = {("www", "A"): Record("192.0.2.1", 300)}, {("db", "A"): Record("10.0.0.5", 300)}
     publish(applied, team, f"www.{domain}", "192.0.2.1")
-    service = document("v1", "Service", team, "db", {"ports": [{"port": 80}], "type": "LoadBalancer"})
-    service["metadata"]["annotations"] = {f"{PREFIX}hostname": f"db.{domain}"}
+    service = document(
+        "v1", "Service", team, "db", {"ports": [{"port": 80}], "type": "LoadBalancer"}, hostname=f"db.{domain}"
+    )
     applied.apply(service, implementer=Implementer(cluster.kube, ("10.0.0.5",)))
     with bind(stack, reader.folder / "bind", domain) as internal:
         try:

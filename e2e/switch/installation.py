@@ -1,6 +1,6 @@
 """An installation of ExternalDNS at each provider: its Deployment, and the records and markers that it writes.
 
-Source of the records' form: ExternalDNS's pages on the TXT registry and its providers. `make interop` checks it.
+Source of the records' form: what ExternalDNS 0.21.0 wrote at these providers, and its page on the TXT registry.
 """
 
 from collections.abc import Mapping

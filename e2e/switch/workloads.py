@@ -5,13 +5,13 @@ from e2e.suite.sources import Implementer
 from e2e.suite.sources_examples import Applied
 from e2e.switch.installation import LOAD_BALANCER, Installation
 from e2e.switch.zones import Record, Records
-
-PREFIX = "external-dns.alpha.kubernetes.io/"
+from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 
 
 def publish(applied: Applied, namespace: str, host: str, *targets: str, **annotations: str) -> Document:
     """Apply an Ingress whose load balancer has these targets, and return it."""
-    given = {PREFIX + key.replace("_", "-"): value for key, value in annotations.items()}
+    # ExternalDNS reads one prefix, which depends on its version.
+    given = {one + key.replace("_", "-"): value for key, value in annotations.items() for one in ANNOTATION_PREFIXES}
     metadata = {"namespace": namespace, "name": host.partition(".")[0].replace("*", "wildcard"), "annotations": given}
     spec = {"rules": [{"host": host}]}
     ingress = {"apiVersion": "networking.k8s.io/v1", "kind": "Ingress", "metadata": metadata, "spec": spec}
