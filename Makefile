@@ -159,6 +159,13 @@ e2e: $(VENV) ## the end-to-end suite on a fresh local stack of its own
 	@$(PY) -m e2e.leaks .local/e2e
 	@$(if $(E2E_ARGS),echo "rights: only a run of the whole suite tells",$(PY) -m e2e.rights .local/e2e)
 
+EXTERNAL_DNS ?= external-dns
+.PHONY: interop
+interop: $(VENV) ## switch from a real ExternalDNS and go back, at each provider; EXTERNAL_DNS=PATH names its binary
+	$(call say,from ExternalDNS and back)
+	@command -v "$(EXTERNAL_DNS)" >/dev/null || { echo "error: name the binary of ExternalDNS: make interop EXTERNAL_DNS=PATH" >&2; exit 1; }
+	@EXTERNAL_DNS="$(EXTERNAL_DNS)" $(PY) -m e2e.stack run --directory .local/e2e -- $(PY) -m pytest -q $(E2E_ARGS) e2e/interop
+
 KUBERNETES ?= 1.31 1.32 1.33 1.34
 kubernetes-versions: $(VENV) ## the quickstart on each promised Kubernetes that has packages; KUBERNETES="1.36 1.37" for others
 	$(call say,quickstart on Kubernetes $(KUBERNETES))
@@ -234,7 +241,6 @@ bench-zone: $(VENV) ## one zone of N=10000 record sets: bulk, single changes, re
 bench-pace: $(VENV) ## N record sets and single edits at the pace of a real account, each figure with its goal; JSON lines
 	@$(PY) -m benchmarks.pace --records $(N)
 
-EXTERNAL_DNS ?= external-dns
 bench-peer: $(VENV) ## the same N record sets with ExternalDNS, whose binary EXTERNAL_DNS names; JSON lines
 	@$(PY) -m benchmarks.peer --records $(N) --external-dns "$(EXTERNAL_DNS)"
 
