@@ -245,12 +245,15 @@ bench-peer: $(VENV) ## the same N record sets with ExternalDNS, whose binary EXT
 	@$(PY) -m benchmarks.peer --records $(N) --external-dns "$(EXTERNAL_DNS)"
 
 SERVER ?= bind
-.PHONY: bench-servers bench-import bench-files
+.PHONY: bench-servers bench-import bench-files bench-takeover
 bench-servers: $(VENV) ## bulk, single edits and rest on a DNS server: SERVER=bind, knot or powerdns; JSON lines
 	@$(PY) -m benchmarks.servers --server $(SERVER)
 
 bench-import: $(VENV) ## a zone file of N record sets is imported and adopted on that server; JSON lines
 	@$(PY) -m benchmarks.servers --server $(SERVER) --adopt $(N)
+
+bench-takeover: $(VENV) ## 1,250 and 5,000 records are taken over by ExternalDNS's markers, in memory; JSON lines
+	@$(PY) -m benchmarks.takeover
 
 bench-files: $(VENV) ## CPU and memory of `kubectl dns import` for N and 10 N records in each format; JSON lines
 	@$(PY) -m benchmarks.imports --records $(N)
