@@ -151,7 +151,8 @@ class BindZone:
 
     def records(self) -> Records:
         """Transfer the zone."""
-        transfer = dns.query.xfr(HOST, self.domain, port=self.server.port, keyring=self._key(), lifetime=30)
+        key = self._key()
+        transfer = dns.query.xfr(HOST, self.domain, port=self.server.port, keyring={key.name: key}, lifetime=30)
         return {
             (name.to_text(), one.rdtype.name): Record(_joined(map(str, one)), one.ttl)
             for name, one in dns.zone.from_xfr(transfer).iterate_rdatasets()
