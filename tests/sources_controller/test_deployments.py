@@ -312,4 +312,4 @@ async def test_the_pipeline_of_a_namespace_without_records_says_that_it_serves_n
 
     world.put(INGRESSES, ingress("blog", namespace="dns"))
     await world.settle(5)
-    assert ready(world, "own", "dns")["message"] == "publishes into 1 Zones"
+    assert ready(world, "own", "dns")["message"] == "publishes into 1 Zone"
