@@ -131,6 +131,10 @@ SOURCES: dict[str, Advice] = {
         f"The pipeline's `domainFilter` excludes the name. {_KEPT}", "Use another name or pipeline."
     ),
     "ZoneNotFound": Advice(f"The pipeline has no Zone for the name. {_KEPT}", "Add the Zone, or correct the name."),
+    "NotUpdatedInPreview": Advice(
+        "The pipeline published this record, and was then created again as a preview. The record stays as it is.",
+        "Remove `preview` from the pipeline and from its manifest.",
+    ),
     "AmbiguousZone": Advice(
         f"Several Zones of the pipeline have the same domain. {_KEPT}", "Select one in the pipeline's `spec.zones`."
     ),

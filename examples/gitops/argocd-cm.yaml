@@ -10,7 +10,7 @@ metadata:
     app.kubernetes.io/part-of: argocd
 data:
   resource.customizations.health.dns.appthrust.io_Zone: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true }
+    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Programmed" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -48,7 +48,7 @@ data:
     end
     return health
   resource.customizations.health.dns.appthrust.io_RecordSet: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true }
+    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Programmed" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -86,7 +86,7 @@ data:
     end
     return health
   resource.customizations.health.dns.appthrust.io_ZoneClass: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true }
+    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -124,7 +124,7 @@ data:
     end
     return health
   resource.customizations.health.route53.dns.appthrust.io_Route53Identity: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true }
+    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -162,7 +162,7 @@ data:
     end
     return health
   resource.customizations.health.cloudflare.dns.appthrust.io_CloudflareIdentity: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true }
+    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -200,7 +200,7 @@ data:
     end
     return health
   resource.customizations.health.rfc2136.dns.appthrust.io_Rfc2136Identity: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true }
+    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -238,7 +238,7 @@ data:
     end
     return health
   resource.customizations.health.externaldns.k8s.io_DNSProvider: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true }
+    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -276,7 +276,7 @@ data:
     end
     return health
   resource.customizations.health.externaldns.k8s.io_ClusterDNSProvider: |
-    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true }
+    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then

@@ -86,10 +86,12 @@ def _check(found: Comparison, zones: Iterable[Document]) -> None:
 def _announce(found: Comparison, zones: Sequence[ZoneRemoval], shape: str) -> None:
     """Say what a removal means, before the question."""
     owner, due = found.pipeline["spec"]["takeOver"]["txtOwnerId"], sum(one.due for one in zones)
+    if hint := report.settings_hint(found):
+        output.say(f"warning: {hint}")
     if not due:
         return
     if unmanaged := found.counts[Result.UNMANAGED]:
-        output.say(f"Nobody manages {output.count(unmanaged, 'marked record')}. They stay, but lose their markers:")
+        output.say(f"Nobody manages {output.count(unmanaged, 'marked record')}. No record is deleted, only markers:")
         for row in (row for row in found.rows if row.result is Result.UNMANAGED):
             (output.say if shape == "json" else output.line)(f"  {row.name}  {row.type}")
         if found.unlisted:

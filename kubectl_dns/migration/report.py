@@ -78,7 +78,7 @@ def _steps(drafts: Sequence[Draft]) -> Iterator[Step]:
     found = [one.installation for one in drafts]
     stops = tuple(shlex.join(["kubectl", *_STOPS[one.kind], one.name, *one.in_namespace]) for one in found)
     yield Step("Stop ExternalDNS, also in Helm or GitOps, and wait until its pod is gone:", stops)
-    patch = """kubectl patch clusterdnsprovider %s --type merge --patch '{"spec":{"preview":false}}'"""
+    patch = """kubectl patch clusterdnsprovider %s --type merge --patch '{"spec":{"preview":null}}'"""
     yield Step(
         "Switch. docs/how-to/migrate.md says how to finish or go back:", tuple(patch % one.name for one in drafts)
     )

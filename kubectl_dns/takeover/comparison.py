@@ -5,7 +5,7 @@ from collections import Counter
 from dataclasses import dataclass, replace
 
 from kubectl_dns import output
-from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.claims import Document, ZoneKey, is_preview
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import ExitCode
 from kubectl_dns.takeover import pipelines, results
@@ -119,8 +119,14 @@ def _look(cluster: Cluster, ref: PipelineRef, requests: ZoneRequests) -> Compari
     answered = {key for key in requests.asked & zones.keys() if requests.is_answered(zones[key])}
     reports = {key: report for key in sorted(answered) if (report := requests.report(zones[key]))}
     domains = dict(zip(keys, (one["domainName"] for one in pipelines.status(pipeline).get("zones") or ()), strict=True))
-    found = Comparison(ref, pipeline, zones, reports, results.rows(ref.record_sets(cluster), domains, zones, reports))
+    record_sets = ref.record_sets(cluster)
+    found = Comparison(ref, pipeline, zones, reports, results.rows(record_sets, domains, zones, reports))
     problems = tuple(problem for key in keys if (problem := requests.problem(key, zones.get(key))))
+    if found.is_preview and (published := sum(not is_preview(one) for one in record_sets)):
+        problems += (
+            f"An earlier pipeline of this name has published {output.count(published, 'RecordSet')}. The preview "
+            "neither compares nor updates them. When you remove preview, they follow their objects again.",
+        )
     ready = summarise(pipeline, CONDITIONS[ref.kind])
     if ready.state is State.PENDING:
         return replace(found, problems=problems, waits=f"Waiting for the sources' controller to check {ref}.")

@@ -84,7 +84,7 @@ def warnings(found: Comparison) -> Iterator[str]:
     """Yield what the rows do not show."""
     if found.unlisted:
         yield f"{found.unlisted} more records are no longer managed. A Zone lists only the first ones."
-    if hint := _settings_hint(found):
+    if hint := settings_hint(found):
         yield hint
 
 
@@ -94,16 +94,17 @@ def _pipeline_says(found: Comparison) -> str:
     return str(ready.get("message", "")) if ready.get("status") == ConditionStatus.TRUE else ""
 
 
-def _settings_hint(found: Comparison) -> str | None:
+def settings_hint(found: Comparison) -> str | None:
     """Return advice if records exist, but the settings select none of them."""
     counts = found.counts
-    taken = (Result.LIVE, Result.ADOPTED, Result.CORRECTED, Result.OVERWRITTEN)
-    if not found.reports or not counts[Result.LEFT] or any(counts[result] for result in taken):
+    # After the switch, the live records may be new ones.
+    is_taken = any(counts[result] for result in (Result.ADOPTED, Result.CORRECTED, Result.OVERWRITTEN))
+    if not found.reports or is_taken or counts[Result.LEFT] <= counts[Result.LIVE]:
         return None
     owner = found.pipeline["spec"]["takeOver"]["txtOwnerId"]
     if total := found.total("count"):
         return (
-            f"Owner {owner} has {output.count(total, 'marker')}, but none for a record of this pipeline. Check "
+            f"Owner {owner} has {output.count(total, 'marker')}, but most records of this pipeline have none. Check "
             "txtPrefix, txtSuffix and txtWildcardReplacement in spec.takeOver."
         )
     others = sorted({other for report in found.reports.values() for other in report.get("otherOwners") or ()})

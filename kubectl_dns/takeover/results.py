@@ -44,6 +44,7 @@ WORDS = {
 }
 CHANGING = frozenset({Result.OVERWRITTEN, Result.CREATED, Result.HELD})
 """The results that change an answer."""
+_UNDECIDED = frozenset({Result.UNKNOWN, Result.PENDING})
 _CONTESTED = (
     "Objects of several namespaces ask for different answers, and either may get the name. Keep it in one of them."
 )
@@ -88,6 +89,8 @@ def rows(
     listed = list(record_sets)
     found = _with_contests([_row(one, domains, zones) for one in listed], listed)
     asked = {(row.zone, row.name, row.type) for row in found}
+    # An AAAA alias gets its RecordSet only after its A alias was compared.
+    asked |= {(row.zone, row.name, "AAAA") for row in found if row.type == "A" and row.result in _UNDECIDED}
     for zone, report in reports.items():
         marked = ((one["name"], one["type"]) for one in report.get("unmanaged") or ())
         found += [Row(*one, Result.UNMANAGED, zone) for one in marked if (zone, *one) not in asked]

@@ -51,7 +51,8 @@ ADVICE: dict[Reason, Advice] = {
     ),
     _R.NOT_ALLOWED_BY_ZONE: Advice(
         (
-            "No rule of the Zone allows this namespace, name and type (`allowedRecordSets`). If the RecordSet is "
+            "No rule of the Zone allows this namespace, name and type (`allowedRecordSets`), or it does not permit "
+            "its adoption (`allow-adoption`). If the RecordSet is "
             "being deleted: the Zone does not allow it to keep its record (`deletion-policy: Retain`)."
         ),
         (

@@ -11,7 +11,7 @@ from typing import Any
 
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 
 
 class State(StrEnum):
@@ -22,7 +22,7 @@ class State(StrEnum):
     PENDING = "Pending"
     """A change is in progress. The object becomes Live without help."""
     HELD = "Held"
-    """A change waits for a person, because of a pause or the guard against mass deletion."""
+    """A change waits for a person, because of a pause, a preview or the guard against mass deletion."""
     REFUSED = "Refused"
     """A policy or a check refuses the object."""
     CONFLICT = "Conflict"
@@ -44,6 +44,8 @@ _FALSE_REASONS: Mapping[str, State] = {
     Reason.PROVIDER_UNAVAILABLE: State.PENDING,
     Reason.RECONCILE_ERROR: State.PENDING,
     Reason.PROVIDER_CHANGE_DEFERRED: State.HELD,
+    **dict.fromkeys(sorted(PREVIEW_REASONS), State.HELD),
+    Reason.EXTERNAL_RESOURCE_NOT_MARKED: State.CONFLICT,
     Reason.RECORD_SET_CONFLICT: State.CONFLICT,
     Reason.PROVIDER_CONFLICT: State.CONFLICT,
     Reason.EXTERNAL_RESOURCE_MISMATCH: State.CONFLICT,

@@ -8,6 +8,8 @@ from dataclasses import replace
 
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
+from sources_controller.objects.annotations import SourceFinding
+from sources_controller.objects.endpoints import SourceKey
 from sources_controller.pipelines.model import Pipeline, PipelineTable
 from sources_controller.records.object_names import has_own_name
 from sources_controller.records.plan import (
@@ -37,6 +39,7 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
         compared, wanted.findings = [one for one in switched.record_sets if one.pipeline.preview], switched.findings
     published = tuple(one for key, one in existing.items() if key not in previews)
     plan = plan_desired(replace(snapshot, table=publishing, existing=published), wanted)
+    plan.findings += [finding for one in compared if one.key in existing.keys() - previews for finding in _stuck(one)]
     asked = [*plan.actions, *(Create(one) for one in compared if one.key in previews or one.key not in existing)]
     actions = [
         _onto(action, previews.pop(action.desired.key, None)) if isinstance(action, Create) else action
@@ -45,6 +48,15 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
     actions += [_deletion(one, snapshot) for one in previews.values() if snapshot.complete]
     plan.actions = in_order(action for action in actions if action is not None)
     return plan
+
+
+def _stuck(wanted: DesiredRecordSet) -> list[tuple[SourceKey, SourceFinding]]:
+    """Tell objects that their record was published before the pipeline was created again as a preview."""
+    note = (
+        f"{wanted.type} {wanted.spec['name']} is published, but does not follow this object while "
+        f"{wanted.pipeline.kind} {wanted.pipeline.key.name} is a preview. Remove preview from it"
+    )
+    return [(source, SourceFinding("NotUpdatedInPreview", note)) for source in wanted.contributors]
 
 
 def _onto(creation: Create, preview: RecordSet | None) -> Action | None:

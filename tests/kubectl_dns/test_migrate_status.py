@@ -34,6 +34,7 @@ def record_set(name: str, reason: str, pipeline: str = "ClusterDNSProvider/main"
     refused = reason in {"NotAllowedByZone", "RecordSetConflict"}
     said = [("Accepted", reason)] if refused else [("Accepted", "Accepted"), ("Programmed", reason)]
     spec = {"name": name, "type": "A", "zoneRef": {"namespace": "dns", "name": "z"}, "adoption": {"marker": {}}}
+    spec["adoption"]["preview"] = reason != "Programmed"
     metadata = {"namespace": "app", "name": name, "generation": 1, "annotations": {PIPELINE_ANNOTATION: pipeline}}
     return {"metadata": metadata, "spec": spec, "status": {"conditions": [condition(*each) for each in said]}}
 
@@ -120,7 +121,7 @@ def migrate(command: str, *arguments: str) -> Ended:
         ("ProviderConflict", "Blocked", 0),
         ("RecordSetConflict", "Blocked", 0),
         ("NotAllowedByZone", "Blocked", 0),
-        ("Programmed", "Live", 0),
+        ("Programmed", "Live", 2),  # an earlier pipeline published it, and the preview does not compare it
         ("ProviderChangeDeferred", "Held", 3),
         ("ProviderAccessDenied", "Unknown", 2),
         ("ProviderUnavailable", "Pending", 4),
@@ -308,3 +309,19 @@ def test_a_name_that_two_namespaces_want_is_uncertain_only_if_their_answers_diff
 
     found = rows([first, second], {("dns", "z"): "example.com"}, {}, {})
     assert [row.result for row in found] == [Result.ADOPTED, result]
+
+
+def test_a_wrong_owner_id_is_named_after_the_switch_too(world: World) -> None:
+    world.switch()
+    world.record_sets += [record_set(name, "ExternalResourceNotMarked") for name in ("a", "b")]
+    world.markers = {"count": 0, "otherOwners": ["production"]}
+
+    for ended in (migrate("status"), migrate("remove-markers", "--yes")):
+        assert "No marker names the owner prod" in ended.err
+
+
+def test_an_aaaa_alias_is_not_called_unmanaged_while_its_a_alias_cannot_be_compared() -> None:
+    reports = {("dns", "z"): {"unmanaged": [{"name": "www.example.com", "type": "AAAA"}]}}
+    found = rows([record_set("www", "NotAllowedByZone")], {("dns", "z"): "example.com"}, {}, reports)
+
+    assert [(row.type, row.result) for row in found] == [("A", Result.UNKNOWN)]

@@ -61,8 +61,9 @@ def test_a_preview_that_nobody_asks_for_goes_whatever_the_policy(pipelines: tupl
 def test_a_preview_neither_changes_nor_deletes_what_an_earlier_pipeline_of_its_name_published(
     asked: tuple[SourceEndpoint, ...],
 ) -> None:
-    actions = plan(*asked, existing=(existing(OLD),), table=table(replace(PREVIEW, policy="sync")))
-    assert not {Create, Update, Delete}.intersection(kinds(actions))
+    planned = plan_host(HostSnapshot(HOST, asked, table(replace(PREVIEW, policy="sync")), (existing(OLD),)))
+    assert not {Create, Update, Delete}.intersection(kinds(planned.actions))
+    assert [finding.reason for _, finding in planned.findings] == ["NotUpdatedInPreview"] * len(asked)
 
 
 def test_a_preview_holds_up_no_pipeline_that_has_the_same_names_and_says_that_they_would_meet() -> None:
