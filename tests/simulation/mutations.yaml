@@ -36,6 +36,7 @@
 
 # Proofs of ownership
 - rule: Without a proof, a record is not ours
+  seed: 1
   function: engine.plan._ownership:own_part
   old: 'if is_marked(item, context):'
   new: 'if True:'
@@ -151,7 +152,7 @@
   new: ''
   provider: rfc2136
 - rule: A paused Zone is not written
-  seed: 26
+  story: test_a_change_waits_while_the_zone_is_paused
   function: engine.plan.sending:send
   old: 'if paused(snapshot):'
   new: 'if False:'

@@ -529,3 +529,25 @@ def test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down() -> 
         s.owner.delete_zone(with_ledger=True)
         s.time.wait(200)
         assert not s.world.zone.id
+
+
+def test_a_change_waits_while_the_zone_is_paused() -> None:
+    with Simulation("cloudflare") as s:
+        s.owner.pause()
+        s.time.wait(15)
+        publish(s, "www")
+        assert answers(s) == []
+        s.owner.resume()
+        s.time.wait(15)
+        assert answers(s) == ["192.0.1.1"]
+
+
+def test_a_late_handover_that_only_drops_a_value_leaves_the_other_one_ours() -> None:
+    with Simulation("cloudflare") as s:
+        publish(s, "www", size=2)
+        s.machine.replace_leader("write", frozen_for=25)
+        s.tenants.replace(WWW, "A", series=1)
+        s.time.wait(5)
+        s.stranger.write("edit", "www", "A")
+        s.time.wait(90)
+        assert answers(s) == ["192.0.1.1"]

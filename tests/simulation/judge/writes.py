@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from math import inf
 
 from libdnsapi.engine.adapter import Guard
-from tests.simulation.judge.objects import Claim, Objects
+from tests.simulation.judge.objects import Claim, Content, Objects
 from tests.simulation.judge.ownership import Ownership, content
 from tests.simulation.world.process import MOST_DELETIONS
 from tests.simulation.world.providers import SimulatedProvider
@@ -77,6 +77,14 @@ class KeyWrite:
         is_confirmed = any(claim.tokens & self.objects.confirmed for claim in asking)
         return self.deletes and not self.is_replaced and bool(asking) and not is_confirmed
 
+    @property
+    def _kept(self) -> Content:
+        """What the call leaves of the records that the last read before it showed."""
+        removed = {record.id for record in self.removed}
+        return content(
+            each for each in at(self.ownership.shown_at(self.write.sent_at), self.key) if each.id not in removed
+        )
+
     def findings(self, *, guarded: bool) -> Iterator[Finding]:
         """`guarded` is False while the whole zone is deleted with its Zone."""
         yield from self._strangers_are_safe()
@@ -122,13 +130,11 @@ class KeyWrite:
     def _only_drops_values(self) -> bool:
         """Return True if the write is an edit of a record set with ids that needs no new record."""
         claims = (claim for claim in self.owners if not self.objects.noticed(claim.deleted_at, self.write.sent_at))
-        kept = content(set(at(self.ownership.shown, self.key)) - set(self.removed))
-        return any(version.content == kept for claim in claims for version in claim.versions.values())
+        return any(version.content == self._kept for claim in claims for version in claim.versions.values())
 
     def _withdraws(self) -> bool:
         """Return True if new records leave a record set that turned out to have a stranger's records, too."""
-        others = set(at(self.ownership.shown, self.key)) - set(self.removed)
-        return self.provider.has_ids and bool(others) and any(not claim.was_programmed for claim in self.owners)
+        return self.provider.has_ids and bool(self._kept) and any(not claim.was_programmed for claim in self.owners)
 
     def _was_asked_for(self) -> Iterator[Finding]:
         sent_at = self.write.sent_at
@@ -169,11 +175,10 @@ class KeyWrite:
 
     def _spares(self, new: Claim) -> bool:
         """Return True if the call leaves alone exactly the successor's records, which a stranger has deleted since."""
-        kept = content(set(at(self.ownership.shown_at(self.write.sent_at), self.key)) - set(self.removed))
         return (
             self.provider.has_ids
             and new.key == self.key
-            and any(kept == each.content for each in new.versions.values())
+            and any(self._kept == each.content for each in new.versions.values())
         )
 
     def _waits_for(self, old: Claim, new: Claim, sent_at: float) -> bool:
