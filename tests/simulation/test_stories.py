@@ -533,6 +533,7 @@ def test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down() -> 
 
 def test_a_change_waits_while_the_zone_is_paused() -> None:
     with Simulation("cloudflare") as s:
+        s.time.wait(60)
         s.owner.pause()
         s.time.wait(15)
         publish(s, "www")
