@@ -20,8 +20,9 @@ LONG_TESTS := tests/libdnsapi/engine/zoneunit/test_budget.py tests/libdnsapi/eng
   tests/webhook/test_fuzz.py
 # These have targets of their own.
 OTHER_TESTS := tests/apiserver tests/charts tests/dns_servers tests/faults tests/harness/stack tests/simulation tests/upgrade
-# The unit tests run as two processes, for two cores: those of the engine and of Route 53, and all others.
+# The unit tests run in three parts, so that two cores stay busy: the engine and Route 53, kubectl dns, and all others.
 ENGINE_TESTS := tests/libdnsapi/engine tests/route53_controller
+PLUGIN_TESTS := tests/kubectl_dns
 GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*.py 2>/dev/null | grep -v -e __init__ -e generated))
 
 COMMA := ,
@@ -76,7 +77,7 @@ binaries: $(VENV) ## find or get the control plane programs, helm, promtool and 
 
 # ---- checks ---------------------------------------------------------------------------------------------------------
 
-.PHONY: test check lint types contracts drift unit unit-route53 unit-others long served apiserver dns-servers charts e2e faults soak
+.PHONY: test check lint types contracts drift unit unit-route53 unit-plugin unit-others long served apiserver dns-servers charts e2e faults soak
 .PHONY: kubernetes-versions upgrade simulation simulate mutations upgrade-first upgrade-later faults-and-upgrade
 test: check ## everything: check, long tests, the simulation, API server tests, chart tests, the end-to-end suite, a short bad day, an upgrade
 	@$(MAKE) --no-print-directory binaries
@@ -86,7 +87,7 @@ test: check ## everything: check, long tests, the simulation, API server tests, 
 
 check: $(VENV) ## the fast half: lint, types, import contracts, generated files, unit tests
 	@$(MAKE) --no-print-directory lint contracts drift
-	@$(MAKE) --no-print-directory -j2 --output-sync=target unit-route53 unit-others types
+	@$(MAKE) --no-print-directory -j2 --output-sync=target unit-route53 unit-others types unit-plugin
 
 lint: $(VENV) ## ruff: rules and format
 	$(call say,lint)
@@ -106,15 +107,19 @@ drift: $(VENV) ## generated files equal what the models say
 	@set -e; for generator in $(GENERATORS); do $(PY) -m $$generator --check; done
 
 unit: $(VENV) ## tests that need no API server
-	@$(MAKE) --no-print-directory -j2 --output-sync=target unit-route53 unit-others
+	@$(MAKE) --no-print-directory -j2 --output-sync=target unit-route53 unit-others unit-plugin
 
 unit-route53: $(VENV)
 	$(call say,unit tests: the engine and the Route 53 controller)
 	@$(BIN)/pytest -q $(addprefix --ignore=,$(LONG_TESTS)) $(ENGINE_TESTS)
 
+unit-plugin: $(VENV)
+	$(call say,unit tests: kubectl dns)
+	@$(BIN)/pytest -q $(PLUGIN_TESTS)
+
 unit-others: $(VENV)
 	$(call say,unit tests: all others)
-	@$(BIN)/pytest -q $(addprefix --ignore=,$(LONG_TESTS) $(OTHER_TESTS) $(ENGINE_TESTS)) tests
+	@$(BIN)/pytest -q $(addprefix --ignore=,$(LONG_TESTS) $(OTHER_TESTS) $(ENGINE_TESTS) $(PLUGIN_TESTS)) tests
 
 long: $(VENV) ## unit tests that take long by their nature
 	$(call say,long tests)

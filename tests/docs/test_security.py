@@ -11,6 +11,7 @@ NAMED = sorted(set(re.findall(r"`(test_[a-z0-9_]+)`", PAGE)))
 def defined() -> set[str]:
     """Return the names of all tests."""
     files = [*(ROOT / "tests").rglob("test_*.py"), *(ROOT / "e2e" / "suite").glob("test_*.py")]
+    files += (ROOT / "libdnsapi" / "testing" / "conformance").glob("*.py")
     return {name for file in files for name in re.findall(r"def (test_\w+)\(", file.read_text())}
 
 

@@ -182,7 +182,8 @@ async def test_a_mistyped_pipeline_keeps_its_own_records_and_not_those_of_others
     [
         (ROUTE53_PROVIDER, {"enabled": True, "whenMissing": "Create"}),
         (RFC2136_PROVIDER, {"enabled": True, "whenMissing": "Create"}),
-        (CLOUDFLARE_PROVIDER, None),
+        (CLOUDFLARE_PROVIDER, {"enabled": True, "whenMissing": "Create"}),
+        ("other.example", None),
     ],
 )
 async def test_equal_records_are_taken_over_where_name_and_type_are_enough(
