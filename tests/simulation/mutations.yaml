@@ -298,17 +298,17 @@
   new: 'elif added is not None and not item.overwrites:'
   provider: cloudflare
 - rule: An adoption by marker needs a marker
-  seed: 8
+  story: test_a_record_without_a_marker_and_the_record_of_a_preview_stay
   function: engine.plan._adoptions:_unproven
   old: if proves(
   new: if marker is None or proves(
   provider: route53
 - rule: The marker must name the owner
-  seed: 14
+  story: test_a_marker_that_got_another_owner_since_the_last_comparison_is_read_again
   function: engine.plan._marker_proofs:proves
   old: ' and marker.owners == {settings.txt_owner_id}'
   new: ''
-  provider: rfc2136
+  provider: cloudflare
 - rule: A marker is read before it counts
   story: test_a_marker_that_got_another_owner_since_the_last_comparison_is_read_again
   function: engine.stale_reads:doubtful_claims
@@ -316,11 +316,11 @@
   new: ''
   provider: cloudflare
 - rule: A marker of a RecordSet proves nothing
-  seed: 56
+  story: test_a_forged_marker_proves_nothing_also_after_it_was_retained
   function: engine.plan._marker_proofs:proves
   old: ' and marker.name not in own_markers'
   new: ''
-  provider: rfc2136
+  provider: route53
 - rule: A retained marker is remembered
   story: test_a_forged_marker_proves_nothing_also_after_it_was_retained
   function: engine.plan._marker_proofs:note_own_markers
@@ -334,11 +334,11 @@
   new: pass
   provider: rfc2136
 - rule: A preview writes nothing
-  seed: 26
+  story: test_a_record_without_a_marker_and_the_record_of_a_preview_stay
   function: engine.plan._previews:without_previews
   old: 'if not previews:'
   new: 'if not (previews := []):'
-  provider: cloudflare
+  provider: route53
 - rule: A preview blocks no RecordSet
   story: test_a_preview_keeps_no_record_set_from_its_name
   function: core.plan.ownership:name_conflict

@@ -53,6 +53,18 @@ def test_a_marker_that_got_another_owner_since_the_last_comparison_is_read_again
         assert "names the owner 'green'" in status(s)
 
 
+def test_a_record_without_a_marker_and_the_record_of_a_preview_stay() -> None:
+    with migrating("route53") as s:
+        s.stranger.write("put", "api", "A")
+        s.owner.ask_for_comparison()
+        s.time.wait(30)
+        s.tenants.take_over("team-a/api-a", owner="blue")
+        s.tenants.take_over(WWW, owner="blue", preview=True)
+        s.time.wait(60)
+        assert status(s, "team-a/api-a").startswith("ExternalResourceNotMarked")
+        assert answers(s) == answers(s, "api") == THEIRS
+
+
 def test_a_forged_marker_proves_nothing_also_after_it_was_retained() -> None:
     with migrating("route53") as s:
         s.stranger.write("put", "api", "A")

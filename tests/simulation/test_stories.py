@@ -552,3 +552,17 @@ def test_a_late_handover_that_only_drops_a_value_leaves_the_other_one_ours() -> 
         s.stranger.write("edit", "www", "A")
         s.time.wait(90)
         assert answers(s) == ["192.0.1.1"]
+
+
+def test_a_successor_waits_if_a_retain_without_permission_interrupts_the_handover() -> None:
+    with Simulation("rfc2136") as s:
+        s.owner.allow_retain(allowed=False)
+        publish(s, "www", "api")
+        s.tenants.create("team-a", "www", "A", series=2, twin="-b")
+        s.time.wait(15)
+        s.tenants.delete(WWW)
+        s.time.wait(0.035)
+        s.tenants.retain(WWW)
+        s.time.wait(60)
+        assert "until one of both goes" in status(s, "team-a/www-a-b")
+        assert answers(s) == ["192.0.1.1"]

@@ -75,6 +75,9 @@ def _has_result(claim: Claim, programmed: Document, objects: Objects, ownership:
         return not all(ownership.is_surely_of(each, claim) for each in at_name)
     if "Waiting for an NS record" in programmed["message"]:
         return claim.key.type == "DS" and _lacks_delegation(Key(claim.key.name, "NS"), objects, ownership)
+    if "Another RecordSet of this Zone is recorded" in programmed["message"]:
+        is_blocked = any(old.key == claim.key and _waits_to_retain(old) for old in objects.at(claim.key.name))
+        return is_blocked or _follows_a_deletion(claim, objects)
     return programmed["status"] == "True" or reason in REFUSALS or _follows_a_deletion(claim, objects)
 
 
@@ -109,13 +112,18 @@ def _may_wait(claim: Claim, objects: Objects) -> bool:
     said = (claim.condition("Accepted"), claim.condition("Programmed"))
     if is_held(said[1]):
         return not claim.is_preview and "heldDeletions" in objects.zone["status"]
-    if said[0]["reason"] == "NotAllowedByZone" and claim.retains_since < inf:
+    if _waits_to_retain(claim):
         return True
     if said[0]["reason"] == "OwnerStateNotResolved":  # Retain, or its permission, ended after core had acted on it
         return claim.may_be_retained and objects.retained_since(claim) == inf
     others = [new for new in objects.at(claim.key.name) if new.namespace == claim.namespace and new is not claim]
     is_named = any(f"{new} " in said[1]["message"] for new in others)
     return is_named and not all(new.deleting for new in others) and objects.zone_deleted_at == inf
+
+
+def _waits_to_retain(claim: Claim) -> bool:
+    """Return True for a deleted claim that keeps its name until the Zone permits Retain."""
+    return claim.deleting and claim.retains_since < inf and claim.condition("Accepted")["reason"] == "NotAllowedByZone"
 
 
 def _follows_a_deletion(claim: Claim, objects: Objects) -> bool:
