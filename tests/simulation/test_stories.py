@@ -566,3 +566,14 @@ def test_a_successor_waits_if_a_retain_without_permission_interrupts_the_handove
         s.time.wait(60)
         assert "until one of both goes" in status(s, "team-a/www-a-b")
         assert answers(s) == ["192.0.1.1"]
+
+
+def test_a_value_that_a_lagging_read_hid_from_an_adoption_is_drift() -> None:
+    with Simulation("route53") as s:
+        s.tenants.create("dns", "api", "AAAA", series=2, size=3, twin="-b")
+        s.time.wait(15)
+        s.provider.lag(200)
+        s.tenants.move("dns/api-aaaa-b", "team-a")
+        s.tenants.create("team-b", "api", "A", series=1, size=3, twin="-b")
+        s.time.wait(1)
+        s.stranger.write("add", "api", "AAAA", series=1, new_version=True)

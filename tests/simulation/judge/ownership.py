@@ -173,7 +173,8 @@ class Ownership:
         if records:
             self.owners[claim.key].add(claim)
             self.writable.update(record.id for record in records)
-            if any(record != self.records.get(record.id) for record in records):
+            has_grown = not self._has_ids and len(at(self.records, claim.key)) > len(records)
+            if has_grown or any(record != self.records.get(record.id) for record in records):
                 self._note_drift(claim.key)
 
     def _note_drift(self, key: Key) -> None:
