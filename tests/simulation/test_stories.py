@@ -577,3 +577,17 @@ def test_a_value_that_a_lagging_read_hid_from_an_adoption_is_drift() -> None:
         s.tenants.create("team-b", "api", "A", series=1, size=3, twin="-b")
         s.time.wait(1)
         s.stranger.write("add", "api", "AAAA", series=1, new_version=True)
+
+
+def test_no_deletion_waits_for_a_deleted_successor_that_may_not_be_retained() -> None:
+    with Simulation("no-promises") as s:
+        s.tenants.create("team-a", "shop", "A", series=1, size=3, twin="")
+        s.tenants.create("team-b", "shop", "AAAA", series=1, size=12, twin="-b")
+        s.tenants.replace("team-a/shop-a", "A", series=1, pause=0.02)
+        s.tenants.replace("team-b/shop-aaaa-b", "AAAA", series=2, pause=0.02)
+        s.tenants.replace("team-b/shop-aaaa", "CNAME", series=1, pause=15)
+        s.tenants.retain("team-a/shop-a-b", policy="Retain")
+        s.tenants.replace("team-a/shop-a-b", "AAAA", series=2, pause=0)
+        s.time.wait(40)
+        s.owner.allow_retain(allowed=False)
+        s.tenants.move("team-b/shop-cname", "dns")

@@ -110,6 +110,8 @@ def _decide_deleted(
             name.placement.remove(one)
         return ClaimDecision(facts, None)
     if isinstance(wish, Verdict) and not item.is_leaving:
+        if item.is_allowed and not place.may_have_record:  # it gets none now, so no deletion waits for it
+            name.placement.update(place, item.model_copy(update={"allowed": False}))
         return ClaimDecision(facts, wish, place)
     if not item.is_leaving:
         name.placement.update(place, leaving(item, replaced_by(name, place, item, group)))
