@@ -591,3 +591,21 @@ def test_no_deletion_waits_for_a_deleted_successor_that_may_not_be_retained() ->
         s.time.wait(40)
         s.owner.allow_retain(allowed=False)
         s.tenants.move("team-b/shop-cname", "dns")
+
+
+def test_the_list_of_marked_records_follows_a_removal_of_markers_at_once() -> None:
+    with Simulation("route53", deletes_zones=True) as s:
+        s.time.wait(5)
+        s.owner.allow_adoption(allowed=True)
+        s.external_dns.publish("blue", "shop", "TXT", series=1)
+        s.stranger.write("put", "shop", "AAAA", series=9)
+        s.provider.lose_answer()
+        s.tenants.take_over("team-b/shop-aaaa", owner="green", overwrite=True, preview=False, series=2, size=1)
+        s.tenants.take_over("team-a/mail-aaaa", owner="green", overwrite=True, preview=True, series=9, size=2)
+        s.time.wait(40)
+        s.owner.remove_markers("blue")
+        s.provider.refuse("shop", 200)
+        s.stranger.write("delete-one", "shop", "AAAA", series=9, new_version=True)
+        s.tenants.end_preview("team-a/mail-aaaa")
+        s.time.wait(0.3)
+        s.external_dns.publish("blue", "shop", "A", series=1, typed=False)

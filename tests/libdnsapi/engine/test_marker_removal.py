@@ -80,9 +80,13 @@ async def test_the_settings_decide_what_is_listed_and_what_is_removed(
     settings: dict[str, str], zone: Zone, unmanaged: list[str], staying: dict[str, str | None]
 ) -> None:
     world = await written(zone)
-    await removing(world, json.dumps({"txtOwnerId": "prod", **settings}))
-
+    request = json.dumps({"txtOwnerId": "prod", **settings})
+    await world.annotate(list_markers=request, reconcile_request="listed")
+    await world.run()
     assert [f"{short(each.name)} {each.type}" for each in world.markers().unmanaged or ()] == unmanaged
+
+    await removing(world, request)
+    assert world.markers().unmanaged is None
     assert {f"{short(key.name)} {key.type}" for key in await world.standing()} == {
         *(key for key in zone if not key.endswith("TXT")),
         *(f"{name} TXT" for name in staying),

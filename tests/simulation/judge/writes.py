@@ -64,7 +64,8 @@ class KeyWrite:
                 if each.id in ids or not self.provider.has_ids
             ]
         going = [record for record in there if (record.ttl, record.value) not in content(self.added)]
-        is_repair = self.added and self.writers and self.owners
+        has_had_it = ownership.written_at[self.key] or any(claim.was_programmed for claim in self.owners)
+        is_repair = self.added and self.writers and self.owners and has_had_it
         if not going or is_repair or not content(self.added) <= content(there):
             return False
         asked = self.objects.believable(self.objects.removals, sent_at)

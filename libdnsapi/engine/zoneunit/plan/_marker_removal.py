@@ -53,6 +53,10 @@ def work_on_markers(
         work.markers = _waiting(known, obstacle)
     else:
         found = _decide(known, owner, snapshot, context, plan, work)
+        if not found.due and len(found.left) < len(known.open_names):  # the last one went: fewer records are marked
+            now = survey(request, snapshot, context.records).report
+            marked = {"unmanaged": now.unmanaged, "unmanaged_count": now.unmanaged_count}
+            known = replace(known, report=known.report.model_copy(update=marked))
         failure = observation.writing or observation.reading
         work.markers = _waiting(_with(known, found), failure_message(failure.error) if failure and found.due else None)
         plan.groups.extend(found.groups)
