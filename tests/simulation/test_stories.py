@@ -609,3 +609,15 @@ def test_the_list_of_marked_records_follows_a_removal_of_markers_at_once() -> No
         s.tenants.end_preview("team-a/mail-aaaa")
         s.time.wait(0.3)
         s.external_dns.publish("blue", "shop", "A", series=1, typed=False)
+
+
+def test_a_record_set_with_a_pending_edit_counts_when_its_namespace_is_deleted() -> None:
+    with Simulation("ids-only", deletes_zones=True) as s:
+        s.tenants.create("team-a", "shop", "A", series=3, size=1, twin="")
+        s.tenants.create("team-a", "www", "TXT", series=3, size=1, twin="")
+        s.tenants.create("team-a", "mail", "AAAA", series=1, size=3, twin="-b")
+        s.time.wait(800)
+        s.stranger.write_at_call("delete-one", "write", after=True, type_="", series=9)
+        s.tenants.delete_namespace("team-a", pace=2)
+        s.tenants.edit("team-a/mail-aaaa-b", series=3, size=2, ttl=600)
+        s.time.wait(40)

@@ -25,7 +25,7 @@ from libdnsapi.engine.zoneunit.plan.outcomes import outcome, short_hash, unprogr
 from libdnsapi.engine.zoneunit.plan.records import RecordPlan
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork, managed_count, paused
 from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot, earliest
-from libdnsapi.engine.zoneunit.state import STORED_ITEM, DeletionGuard, PendingChange, Stage
+from libdnsapi.engine.zoneunit.state import NOTHING, STORED_ITEM, DeletionGuard, PendingChange, Stage
 
 
 def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, work: ZoneWork, *, exempt: bool) -> None:
@@ -158,7 +158,8 @@ def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.
 def _doomed(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
     """Return the items of terminating namespaces whose deletion was not sent yet."""
     items = [snapshot.items[key] for key in snapshot.doomed]
-    sent = snapshot.state.changing if items else frozenset()
+    changes = snapshot.state.pending_record_set_changes if items else ()
+    sent = {key for change in changes for key, content in change.contents.items() if content == NOTHING}
     published = (item for item in items if item.facts.mark is not None and not _is_deleted(item, work))
     return frozenset(short_hash(item.key) for item in published if not (item.leaving and item.hash in sent))
 
