@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from libdnsapi.api.cloudflare._advice import proxy_advice
+from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import RecordContent
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
@@ -14,6 +15,7 @@ from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.problems import Problem, all_at
 from libdnsapi.dns.records._new_values import new_value_problems
 from webhook.answer import AdmissionAnswer
+from webhook.documents import object_at
 from webhook.review import Operation, Review
 from webhook.validators import payload, shape, statuses
 from webhook.validators.immutability import immutable_problems
@@ -32,6 +34,7 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     declared = declared_version(spec.provider, Target.RECORD_SET, snapshot)
     problems = (
         *immutable_problems(review, "zoneRef", "provider", "type", "name"),
+        *_preview_problems(review, spec),
         *reference_problems("spec.zoneRef", spec.zone_ref),
         *declared.problems,
         *own_problems(record_set, declared.version, snapshot.deadline),
@@ -40,6 +43,13 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         *payload.payload_problems(declared.version, Target.RECORD_SET, review.object, snapshot.deadline),
     )
     return AdmissionAnswer(problems, (*declared.warnings, *content_advice(spec), *_proxy_advice(spec)))
+
+
+def _preview_problems(review: Review, spec: RecordSetSpec) -> Iterator[Problem]:
+    """Yield a problem if an edit makes a preview. Backups and the sources rely on a preview having no record."""
+    is_edit = review.operation is Operation.UPDATE
+    if is_edit and is_preview(spec.adoption) and not is_preview(object_at(review.old, "spec", "adoption")):
+        yield Problem("spec.adoption.preview", "cannot be added later, because this RecordSet may have a record")
 
 
 def _proxy_advice(spec: RecordSetSpec) -> Iterator[str]:

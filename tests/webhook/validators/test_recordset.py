@@ -296,3 +296,10 @@ def test_a_full_name_is_judged_only_where_the_zone_is_there_and_takes_the_claim(
     assert recordset.validate_spec(creation(document), snapshot).allowed
     assert recordset.validate_spec(creation(elsewhere), _in_zone(snapshot, "other")).allowed
     assert recordset.validate_spec(update(document, changed(document, spec__ttl=60)), _in_zone(snapshot)).allowed
+
+
+@pytest.mark.parametrize(("before", "after"), [(False, True), (True, True), (True, False)])
+def test_a_preview_can_end_but_not_begin_with_an_edit(snapshot: Snapshot, *, before: bool, after: bool) -> None:
+    old, new = (record_set(spec__adoption={"enabled": True, "preview": value}) for value in (before, after))
+    problems = recordset.validate_spec(update(old, new), snapshot).problems
+    assert any("cannot be added later" in str(problem) for problem in problems) is (after and not before)
