@@ -5,6 +5,7 @@ from dataclasses import replace
 from pydantic import Field
 
 from libdnsapi.api.meta import JsonObject, KubernetesObject, WireModel
+from sources_controller.kinds.same_targets import at_targets
 from sources_controller.kinds.service.model import LoadBalancerStatus
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.claimant import Claimant, Rules
@@ -56,20 +57,9 @@ def evaluate_ingress(claimant: Claimant, ingress: Ingress, rules: Rules) -> Sour
     if (dismissed := claimant.dismissed) is not None:
         return dismissed
     names, findings = _names(claimant, ingress.spec, rules)
-    findings += claimant.options()[1]
-    if not names:
-        return claimant.evaluation(findings=findings)
-    through = Through(ingress_class=ingress.class_name)
     given = _native(ingress, rules) if claimant.declared is None else claimant.declared
-    targets = claimant.settled(given)
-    without = claimant.held_back(names, given, through)
-    if isinstance(targets, SourceHold):
-        return claimant.evaluation(hold=targets, findings=findings, withheld=without)
-    wanted = dict.fromkeys(names, targets)
-    without += claimant.left_out(wanted, rules, through)
-    findings += claimant.without_target(wanted, rules)
-    endpoints = _with_tls_only(claimant.publish(wanted, rules, through), claimant, ingress, rules)
-    return claimant.evaluation(endpoints, findings=findings, withheld=without)
+    found = at_targets(claimant, names, given, rules, findings, Through(ingress_class=ingress.class_name))
+    return replace(found, endpoints=_with_tls_only(found.endpoints, claimant, ingress, rules))
 
 
 def _with_tls_only(
