@@ -30,7 +30,8 @@ def decide_newcomer(name: NameState, facts: ClaimFacts) -> ClaimDecision:
     if facts.claim.metadata.deleting:
         return _release(snapshot, facts)
     verdict = record_verdict(snapshot, name.zone, facts) or rules_verdict(snapshot, facts)
-    verdict = verdict or adoption_verdict(snapshot, facts, desired_item(facts))
+    if verdict is None and facts.claim.spec.adoption is not None:
+        verdict = adoption_verdict(snapshot, facts, desired_item(facts))
     if verdict is None and any(placed.status is not None for placed in facts.placed):
         verdict = earlier_claim_leaves(facts)
     owner = None
