@@ -52,6 +52,8 @@ COPIED_ANNOTATIONS = (
 ZONE_UNIT_LABEL = f"{GROUP}/zone-unit"
 """On a ZoneUnitSlice: the name of its ZoneUnit, or its hash if the name is too long for a label."""
 
+SHARED_TAG = "appthrust.io/shared"
+"""On a zone at the provider: "true" says that several clusters write to it."""
 TAG_MANAGED_BY = "appthrust.io/managed-by"
 TAG_ZONE_NAMESPACE = "appthrust.io/zone-namespace"
 TAG_ZONE_NAME = "appthrust.io/zone-name"

@@ -64,6 +64,11 @@ class Traits:
     """`Service.version` changes with the zone. The engine then notices changes before the periodic comparison."""
     stores_tokens: bool = False
     """A zone shows the token that it was created with. A zone with another token or none is then never ours."""
+    reads_pending: bool = False
+    """Reads show an accepted change at once, and the next change can replace it while it still propagates.
+
+    It needs `Guard.CONTENT`. Without this, a record's next change waits until the last one is complete.
+    """
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,6 +100,8 @@ class RecordSet:
 
     `handles` identify the records in the provider's API. They are not content. If there is one handle for each value,
     in the same order, the engine can tell our records from records that somebody else added.
+
+    `routing` is the routing policy of a record set with a set identifier. Only the dialect looks into it.
     """
 
     key: RecordKey
@@ -103,6 +110,7 @@ class RecordSet:
     extra: Hashable = None
     foreign: str = ""
     handles: tuple[str, ...] = ()
+    routing: Hashable = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -269,6 +277,17 @@ class Advising(Protocol):
 
     def advice(self, record_set: RecordSet) -> Iterable[str]:
         """Return warnings for the status of a RecordSet with this content."""
+        ...
+
+
+class Clashing(Protocol):
+    """A dialect with more rules for the record sets of one name than `excludes` can express."""
+
+    def clash(self, one: RecordSet, other: RecordSet) -> str:
+        """Return why two record sets with different keys cannot both exist at one name, or "".
+
+        The text is a clause, such as "weighted record sets must have the same TTL". The order does not matter.
+        """
         ...
 
 

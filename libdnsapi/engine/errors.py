@@ -65,6 +65,7 @@ class Refusal:
 
     Without a name, the refusal is about the whole batch. With `about_one`, it is about one record set, but the provider
     does not say which. `conflict` means that another record is in the way and the content itself is correct.
+    `set_identifier` names one of several record sets of this name and type.
     """
 
     name: str
@@ -73,6 +74,7 @@ class Refusal:
     message: str
     conflict: bool = False
     about_one: bool = False
+    set_identifier: str = ""
 
 
 @dataclass(unsafe_hash=True)

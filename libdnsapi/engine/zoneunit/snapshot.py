@@ -11,12 +11,13 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from libdnsapi.api.conditions import ConditionStatus, Verdict
 from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.notices import StatusWarning
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
+from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION, SHARED_TAG
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine._pacing_limits import PENDING_QUIET
 from libdnsapi.engine.adapter import Dialect, ProviderZone, RecordSet, ZonePolicy
@@ -334,6 +335,11 @@ class ZoneSight:
     tried_at: datetime | None = None
     """The latest time at which a zone may have been created without our knowledge."""
     tags: Mapping[str, str] | None = None
+
+    @property
+    def is_shared(self) -> bool:
+        """True if the zone's tag says that several clusters write to it."""
+        return self.tags is not None and is_true(self.tags.get(SHARED_TAG))
 
 
 @dataclass(frozen=True, slots=True)
