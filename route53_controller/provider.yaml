@@ -74,6 +74,7 @@ spec:
       recordSet:
         supportedTypes: [A, AAAA, TXT, CNAME, MX, CAA, NS]
         rdataTypes: [SRV, PTR, DS, HTTPS, SVCB, TLSA, SSHFP, NAPTR]
+        setIdentifiers: true
         schemas:
           options:
             openAPIV3Schema:
@@ -102,6 +103,49 @@ spec:
                     evaluateTargetHealth:
                       type: boolean
                       description: Whether Route 53 evaluates target health for this alias record.
+                weight:
+                  type: integer
+                  minimum: 0
+                  maximum: 255
+                  description: >-
+                    Weighted routing: this member's share of the answers. If all weights are 0, all members get an
+                    equal share.
+                failover:
+                  type: string
+                  enum: [Primary, Secondary]
+                  description: "Failover routing: the Secondary answers while the Primary is unhealthy."
+                latencyRegion:
+                  type: string
+                  maxLength: 64
+                  pattern: '^[a-z]+(-[a-z]+)+-[0-9]+$'
+                  description: "Latency routing: the AWS region of this member's target, such as eu-central-1."
+                geolocation:
+                  type: object
+                  description: >-
+                    Geolocation routing: where the clients are that get this member. Set continent or country.
+                  additionalProperties: false
+                  properties:
+                    continent:
+                      type: string
+                      enum: [AF, AN, AS, EU, NA, OC, SA]
+                      description: The code of a continent.
+                    country:
+                      type: string
+                      pattern: '^([A-Z]{2}|\*)$'
+                      description: The ISO 3166-1 code of a country, such as DE, or * for all other locations.
+                    subdivision:
+                      type: string
+                      pattern: '^[A-Z0-9]{1,3}$'
+                      description: The code of a part of the country, such as CA for California.
+                multiValueAnswer:
+                  type: boolean
+                  enum: [true]
+                  description: "Multivalue routing: Route 53 answers with up to eight healthy members."
+                healthCheckID:
+                  type: string
+                  pattern: '^[-0-9a-z]{1,64}$'
+                  description: >-
+                    The ID of an existing Route 53 health check. Route 53 leaves this member out while it is unhealthy.
           adoption:
             openAPIV3Schema:
               type: object
@@ -206,3 +250,35 @@ spec:
               !has(self.spec.options) || !has(self.spec.options.alias) || !has(self.spec.ns)
               || !has(self.spec.ns.nameServers)
             message: spec.ns.nameServers must be absent when spec.options.alias is set
+          - rule: >-
+              has(self.spec.setIdentifier) || !has(self.spec.options) || !(has(self.spec.options.weight)
+              || has(self.spec.options.failover) || has(self.spec.options.latencyRegion)
+              || has(self.spec.options.geolocation) || has(self.spec.options.multiValueAnswer)
+              || has(self.spec.options.healthCheckID))
+            message: spec.setIdentifier is required when spec.options has a routing policy or healthCheckID
+          - rule: >-
+              !has(self.spec.setIdentifier) || has(self.spec.options) && (has(self.spec.options.weight) ? 1 : 0)
+              + (has(self.spec.options.failover) ? 1 : 0) + (has(self.spec.options.latencyRegion) ? 1 : 0)
+              + (has(self.spec.options.geolocation) ? 1 : 0) + (has(self.spec.options.multiValueAnswer) ? 1 : 0) == 1
+            message: >-
+              spec.options must have exactly one of weight, failover, latencyRegion, geolocation and multiValueAnswer
+              when spec.setIdentifier is set
+          - rule: "!has(self.spec.setIdentifier) || !(self.spec.type in ['NS', 'DS'])"
+            message: spec.setIdentifier must be absent when spec.type is NS or DS
+          - rule: >-
+              !has(self.spec.options) || !has(self.spec.options.multiValueAnswer)
+              || self.spec.type != 'CNAME' && !has(self.spec.options.alias)
+            message: spec.options.multiValueAnswer must be absent for a CNAME or an alias
+          - rule: >-
+              !has(self.spec.options) || !has(self.spec.options.failover) || !has(self.spec.options.alias)
+              || self.spec.options.alias.evaluateTargetHealth
+            message: spec.options.alias.evaluateTargetHealth must be true when spec.options.failover is set
+          - rule: >-
+              !has(self.spec.options) || !has(self.spec.options.geolocation)
+              || has(self.spec.options.geolocation.continent) != has(self.spec.options.geolocation.country)
+            message: spec.options.geolocation must have either continent or country
+          - rule: >-
+              !has(self.spec.options) || !has(self.spec.options.geolocation)
+              || !has(self.spec.options.geolocation.subdivision)
+              || has(self.spec.options.geolocation.country) && self.spec.options.geolocation.country != '*'
+            message: spec.options.geolocation.subdivision needs the code of its country in spec.options.geolocation.country

@@ -47,7 +47,7 @@ def immutable(*fields: str) -> list[JsonDict]:
 
 
 def immutable_field(name: str) -> JsonDict:
-    """Return the additions for a required field that cannot change.
+    """Return the additions for a field whose value cannot change.
 
     Use it in objects that are written often: for each `self.field`, the API server copies the schemas of all fields.
     """

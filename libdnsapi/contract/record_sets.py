@@ -4,6 +4,7 @@ Core and admission both use these functions. Core therefore accepts what admissi
 that were stored while the webhook was down.
 """
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
@@ -18,6 +19,8 @@ from libdnsapi.dns.records import content_problems
 from libdnsapi.dns.validations import RecordSetValidation
 
 ALL_VALIDATIONS = frozenset(validation.value for validation in RecordSetValidation)
+_CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f\ufffe\uffff]")
+"""XML cannot carry most of these characters, and changes the others."""
 
 
 def type_problem(claim: RecordSet, version: VersionContract) -> Problem | None:
@@ -27,6 +30,19 @@ def type_problem(claim: RecordSet, version: VersionContract) -> Problem | None:
     supported = ", ".join(sorted(type_.value for type_ in version.supported_types))
     text = f"{claim.spec.type} is not supported by Provider {claim.spec.provider}; supported: {supported}"
     return Problem("spec.type", text)
+
+
+def set_identifier_problem(claim: RecordSet, version: VersionContract | None) -> Problem | None:
+    """Return why a RecordSet cannot have its set identifier, or None."""
+    identifier = claim.spec.set_identifier
+    if identifier is None:
+        return None
+    if version is not None and not version.takes_set_identifiers:
+        text = f"Provider {claim.spec.provider} supports only one record set for each name and type; remove this field"
+        return Problem("spec.setIdentifier", text)
+    if _CONTROL.search(identifier):
+        return Problem("spec.setIdentifier", "must not contain line breaks or other control characters")
+    return None
 
 
 def name_problem(claim: RecordSet) -> Problem | None:
@@ -52,9 +68,9 @@ def claim_content_problems(
 def own_problems(
     claim: RecordSet, version: VersionContract | None, deadline: Deadline = unlimited
 ) -> Iterator[Problem]:
-    """Yield the problems of a RecordSet's type, name and content."""
+    """Yield the problems of a RecordSet's type, name, set identifier and content."""
     found = type_problem(claim, version) if version is not None else None
-    yield from (problem for problem in (found, name_problem(claim)) if problem is not None)
+    yield from filter(None, (found, name_problem(claim), set_identifier_problem(claim, version)))
     yield from claim_content_problems(claim, version, deadline)
 
 

@@ -77,6 +77,11 @@ class VersionContract:
         return frozenset((*declared.supported_types, *(t for t in RDATA_TYPES if t in (declared.rdata_types or ()))))
 
     @property
+    def takes_set_identifiers(self) -> bool:
+        """True if RecordSets may have a set identifier."""
+        return bool(self.declared.record_set and self.declared.record_set.set_identifiers)
+
+    @property
     def has_zone_class(self) -> bool:
         """True if the version declares ZoneClasses."""
         return Target.ZONE_CLASS in self.targets

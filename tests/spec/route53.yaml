@@ -161,7 +161,7 @@ sections:
     R53-RS-014: 'An alias is applied as given: nothing is looked up or filled in'
     R53-RS-015: Alias targets are compared without final dot, case and path
     R53-RS-016: A CNAME at the apex or beside others is ProviderConflict
-    R53-RS-017: Routing policies are no options of this version
+    R53-RS-017: No option has to guess whether a code is a continent or a country
     R53-RS-018: TXT values of more than 4,000 characters, 400 values and 15,000 characters are refused by name
 - title: 'Record sets: ownership'
   source: Route 53 provider specification, record set ownership

@@ -56,7 +56,7 @@ def test_the_provider_passes_its_own_admission(document: JsonObject) -> None:
         ({"spec__options": ALIAS, "spec__ttl": None, "spec__a": None}, ""),
         ({"spec__options": ALIAS, "spec__a": None}, "ttl"),
         ({"spec__options": ALIAS, "spec__ttl": None}, "spec"),
-        ({"spec__options": {"weight": 1}}, "spec.options.weight"),
+        ({"spec__options": {"weights": 1}}, "spec.options.weights"),
         ({"spec__ttl": None}, "spec.ttl: is required"),
         ({"spec__a": None}, "spec.a: is required when type is A"),
         ({"spec__adoption": {"enabled": True, "whenMissing": "Create"}}, ""),
@@ -104,7 +104,7 @@ def test_a_class_has_known_parameters(parameters: JsonValue, allowed: bool, rout
 
 @pytest.mark.spec("R53-RS-017")
 @pytest.mark.parametrize("option", ["geo", "weight", "region", "failover", "setIdentifier"])
-def test_routing_policies_are_no_options(option: str, route53: Snapshot) -> None:
+def test_a_location_has_no_field_that_would_have_to_guess(option: str, route53: Snapshot) -> None:
     """A code like NA can be a continent or a country; this API has no field that would have to guess."""
     document = record_set(spec__provider=REFERENCE, spec__options={option: "NA"})
     answer = recordset.validate_spec(creation(document), route53)

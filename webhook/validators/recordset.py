@@ -33,7 +33,7 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     spec = record_set.spec
     declared = declared_version(spec.provider, Target.RECORD_SET, snapshot)
     problems = (
-        *immutable_problems(review, "zoneRef", "provider", "type", "name"),
+        *immutable_problems(review, "zoneRef", "provider", "type", "name", "setIdentifier"),
         *_preview_problems(review, spec),
         *reference_problems("spec.zoneRef", spec.zone_ref),
         *declared.problems,

@@ -405,6 +405,10 @@ spec:
                           type: array
                           description: The record types with the body rdata that the provider takes, such as SRV.
                             Unknown ones are ignored.
+                        setIdentifiers:
+                          type: boolean
+                          description: 'True: RecordSets may have a setIdentifier, so that several of one name and
+                            type can exist.'
                         schemas:
                           description: Payload and status schemas.
                           properties:

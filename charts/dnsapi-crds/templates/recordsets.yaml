@@ -298,6 +298,15 @@ spec:
                 x-kubernetes-validations:
                 - message: 'name is immutable: create another object and delete this one'
                   rule: self == oldSelf
+              setIdentifier:
+                maxLength: 128
+                minLength: 1
+                type: string
+                description: Tells apart record sets of one name and type, such as weighted ones. The Provider must
+                  support it. Immutable.
+                x-kubernetes-validations:
+                - message: 'setIdentifier is immutable: create another object and delete this one'
+                  rule: self == oldSelf
             required:
             - zoneRef
             - provider
@@ -349,6 +358,9 @@ spec:
               message: 'a DS record set belongs in the parent zone, at the name of a delegation: neither @ nor a
                 wildcard'
               rule: self.type != 'DS' || !(self.name == '@' || self.name.startsWith('*'))
+            - fieldPath: .setIdentifier
+              message: 'setIdentifier cannot be added or removed: create another object and delete this one'
+              rule: has(self.setIdentifier) == has(oldSelf.setIdentifier)
           status:
             description: What became of the record set.
             properties:

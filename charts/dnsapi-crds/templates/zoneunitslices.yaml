@@ -275,6 +275,14 @@ spec:
                       x-kubernetes-validations:
                       - message: 'type is immutable: create another object and delete this one'
                         rule: self == oldSelf
+                    setIdentifier:
+                      maxLength: 128
+                      minLength: 1
+                      type: string
+                      description: Tells apart record sets of one name and type; absent for a simple record set.
+                      x-kubernetes-validations:
+                      - message: 'setIdentifier is immutable: create another object and delete this one'
+                        rule: self == oldSelf
                     allowed:
                       type: boolean
                       description: 'False: kept as an ownership and cleanup entry only; omitted means true.'

@@ -75,6 +75,7 @@ def desired_item(facts: ClaimFacts) -> RecordSetItem:
         observed_generation=facts.claim.metadata.generation,
         name=spec.name,
         type=spec.type,
+        set_identifier=spec.set_identifier,
         **content,
     )
 

@@ -20,7 +20,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.reasons import RECORD_SET_REASONS, Reason
 from libdnsapi.api.verdicts import refused, undecided
-from libdnsapi.contract.record_sets import claim_content_problems, name_problem, type_problem
+from libdnsapi.contract.record_sets import claim_content_problems, name_problem, set_identifier_problem, type_problem
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import VersionContract
 from libdnsapi.dns.names import fqdn_problem
@@ -163,6 +163,11 @@ def _type_is_supported(check: RecordCheck) -> Verdict | None:
     return refused(Reason.INVALID_PROVIDER, str(problem)) if problem is not None else None
 
 
+def _set_identifier_is_supported(check: RecordCheck) -> Verdict | None:
+    problem = set_identifier_problem(check.claim, check.version)
+    return refused(Reason.INVALID_PROVIDER, str(problem)) if problem is not None else None
+
+
 def _name_is_canonical(check: RecordCheck) -> Verdict | None:
     problem = name_problem(check.claim)
     return denied((problem,)) if problem is not None else None
@@ -192,6 +197,7 @@ RECORD_CHECKS: tuple[Callable[[RecordCheck], Verdict | None], ...] = (
     _zone_allows,
     _version_is_usable,
     _type_is_supported,
+    _set_identifier_is_supported,
     _name_is_canonical,
     _payload_is_converted,
     _content_is_valid,

@@ -246,6 +246,8 @@ class RecordSetContract(WireModel):
         default=None, max_length=64
     )
     """The record types with the body rdata that the provider takes, such as SRV. Unknown ones are ignored."""
+    set_identifiers: bool | None = None
+    """True: RecordSets may have a setIdentifier, so that several of one name and type can exist."""
     schemas: RecordSetSchemas | None = None
     """Payload and status schemas."""
     validation_rules: tuple[ValidationRule, ...] = Field(default=(), max_length=100)

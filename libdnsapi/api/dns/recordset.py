@@ -40,12 +40,20 @@ _DELEGATION = [
         "name",
     ),
 ]
+_KEEPS_SET_IDENTIFIER = rule(
+    "has(self.setIdentifier) == has(oldSelf.setIdentifier)",
+    "setIdentifier cannot be added or removed: create another object and delete this one",
+    "setIdentifier",
+)
+"""The rule of an optional field runs only if the old and the new object both have the field."""
 
 
 class RecordSetSpec(RecordContent):
     """Which record set, in which zone, with what content."""
 
-    model_config = ConfigDict(json_schema_extra=validations(*_ONLY_OWN_BODY, *_BODY_REQUIRED, _RDATA, *_DELEGATION))
+    model_config = ConfigDict(
+        json_schema_extra=validations(*_ONLY_OWN_BODY, *_BODY_REQUIRED, _RDATA, *_DELEGATION, _KEEPS_SET_IDENTIFIER)
+    )
 
     zone_ref: LocalRef = Field(json_schema_extra=immutable_field("zoneRef"))
     """The Zone; its namespace defaults to the RecordSet's. Immutable."""
@@ -55,6 +63,10 @@ class RecordSetSpec(RecordContent):
     """The record type. Immutable."""
     name: str = Field(min_length=1, max_length=253, json_schema_extra=immutable_field("name"))
     """The owner name relative to the zone: "@" for the apex, "*" or "*.name" for wildcards. Immutable."""
+    set_identifier: str | None = Field(
+        default=None, min_length=1, max_length=128, json_schema_extra=immutable_field("setIdentifier")
+    )
+    """Tells apart record sets of one name and type, such as weighted ones. The Provider must support it. Immutable."""
 
 
 class ResolvedZone(WireModel):

@@ -46,6 +46,10 @@ class RecordSetItem(RecordContent):
     """The owner name relative to the zone."""
     type: RecordType = Field(json_schema_extra=immutable_field("type"))
     """The record type."""
+    set_identifier: str | None = Field(
+        default=None, min_length=1, max_length=128, json_schema_extra=immutable_field("setIdentifier")
+    )
+    """Tells apart record sets of one name and type; absent for a simple record set."""
     allowed: bool | None = None
     """False: kept as an ownership and cleanup entry only; omitted means true."""
     deletion_requested: bool | None = None

@@ -61,11 +61,34 @@ class AliasTarget(ClosedModel):
     """Whether Route 53 evaluates the target's health."""
 
 
+class Geolocation(ClosedModel):
+    """RecordSet.spec.options.geolocation."""
+
+    continent: str | None = None
+    """A continent code such as EU."""
+    country: str | None = None
+    """A country code such as DE, or * for all other locations."""
+    subdivision: str | None = None
+    """A part of the country, such as the state CA of US."""
+
+
 class RecordSetOptions(ClosedModel):
     """RecordSet.spec.options."""
 
     alias: AliasTarget | None = None
     """An alias target for an A or AAAA record set, which then has no TTL and no body."""
+    weight: int | None = Field(default=None, ge=0, le=255)
+    """Weighted routing: this member's share of the answers."""
+    failover: Literal["Primary", "Secondary"] | None = None
+    """Failover routing: this member's role."""
+    latency_region: str | None = None
+    """Latency routing: the AWS region of this member's target."""
+    geolocation: Geolocation | None = None
+    """Geolocation routing: where the clients are that get this member."""
+    multi_value_answer: Literal[True] | None = None
+    """Multivalue routing: Route 53 answers with up to eight healthy members."""
+    health_check_id: str | None = Field(default=None, alias="healthCheckID")
+    """An existing health check that decides whether Route 53 answers with this member."""
 
 
 class RecordSetAdoption(CommonAdoption, ClosedModel):

@@ -76,10 +76,10 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
     (RecordSet, "status"): {"fqdn", "delegation", "warnings"},
     (ZoneUnit, "status.zone"): {"heldDeletions", "handledReconcileRequest", "markers"},
     (ZoneUnit, "status.recordSets[]"): {"warnings"},
-    (ZoneUnit, "spec.recordSets[]"): {"replacedBy", "rdata"},
-    (RecordSet, "spec"): {"rdata"},
+    (ZoneUnit, "spec.recordSets[]"): {"replacedBy", "rdata", "setIdentifier"},
+    (RecordSet, "spec"): {"rdata", "setIdentifier"},
 }
-"""Optional fields of ours: for people who look at a healthy object, for handovers, and for more types."""
+"""Optional fields of ours: for people who look at a healthy object, for handovers, for more types and routing."""
 
 
 def schema_at(model: type[KubernetesObject], path: str) -> JsonObject:
