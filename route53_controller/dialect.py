@@ -72,6 +72,8 @@ class Route53Dialect(ZoneFileDialect):
     def policy(self, parameters: JsonObject) -> ZonePolicy:
         """Read the parameters of a ZoneClass."""
         read = parsed(ZoneClassParameters, parameters)
+        if read.zone_type != "Public" or read.vpcs:
+            raise InvalidPayloadError("zoneType")
         return ZonePolicy(
             creates=read.zone_creation_policy == "Create",
             deletes=read.zone_deletion_policy == "Delete",

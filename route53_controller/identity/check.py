@@ -3,9 +3,14 @@
 from collections.abc import Callable
 from typing import Protocol
 
-from libdnsapi.api.dns.identity import MAX_DISCOVERED, ZoneDiscovery
+from libdnsapi.api.dns.identity import MAX_DISCOVERED
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.route53.identity import DiscoveredHostedZone, Route53Identity, Route53IdentityStatus
+from libdnsapi.api.route53.identity import (
+    DiscoveredHostedZone,
+    HostedZoneDiscovery,
+    Route53Identity,
+    Route53IdentityStatus,
+)
 from libdnsapi.api.verdicts import ready, unready
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.errors import ServiceError
@@ -50,17 +55,17 @@ async def checked(identity: Route53Identity, client: IdentityClient) -> CheckedC
     return CheckedCredentials(ready(message), listed.model_copy(update={"account_id": account}))
 
 
-async def _discovered(client: IdentityClient, discovery: ZoneDiscovery) -> Route53IdentityStatus:
-    """List the hosted zones once. Private ones are noted on the way, so that they do not count towards the limit."""
+async def _discovered(client: IdentityClient, discovery: HostedZoneDiscovery) -> Route53IdentityStatus:
+    """List the hosted zones once. Unwanted private ones are noted on the way and do not count towards the limit."""
     private: list[HostedZone] = []
 
-    def is_public(zone: HostedZone) -> bool:
-        is_included = discovery.includes(zone.name)
-        if is_included and zone.private:
+    def is_wanted(zone: HostedZone) -> bool:
+        is_included, has_type = discovery.includes(zone.name), discovery.includes_type(private=zone.private)
+        if is_included and zone.private and not has_type:
             private.append(zone)
-        return is_included and not zone.private
+        return is_included and has_type
 
-    found = await client.list_hosted_zones(limit=MAX_DISCOVERED, matching=is_public)
+    found = await client.list_hosted_zones(limit=MAX_DISCOVERED, matching=is_wanted)
     return Route53IdentityStatus(
         hosted_zones=_listed(found),
         hosted_zones_truncated=len(found) > MAX_DISCOVERED or None,
@@ -71,5 +76,8 @@ async def _discovered(client: IdentityClient, discovery: ZoneDiscovery) -> Route
 def _listed(found: tuple[HostedZone, ...]) -> tuple[DiscoveredHostedZone, ...]:
     zones = sorted(found[:MAX_DISCOVERED], key=lambda zone: (zone.name, zone.id))
     return tuple(
-        DiscoveredHostedZone(id=zone.id, name=zone.name, record_set_count=zone.record_set_count) for zone in zones
+        DiscoveredHostedZone(
+            id=zone.id, name=zone.name, record_set_count=zone.record_set_count, private=zone.private or None
+        )
+        for zone in zones
     )

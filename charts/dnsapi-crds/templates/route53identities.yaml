@@ -120,6 +120,16 @@ spec:
                     maxItems: 100
                     type: array
                     description: 'Only zones at or below these domains; omitted: all.'
+                  zoneTypes:
+                    items:
+                      enum:
+                      - Public
+                      - Private
+                      type: string
+                    maxItems: 2
+                    minItems: 1
+                    type: array
+                    description: 'The types of hosted zones for status.hostedZones; omitted: Public.'
                 required:
                 - enabled
                 type: object
@@ -165,13 +175,17 @@ spec:
                       type: integer
                       description: How many record sets it holds.
                       format: int64
+                    private:
+                      type: boolean
+                      description: True for a private hosted zone; absent for a public one.
                   required:
                   - id
                   - name
                   type: object
                 maxItems: 500
                 type: array
-                description: The account's public hosted zones, when zoneDiscovery is enabled.
+                description: The account's hosted zones of the types in zoneDiscovery.zoneTypes, when zoneDiscovery
+                  is enabled.
                 x-kubernetes-list-map-keys:
                 - id
                 x-kubernetes-list-type: map
@@ -195,14 +209,17 @@ spec:
                       type: integer
                       description: How many record sets it holds.
                       format: int64
+                    private:
+                      type: boolean
+                      description: True for a private hosted zone; absent for a public one.
                   required:
                   - id
                   - name
                   type: object
                 maxItems: 500
                 type: array
-                description: The account's private hosted zones, when zoneDiscovery is enabled. dnsapi cannot serve
-                  them.
+                description: The account's private hosted zones, when zoneDiscovery is enabled and its zoneTypes
+                  leave them out.
                 x-kubernetes-list-map-keys:
                 - id
                 x-kubernetes-list-type: map

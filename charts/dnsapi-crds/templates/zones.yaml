@@ -224,6 +224,12 @@ spec:
                 maxItems: 32
                 type: array
                 description: The provider's name servers for this zone; delegate to these in the parent zone.
+              visibility:
+                type: string
+                description: Private if the zone answers only inside the networks of its ZoneClass; absent for a
+                  public zone.
+                enum:
+                - Private
               provider:
                 description: Provider-specific public data, such as the external id.
                 properties:

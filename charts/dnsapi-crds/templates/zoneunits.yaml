@@ -467,6 +467,12 @@ spec:
                     maxItems: 32
                     type: array
                     description: Provider-assigned name servers.
+                  visibility:
+                    type: string
+                    description: 'Private for a zone that answers only inside certain networks; core copies it to
+                      the Zone. Absent: public.'
+                    enum:
+                    - Private
                   provider:
                     description: Public data and internal state for the zone.
                     properties:

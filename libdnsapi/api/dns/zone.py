@@ -1,6 +1,6 @@
 """Zone: asks for one zone at a provider."""
 
-from typing import Annotated
+from typing import Annotated, Literal
 
 from pydantic import ConfigDict, Field
 
@@ -83,6 +83,8 @@ class ZoneStatus(WireModel):
     """The metadata.generation that this status was computed from."""
     name_servers: tuple[Annotated[str, Field(max_length=253)], ...] | None = Field(default=None, max_length=32)
     """The provider's name servers for this zone; delegate to these in the parent zone."""
+    visibility: Literal["Private"] | None = None
+    """Private if the zone answers only inside the networks of its ZoneClass; absent for a public zone."""
     provider: ProviderPublic | None = None
     """Provider-specific public data, such as the external id."""
     paused: Pause | None = None

@@ -1,6 +1,6 @@
 """ZoneUnit: the ledger of one zone."""
 
-from typing import Annotated
+from typing import Annotated, Literal
 
 from pydantic import ConfigDict, Field
 
@@ -91,6 +91,8 @@ class ZoneTargetStatus(WireModel):
 
     name_servers: tuple[Annotated[str, Field(max_length=253)], ...] | None = Field(default=None, max_length=32)
     """Provider-assigned name servers."""
+    visibility: Literal["Private"] | None = None
+    """Private for a zone that answers only inside certain networks; core copies it to the Zone. Absent: public."""
     provider: ProviderOutput | None = None
     """Public data and internal state for the zone."""
     held_deletions: HeldDeletions | None = None

@@ -1,6 +1,8 @@
 """Route53Identity: an AWS account, how to act in it, and whether that works."""
 
-from pydantic import ConfigDict, Field
+from typing import Literal
+
+from pydantic import ConfigDict, Field, field_validator
 
 from libdnsapi.api.dns.identity import MAX_DISCOVERED, Identity, IdentityKind, IdentityStatus
 from libdnsapi.api.dns.identity import ZoneDiscovery as ZoneDiscovery  # noqa: PLC0414 — users import it from here too
@@ -63,6 +65,17 @@ class AssumeRole(WireModel):
     """The session name; omitted: a stable one is made."""
 
 
+class HostedZoneDiscovery(ZoneDiscovery):
+    """Listing of the account's hosted zones."""
+
+    zone_types: tuple[Literal["Public", "Private"], ...] | None = Field(default=None, min_length=1, max_length=2)
+    """The types of hosted zones for status.hostedZones; omitted: Public."""
+
+    def includes_type(self, *, private: bool) -> bool:
+        """Return True if hosted zones of this type are to be listed."""
+        return ("Private" if private else "Public") in (self.zone_types or ("Public",))
+
+
 class Route53IdentitySpec(WireModel):
     """Which account and how to act in it."""
 
@@ -81,8 +94,14 @@ class Route53IdentitySpec(WireModel):
     """Where the base credentials come from."""
     assume_role_chain: tuple[AssumeRole, ...] | None = Field(default=None, max_length=10)
     """Roles to assume one after the other; omitted: the base credentials are used."""
-    zone_discovery: ZoneDiscovery | None = None
+    zone_discovery: HostedZoneDiscovery | None = None
     """Listing of the account's hosted zones; off when omitted."""
+
+    @field_validator("zone_discovery", mode="before")
+    @classmethod
+    def _from_common_model(cls, discovery: object) -> object:
+        """Accept a ZoneDiscovery too, which programs for earlier releases pass."""
+        return discovery.to_json() if isinstance(discovery, ZoneDiscovery) else discovery
 
 
 class DiscoveredHostedZone(WireModel):
@@ -94,6 +113,8 @@ class DiscoveredHostedZone(WireModel):
     """The zone's name without a final dot."""
     record_set_count: int | None = Field(default=None, ge=0)
     """How many record sets it holds."""
+    private: bool | None = None
+    """True for a private hosted zone; absent for a public one."""
 
 
 class Route53IdentityStatus(IdentityStatus):
@@ -119,7 +140,7 @@ class Route53IdentityStatus(IdentityStatus):
         max_length=MAX_DISCOVERED,
         json_schema_extra=list_map("id"),
     )
-    """The account's public hosted zones, when zoneDiscovery is enabled."""
+    """The account's hosted zones of the types in zoneDiscovery.zoneTypes, when zoneDiscovery is enabled."""
     hosted_zones_truncated: bool | None = None
     """True: the account has more hosted zones than are listed."""
     private_hosted_zones: tuple[DiscoveredHostedZone, ...] | None = Field(
@@ -127,7 +148,7 @@ class Route53IdentityStatus(IdentityStatus):
         max_length=MAX_DISCOVERED,
         json_schema_extra=list_map("id"),
     )
-    """The account's private hosted zones, when zoneDiscovery is enabled. dnsapi cannot serve them."""
+    """The account's private hosted zones, when zoneDiscovery is enabled and its zoneTypes leave them out."""
 
 
 class Route53Identity(Identity):

@@ -7,8 +7,12 @@ from pydantic.alias_generators import to_camel
 
 from libdnsapi.api.dns._adoption import CommonAdoption
 from libdnsapi.api.meta import WireModel
+from libdnsapi.api.route53.identity import REGION_PATTERN
 
 HOSTED_ZONE_ID_PATTERN = "^Z[A-Z0-9]{1,31}$"
+VPC_ID_PATTERN = "^vpc-[0-9a-z]{1,32}$"
+MAX_VPCS = 300
+"""Route 53 Developer Guide, Quotas: VPCs that can be associated with a private hosted zone."""
 
 
 class ClosedModel(WireModel):
@@ -23,24 +27,48 @@ class ClosedModel(WireModel):
     )
 
 
+class Vpc(ClosedModel):
+    """An Amazon VPC."""
+
+    id: str
+    """The VPC's id."""
+    region: str
+    """The VPC's region."""
+
+
+class ClassVpc(Vpc):
+    """An entry of ZoneClass.spec.parameters.vpcs."""
+
+    id: str = Field(pattern=VPC_ID_PATTERN)
+    """The VPC's id."""
+    region: str = Field(max_length=64, pattern=REGION_PATTERN)
+    """The VPC's region."""
+    association: Literal["Associate", "Authorize"] = "Associate"
+    """Authorize is for a VPC of another account, which then associates the VPC itself."""
+
+
 class ZoneClassParameters(ClosedModel):
-    """ZoneClass.spec.parameters; omitted fields mean Create, Retain and Deny."""
+    """ZoneClass.spec.parameters; omitted fields mean Create, Retain, Deny and Public."""
 
     zone_creation_policy: Literal["Create", "Deny"] = "Create"
-    """Controls whether a public hosted zone may be created when a Zone adopts none."""
+    """Controls whether a hosted zone may be created when a Zone adopts none."""
     zone_deletion_policy: Literal["Delete", "Retain"] = "Retain"
     """Controls whether the hosted zone is deleted when the Zone is deleted."""
     same_name_zone_policy: Literal["Allow", "Deny"] = "Deny"
     """Controls whether a hosted zone may be created when another one of the same name exists."""
     tags: dict[str, str] = Field(default_factory=dict)
     """Additional tags for hosted zones of this class."""
+    zone_type: Literal["Public", "Private"] = "Public"
+    """Whether the hosted zones answer on the internet or only in VPCs."""
+    vpcs: tuple[ClassVpc, ...] | None = Field(default=None, min_length=1, max_length=MAX_VPCS)
+    """The VPCs of private hosted zones; omitted: associations stay as they are."""
 
 
 class ZoneAdoption(ClosedModel):
     """Zone.spec.adoption."""
 
     hosted_zone_id: str = Field(pattern=HOSTED_ZONE_ID_PATTERN)
-    """The public hosted zone to adopt."""
+    """The hosted zone to adopt."""
 
 
 class ZoneData(ClosedModel):
@@ -48,6 +76,8 @@ class ZoneData(ClosedModel):
 
     hosted_zone_id: str = Field(alias="hostedZoneID", pattern=HOSTED_ZONE_ID_PATTERN)
     """The hosted zone that is managed for this Zone."""
+    vpcs: tuple[Vpc, ...] | None = None
+    """The VPCs that are associated with a private hosted zone."""
 
 
 class AliasTarget(ClosedModel):

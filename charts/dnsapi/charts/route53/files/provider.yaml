@@ -7,7 +7,7 @@ metadata:
 spec:
   display:
     name: Amazon Route 53
-    description: Public hosted zones and record sets in Amazon Route 53, alias records included.
+    description: Public and private hosted zones and record sets in Amazon Route 53, alias records included.
   versions:
     - name: v1alpha1
       served: true
@@ -30,7 +30,7 @@ spec:
                   enum: [Create, Deny]
                   description: >-
                     Controls whether dns-api may create a Route 53 public hosted zone when a Zone does not adopt an
-                    existing hosted zone. Omitted means Create.
+                    existing hosted zone. With zoneType Private, the same for a private one. Omitted means Create.
                 zoneDeletionPolicy:
                   type: string
                   enum: [Delete, Retain]
@@ -42,13 +42,72 @@ spec:
                   enum: [Allow, Deny]
                   description: >-
                     Controls whether dns-api may create a new Route 53 hosted zone when another same-name hosted zone
-                    already exists. Omitted means Deny.
+                    already exists. Only hosted zones of the same zoneType count. Omitted means Deny.
                 tags:
                   type: object
                   description: Additional Route 53 tags applied to hosted zones created by this ZoneClass.
                   additionalProperties:
                     type: string
                     description: One Route 53 tag value applied to hosted zones created by this ZoneClass.
+                zoneType:
+                  type: string
+                  enum: [Public, Private]
+                  description: >-
+                    Whether the hosted zones answer on the internet or only in VPCs. Route 53 cannot convert a hosted
+                    zone, so Zones that have one stop working if you change this. Omitted means Public.
+                vpcs:
+                  type: array
+                  minItems: 1
+                  maxItems: 300
+                  description: >-
+                    The VPCs in which private hosted zones answer. A class that only adopts may omit this; associations
+                    then stay as they are.
+                  items:
+                    type: object
+                    description: One VPC.
+                    additionalProperties: false
+                    required: [id, region]
+                    properties:
+                      id:
+                        type: string
+                        pattern: "^vpc-[0-9a-z]{1,32}$"
+                        description: The VPC's ID, such as vpc-0a1b2c3d.
+                      region:
+                        type: string
+                        maxLength: 64
+                        pattern: "^(eusc|[a-z]{2})(-[a-z]+)+-[0-9]+$"
+                        description: The VPC's region, such as eu-central-1.
+                      association:
+                        type: string
+                        enum: [Associate, Authorize]
+                        description: >-
+                          Authorize is for a VPC of another account: dnsapi creates the authorization, and that account
+                          associates the VPC. Omitted means Associate.
+        validationRules:
+          - rule: >-
+              !has(self.spec.parameters.vpcs)
+              || (has(self.spec.parameters.zoneType) && self.spec.parameters.zoneType == 'Private')
+            message: spec.parameters.vpcs may be set only when spec.parameters.zoneType is Private
+          # The comparison of all pairs is too slow for long lists. The controller checks those.
+          - rule: >-
+              !has(self.spec.parameters.vpcs) || size(self.spec.parameters.vpcs) > 30
+              || self.spec.parameters.vpcs.all(one, self.spec.parameters.vpcs.exists_one(other, other.id == one.id))
+            message: spec.parameters.vpcs must not list a VPC twice
+          - rule: >-
+              !has(self.spec.parameters.zoneType) || self.spec.parameters.zoneType != 'Private'
+              || (has(self.spec.parameters.zoneCreationPolicy) && self.spec.parameters.zoneCreationPolicy == 'Deny')
+              || (has(self.spec.parameters.vpcs)
+              && self.spec.parameters.vpcs.exists(vpc, !has(vpc.association) || vpc.association != 'Authorize'))
+            message: >-
+              spec.parameters.vpcs needs a VPC of this account (without association Authorize) to create private hosted
+              zones. To only adopt them, set zoneCreationPolicy to Deny
+          - rule: >-
+              !has(self.spec.parameters.zoneType) || self.spec.parameters.zoneType != 'Private'
+              || !has(self.spec.allowedZones.namespaces.from) || self.spec.allowedZones.namespaces.from == 'Same'
+              || has(self.spec.allowedZones.domainNames)
+            message: >-
+              spec.allowedZones.domainNames is required when a private class is open to other namespaces, because a
+              private hosted zone overrides its whole domain in the VPCs
       zone:
         schemas:
           adoption:
@@ -61,7 +120,9 @@ spec:
                 hostedZoneId:
                   type: string
                   pattern: "^Z[A-Z0-9]{1,31}$"
-                  description: Route 53 public hosted zone ID of the existing hosted zone to adopt.
+                  description: >-
+                    Route 53 public hosted zone ID of the existing hosted zone to adopt. With a private ZoneClass, a
+                    private one.
           statusProviderData:
             openAPIV3Schema:
               type: object
@@ -72,6 +133,21 @@ spec:
                   type: string
                   pattern: "^Z[A-Z0-9]{1,31}$"
                   description: Route 53 hosted zone ID managed for this Zone.
+                vpcs:
+                  type: array
+                  description: The VPCs that are associated with a private hosted zone.
+                  items:
+                    type: object
+                    description: One VPC.
+                    additionalProperties: false
+                    required: [id, region]
+                    properties:
+                      id:
+                        type: string
+                        description: The VPC's ID.
+                      region:
+                        type: string
+                        description: The VPC's region.
       recordSet:
         supportedTypes: [A, AAAA, TXT, CNAME, MX, CAA, NS]
         rdataTypes: [SRV, PTR, DS, HTTPS, SVCB, TLSA, SSHFP, NAPTR]
