@@ -51,6 +51,17 @@ def name_problem(claim: RecordSet) -> Problem | None:
     return Problem("spec.name", wrong) if wrong else None
 
 
+def child_problem(claim: RecordSet) -> Problem | None:
+    """Return why a RecordSet may not name the Zone in `ns.fromZone`, or None. That Zone is not read."""
+    child, namespace = claim.child_key, claim.metadata.namespace
+    if child == claim.zone_key:
+        return Problem("spec.ns.fromZone", "must name the child Zone, not the parent Zone of spec.zoneRef")
+    if child is None or namespace in {child.namespace, claim.zone_key.namespace}:
+        return None
+    text = "must be this RecordSet's namespace. Only a RecordSet in the parent Zone's namespace may name another one"
+    return Problem("spec.ns.fromZone.namespace", text)
+
+
 def claim_content_problems(
     claim: RecordSet, version: VersionContract | None, deadline: Deadline = unlimited
 ) -> tuple[Problem, ...]:
@@ -70,7 +81,7 @@ def own_problems(
 ) -> Iterator[Problem]:
     """Yield the problems of a RecordSet's type, name, set identifier and content."""
     found = type_problem(claim, version) if version is not None else None
-    yield from filter(None, (found, name_problem(claim), set_identifier_problem(claim, version)))
+    yield from filter(None, (found, name_problem(claim), set_identifier_problem(claim, version), child_problem(claim)))
     yield from claim_content_problems(claim, version, deadline)
 
 

@@ -62,6 +62,7 @@ ACCEPTED = {
     "an MX record set": record_set("MX", records=[{"preference": 10, "exchange": "mail.example.net"}]),
     "a null MX record set": record_set("MX", records=[{"preference": 0, "exchange": "."}]),
     "a CAA record set": record_set("CAA", records=[{"flags": 0, "tag": "issue", "value": "ca.example"}]),
+    "a delegation to a Zone": record_set("NS", fromZone={"name": "child"}),
     "a delegation": record_set("NS", nameServers=["ns1.example.net"]),
     "a unit": ZONE_UNIT,
     "a unit without items": changed(ZONE_UNIT, spec__recordSets=ABSENT),
@@ -88,6 +89,11 @@ NULL_MX = {"preference": 0, "exchange": "."}
 MX = {"preference": 10, "exchange": "mail.example.net"}
 
 REFUSED: dict[str, tuple[Document, str, str]] = {
+    "a delegation with name servers and a Zone": (
+        record_set("NS", nameServers=["ns1.example.net"], fromZone={"name": "child"}),
+        "spec.ns",
+        "exactly one of nameServers and fromZone",
+    ),
     "no storage version": (
         changed(PROVIDER_OBJECT, **{f"{VERSION}__storage": False}),
         "spec.versions",

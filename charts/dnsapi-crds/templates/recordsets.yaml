@@ -196,9 +196,27 @@ spec:
                     maxItems: 400
                     minItems: 1
                     type: array
-                required:
-                - nameServers
+                  fromZone:
+                    description: The child Zone, whose name servers are published. Only the parent Zone's namespace
+                      may name another namespace.
+                    properties:
+                      namespace:
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                        description: The namespace; defaults to the namespace of the object that holds this reference.
+                      name:
+                        description: The object's name.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                    required:
+                    - name
+                    type: object
                 type: object
+                x-kubernetes-validations:
+                - message: must have exactly one of nameServers and fromZone
+                  rule: has(self.nameServers) != has(self.fromZone)
               rdata:
                 description: The body of all other types, such as SRV, PTR, DS or HTTPS.
                 properties:
@@ -411,6 +429,15 @@ spec:
                 - Served
                 - Abandoned
                 type: string
+              nameServers:
+                items:
+                  maxLength: 253
+                  minLength: 1
+                  type: string
+                maxItems: 400
+                type: array
+                description: 'With ns.fromZone: the name servers that were accepted last. Programmed says whether
+                  they are published.'
               conditions:
                 description: Accepted (may it be) and Programmed (is it so at the provider).
                 items:

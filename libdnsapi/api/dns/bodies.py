@@ -4,9 +4,10 @@ from collections.abc import Iterator
 from enum import StrEnum
 from typing import Annotated
 
-from pydantic import ConfigDict, Field
+from pydantic import AfterValidator, ConfigDict, Field, WithJsonSchema
 from pydantic.config import JsonDict
 
+from libdnsapi.api.dns.references import LocalRef
 from libdnsapi.api.meta import JsonObject, WireModel
 from libdnsapi.api.schema import OPEN_OBJECT, claim_validations, rule, spoken
 
@@ -18,6 +19,7 @@ DOMAIN_NAME_MAX_LENGTH = 253
 TTL_MAX = 2147483647
 _TAG_PATTERN = "^[a-z0-9]+$"
 TAG_WORDS = "must be lower-case letters and digits, such as issue"
+NS_WORDS = "must have exactly one of nameServers and fromZone"
 
 
 class RecordType(StrEnum):
@@ -158,10 +160,34 @@ class CAABody(WireModel):
 
 
 class NSBody(WireModel):
+    """The body of a delegation: either its name servers, or the Zone that has them."""
+
+    model_config = ConfigDict(
+        json_schema_extra=claim_validations(rule("has(self.nameServers) != has(self.fromZone)", NS_WORDS))
+    )
+
+    name_servers: tuple[DomainName, ...] = Field(default=(), min_length=1, max_length=MAX_VALUES)
+    """The child zone's name servers without a final dot."""
+    from_zone: LocalRef | None = None
+    """The child Zone, whose name servers are published. Only the parent Zone's namespace may name another namespace."""
+
+
+class _ResolvedNSBody(WireModel):
     """The body of a delegation."""
 
     name_servers: tuple[DomainName, ...] = Field(min_length=1, max_length=MAX_VALUES)
     """The child zone's name servers without a final dot."""
+
+
+def _resolved(body: NSBody) -> NSBody:
+    if body.from_zone is not None or not body.name_servers:
+        message = "a ledger item must have nameServers and no fromZone"
+        raise ValueError(message)
+    return body
+
+
+ResolvedNSBody = Annotated[NSBody, AfterValidator(_resolved), WithJsonSchema(_ResolvedNSBody.model_json_schema())]
+"""The body in a ledger item. Core resolves `fromZone`, so providers see only name servers."""
 
 
 class RdataBody(WireModel):

@@ -3,7 +3,7 @@
 from pydantic import ConfigDict, Field
 
 from libdnsapi.api.conditions import Condition
-from libdnsapi.api.dns.bodies import TYPES_WITH_OWN_BODY, RecordContent, RecordType
+from libdnsapi.api.dns.bodies import MAX_VALUES, TYPES_WITH_OWN_BODY, DomainName, RecordContent, RecordType
 from libdnsapi.api.dns.notices import MAX_WARNINGS, Delegation, StatusWarning
 from libdnsapi.api.dns.references import FullRef, LocalRef, ProviderPublic, ProviderRef
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType, WireModel
@@ -89,6 +89,8 @@ class RecordSetStatus(WireModel):
     """Provider-specific public data."""
     delegation: Delegation | None = None
     """Of type NS: Served while the name servers are those of a Zone here, Abandoned once that Zone is gone."""
+    name_servers: tuple[DomainName, ...] | None = Field(default=None, max_length=MAX_VALUES)
+    """With ns.fromZone: the name servers that were accepted last. Programmed says whether they are published."""
     conditions: tuple[Condition, ...] = Field(default=(), json_schema_extra=CONDITIONS_LIST)
     """Accepted (may it be) and Programmed (is it so at the provider)."""
     warnings: tuple[StatusWarning, ...] | None = Field(default=None, max_length=MAX_WARNINGS)
@@ -107,3 +109,9 @@ class RecordSet(KubernetesObject):
     def zone_key(self) -> ObjectKey:
         """The key of the Zone."""
         return self.spec.zone_ref.key(self.metadata.namespace)
+
+    @property
+    def child_key(self) -> ObjectKey | None:
+        """The key of the Zone that `ns.fromZone` names, or None."""
+        reference = self.spec.ns.from_zone if self.spec.ns is not None else None
+        return None if reference is None else reference.key(self.metadata.namespace)

@@ -6,7 +6,7 @@ from pydantic import ConfigDict, Field
 
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._marker_report import MarkerReport
-from libdnsapi.api.dns.bodies import RecordContent, RecordType
+from libdnsapi.api.dns.bodies import RecordContent, RecordType, ResolvedNSBody
 from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, StatusWarning
 from libdnsapi.api.dns.references import FullRef, ProviderOutput, ProviderRef, ZoneDomain
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType, WireModel
@@ -36,6 +36,8 @@ class ZoneTarget(WireModel):
 class RecordSetItem(RecordContent):
     """The accepted desired state of one record set; also its ownership and cleanup entry."""
 
+    ns: ResolvedNSBody | None = None
+    """The body when type is NS: a delegation to a child zone."""
     record_set_namespace: str = Field(min_length=1, max_length=63)
     """The owner claim's namespace; part of the key."""
     record_set_name: str = Field(min_length=1, max_length=253)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api.dns.bodies import RecordContent, RecordType
+from libdnsapi.api.dns.bodies import NS_WORDS, RecordContent, RecordType
 from libdnsapi.dns.names import target_name_problem
 from libdnsapi.dns.problems import Problem
 from libdnsapi.dns.records.kind import repeats
@@ -15,8 +15,12 @@ class NS:
     required_by = None
 
     def problems(self, content: RecordContent, disabled: frozenset[str]) -> Iterator[Problem]:
-        """Yield invalid and repeated names of name servers."""
-        names = content.ns.name_servers if content.ns else ()
+        """Yield invalid and repeated names of name servers, and a wrong reference to the child Zone."""
+        names, child = (content.ns.name_servers, content.ns.from_zone) if content.ns else ((), None)
+        if bool(names) == (child is not None):
+            yield Problem("ns", NS_WORDS)
+        if child is not None and not child.is_legal:
+            yield Problem("ns.fromZone", "must be the name of a Zone object and, if needed, of its namespace")
         for index, name in enumerate(names):
             message = target_name_problem(name, underscores=True)
             if message is not None:
