@@ -40,7 +40,7 @@ ROWS: list[tuple[type[KubernetesObject], str, str, str]] = [
     (RecordSet, "spec.cname", "target", "all"),
     (RecordSet, "spec.mx.records[]", "preference exchange", "all"),
     (RecordSet, "spec.caa.records[]", "flags tag value", "all"),
-    (RecordSet, "spec.ns", "nameServers", "all"),
+    (RecordSet, "spec.ns", "nameServers", ""),
     (RecordSet, "status", "observedGeneration zone provider conditions", ""),
     (RecordSet, "status.zone", "ref", "all"),
     (RecordSet, "status.zone.ref", "namespace name", "all"),
@@ -72,9 +72,10 @@ ROWS: list[tuple[type[KubernetesObject], str, str, str]] = [
 
 
 ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
-    (Zone, "status"): {"paused", "heldDeletions", "handledReconcileRequest", "markers", "warnings"},
-    (RecordSet, "status"): {"fqdn", "delegation", "warnings"},
-    (ZoneUnit, "status.zone"): {"heldDeletions", "handledReconcileRequest", "markers"},
+    (Zone, "status"): {"paused", "heldDeletions", "handledReconcileRequest", "markers", "warnings", "visibility"},
+    (RecordSet, "spec.ns"): {"fromZone"},
+    (RecordSet, "status"): {"fqdn", "delegation", "nameServers", "warnings"},
+    (ZoneUnit, "status.zone"): {"heldDeletions", "handledReconcileRequest", "markers", "visibility"},
     (ZoneUnit, "status.recordSets[]"): {"warnings"},
     (ZoneUnit, "spec.recordSets[]"): {"replacedBy", "rdata", "setIdentifier"},
     (RecordSet, "spec"): {"rdata", "setIdentifier"},
