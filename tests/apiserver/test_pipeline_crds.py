@@ -102,10 +102,15 @@ REFUSED = {
         "spec.config",
         "known settings are aws-account-id, aws-assume-role,",
     ),
-    "private zones": (
-        dns_provider(spec__config={"aws-zone-type": "private"}),
+    "an unknown type of zones": (
+        dns_provider(spec__config={"aws-zone-type": "both"}),
         "spec.config",
-        "aws-zone-type must be public",
+        "aws-zone-type must be public, private or any",
+    ),
+    "routing policies that are neither on nor off": (
+        dns_provider(spec__config={"aws-routing-policies": "yes"}),
+        "spec.config",
+        "aws-routing-policies must be",
     ),
     "a registry of TXT records": (
         dns_provider(spec__registry={"type": "txt"}),

@@ -28,7 +28,8 @@ _SHAPES: Mapping[str, tuple[str, str]] = {
     "aws-evaluate-target-health": ("true|false", 'must be "true" or "false"'),
     "aws-prefer-cname": ("true|false", 'must be "true" or "false"'),
     "aws-region": (REGION_PATTERN, "must be an AWS region such as eu-central-1"),
-    "aws-zone-type": ("public", "must be public: private hosted zones are not supported"),
+    "aws-routing-policies": ("true|false", 'must be "true" or "false"'),
+    "aws-zone-type": ("public|private|any", "must be public, private or any"),
     "cloudflare-account-id": (ID_PATTERN, ACCOUNT_ID_WORDS),
     "cloudflare-proxied": ("true|false", 'must be "true" or "false"'),
     # The sources remove white space around the comment, such as the line break after a block of YAML.
@@ -56,8 +57,14 @@ def config_problems(spec: PipelineSpec) -> Iterator[Problem]:
             yield Problem(PATH, f'unknown setting "{key[:253]}"; known settings: {", ".join(CONFIG_KEYS)}')
         elif not re.fullmatch(_SHAPES[key][0], value):
             yield Problem(f"{PATH}.{key}", _SHAPES[key][1])
+    yield from _combination_problems(spec, config)
+
+
+def _combination_problems(spec: PipelineSpec, config: Mapping[str, str]) -> Iterator[Problem]:
     if _EXTERNAL_ID in config and _ROLE not in config:
         yield Problem(f"{PATH}.{_EXTERNAL_ID}", f"has a meaning only beside {_ROLE}")
+    if config.get("aws-zone-type") == "private" and spec.type not in {"aws", "dns-api"}:
+        yield Problem(f"{PATH}.aws-zone-type", f"must not be private: the type {spec.type} has no private Zones")
     if spec.type == "aws" and spec.is_managed:
         yield from _account_problems(config)
     if spec.type == "rfc2136" and spec.is_managed:

@@ -555,16 +555,21 @@ spec:
               rule: self.type != 'rfc2136' || !has(self.zoneIDFilter)
             - fieldPath: .config
               message: known settings are aws-account-id, aws-assume-role, aws-assume-role-external-id, aws-evaluate-target-health,
-                aws-prefer-cname, aws-region, aws-zone-type, cloudflare-account-id, cloudflare-proxied, cloudflare-record-comment,
-                rfc2136-host, rfc2136-port, rfc2136-tsig-keyname, rfc2136-tsig-secret-alg, rfc2136-zone
+                aws-prefer-cname, aws-region, aws-routing-policies, aws-zone-type, cloudflare-account-id, cloudflare-proxied,
+                cloudflare-record-comment, rfc2136-host, rfc2136-port, rfc2136-tsig-keyname, rfc2136-tsig-secret-alg,
+                rfc2136-zone
               rule: '!has(self.config) || self.config.all(k, k in [''aws-account-id'', ''aws-assume-role'', ''aws-assume-role-external-id'',
-                ''aws-evaluate-target-health'', ''aws-prefer-cname'', ''aws-region'', ''aws-zone-type'', ''cloudflare-account-id'',
-                ''cloudflare-proxied'', ''cloudflare-record-comment'', ''rfc2136-host'', ''rfc2136-port'', ''rfc2136-tsig-keyname'',
-                ''rfc2136-tsig-secret-alg'', ''rfc2136-zone''])'
+                ''aws-evaluate-target-health'', ''aws-prefer-cname'', ''aws-region'', ''aws-routing-policies'',
+                ''aws-zone-type'', ''cloudflare-account-id'', ''cloudflare-proxied'', ''cloudflare-record-comment'',
+                ''rfc2136-host'', ''rfc2136-port'', ''rfc2136-tsig-keyname'', ''rfc2136-tsig-secret-alg'', ''rfc2136-zone''])'
             - fieldPath: .config
-              message: 'aws-zone-type must be public: private hosted zones are not supported'
+              message: aws-zone-type must be public, private or any
               rule: '!has(self.config) || !(''aws-zone-type'' in self.config) || self.config[''aws-zone-type'']
-                == ''public'''
+                in [''public'', ''private'', ''any'']'
+            - fieldPath: .config
+              message: aws-routing-policies must be "true" or "false"
+              rule: '!has(self.config) || !(''aws-routing-policies'' in self.config) || self.config[''aws-routing-policies'']
+                in [''true'', ''false'']'
             - fieldPath: .adoption
               message: 'set either takeOver or adoption: Matching would also take the records of other owners'
               rule: '!has(self.takeOver) || !has(self.adoption) || self.adoption == ''Never'''

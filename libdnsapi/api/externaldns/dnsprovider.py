@@ -33,6 +33,7 @@ CONFIG_KEYS = (
     "aws-evaluate-target-health",
     "aws-prefer-cname",
     "aws-region",
+    "aws-routing-policies",
     "aws-zone-type",
     "cloudflare-account-id",
     "cloudflare-proxied",
@@ -235,8 +236,15 @@ _COMMON_RULES = (
         "config",
     ),
     rule(
-        "!has(self.config) || !('aws-zone-type' in self.config) || self.config['aws-zone-type'] == 'public'",
-        "aws-zone-type must be public: private hosted zones are not supported",
+        "!has(self.config) || !('aws-zone-type' in self.config)"
+        " || self.config['aws-zone-type'] in ['public', 'private', 'any']",
+        "aws-zone-type must be public, private or any",
+        "config",
+    ),
+    rule(
+        "!has(self.config) || !('aws-routing-policies' in self.config)"
+        " || self.config['aws-routing-policies'] in ['true', 'false']",
+        'aws-routing-policies must be "true" or "false"',
         "config",
     ),
     rule(

@@ -184,10 +184,10 @@ def test_a_domain_filter_holds_domain_names(filters: JsonObject, told: str) -> N
         ),
         ({"aws-prefer-cname": "yes"}, ['spec.config.aws-prefer-cname: must be "true" or "false"']),
         ({"aws-evaluate-target-health": ""}, ['spec.config.aws-evaluate-target-health: must be "true" or "false"']),
-        (
-            {"aws-zone-type": "private"},
-            ["spec.config.aws-zone-type: must be public: private hosted zones are not supported"],
-        ),
+        ({"aws-zone-type": "private", "aws-routing-policies": "true"}, []),
+        ({"aws-zone-type": "any", "aws-routing-policies": "false"}, []),
+        ({"aws-zone-type": "Private"}, ["spec.config.aws-zone-type: must be public, private or any"]),
+        ({"aws-routing-policies": "yes"}, ['spec.config.aws-routing-policies: must be "true" or "false"']),
         (
             {"aws-assume-role-external-id": "abc"},
             ["spec.config.aws-assume-role-external-id: has a meaning only beside aws-assume-role"],
