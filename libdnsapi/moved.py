@@ -22,6 +22,10 @@ MOVED: Mapping[str, str] = {
         for name in ("as_shown", "ours_within", "owns", "picked", "without")
     },
     **{
+        f"libdnsapi.engine.zoneunit.plan.names.{name}": f"libdnsapi.engine.zoneunit.plan._pending.{name}"
+        for name in ("busy", "decide_busy")
+    },
+    **{
         f"libdnsapi.engine.zoneunit.plan.sending.{name}": f"libdnsapi.engine._pacing_limits.{name}"
         for name in ("A_CHANGE", "COLLECTING", "COLLECTING_EDITS", "IMMINENT", "LONGEST_HOLD", "SMALL")
     },

@@ -34,6 +34,7 @@ class Route53Dialect(ZoneFileDialect):
         creates_zones=True,
         tags_zones=True,
         stores_tokens=True,
+        reads_pending=True,
     )
 
     def desired(self, item: RecordSetItem, domain: str) -> RecordSet:

@@ -22,6 +22,8 @@ COLLECTING_EDITS = timedelta(seconds=1.5)
 """Shorter, because DNS gives an outdated answer while an edit waits."""
 COLLECTING_END = timedelta(seconds=1)
 """Collecting ends if nothing new has come for this long."""
+BETWEEN_EDITS = timedelta(seconds=2)
+"""A pending change is replaced after this time at the earliest, so that a flapping source cannot use up the budget."""
 IMMINENT = timedelta(seconds=0.5)
 """If a small change waits less than this for the budget, nothing else is done before it."""
 LONGEST_HOLD = timedelta(seconds=2)

@@ -24,7 +24,7 @@
 - rule: A finished change leaves its proof in the status
   seed: 9
   function: engine.plan._proofs:store_proofs
-  old: and not _is_final(result)
+  old: and not is_final(result)
   new: and False
   provider: cloudflare
 - rule: An accepted change waits for a read that shows it

@@ -363,6 +363,11 @@ class ZoneMemory:
 
     def names_read(self, found: Records) -> None:
         """Store the record sets of these names. A name without any is removed."""
+        self._store(found)
+        self.doubtful.difference_update(found)
+        self.changed.difference_update(found)
+
+    def _store(self, found: Records) -> None:
         records = self.records if self.records is not None else {}
         for name, record_sets in found.items():
             if record_sets:
@@ -370,8 +375,6 @@ class ZoneMemory:
             else:
                 records.pop(name, None)
         self.attention.note_read(found)
-        self.doubtful.difference_update(found)
-        self.changed.difference_update(found)
 
     def version_read(self, version: str) -> None:
         """Store the zone's version after our own change, so that this change alone does not cause a complete list."""
@@ -420,6 +423,13 @@ class ZoneMemory:
             self.rejections.pop(affected.key, None)
             self.stale.pop(affected.key, None)
             self.note_accepted(affected.key, affected.digest, now, settings, again=affected.again)
+
+    def batch_listed(self, batch: Sequence[ChangeGroup]) -> None:
+        """Store the result of an accepted batch as the provider lists it now, so that the next change needs no read."""
+        for group in batch:
+            gone = {record_set.key for record_set in group.record_sets}
+            staying = (each for each in (self.records or {}).get(group.name, ()) if each.key not in gone)
+            self._store({group.name: (*staying, *group.after)})
 
     def note_accepted(
         self, key: ObjectKey, digest: str, now: datetime, settings: ZoneUnitSettings, *, again: bool

@@ -10,7 +10,7 @@ from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.zoneunit.listing import Records
 from libdnsapi.engine.zoneunit.plan._marker_proofs import needed_markers
-from libdnsapi.engine.zoneunit.plan.names import blocked_by, in_place_of
+from libdnsapi.engine.zoneunit.plan.names import blocked_by, in_place_of, same_set
 from libdnsapi.engine.zoneunit.snapshot import Item, ZoneSnapshot
 
 Owned = Container[tuple[str, RecordSetKey]]
@@ -42,10 +42,23 @@ def _doubtful_items(snapshot: ZoneSnapshot, records: Records) -> list[Item]:
         return []
     marks = (item.facts.mark for item in snapshot.restless.values())
     owned = {(mark.record_name, mark.set_key) for mark in marks if mark is not None}
-    changing = snapshot.state.changing
-    # A stored change may be that of an earlier RecordSet with the same name, so it spares no adoption its read.
-    undecided = (item for item in new if item.hash not in changing or (item.adopts and item.name in records))
+    stored = {
+        key: each for change in snapshot.state.pending_record_set_changes for key, each in change.contents.items()
+    }
+    undecided = (
+        item
+        for item in new
+        if item.hash not in stored or _may_adopt(item, stored[item.hash], records, snapshot.dialect)
+    )
     return [item for item in undecided if _meets_records(item, records, owned, snapshot.dialect)]
+
+
+def _may_adopt(item: Item, content: bytes, records: Records, dialect: Dialect) -> bool:
+    """Return True if an item with a stored change may still adopt: that may be an earlier RecordSet's change."""
+    if not item.adopts or item.name not in records:
+        return False
+    observed = same_set(item, records[item.name])
+    return observed is None or dialect.digest(observed) != content.hex()
 
 
 def _is_new(item: Item) -> bool:

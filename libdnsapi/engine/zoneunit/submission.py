@@ -22,6 +22,7 @@ from libdnsapi.engine.zoneunit.plan.deletions import counted, unconfirmed
 from libdnsapi.engine.zoneunit.plan.isolation import Isolation, Offence, all_wait, denied, give_up, is_denied, isolate
 from libdnsapi.engine.zoneunit.plan.names import Affected, ChangeGroup
 from libdnsapi.engine.zoneunit.plan.sending import intent
+from libdnsapi.engine.zoneunit.plan.stored_changes import without_replaced
 from libdnsapi.engine.zoneunit.snapshot import Rejection, ZoneUnitSettings
 from libdnsapi.engine.zoneunit.state import ANSWERED, PARTLY, PendingChange, Stage, UnitState
 from libdnsapi.runtime.backoff import doubled
@@ -87,6 +88,8 @@ class Submission:
         for change_id, groups in ((PARTLY, self.partly), (ANSWERED, self.answered)):
             if groups:
                 self.sent.append(self._change(groups, change_id))
+        if self.dialect.traits.reads_pending:
+            others = without_replaced(others, self.sent)
         return state.with_changes((*others, *self.sent)).model_copy(update={"deletion_guard": guard})
 
     def _change(self, groups: Sequence[ChangeGroup], change_id: str) -> PendingChange:
@@ -140,6 +143,8 @@ class Submission:
         else:
             self.answered.extend(batch)
         self.memory.batch_accepted(batch, change_id, self.now, self.settings)
+        if self.dialect.traits.reads_pending:
+            self.memory.batch_listed(batch)
         self.accepted.extend(batch)
         words = self.dialect.words
         note = (

@@ -122,6 +122,17 @@ class TestTraits:
             assert [world.dialect.digest(each) for each in found[read.key.name]] == [*map(world.dialect.digest, after)]
             read = next(iter(found[read.key.name]), read)
 
+    async def test_a_pending_change_is_listed_and_can_be_replaced(self, provider: ProviderSetup) -> None:
+        """The engine replaces the record set as it wrote it, without a read."""
+        world, service = await TestedZone.open(provider), provider.service
+        first, second = world.written(a("www")), world.written(a("www", OTHER))
+        if world.dialect.traits.reads_pending:
+            assert world.dialect.traits.guard is Guard.CONTENT, "reads_pending: it needs Guard.CONTENT"
+            await service.submit(world.zone_id, [NameChange(first.key.name, (), (first,))])
+            await world.check(a("www"))
+            assert not await _is_refused(world, [NameChange(first.key.name, (first,), (second,))]), "reads_pending"
+            await world.check(a("www", OTHER))
+
     async def test_a_zone_is_created_once_for_a_token_or_granted(self, provider: ProviderSetup) -> None:
         """It shows its token if the provider claims to store tokens."""
         service, traits, token = provider.service, provider.dialect.traits, f"{uuid4()}-1"

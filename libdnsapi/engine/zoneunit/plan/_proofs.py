@@ -6,7 +6,7 @@ from dataclasses import replace
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.zoneunit.plan._ownership import own_part, owns
 from libdnsapi.engine.zoneunit.plan.names import NameContext, own_mark
-from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome
+from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, is_final, outcome
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork
 from libdnsapi.engine.zoneunit.snapshot import Item
 
@@ -26,7 +26,7 @@ def store_proofs(items: Iterable[Item], context: NameContext, work: ZoneWork) ->
     """Give each item with finished changes the mark and the ids that follow from them, whatever its result says."""
     for item in items:
         result = work.items.get(item.key) or outcome(item, None, mark=item.facts.mark, rejected=item.facts.rejected)
-        if _has_finished_changes(item, context) and not _is_final(result):
+        if _has_finished_changes(item, context) and not is_final(result):
             proven = _with_proof(item, result, context)
             if proven.mark != item.facts.mark or proven.data not in (None, item.facts.data):
                 work.items[item.key] = replace(proven, minor=False)
@@ -34,12 +34,6 @@ def store_proofs(items: Iterable[Item], context: NameContext, work: ZoneWork) ->
 
 def _has_finished_changes(item: Item, context: NameContext) -> bool:
     return (item.key in context.intents or item.key in context.deleted) and item.key not in context.in_flight
-
-
-def _is_final(result: RecordOutcome) -> bool:
-    """Return True for a result that has its own proof: deleted, or programmed just now."""
-    is_programmed = result.programmed is not None and result.programmed.status == result.accepted.status == "True"
-    return result.deletion_completed or is_programmed
 
 
 def _with_proof(item: Item, result: RecordOutcome, context: NameContext) -> RecordOutcome:

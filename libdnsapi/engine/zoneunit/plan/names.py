@@ -10,13 +10,12 @@ from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.reasons import Reason
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine.adapter import Dialect, NameChange, RecordKey, RecordSet
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.zoneunit.plan import outcomes
-from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, unprogrammed
-from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, Mark, Rejection, Repeat, earliest
+from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, Mark, Rejection, Repeat
 from libdnsapi.engine.zoneunit.state import NOTHING, PendingChange, item_hash
 
 if TYPE_CHECKING:
@@ -25,6 +24,8 @@ if TYPE_CHECKING:
     from libdnsapi.engine.zoneunit.plan._ownership import owns as owns  # noqa: PLC0414 — moved
     from libdnsapi.engine.zoneunit.plan._ownership import picked as picked  # noqa: PLC0414 — moved
     from libdnsapi.engine.zoneunit.plan._ownership import without as without  # noqa: PLC0414 — moved
+    from libdnsapi.engine.zoneunit.plan._pending import busy as busy  # noqa: PLC0414 — moved
+    from libdnsapi.engine.zoneunit.plan._pending import decide_busy as decide_busy  # noqa: PLC0414 — moved
 
 Seen = tuple[RecordSet, ...]
 MOST_RECORDS = 10
@@ -85,7 +86,7 @@ class NameContext:
     intents: Mapping[ObjectKey, frozenset[str]] = field(default_factory=dict)
     """The digests that stored changes of an item contain, whether these are complete or not."""
     left: Mapping[ObjectKey, str] = field(default_factory=dict)
-    """For each item, the digest after the last accepted and complete change, or "" if that deleted it."""
+    """For each item, the digest after the last accepted change that is complete or listed, or "" if that deleted it."""
     rejections: Mapping[ObjectKey, Rejection] = field(default_factory=dict)
     repeats: Mapping[ObjectKey, Repeat] = field(default_factory=dict)
     """Contents that the provider accepted several times without showing them. They are not sent now."""
@@ -119,6 +120,8 @@ class NameContext:
     zone_deleting: bool = False
     own_markers: Container[str] = frozenset()
     """Names whose TXT records come from RecordSets, so that a marker there proves nothing."""
+    listed: Container[ObjectKey] = frozenset()
+    """Items whose pending change was accepted and is already part of `records`."""
 
     def observed(self, item: Item) -> RecordSet | None:
         """Return the record set at the provider that can be this item's."""
@@ -314,74 +317,6 @@ def in_place_of(item: Item, seen: Iterable[RecordSet]) -> Seen:
 def simple(record_sets: Iterable[RecordSet]) -> RecordSet | None:
     """Return the record set without a routing policy, unless it can never be ours."""
     return next((r for r in record_sets if not r.key.set_identifier and not r.foreign), None)
-
-
-def busy(items: Sequence[Item], seen: Seen, context: NameContext) -> Sequence[Item]:
-    """Return the items of a name that must wait because a change of their record set is pending.
-
-    All items wait if the name must be read again, or if its types exclude each other, as a CNAME does. Otherwise the
-    pending change does not affect the other record sets.
-    """
-    if items[0].name in context.doubtful:
-        return items
-    pending = {item.set_key for item in items if item.key in context.in_flight}
-    types = {*(item.type for item in items), *(record_set.key.type for record_set in seen)} if pending else ()
-    excluding = any(one != other and context.dialect.excludes(one, other) for one, _ in pending for other in types)
-    return items if excluding else [item for item in items if item.set_key in pending]
-
-
-def decide_busy(items: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
-    """Set the status of waiting items: a change is pending, or the name must be read again."""
-    overtaken = any(item.key in context.in_flight for item in items)
-    for item in items:
-        entry = context.in_flight.get(item.key)
-        if entry is not None and context.denied is not None:
-            draft.say(item, outcomes.unseen(item, context.denied), item.facts.mark)
-        elif entry is not None:
-            _say_in_flight(item, *entry, draft, context)
-        elif not _says_of_present(item, draft, context):
-            draft.say(item, _overtaken(item) if overtaken else _unread(item, context), item.facts.mark)
-
-
-def _says_of_present(item: Item, draft: NameDraft, context: NameContext) -> bool:
-    """Return True if the item's status is about its present content.
-
-    The content can change without a new generation.
-    """
-    condition, desired = item.facts.programmed, item.desired
-    if condition is None or condition.generation != item.generation:
-        return False
-    served = context.serving and item.allowed and not item.leaving
-    if desired is None or not served or not outcomes.claims_programmed(item):
-        return True
-    observed = draft.observed(item)
-    return observed is not None and context.dialect.matches(desired, observed)
-
-
-def _say_in_flight(item: Item, change: PendingChange, digest: str, draft: NameDraft, context: NameContext) -> None:
-    if not change.id:
-        draft.say(item, outcomes.unconfirmed(item), item.facts.mark)
-    elif digest != ("" if item.leaving else item.digest):
-        draft.say(item, _overtaken(item), item.facts.mark)
-    elif item.key in context.in_bulk:
-        return
-    elif item.key in context.unseen and context.now - change.submitted_at >= context.quiet:
-        draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, outcomes.LAGGING_MESSAGE), item.facts.mark)
-    elif timedelta() <= context.now - change.submitted_at < context.quiet:
-        draft.outcomes[item.key] = outcomes.under_way(item)
-        draft.retry_at = earliest(change.submitted_at + context.quiet, draft.retry_at)
-    else:
-        draft.say(item, outcomes.pending(item), item.facts.mark)
-
-
-def _overtaken(item: Item) -> ConditionValue:
-    return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.OVERTAKEN_MESSAGE)
-
-
-def _unread(item: Item, context: NameContext) -> ConditionValue:
-    if context.denied is not None:
-        return outcomes.failed(item, context.denied)
-    return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.UNREAD_MESSAGE)
 
 
 def blocked_by(desired: RecordSet, remaining: Iterable[RecordSet], dialect: Dialect) -> RecordSet | None:

@@ -134,6 +134,12 @@ def outcome(  # noqa: PLR0913 — what an outcome may say, by keyword
     return RecordOutcome(accepted, programmed_fact, mark, rejected, completed, minor, data)
 
 
+def is_final(result: RecordOutcome) -> bool:
+    """Return True if a result says that the record set is programmed, or deleted."""
+    is_programmed = result.programmed is not None and result.programmed.status == result.accepted.status == _TRUE
+    return result.deletion_completed or is_programmed
+
+
 def says_nothing_new(item: Item, result: RecordOutcome) -> bool:
     """Return True if the item's status already contains this result.
 

@@ -11,13 +11,12 @@ from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan._adoptions import decide_foreign
 from libdnsapi.engine.zoneunit.plan._delegations import wait_for_delegation
 from libdnsapi.engine.zoneunit.plan._ownership import is_marked, others, own_part, owns
+from libdnsapi.engine.zoneunit.plan._pending import busy, decide_busy, hold_completion
 from libdnsapi.engine.zoneunit.plan._successors import wait_for_successors
 from libdnsapi.engine.zoneunit.plan.names import (
     ChangeGroup,
     NameContext,
     NameDraft,
-    busy,
-    decide_busy,
     in_place_of,
     is_settled,
     own_mark,
@@ -78,7 +77,7 @@ def decide_records(items: Mapping[str, Sequence[Item]], context: NameContext) ->
 
 def _waits_for_its_change(items: Sequence[Item], draft: NameDraft, context: NameContext) -> bool:
     """Return True if nothing is left to do at a name until its pending changes are complete."""
-    if draft.retry_at is not None or context.denied is not None or draft.name in context.doubtful:
+    if draft.affected or draft.retry_at is not None or context.denied is not None or draft.name in context.doubtful:
         return False
     return all(item.key in context.in_flight for item in items) and all(
         outcomes.says_nothing_new(item, draft.outcomes[item.key]) for item in items if item.key in draft.outcomes
@@ -95,6 +94,7 @@ def decide_name(items: Sequence[Item], draft: NameDraft, context: NameContext) -
         wait_for_delegation(free, waiting, draft, context)
         refuse_oversized(free, draft, context.dialect)
         wait_for_delegation(free, waiting, draft, context)  # a new NS may have been too large
+        hold_completion(free, draft, context)
     return draft
 
 

@@ -27,13 +27,15 @@ class StoredChanges:
     intents: dict[ObjectKey, frozenset[str]] = field(default_factory=dict)
     """All contents that the item's changes since its last deletion contain, whether they were applied or not."""
     left: dict[ObjectKey, str] = field(default_factory=dict)
-    """The content after the item's last accepted and complete change."""
+    """The content after the item's last accepted change that is complete or listed."""
     written: dict[ObjectKey, frozenset[bytes]] = field(default_factory=dict)
     """The fingerprints of the changes in `intents`."""
     deleted: dict[ObjectKey, frozenset[bytes]] = field(default_factory=dict)
     """For each item with a deletion: the fingerprints of those that may not have been applied."""
     unseen: dict[ObjectKey, PendingChange] = field(default_factory=dict)
     """The item's last change, if that is over but reads do not show it yet."""
+    listed: set[ObjectKey] = field(default_factory=set)
+    """The items whose pending change was accepted, and reads show it already."""
 
     def note(
         self,
@@ -43,11 +45,13 @@ class StoredChanges:
         *,
         over: bool,
         fingerprints: frozenset[bytes] = frozenset(),
+        listed: bool = False,
     ) -> None:
         """Add a change. Call this in order of time."""
-        key, is_applied = item.key, over and change.id not in UNPROVEN
+        key, is_applied = item.key, (over or listed) and change.id not in UNPROVEN
         if not over:
             self.in_flight[key] = (change, digest)
+            (self.listed.add if listed else self.listed.discard)(key)
         if digest:
             self.intents[key] = self.intents.get(key, frozenset()) | {digest}
             self.written[key] = self.written.get(key, frozenset()) | fingerprints
@@ -70,9 +74,7 @@ def read_changes(snapshot: ZoneSnapshot, observation: Observation, items: Collec
     for item in items if changes else ():
         own = [change for change in changes if item.hash in change.contents]
         for change in own:
-            content = change.contents[item.hash]
-            digest = {NOTHING: "", UNKNOWN: item.digest}.get(content, content.hex())
-            over = change.ref in observation.settled
+            digest, over = _digest(item, change), change.ref in observation.settled
             prints = fingerprints.stored(change, item, digest, snapshot.dialect) if over else frozenset()
             may_lag = (
                 over and change is own[-1] and abs(snapshot.now - change.submitted_at) < snapshot.settings.read_lag
@@ -80,8 +82,22 @@ def read_changes(snapshot: ZoneSnapshot, observation: Observation, items: Collec
             if may_lag and _shows_earlier_state(item, digest, prints, snapshot, observation):
                 found.unseen[item.key] = change
                 over = change.id in UNPROVEN
-            found.note(item, change, digest, over=over, fingerprints=prints)
+            listed = not over and item.key not in found.unseen and _is_listed(item, change, snapshot, observation)
+            found.note(item, change, digest, over=over, fingerprints=prints, listed=listed)
     return found
+
+
+def _is_listed(item: Item, change: PendingChange, snapshot: ZoneSnapshot, observation: Observation) -> bool:
+    """Return True if the next change can replace this pending one."""
+    if not snapshot.dialect.traits.reads_pending or change.id in UNPROVEN:
+        return False
+    digest, prints = _digest(item, change), change.fingerprints_of(item.hash)
+    return not _shows_earlier_state(item, digest, prints, snapshot, observation)
+
+
+def _digest(item: Item, change: PendingChange) -> str:
+    content = change.contents[item.hash]
+    return {NOTHING: "", UNKNOWN: item.digest}.get(content, content.hex())
 
 
 def _shows_earlier_state(
@@ -158,6 +174,19 @@ def _out_of_sight(change: PendingChange, known: Mapping[bytes, ObjectKey], snaps
         return unknown
     recent = snapshot.now - change.submitted_at < snapshot.settings.drift_interval
     return {key for key in unknown if recent and change.contents[key] != NOTHING}
+
+
+def without_replaced(earlier: Iterable[PendingChange], accepted: Iterable[PendingChange]) -> list[PendingChange]:
+    """Return the earlier changes without the items of accepted ones, and without changes that are then empty.
+
+    Otherwise an earlier change that ends later would pass for the present content.
+    """
+    replaced = {key for change in accepted if change.id not in UNPROVEN for key in change.contents}
+    left = (
+        change if replaced.isdisjoint(change.contents) else change.only(change.contents.keys() - replaced)
+        for change in earlier
+    )
+    return [change for change in left if change.items]
 
 
 def keep_proof(snapshot: ZoneSnapshot, withdrawn: Iterable[ObjectKey], work: ZoneWork) -> None:

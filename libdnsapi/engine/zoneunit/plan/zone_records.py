@@ -128,6 +128,7 @@ def name_context(
         written=changes.written,
         deleted=changes.deleted,
         unseen=changes.unseen,
+        listed=changes.listed,
         read_again=observation.read_again,
         terminating=snapshot.terminating,
         zone_deleting=snapshot.zone_deleting,

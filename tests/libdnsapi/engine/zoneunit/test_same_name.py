@@ -37,7 +37,7 @@ async def test_an_edit_does_not_wait_for_the_propagation_of_another_type_at_its_
 
 
 @pytest.mark.spec("R53-WR-008", "R53-RS-016")
-async def test_what_excludes_what_is_in_flight_at_its_name_waits_for_it() -> None:
+async def test_what_excludes_what_is_in_flight_at_its_name_follows_it_after_two_seconds() -> None:
     world = World()
     await world.set_items(a("www", claim="old"))
     await world.run()
@@ -46,7 +46,11 @@ async def test_what_excludes_what_is_in_flight_at_its_name_waits_for_it() -> Non
     await world.step()
     await world.set_items(leaving(a("www", claim="old")), cname("www", claim="new"))
     await world.step()
-    assert world.programmed("new") == "False ProviderChangeDeferred"
+    assert world.values(f"www.{DOMAIN}", "CNAME") is None
+    world.clock.jump(timedelta(seconds=2))
+    await world.step()
+    assert world.values(f"www.{DOMAIN}", "CNAME") == ("lb.example.net.",)
+    assert world.programmed("new") == "False ProviderChangePending"
     world.route53.auto_insync = True
     await world.run()
     assert world.programmed("new") == "True Programmed"
