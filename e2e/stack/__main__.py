@@ -22,6 +22,9 @@ from e2e.toolchain.helm import HelmMissingError
 app = typer.Typer(add_completion=False, no_args_is_help=True, pretty_exceptions_enable=False, help=__doc__)
 
 DirectoryOption = Annotated[Path, typer.Option(help="Everything lives under this directory.")]
+BesideOption = Annotated[
+    Path | None, typer.Option(help="Use the Route 53 emulator of the stack in this directory, as a second cluster.")
+]
 DEFAULT = ROOT / ".local"
 
 EXPECTED_ERRORS = (
@@ -41,9 +44,9 @@ def _say(text: str) -> None:
 
 
 @app.command("up")
-def up_command(directory: DirectoryOption = DEFAULT) -> None:
+def up_command(directory: DirectoryOption = DEFAULT, beside: BesideOption = None) -> None:
     """Start the stack, or find the one that runs."""
-    print_hints(up(directory.absolute(), _say), example=False)
+    print_hints(up(directory.absolute(), _say, beside=beside and beside.absolute()), example=False)
 
 
 @app.command("down")

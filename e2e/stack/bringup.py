@@ -17,7 +17,7 @@ from e2e.kube import Document, Kube
 from e2e.stack import charts, installation
 from e2e.stack.layout import ACCOUNT_ID, ROOT, SYSTEM_NAMESPACE, Layout
 from e2e.stack.services import READY_SECONDS, SERVICES, Ports, Runner, Service, log_tail
-from e2e.stack.stack import EMULATOR, Stack, StackError, endpoints
+from e2e.stack.stack import EMULATOR, Stack, StackError, endpoints, has_emulator
 from e2e.toolchain import daemons
 from e2e.toolchain.helm import find_helm
 
@@ -37,27 +37,43 @@ _POLL_SECONDS = 0.05
 _ATTEMPTS = 3
 
 
-def up(directory: Path, say: Say) -> Stack:
+def up(directory: Path, say: Say, *, beside: Path | None = None) -> Stack:
     """Return the stack that runs in `directory`; start what of it has ended, or a fresh one where there is none.
+
+    `beside` is the directory of a running stack. The new one then uses its emulator: two clusters, one AWS account.
 
     Raises StackError, ControlPlaneError, BinariesMissingError, ChartError, HelmMissingError.
     """
+    layout = Layout(directory)
+    home = _emulator_home(layout, beside)
     if found := Stack.find(directory):
         say("the local stack runs already")
         return found
-    layout = Layout(directory)
     if layout.env.exists() and (plane := _survivor(layout, say)):
         for service in SERVICES:
             daemons.stop_recorded(service.name, layout.pids)
-        return _Bringup(layout, say, plane).run()
+        return _Bringup(layout, home, say, plane).run()
     Stack.down(directory)
     for leftover in ("logs", "ports", "pids"):
         shutil.rmtree(directory / leftover, ignore_errors=True)
     try:
-        return _Bringup(layout, say).run()
+        return _Bringup(layout, home, say).run()
     except BaseException:
         Stack.down(directory)
         raise
+
+
+def _emulator_home(layout: Layout, beside: Path | None) -> Layout:
+    """Return the stack whose emulator is to be used. A stack keeps its choice until it is taken down."""
+    known = layout.emulator_home if layout.env.exists() else None
+    home = (known or layout) if beside is None else Layout(beside).emulator_home
+    if known not in {None, home}:
+        raise StackError(f"the stack in {layout.directory} uses another emulator: take it down first")
+    if beside is not None and home == layout:
+        raise StackError("a second stack needs a directory of its own: add --directory")
+    if home != layout and not has_emulator(home):
+        raise StackError(f"no emulator runs in {home.directory}: start that stack first")
+    return home
 
 
 def _survivor(layout: Layout, say: Say) -> ControlPlane | None:
@@ -72,8 +88,9 @@ def _survivor(layout: Layout, say: Say) -> ControlPlane | None:
 
 
 class _Bringup:
-    def __init__(self, layout: Layout, say: Say, plane: ControlPlane | None = None) -> None:
+    def __init__(self, layout: Layout, home: Layout, say: Say, plane: ControlPlane | None = None) -> None:
         self._layout = layout
+        self._home = home
         self._say = say
         self._plane = plane
         self._started = time.monotonic()
@@ -83,7 +100,9 @@ class _Bringup:
         audit = os.environ.get("DNSAPI_AUDIT") == "1"
         with ThreadPoolExecutor(1) as beside:
             rendering = beside.submit(charts.render, self._values(), self._layout.directory / "values.json")
-            if not daemons.running(EMULATOR, self._layout.pids):
+            if self._home != self._layout:
+                self._join_emulator()
+            elif not daemons.running(EMULATOR, self._layout.pids):
                 self._start_emulator()
             plane = self._plane or ControlPlane.start(self._layout.control_plane, find_binaries(), audit=audit)
             rendered = rendering.result()
@@ -139,8 +158,14 @@ class _Bringup:
         command = client.command("route53", self._layout.emulator_ports, "--account-id", ACCOUNT_ID)
         daemons.start(EMULATOR, command, self._layout.pids, log=self._layout.log(EMULATOR), cwd=ROOT)
 
+    def _join_emulator(self) -> None:
+        self._layout.beside.parent.mkdir(parents=True, exist_ok=True)
+        self._layout.beside.unlink(missing_ok=True)
+        self._layout.beside.symlink_to(self._home.directory)
+        shutil.copy(self._home.emulator_ports, self._layout.emulator_ports)
+
     def _emulator(self) -> Remote:
-        await_daemon(self._layout, EMULATOR, self._layout.emulator_ports.exists)
+        await_daemon(self._home, EMULATOR, self._layout.emulator_ports.exists)
         addresses = json.loads(self._layout.emulator_ports.read_text())
         self._step(f"Route 53 emulator on {addresses['http']}, DNS on {addresses['dns']}")
         return Remote(addresses["http"], addresses["dns"])

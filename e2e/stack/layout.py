@@ -54,6 +54,16 @@ class Layout:
         """The emulator's port file."""
         return self.directory / "ports" / "route53.json"
 
+    @property
+    def beside(self) -> Path:
+        """A link to the directory of another stack. It exists if this stack uses the emulator of that one."""
+        return self.directory / "ports" / "beside"
+
+    @property
+    def emulator_home(self) -> "Layout":
+        """The stack that runs the emulator: this one or another."""
+        return Layout(self.beside.readlink()) if self.beside.is_symlink() else self
+
     def log(self, name: str) -> Path:
         """Return the log of a service or of the emulator."""
         return self.directory / "logs" / f"{name}.log"

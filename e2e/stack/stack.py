@@ -32,8 +32,7 @@ class Stack:
     def find(cls, directory: Path) -> "Stack | None":
         """Return the stack of `directory` if every part of it runs."""
         layout = Layout(directory)
-        names = (EMULATOR, *(service.name for service in SERVICES))
-        if not all(daemons.running(name, layout.pids) for name in names):
+        if not all(daemons.running(service.name, layout.pids) for service in SERVICES) or not has_emulator(layout):
             return None
         plane = ControlPlane.find(layout.control_plane)
         return cls._read(layout, plane) if plane else None
@@ -105,6 +104,14 @@ class Stack:
             "DNSAPI_STACK": str(self.layout.directory),
             **metrics,
         }
+
+
+def has_emulator(layout: Layout) -> bool:
+    """Return True if the emulator runs at the addresses that a stack knows. A new one has other addresses."""
+    home = layout.emulator_home
+    if not (daemons.running(EMULATOR, home.pids) and layout.emulator_ports.exists() and home.emulator_ports.exists()):
+        return False
+    return layout.emulator_ports.read_text() == home.emulator_ports.read_text()
 
 
 def endpoints(url: str) -> Mapping[str, str]:

@@ -65,8 +65,9 @@ def print_status(stack: Stack) -> None:
     table.add_row("control plane", "running", stack.control_plane.server, str(logs))
     names = {EMULATOR: stack.emulator.http} | {one.name: stack.runner.metrics_url(one) for one in SERVICES}
     for name, address in names.items():
-        state = "running" if daemons.running(name, stack.layout.pids) else "down"
-        table.add_row(name, state, address, str(stack.layout.log(name)))
+        layout = stack.layout.emulator_home if name == EMULATOR else stack.layout
+        state = "running" if daemons.running(name, layout.pids) else "down"
+        table.add_row(name, state, address, str(layout.log(name)))
     _print_wide(table)
 
 

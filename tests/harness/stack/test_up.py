@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from e2e.controlplane import ControlPlane
-from e2e.stack import CORE, SERVICES, Stack, up
+from e2e.stack import CORE, SERVICES, Stack, StackError, up
 from e2e.toolchain import daemons
 
 NOTE = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"namespace": "default", "name": "note"}}
@@ -57,3 +57,22 @@ def test_a_stack_that_begins_anew_says_so_before_it_removes_anything(
     monkeypatch.setattr(ControlPlane, "start", lambda *_: pytest.fail("nothing was said"))
     with pytest.raises(BegunError, match="a new one begins without its objects"):
         up(tmp_path, say)
+
+
+@pytest.mark.parametrize(
+    ("beside", "was_started", "words"),
+    [
+        ("blue", False, "no emulator runs in"),
+        ("green", False, "needs a directory of its own"),
+        ("blue", True, "uses another emulator"),
+    ],
+)
+def test_a_second_stack_starts_only_beside_another_one_that_runs(
+    tmp_path: Path, beside: str, words: str, *, was_started: bool
+) -> None:
+    (green := tmp_path / "green").mkdir()
+    if was_started:
+        (green / "env").touch()
+
+    with pytest.raises(StackError, match=words):
+        up(green, print, beside=tmp_path / beside)
