@@ -318,13 +318,13 @@
 - rule: A marker of a RecordSet proves nothing
   story: test_a_forged_marker_proves_nothing_also_after_it_was_retained
   function: engine.plan._marker_proofs:proves
-  old: ' and marker.name not in own_markers'
+  old: ' and marker.key not in own_markers'
   new: ''
   provider: route53
 - rule: A retained marker is remembered
   story: test_a_forged_marker_proves_nothing_also_after_it_was_retained
   function: engine.plan._marker_proofs:note_own_markers
-  old: coming.add(name_hash(item.name))
+  old: coming.add(_hash(key))
   new: pass
   provider: route53
 - rule: A retained marker is remembered while its call may arrive
@@ -368,7 +368,7 @@
 - rule: A marker that a RecordSet wrote is not removed
   story: test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones
   function: engine.plan._marker_proofs:OwnMarkers.__contains__
-  old: ' or name_hash(str(name)) in stored'
+  old: ' or _hash(key) in stored'
   new: ''
   provider: route53
 - rule: An adoption waits for a removal that may still arrive

@@ -40,6 +40,8 @@ class MarkedRecord(WireModel):
     """The full name."""
     type: str = Field(max_length=16)
     """The record type."""
+    set_identifier: str | None = Field(default=None, max_length=MAX_NAME)
+    """The set identifier, if it has a routing policy."""
 
 
 class KeptMarker(WireModel):
@@ -47,6 +49,8 @@ class KeptMarker(WireModel):
 
     name: str = Field(max_length=MAX_NAME)
     """The full name of the TXT record."""
+    set_identifier: str | None = Field(default=None, max_length=MAX_NAME)
+    """Its set identifier, if it has a routing policy."""
     reason: str = Field(max_length=128)
     """StillNeeded, WrittenByRecordSet, OtherName, NotRemovable or Refused."""
     message: str = Field(max_length=MAX_MESSAGE)

@@ -23,14 +23,14 @@ from tests.libdnsapi.testing.test_weak_providers import memory_of
 TAKES_OVER: JsonObject = {"enabled": True, "whenMissing": "Create", "marker": {"txtOwnerId": "prod"}}
 GUARDS = pytest.mark.parametrize("guard", Guard)
 Zone = dict[str, str]
-"""`NAME TYPE` and the values, separated by `|`."""
+"""`NAME TYPE [IDENTIFIER]` and the values, separated by `|`."""
 
 
 async def written(zone: Zone, traits: Traits = STRONG, **settings: object) -> TestedZone:
     world = await TestedZone.open(setup_of(traits), **settings)
     for text, values in zone.items():
-        name, type_ = text.split()
-        key = RecordKey(f"{name}.{DOMAIN}".removeprefix("@."), type_)
+        name, type_, *identifier = text.split()
+        key = RecordKey(f"{name}.{DOMAIN}".removeprefix("@."), type_, *identifier)
         quoted = (f'"{value}"' if type_ == "TXT" else value for value in values.split("|"))
         memory_of(world).put(world.zone_id, RecordSet(key, 300, tuple(quoted)))
     await world.annotate(reconcile_request="written")
@@ -279,3 +279,27 @@ async def test_a_marker_that_still_shows_is_read_again_and_not_sent_in_a_loop() 
     await world.stranger_removes(texts("a-n0", OURS))
     await world.run()
     assert (world.markers().count, world.service.calls["submit"]) == (0, 3)
+
+
+@GUARDS
+async def test_one_owner_loses_the_markers_of_all_its_members_in_one_call(guard: Guard) -> None:
+    zone = {f"shop A {one}": "192.0.2.1" for one in ("blue", "canary", "green", "plain")}
+    zone |= {"a-shop TXT blue": OURS, "a-shop TXT canary": f"hello|{OURS}", "a-shop TXT green": THEIRS}
+    world = await written(zone, Traits(guard=guard, atomic=True))
+    await world.annotate(list_markers=REQUEST)
+    await world.run()
+    report = world.markers()
+    assert (report.count, [each.set_identifier for each in report.unmanaged]) == (2, ["blue", "canary"])
+
+    await removing(world)
+    left = {key.set_identifier: each.values for key, each in (await world.standing()).items() if key.type == "TXT"}
+    assert left == {"canary": ('"hello"',), "green": (f'"{THEIRS}"',)}
+    assert (world.markers().count, world.service.calls["submit"]) == (0, 1)
+
+
+async def test_markers_of_members_that_exceed_a_batch_go_in_several() -> None:
+    world = await written({f"a-shop TXT {n}": OURS for n in range(5)}, replace(STRONG, batch_load=(2,)))
+    await removing(world)
+    await world.pass_time(timedelta(minutes=5))
+
+    assert (await text_names(world), world.markers().count, world.service.calls["submit"]) == (set(), 0, 3)

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from libdnsapi.api.dns._marker_report import MAX_MESSAGE, MAX_NAME, KeptMarker, KeptReason
 from libdnsapi.dns._markers import marker_names, owner_of, owners_in
-from libdnsapi.engine.adapter import Dialect, RecordSet
+from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
 from libdnsapi.engine.zoneunit._marker_survey import marker_key
 from libdnsapi.engine.zoneunit.plan._fingerprints import has_ids
 from libdnsapi.engine.zoneunit.plan._ownership import picked
@@ -27,7 +27,7 @@ _MESSAGES = {
         "owner id. If not, remove it at the provider."
     ),
     KeptReason.NOT_REMOVABLE: (
-        "dnsapi cannot change this record set safely, for example because of a routing policy or its size. "
+        "dnsapi cannot change this record set safely, for example because of its routing policy or size. "
         "Remove the marker at the provider."
     ),
 }
@@ -44,13 +44,23 @@ class MarkerRemoval(ChangeGroup):
 
     @property
     def gone(self) -> Seen:
-        """The record set with the markers."""
+        """The record sets with the markers."""
         return self.before
 
+    @property
+    def parts(self) -> tuple[ChangeGroup, ...]:
+        """The whole group, because one key stands for all markers of a name."""
+        return (self,)
 
-def kept(name: str, reason: KeptReason, message: str = "") -> KeptMarker:
+
+def kept(key: RecordKey, reason: KeptReason, message: str = "") -> KeptMarker:
     """Return the status entry for a marker that stays."""
-    return KeptMarker(name=name[:MAX_NAME], reason=reason.value, message=(message or _MESSAGES[reason])[:MAX_MESSAGE])
+    return KeptMarker(
+        name=key.name[:MAX_NAME],
+        set_identifier=key.set_identifier[:MAX_NAME] or None,
+        reason=reason.value,
+        message=(message or _MESSAGES[reason])[:MAX_MESSAGE],
+    )
 
 
 def has_marker(record_set: RecordSet, owner: str) -> bool:
@@ -70,32 +80,43 @@ def removal_of(markers: RecordSet, seen: Seen, owner: str, dialect: Dialect) -> 
         after = (replace(markers, values=tuple(markers.values[place] for place in staying), handles=()),)
     else:
         return None  # a failure between deletion and creation would lose values that nobody restores
-    if markers.foreign or markers.key.set_identifier or not fits(dialect.load((markers, *after)), dialect):
+    if markers.foreign or not fits(dialect.load((markers, *after)), dialect):
         return None
     # With `again`, a marker that still shows after its removal is not sent at once a second time.
     affected = Affected(*marker_key(name), type=TXT, again=True)
     return MarkerRemoval(name, (markers,), after, (affected,), tuple(each for each in seen if each is not markers))
 
 
-def needed_names(snapshot: ZoneSnapshot, owner: str) -> set[str]:
-    """Return the names of this owner's markers with which items may still take over a record."""
-    names: set[str] = set()
+def together(removals: Sequence[MarkerRemoval], dialect: Dialect) -> MarkerRemoval:
+    """Return one change for as many removals at a name as fit into a batch."""
+    group = removals[0]
+    for each in removals[1:]:
+        if fits(dialect.load((*group.record_sets, *each.record_sets)), dialect):
+            beside = tuple(other for other in group.beside if other.key != each.before[0].key)
+            group = replace(group, before=group.before + each.before, after=group.after + each.after, beside=beside)
+    return group
+
+
+def needed_keys(snapshot: ZoneSnapshot, owner: str) -> set[RecordKey]:
+    """Return the keys of this owner's markers with which items may still take over a record."""
+    keys: set[RecordKey] = set()
     for item in snapshot.restless.values():
         settings = item.marker
         if settings is None or settings.txt_owner_id != owner or item.leaving:
             continue
         if item.facts.mark != item.mark_in(snapshot.state.zone_id):
             for type_ in _ALIASED if item.type in _ALIASED else (item.type,):
-                names.update(marker_names(item.name, type_, settings))
-    return names
+                names = marker_names(item.name, type_, settings)
+                keys.update(RecordKey(name, TXT, item.set_identifier) for name in names)
+    return keys
 
 
-def is_claimed(items: Sequence[Item], owner: str, changing: Container[bytes]) -> bool:
-    """Return True if one of a name's items owns its TXT record set, or may own it soon."""
+def is_claimed(key: RecordKey, items: Sequence[Item], owner: str, changing: Container[bytes]) -> bool:
+    """Return True if one of a name's items owns this TXT record set, or may own it soon."""
     return any(
         item.facts.mark is not None or item.hash in changing or item.adopts or owner in owners_in(_values(item))
         for item in items
-        if item.type == TXT
+        if item.set_key == key.set_key
     )
 
 

@@ -3,6 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
+from itertools import groupby
 
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns._marker_report import (
@@ -17,7 +18,7 @@ from libdnsapi.api.dns._marker_report import (
 )
 from libdnsapi.api.printable import printable
 from libdnsapi.dns._markers import MARKED_TYPES, marker_names, owner_of, owners_in
-from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey
 from libdnsapi.engine.zoneunit.dirty_names import at_names
 from libdnsapi.engine.zoneunit.plan._marker_changes import TXT, has_marker, is_claimed, kept, removal_of
@@ -35,23 +36,33 @@ def survey(request: MarkerRequest, snapshot: ZoneSnapshot, records: Records) -> 
     owner = request.settings.txt_owner_id
     texts = [each for seen in records.values() for each in seen if each.key.type == TXT]
     fits = _fitting(request.settings, snapshot, records)
-    markers = sorted((each for each in texts if has_marker(each, owner)), key=lambda each: each.key.name)
+    markers = sorted((each for each in texts if has_marker(each, owner)), key=lambda each: _order(each.key))
     reasons = list(_lasting_reasons(markers, owner, fits, snapshot, records))
-    lasting = [(each.key.name, reason) for each, reason in zip(markers, reasons, strict=True) if reason]
-    unmanaged = sorted(_unmanaged(request.settings, snapshot, records))
+    lasting = [(each.key, reason) for each, reason in zip(markers, reasons, strict=True) if reason]
+    unmanaged = sorted(_unmanaged(request.settings, snapshot, records), key=_order)
     report = MarkerReport(
         request=request.text,
         removing=request.removes or None,
         count=len(markers),
-        unmanaged=tuple(MarkedRecord(name=name, type=type_) for name, type_ in unmanaged[:MAX_UNMANAGED]) or None,
+        unmanaged=tuple(map(_marked, unmanaged[:MAX_UNMANAGED])) or None,
         unmanaged_count=len(unmanaged),
         other_owners=_other_owners(texts, owner) or None,
         encrypted_count=sum(any(map(_ENCRYPTED.fullmatch, each.values)) and fits(each.key.name) for each in texts)
         or None,
     )
-    open_names = frozenset(each.key.name for each, reason in zip(markers, reasons, strict=True) if not reason)
+    left = (each.key for each, reason in zip(markers, reasons, strict=True) if not reason)
+    open_keys = {name: tuple(keys) for name, keys in groupby(left, key=lambda key: key.name)}
     shown = tuple(kept(*each) for each in lasting[:MAX_KEPT])
-    return MarkerSurvey(report, open_names, lasting=shown, lasting_count=len(lasting))
+    return MarkerSurvey(report, open_keys, lasting=shown, lasting_count=len(lasting))
+
+
+def _order(key: RecordKey) -> tuple[str, ...]:
+    return key.name, *key.set_key
+
+
+def _marked(key: RecordKey) -> MarkedRecord:
+    """Return the status entry. Escapes can make a name longer than its limit."""
+    return MarkedRecord(name=key.name[:MAX_NAME], type=key.type, set_identifier=key.set_identifier[:MAX_NAME] or None)
 
 
 def _lasting_reasons(
@@ -62,7 +73,7 @@ def _lasting_reasons(
     changing, own = snapshot.state.changing, OwnMarkers(snapshot)
     for each in markers:
         name = each.key.name
-        if name in own or is_claimed(items.get(name, ()), owner, changing):
+        if each.key in own or is_claimed(each.key, items.get(name, ()), owner, changing):
             yield KeptReason.WRITTEN_BY_RECORD_SET
         elif not fits(name):
             yield KeptReason.OTHER_NAME
@@ -93,10 +104,10 @@ def _fitting(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records)
     return lambda name: name in beside or shape.fullmatch(name) is not None or has_twin(name)
 
 
-def _unmanaged(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records) -> set[tuple[str, str]]:
+def _unmanaged(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records) -> Iterator[RecordKey]:
     asked = {(item.name, item.set_key) for item in snapshot.items.values()}
     unasked = (each for each in _records(records) if (each.key.name, each.key.set_key) not in asked)
-    own, found = OwnMarkers(snapshot), set[tuple[str, str]]()
+    own = OwnMarkers(snapshot)
     for each in unasked:
         key, marker = each.key, marker_of(each, settings, records, snapshot.dialect)
         # A marker without a type is not about the MX, NS or SOA that happens to have the same name.
@@ -104,8 +115,7 @@ def _unmanaged(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Record
             marker and marker.name == marker_names(key.name, key.type, settings)[0]
         )
         if is_meant and proves(marker, settings, own):
-            found.add((key.name[:MAX_NAME], key.type))  # escapes can make a name longer
-    return found
+            yield key
 
 
 def _records(records: Records) -> Iterator[RecordSet]:

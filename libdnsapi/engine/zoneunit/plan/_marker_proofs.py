@@ -3,6 +3,9 @@
 Tenants can write TXT records, so a marker that a RecordSet created or adopted proves nothing. A retained record has no
 item any more. The unit's state therefore keeps the names of such markers, from before they are sent until they are
 deleted.
+
+ExternalDNS gives a marker the set identifier of its record. Members of one group can therefore have different owners,
+and a marker is only about the record set with its own identifier.
 """
 
 from collections.abc import Container, Iterable, Mapping
@@ -25,23 +28,30 @@ MOST_OWN_MARKERS = 10_000
 class Marker:
     """The TXT record set that decides about a record, and the owners that it names."""
 
-    name: str
+    key: RecordKey
     owners: frozenset[str]
+
+    @property
+    def name(self) -> str:
+        """The marker's name."""
+        return self.key.name
 
 
 @dataclass(frozen=True, slots=True)
 class OwnMarkers:
-    """The names whose TXT records come from RecordSets. Use it with `in`."""
+    """The keys of the TXT record sets that come from RecordSets. Use it with `in`."""
 
     snapshot: ZoneSnapshot
 
-    def __contains__(self, name: object) -> bool:
-        """Return True if a marker at this name proves nothing. That holds for all while items are out of sight."""
+    def __contains__(self, key: object) -> bool:
+        """Return True if a marker with this key proves nothing. That holds for all while items are out of sight."""
+        if not isinstance(key, RecordKey):
+            return False
         snapshot, stored = self.snapshot, self.snapshot.state.own_marker_hashes
-        if snapshot.foreign or len(stored) >= MOST_OWN_MARKERS or name_hash(str(name)) in stored:
+        if snapshot.foreign or len(stored) >= MOST_OWN_MARKERS or _hash(key) in stored:
             return True
-        there = (item for each in snapshot.objects.values() for item in each.by_name.get(str(name), ()))
-        return any(item.type == "TXT" and item.facts.mark is not None for item in there)
+        there = (item for each in snapshot.objects.values() for item in each.by_name.get(key.name, ()))
+        return any(item.set_key == key.set_key and item.facts.mark is not None for item in there)
 
 
 def places_of_marker(record_set: RecordSet, settings: MarkerSettings, dialect: Dialect) -> tuple[str, ...]:
@@ -54,14 +64,15 @@ def places_of_marker(record_set: RecordSet, settings: MarkerSettings, dialect: D
 def marker_of(record_set: RecordSet, settings: MarkerSettings, records: Records, dialect: Dialect) -> Marker | None:
     """Return the marker that ExternalDNS would read for a record set, or None."""
     for name in places_of_marker(record_set, settings, dialect):
-        if owners := _owners_at(name, records):
-            return Marker(name, owners)
+        key = RecordKey(name, "TXT", record_set.key.set_identifier)
+        if owners := _owners_at(key, records):
+            return Marker(key, owners)
     return None
 
 
-def proves(marker: Marker | None, settings: MarkerSettings, own_markers: Container[str]) -> bool:
+def proves(marker: Marker | None, settings: MarkerSettings, own_markers: Container[RecordKey]) -> bool:
     """Return True if a marker names only this owner, and no RecordSet has written it."""
-    return marker is not None and marker.owners == {settings.txt_owner_id} and marker.name not in own_markers
+    return marker is not None and marker.owners == {settings.txt_owner_id} and marker.key not in own_markers
 
 
 def needed_markers(item: Item, records: Records, dialect: Dialect) -> tuple[str, ...]:
@@ -88,12 +99,13 @@ def note_own_markers(
     """
     coming, going = set[bytes](), set[bytes]()
     for item in (item for item in items if item.type == "TXT"):
-        result, exists = work.items.get(item.key), bool(_owners_at(item.name, records))
+        key = RecordKey(item.name, *item.set_key)
+        result, exists = work.items.get(item.key), bool(_owners_at(key, records))
         owned = item.facts.mark is not None or item.key in sent or (result is not None and result.mark is not None)
         if result is not None and result.deletion_completed and not exists:
-            going.add(name_hash(item.name))
+            going.add(_hash(key))
         elif owned and item.desired is not None and owners_in(item.desired.values):
-            coming.add(name_hash(item.name))
+            coming.add(_hash(key))
     if going and not snapshot.state.changing <= {item.hash for item in snapshot.items.values()}:
         going.clear()  # the call of a retained item may still bring a marker
     work.state = _with_own_markers(work.state, coming, going)
@@ -106,6 +118,10 @@ def _with_own_markers(state: UnitState, coming: set[bytes], going: set[bytes]) -
     return state.with_own_markers(sorted((stored - going) | coming)[:MOST_OWN_MARKERS])
 
 
-def _owners_at(name: str, records: Records) -> frozenset[str]:
-    key = RecordKey(name, "TXT")
-    return owners_in(value for each in records.get(name, ()) if each.key == key for value in each.values)
+def _hash(key: RecordKey) -> bytes:
+    """Return a marker's entry in the state. Without a set identifier it is that of its name, as in earlier releases."""
+    return name_hash(f"{key.name}\n{key.set_identifier}" if key.set_identifier else key.name)
+
+
+def _owners_at(key: RecordKey, records: Records) -> frozenset[str]:
+    return owners_in(value for each in records.get(key.name, ()) if each.key == key for value in each.values)

@@ -3,16 +3,25 @@
 A removal goes on from the survey of the last complete list. Each plan decides again about the names that are left.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 
 from libdnsapi.api.dns._marker_report import MAX_KEPT, MAX_MESSAGE, KeptMarker, KeptReason, marker_request
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
+from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.failures import failure_message
 from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey, marker_key
 from libdnsapi.engine.zoneunit.dirty_names import at_names
-from libdnsapi.engine.zoneunit.plan._marker_changes import has_marker, is_claimed, kept, needed_names, removal_of
+from libdnsapi.engine.zoneunit.plan._marker_changes import (
+    MarkerRemoval,
+    has_marker,
+    is_claimed,
+    kept,
+    needed_keys,
+    removal_of,
+    together,
+)
 from libdnsapi.engine.zoneunit.plan._marker_listing import survey
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup, NameContext
 from libdnsapi.engine.zoneunit.plan.outcomes import short_hash
@@ -27,11 +36,11 @@ LAG_PAUSE = timedelta(seconds=15)
 
 @dataclass(slots=True)
 class _Decisions:
-    """The decisions about the open names. `left` still have a marker, and `due` are those of them that must go."""
+    """The decisions about the open keys. `left` still have a marker, and `due` are the names where one must go."""
 
-    left: set[str] = field(default_factory=set)
+    left: dict[str, tuple[RecordKey, ...]] = field(default_factory=dict)
     due: set[str] = field(default_factory=set)
-    kept: list[tuple[str, KeptReason, str]] = field(default_factory=list)
+    kept: list[tuple[RecordKey, KeptReason, str]] = field(default_factory=list)
     groups: list[ChangeGroup] = field(default_factory=list)
     lagging: set[str] = field(default_factory=set)
 
@@ -53,14 +62,16 @@ def work_on_markers(
         work.markers = _waiting(known, obstacle)
     else:
         found = _decide(known, owner, snapshot, context, plan, work)
-        if not found.due and len(found.left) < len(known.open_names):  # the last one went: fewer records are marked
+        if not found.due and _count(found.left) < _count(
+            known.open_keys
+        ):  # the last one went: fewer records are marked
             now = survey(request, snapshot, context.records).report
             marked = {"unmanaged": now.unmanaged, "unmanaged_count": now.unmanaged_count}
             known = replace(known, report=known.report.model_copy(update=marked))
         failure = observation.writing or observation.reading
         work.markers = _waiting(_with(known, found), failure_message(failure.error) if failure and found.due else None)
         plan.groups.extend(found.groups)
-        _follow_up(found, len(known.open_names), owner, snapshot, context, work)
+        _follow_up(found, _count(known.open_keys), owner, snapshot, context, work)
 
 
 def names_in_removal(snapshot: ZoneSnapshot, observation: Observation, items: Iterable[Item]) -> set[str]:
@@ -91,28 +102,29 @@ def _decide(
     known: MarkerSurvey, owner: str, snapshot: ZoneSnapshot, context: NameContext, plan: RecordPlan, work: ZoneWork
 ) -> _Decisions:
     found = _Decisions()
-    if not known.open_names:
-        return found
-    needed, own, changing = needed_names(snapshot, owner), context.own_markers, work.state.changing
+    needed = needed_keys(snapshot, owner) if known.open_names else set()
+    own, changing = context.own_markers, work.state.changing
     items = at_names(known.open_names, snapshot.objects, snapshot.items)
     busy = context.doubtful.union(group.name for group in plan.groups)
     for name in sorted(known.open_names):
         seen, there = context.records.get(name, ()), items.get(name, ())
-        markers = next((each for each in seen if not each.key.set_identifier and has_marker(each, owner)), None)
-        if markers is None:
-            continue
-        found.left.add(name)
-        if name in needed:
-            found.kept.append((name, KeptReason.STILL_NEEDED, ""))
-        elif name in own or is_claimed(there, owner, changing):
-            found.kept.append((name, KeptReason.WRITTEN_BY_RECORD_SET, ""))
-        elif (group := removal_of(markers, seen, owner, snapshot.dialect)) is None:
-            found.kept.append((name, KeptReason.NOT_REMOVABLE, ""))
-        else:
+        removals: list[MarkerRemoval] = []
+        for markers in (each for each in seen if each.key in known.open_keys[name] and has_marker(each, owner)):
+            key = markers.key
+            found.left[name] = (*found.left.get(name, ()), key)
+            if key in needed:
+                found.kept.append((key, KeptReason.STILL_NEEDED, ""))
+            elif key in own or is_claimed(key, there, owner, changing):
+                found.kept.append((key, KeptReason.WRITTEN_BY_RECORD_SET, ""))
+            elif (removal := removal_of(markers, seen, owner, snapshot.dialect)) is None:
+                found.kept.append((key, KeptReason.NOT_REMOVABLE, ""))
+            else:
+                removals.append(removal)
+        if removals:
             found.due.add(name)
             hashes = (item_hash(marker_key(name)), *(item.hash for item in there))
             if name not in busy and changing.isdisjoint(hashes):
-                _send_or_wait(group, context, found)
+                _send_or_wait(together(removals, snapshot.dialect), context, found)
     return found
 
 
@@ -120,18 +132,22 @@ def _send_or_wait(group: ChangeGroup, context: NameContext, found: _Decisions) -
     key = marker_key(group.name)
     refusal, repeat = context.rejections.get(key), context.repeats.get(key)
     if refusal is not None and (refusal.retry_at is None or context.now < refusal.retry_at):
-        found.kept.append((group.name, KeptReason.REFUSED, refusal.message))
+        found.kept += ((each.key, KeptReason.REFUSED, refusal.message) for each in group.before)
     elif repeat is not None and context.now < repeat.retry_at:
         found.lagging.add(group.name)
     else:
         found.groups.append(group)
 
 
+def _count(keys: Mapping[str, tuple[RecordKey, ...]]) -> int:
+    return sum(map(len, keys.values()))
+
+
 def _with(known: MarkerSurvey, found: _Decisions) -> MarkerSurvey:
     shown: list[KeptMarker] = [*known.lasting, *(kept(*each) for each in found.kept[:MAX_KEPT])]
-    counts = {"count": known.lasting_count + len(found.left), "kept_count": known.lasting_count + len(found.kept)}
+    counts = {"count": known.lasting_count + _count(found.left), "kept_count": known.lasting_count + len(found.kept)}
     report = known.report.model_copy(update={**counts, "kept": tuple(shown[:MAX_KEPT]) or None})
-    return replace(known, report=report, open_names=frozenset(found.left), due=frozenset(found.due))
+    return replace(known, report=report, open_keys=found.left, due=frozenset(found.due))
 
 
 def _waiting(known: MarkerSurvey, why: str | None) -> MarkerSurvey:
@@ -142,10 +158,11 @@ def _follow_up(
     found: _Decisions, before: int, owner: str, snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork
 ) -> None:
     """Report the markers that are gone, and set the times for another try and another read."""
-    if gone := before - len(found.left):
-        note = f"{gone} TXT markers of ExternalDNS's owner {owner} are removed; {len(found.due)} more are to follow."
+    if gone := before - _count(found.left):
+        more = _count(found.left) - len(found.kept)
+        note = f"{gone} TXT markers of ExternalDNS's owner {owner} are removed; {more} more are to follow."
         work.notices.append(zone_notice(snapshot, "ExternalResourceDeleted", note, "Delete"))
-    refused = (marker_key(name) for name, reason, _ in found.kept if reason is KeptReason.REFUSED)
+    refused = (marker_key(key.name) for key, reason, _ in found.kept if reason is KeptReason.REFUSED)
     work.wake_at = earliest(work.wake_at, *(context.rejections[key].retry_at for key in refused))
     if found.lagging:
         again = work.read_again

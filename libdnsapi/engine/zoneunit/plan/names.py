@@ -118,8 +118,8 @@ class NameContext:
     terminating: frozenset[str] = frozenset()
     """Namespaces that are being deleted."""
     zone_deleting: bool = False
-    own_markers: Container[str] = frozenset()
-    """Names whose TXT records come from RecordSets, so that a marker there proves nothing."""
+    own_markers: Container[RecordKey] = frozenset()
+    """The TXT record sets that come from RecordSets, so that a marker there proves nothing."""
     listed: Container[ObjectKey] = frozenset()
     """Items whose pending change was accepted and is already part of `records`."""
 
