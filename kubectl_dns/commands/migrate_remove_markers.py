@@ -92,8 +92,9 @@ def _announce(found: Comparison, zones: Sequence[ZoneRemoval], shape: str) -> No
         return
     if unmanaged := found.counts[Result.UNMANAGED]:
         output.say(f"Nobody manages {output.count(unmanaged, 'marked record')}. No record is deleted, only markers:")
-        for row in (row for row in found.rows if row.result is Result.UNMANAGED):
-            (output.say if shape == "json" else output.line)(f"  {row.name}  {row.type}")
+        for row, cells in zip(found.rows, report.identities(found.rows)[1], strict=True):
+            if row.result is Result.UNMANAGED:
+                (output.say if shape == "json" else output.line)(f"  {'  '.join(filter(None, cells))}")
         if found.unlisted:
             output.say(f"  ... {found.unlisted} more")
     output.say(f"{output.count(due, 'marker')} of the owner {owner} can be removed. After that, you cannot go back.")
@@ -106,7 +107,12 @@ def _kept(zones: Iterable[ZoneRemoval]) -> list[Document]:
 
 def _show_kept(zones: Sequence[ZoneRemoval]) -> None:
     if kept := _kept(zones):
-        output.table(("MARKER THAT STAYS", "REASON", "DETAIL"), ((m["name"], m["reason"], m["message"]) for m in kept))
+        cells = ((_title(one), one["reason"], one["message"]) for one in kept)
+        output.table(("MARKER THAT STAYS", "REASON", "DETAIL"), cells)
+
+
+def _title(marker: Document) -> str:
+    return marker["name"] + (f" ({marker['setIdentifier']})" if marker.get("setIdentifier") else "")
 
 
 def _json(found: Comparison, zones: Sequence[ZoneRemoval], *, dry_run: bool) -> Document:

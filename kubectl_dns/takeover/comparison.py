@@ -122,6 +122,7 @@ def _look(cluster: Cluster, ref: PipelineRef, requests: ZoneRequests) -> Compari
     record_sets = ref.record_sets(cluster)
     found = Comparison(ref, pipeline, zones, reports, results.rows(record_sets, domains, zones, reports))
     problems = tuple(problem for key in keys if (problem := requests.problem(key, zones.get(key))))
+    problems += tuple(pipelines.ambiguous_zones(domains, {key: zones[key] for key in answered}))
     if found.is_preview and (published := sum(not is_preview(one) for one in record_sets)):
         problems += (
             f"An earlier pipeline of this name has published {output.count(published, 'RecordSet')}. The preview "

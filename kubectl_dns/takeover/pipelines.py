@@ -1,6 +1,7 @@
 """Finds a pipeline, its Zones and its RecordSets."""
 
 import json
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from urllib.parse import quote
 
@@ -96,6 +97,19 @@ def status(obj: Document) -> Document:
 def zone_keys(pipeline: Document) -> list[ZoneKey]:
     """Return the Zones that a pipeline publishes into."""
     return [(one["ref"]["namespace"], one["ref"]["name"]) for one in status(pipeline).get("zones") or ()]
+
+
+def ambiguous_zones(domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Document]) -> Iterator[str]:
+    """Yield a message for each domain with several Zones of one visibility. ExternalDNS wrote into all private ones."""
+    alike: dict[tuple[str, str], list[str]] = {}
+    for key, zone in sorted(zones.items()):
+        alike.setdefault((domains[key], status(zone).get("visibility", "Public").lower()), []).append("/".join(key))
+    for (domain, visibility), names in alike.items():
+        if len(names) > 1:
+            yield (
+                f"The pipeline has {len(names)} {visibility} Zones for {domain} ({', '.join(names)}), and publishes "
+                "into none of them. Give each its own pipeline, with spec.zoneIDFilter or spec.zones."
+            )
 
 
 def marker_request(pipeline: Document) -> str:

@@ -1,7 +1,7 @@
 """Prints a comparison: a row for each name and type, warnings, a summary and the next step."""
 
 import shlex
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from kubectl_dns import output
 from kubectl_dns.claims import Document
@@ -42,8 +42,9 @@ def as_json(found: Comparison) -> Document:
 def show(found: Comparison, flags: Sequence[str]) -> None:
     """Print the table on standard output, and all else on standard error. `flags` are those of the connection."""
     if found.rows:
-        cells = ((row.name, row.type, WORDS[row.result], _detail(row)) for row in found.rows)
-        output.table(("NAME", "TYPE", "RESULT", "DETAIL"), cells)
+        headings, cells = identities(found.rows)
+        said = ((*first, WORDS[row.result], _detail(row)) for first, row in zip(cells, found.rows, strict=True))
+        output.table((*headings, "RESULT", "DETAIL"), said)
     counts = found.counts
     parts = "; ".join(f"{counts[result]} {WORDS[result]}" for result in Result if counts[result])
     output.say(f"{found.ref}{' (preview)' if found.is_preview else ''}: {parts or 'no records'}.")
@@ -55,6 +56,16 @@ def show(found: Comparison, flags: Sequence[str]) -> None:
         output.say(f"error: {problem}")
     for line in _conclusion(found, flags):
         output.say(line)
+
+
+def identities(rows: Sequence[Row]) -> tuple[list[str], list[list[str]]]:
+    """Return the headings and cells that tell rows apart. Set identifier and Zone appear only if they are needed."""
+    columns: dict[str, Callable[[Row], str]] = {"NAME": lambda row: row.name, "TYPE": lambda row: row.type}
+    if any(row.set_identifier for row in rows):
+        columns["IDENTIFIER"] = lambda row: row.set_identifier
+    if len({(row.name, row.zone) for row in rows}) > len({row.name for row in rows}):
+        columns["ZONE"] = lambda row: "/".join(row.zone)
+    return list(columns), [[cell(row) for cell in columns.values()] for row in rows]
 
 
 def _detail(row: Row) -> str:
@@ -89,7 +100,7 @@ def warnings(found: Comparison) -> Iterator[str]:
 
 
 def _pipeline_says(found: Comparison) -> str:
-    """Return the message of a Ready pipeline. It names the zones that match and that the pipeline does not serve."""
+    """Return the message of a Ready pipeline. It names what the spec asks for and the pipeline does not serve."""
     ready = conditions(found.pipeline).get(ConditionType.READY) or {}
     return str(ready.get("message", "")) if ready.get("status") == ConditionStatus.TRUE else ""
 

@@ -62,7 +62,7 @@ _BY_REASON: Mapping[str, Result] = {
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One name and type. `owner` is its RecordSet; a marked record that nobody asks for has none."""
+    """One record set. `owner` is its RecordSet; a marked record that nobody asks for has none."""
 
     name: str
     type: str
@@ -71,12 +71,19 @@ class Row:
     owner: ZoneKey | None = None
     reason: str = ""
     message: str = ""
+    set_identifier: str = ""
+
+    @property
+    def key(self) -> tuple[ZoneKey, str, str, str]:
+        """Identifies the record set at the provider."""
+        return self.zone, self.name, self.type, self.set_identifier
 
     def as_json(self) -> Document:
         """Return the fields that scripts read."""
         zone, owner = (key and {"namespace": key[0], "name": key[1]} for key in (self.zone, self.owner))
         said = {"result": self.result.value, "reason": self.reason, "message": self.message}
-        return {"name": self.name, "type": self.type, **said, "zone": zone, "owner": owner}
+        member = {"setIdentifier": self.set_identifier} if self.set_identifier else {}
+        return {"name": self.name, "type": self.type, **member, **said, "zone": zone, "owner": owner}
 
 
 def rows(
@@ -88,29 +95,39 @@ def rows(
     """Return the rows of a pipeline's RecordSets and of its Zones' reports about markers, sorted as zones are read."""
     listed = list(record_sets)
     found = _with_contests([_row(one, domains, zones) for one in listed], listed)
-    asked = {(row.zone, row.name, row.type) for row in found}
+    asked = {row.key for row in found}
     # An AAAA alias gets its RecordSet only after its A alias was compared.
-    asked |= {(row.zone, row.name, "AAAA") for row in found if row.type == "A" and row.result in _UNDECIDED}
+    asked |= {replace(row, type="AAAA").key for row in found if row.type == "A" and row.result in _UNDECIDED}
     for zone, report in reports.items():
-        marked = ((one["name"], one["type"]) for one in report.get("unmanaged") or ())
-        found += [Row(*one, Result.UNMANAGED, zone) for one in marked if (zone, *one) not in asked]
-    return sorted(found, key=lambda row: (row.name.split(".")[::-1], row.type, row.zone, row.owner or ("", "")))
+        marked = (_unmanaged(one, zone) for one in report.get("unmanaged") or ())
+        found += [row for row in marked if row.key not in asked]
+    return sorted(found, key=lambda row: (row.name.split(".")[::-1], row.type, row.key, row.owner or ("", "")))
+
+
+def _unmanaged(marked: Document, zone: ZoneKey) -> Row:
+    return Row(marked["name"], marked["type"], Result.UNMANAGED, zone, set_identifier=marked.get("setIdentifier", ""))
 
 
 def _with_contests(found: list[Row], record_sets: list[Document]) -> list[Row]:
     """Mark the previews that lose their name to another with other answers. At the switch, either can come first."""
-    winners: dict[tuple[ZoneKey, str], list[tuple[str, set[str]]]] = {}
+    winners: dict[tuple[ZoneKey, str], list[object]] = {}
     previews = [(row, one) for row, one in zip(found, record_sets, strict=True) if claims.is_preview(one)]
     for row, one in previews:
         if claims.accepted(one):
-            winners.setdefault((row.zone, row.name), []).append((row.type, set(claims.values(one["spec"]))))
+            winners.setdefault((row.zone, row.name), []).append(_answers(one["spec"]))
     contested = {
         row.owner
         for row, one in previews
         if row.reason == Reason.RECORD_SET_CONFLICT and (row.zone, row.name) in winners
-        if (row.type, set(claims.values(one["spec"]))) not in winners[row.zone, row.name]
+        if _answers(one["spec"]) not in winners[row.zone, row.name]
     }
     return [replace(row, result=Result.UNKNOWN, message=_CONTESTED) if row.owner in contested else row for row in found]
+
+
+def _answers(spec: Document) -> object:
+    """Return what decides the answers of a RecordSet. The options of a member are its routing policy."""
+    routing = (spec["setIdentifier"], spec.get("options")) if spec.get("setIdentifier") else None
+    return spec["type"], set(claims.values(spec)), routing
 
 
 def _row(claim: Document, domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Document]) -> Row:
@@ -119,7 +136,8 @@ def _row(claim: Document, domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey
     is_foreign = record.owner[0] != record.zone[0] and "marker" in (claim["spec"].get("adoption") or {})
     allows = zone is not None and is_true(annotations(zone).get(ALLOW_ADOPTION_ANNOTATION))
     result = result_of(summary, lacks_permission=is_foreign and not allows)
-    return Row(record.name, record.type, result, record.zone, record.owner, summary.reason, summary.message)
+    said, member = (summary.reason, summary.message), claim["spec"].get("setIdentifier") or ""
+    return Row(record.name, record.type, result, record.zone, record.owner, *said, member)
 
 
 def result_of(summary: Summary, *, lacks_permission: bool) -> Result:

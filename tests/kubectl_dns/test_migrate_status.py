@@ -55,6 +55,8 @@ class World(Cluster):
         self.record_sets = [record_set("www", "WouldAdopt"), record_set("x", "WouldCreate", "DNSProvider/app/main")]
         self.markers: Document = {"count": 2}
         self.more_status: Document = {}
+        self.more_zones: dict[str, Document] = {}
+        """By name: how their status differs. They share the annotations of the first one."""
         self.may_annotate = True
         self.act: Callable[[], None] = self.answer
 
@@ -83,6 +85,10 @@ class World(Cluster):
         known = {
             "clusterdnsproviders/main": self.pipeline,
             "namespaces/dns/zones/z": self.zone,
+            **{
+                f"namespaces/dns/zones/{name}": self.zone | {"status": self.zone.get("status", {}) | status}
+                for name, status in self.more_zones.items()
+            },
             "recordsets": {"items": self.record_sets, "metadata": {}},
         }
         if (found := known.get(path.partition("v1alpha1/")[2].partition("?")[0])) is None:
@@ -139,7 +145,7 @@ def test_the_reason_decides_result_and_exit_status(world: World, reason: str, re
 def test_the_list_has_differences_unmanaged_records_and_the_next_step(world: World) -> None:
     world.record_sets.append(record_set("api", "WouldCorrect"))
     world.markers |= {**OLD, "unmanagedCount": 3}
-    world.pipeline["status"]["conditions"][0]["message"] = "publishes into 1 Zones; a private zone is not served"
+    world.pipeline["status"]["conditions"][0]["message"] = "publishes into 1 Zones; a source is not read"
     ended = migrate("status")
 
     assert [" ".join(line.split()) for line in ended.out.splitlines()] == [
@@ -148,7 +154,7 @@ def test_the_list_has_differences_unmanaged_records_and_the_next_step(world: Wor
         "old.example.com A no longer managed It has the marker, but no object asks for it. It stays as it is.",
         "www.example.com A taken over as it is",
     ]
-    assert "a private zone is not served" in ended.err
+    assert "a source is not read" in ended.err
     for text in ("3 no longer managed", "2 more records", "would change no answer", "patch clusterdnsprovider main"):
         assert text in ended.err
 
@@ -325,3 +331,77 @@ def test_an_aaaa_alias_is_not_called_unmanaged_while_its_a_alias_cannot_be_compa
     found = rows([record_set("www", "NotAllowedByZone")], {("dns", "z"): "example.com"}, {}, reports)
 
     assert [(row.type, row.result) for row in found] == [("A", Result.UNKNOWN)]
+
+
+def member(identifier: str, reason: str, weight: int = 1) -> Document:
+    one = record_set("shop", reason)
+    one["spec"] |= {"setIdentifier": identifier, "options": {"weight": weight}}
+    return one
+
+
+def test_each_member_has_its_own_row(world: World) -> None:
+    world.record_sets = [member("green", "ExternalResourceNotMarked"), member("blue", "WouldAdopt")]
+    marked = [{"name": "shop.example.com", "type": "A", "setIdentifier": one} for one in ("blue", "canary")]
+    world.markers |= {"unmanaged": marked, "unmanagedCount": 2}
+
+    assert [line.split()[:4] for line in migrate("status").out.splitlines()] == [
+        ["NAME", "TYPE", "IDENTIFIER", "RESULT"],
+        ["shop.example.com", "A", "blue", "taken"],
+        ["shop.example.com", "A", "canary", "no"],
+        ["shop.example.com", "A", "green", "left"],
+    ]
+    items = json.loads(migrate("status", "-o=json").out)["items"]
+    assert [one["setIdentifier"] for one in items] == ["blue", "canary", "green"]
+
+
+@pytest.mark.parametrize(
+    ("identifier", "weight", "result"), [("blue", 1, "Blocked"), ("blue", 2, "Unknown"), ("green", 1, "Unknown")]
+)
+def test_namespaces_that_ask_for_different_members_of_one_name_make_the_result_unknown(
+    world: World, identifier: str, weight: int, result: str
+) -> None:
+    world.record_sets = [member("blue", "WouldAdopt"), member(identifier, "RecordSetConflict", weight)]
+    world.record_sets[1]["metadata"]["namespace"] = "other"
+
+    assert [one["result"] for one in json.loads(migrate("status", "-o=json").out)["items"]] == ["TakenOver", result]
+
+
+def test_the_removal_names_the_members_that_nobody_manages_and_the_markers_that_stay(world: World) -> None:
+    world.switch()
+    stays = {"name": "a-shop.example.com", "setIdentifier": "blue", "reason": "StillNeeded", "message": "why"}
+    marked = {"name": "shop.example.com", "type": "A", "setIdentifier": "canary"}
+    world.markers |= {"unmanaged": [marked], "unmanagedCount": 1, "kept": [stays], "keptCount": 1}
+    ended = migrate("remove-markers", "--dry-run")
+
+    assert "shop.example.com  A  canary" in ended.out
+    assert "a-shop.example.com (blue)" in ended.out
+
+
+def with_second_zone(world: World, **status: str) -> None:
+    world.more_zones["inside"] = status
+    world.pipeline["status"]["zones"].append(
+        {"ref": {"namespace": "dns", "name": "inside"}, "domainName": "example.com"}
+    )
+
+
+def test_a_name_in_a_public_and_a_private_zone_has_a_row_for_each(world: World) -> None:
+    with_second_zone(world, visibility="Private")
+    world.record_sets.append(record_set("www", "WouldCreate"))
+    world.record_sets[-1]["spec"]["zoneRef"]["name"] = "inside"
+    ended = migrate("status")
+
+    assert [line.split()[:4] for line in ended.out.splitlines()] == [
+        ["NAME", "TYPE", "ZONE", "RESULT"],
+        ["www.example.com", "A", "dns/inside", "created"],
+        ["www.example.com", "A", "dns/z", "taken"],
+    ]
+    assert ended.status == 3
+
+
+def test_two_private_zones_of_one_domain_make_the_result_unknown(world: World) -> None:
+    world.more_status["visibility"] = "Private"
+    with_second_zone(world, visibility="Private")
+    ended = migrate("status")
+
+    assert ended.status == 2
+    assert "2 private Zones for example.com (dns/inside, dns/z)" in ended.err
