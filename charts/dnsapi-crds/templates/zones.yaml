@@ -311,6 +311,10 @@ spec:
                           description: The record type.
                           maxLength: 16
                           type: string
+                        setIdentifier:
+                          maxLength: 253
+                          type: string
+                          description: The set identifier, if it has a routing policy.
                       required:
                       - name
                       - type
@@ -331,6 +335,10 @@ spec:
                           description: The full name of the TXT record.
                           maxLength: 253
                           type: string
+                        setIdentifier:
+                          maxLength: 253
+                          type: string
+                          description: Its set identifier, if it has a routing policy.
                         reason:
                           description: StillNeeded, WrittenByRecordSet, OtherName, NotRemovable or Refused.
                           maxLength: 128

@@ -549,6 +549,10 @@ spec:
                               description: The record type.
                               maxLength: 16
                               type: string
+                            setIdentifier:
+                              maxLength: 253
+                              type: string
+                              description: The set identifier, if it has a routing policy.
                           required:
                           - name
                           - type
@@ -570,6 +574,10 @@ spec:
                               description: The full name of the TXT record.
                               maxLength: 253
                               type: string
+                            setIdentifier:
+                              maxLength: 253
+                              type: string
+                              description: Its set identifier, if it has a routing policy.
                             reason:
                               description: StillNeeded, WrittenByRecordSet, OtherName, NotRemovable or Refused.
                               maxLength: 128
