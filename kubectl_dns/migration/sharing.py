@@ -7,6 +7,7 @@ from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.providers.aws import IRSA
 from kubectl_dns.migration.reading.shapes import at, mapping, texts
 from kubectl_dns.migration.table.lookup import VARIABLES
+from kubectl_dns.migration.zone_types import types_of
 from kubectl_dns.migration.zones import ACCOUNT, ANYWAY, domains_of, is_below, label_of, use
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
@@ -20,7 +21,7 @@ def share(draft: Draft, earlier: Sequence[Draft]) -> None:
     first = next((one for one in earlier if "zones" not in one.spec and _overlap(one, draft)), None)
     if first is None:
         return
-    if not _covers(first, draft):
+    if not (types_of(first) >= types_of(draft) and _covers(first, draft)):
         words = f"may share some with the pipeline {first.name}. Apply that one, then translate this one with --zone"
         draft.note(Fate.REFUSED, "Zones", f"this deployment {words}. {ANYWAY}")
         return
@@ -45,7 +46,7 @@ def _overlap(one: Draft, other: Draft) -> bool:
     """Return True if two managed pipelines may find the same zone."""
     accounts = {(each.spec["type"], *(at(each.spec, f"config.{key}") for key in ACCOUNT)) for each in (one, other)}
     ids = [{id_.rpartition("/")[2] for id_ in texts(each.spec, "zoneIDFilter")} for each in (one, other)]
-    if len(accounts) > 1 or (all(ids) and ids[0].isdisjoint(ids[1])):
+    if len(accounts) > 1 or (all(ids) and ids[0].isdisjoint(ids[1])) or types_of(one).isdisjoint(types_of(other)):
         return False
     if zones_of(one.spec.get("config", {})):
         return not set(domains_of(one)).isdisjoint(domains_of(other))
@@ -77,7 +78,7 @@ def _credentials(draft: Draft) -> object:
     return variables, secrets, draft.one("aws-assume-role"), found.annotations.get(IRSA)
 
 
-def narrowness(draft: Draft) -> tuple[bool, int, int]:
+def narrowness(draft: Draft) -> tuple[bool, int, int, int]:
     """Return a key that sorts the pipeline first whose Zones others can use."""
     domains = domains_of(draft)
-    return "zoneIDFilter" in draft.spec, min(map(len, domains)), -len(domains)
+    return "zoneIDFilter" in draft.spec, min(map(len, domains)), -len(domains), -len(types_of(draft))

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 
 from kubectl_dns.cluster import Document
 from kubectl_dns.errors import CommandError
+from kubectl_dns.migration import zone_types
 from kubectl_dns.migration.draft import Draft, Step
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.reading.shapes import at, mapping, text, texts
@@ -36,6 +37,7 @@ def use_named(draft: Draft, target: Target) -> None:
             draft.note(Fate.REFUSED, f"--zone {key}", "this Zone does not exist")
         elif key in known and not _is_of_provider(known[key], draft):
             draft.note(Fate.REFUSED, f"--zone {key}", "this Zone is at another provider")
+    zone_types.check_named(draft, {key: known[key] for key in keys if key in known})
     use(draft, {"refs": [dict(zip(("namespace", "name"), key.split("/"), strict=True)) for key in keys]})
     closed = [
         key for key in keys if mapping(known.get(key), "metadata.annotations").get(ALLOW_ADOPTION_ANNOTATION) != "true"
@@ -96,6 +98,8 @@ def is_below(domain: str, others: Sequence[str]) -> bool:
 
 def _would_find(draft: Draft, zone: Document) -> bool:
     domain, filters = text(zone, "spec.domainName"), mapping(draft.spec, "domainFilter")
+    if zone_types.type_of(zone) not in zone_types.types_of(draft):
+        return False
     if named := zones_of(draft.spec.get("config", {})):
         return domain in named
     ids, known = texts(draft.spec, "zoneIDFilter"), str((at(zone, "spec.adoption"), at(zone, "status.provider.data")))

@@ -4,6 +4,7 @@ import json
 import re
 from collections.abc import Mapping
 
+from kubectl_dns.migration import zone_types
 from kubectl_dns.migration.draft import Draft, Step
 from kubectl_dns.migration.flags import Given
 from kubectl_dns.migration.installation import unresolved
@@ -31,13 +32,10 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
     """Set the config and the TTL. Without existing Zones, also the identity."""
     del given
     draft.put("spec.defaults.ttl", seconds(draft, "min-ttl") or TTL)
-    for flag in ("aws-evaluate-target-health", "aws-prefer-cname", "aws-zone-type"):
+    for flag in ("aws-evaluate-target-health", "aws-prefer-cname"):
         draft.put(f"spec.config.{flag}", draft.one(flag))
-    if draft.one("aws-zone-type") not in {"", "public"}:
-        draft.revise("aws-zone-type", Fate.REFUSED, "dnsapi serves only public hosted zones. Keep this ExternalDNS")
-    elif not draft.one("aws-zone-type"):
-        words = "ExternalDNS also served those that match, and dnsapi does not. The pipeline's status names them"
-        draft.note(Fate.UNSUPPORTED, "private hosted zones", words)
+    draft.put("spec.config.aws-routing-policies", "true")
+    zone_types.translate(draft)
     if not draft.request.zones and not draft.has(Fate.REFUSED):
         _identity(draft)
 

@@ -17,7 +17,7 @@ AWS = (
     coded("aws-assume-role-external-id", "spec.config", only="aws"),
     coded("aws-prefer-cname", "spec.config", NOTHING, "aws"),
     Row("aws-evaluate-target-health", _TRANSLATED, "spec.config", NOTHING, "aws", idle=("true",)),
-    coded("aws-zone-type", "spec.config", only="aws", remark="private hosted zones are not supported"),
+    coded("aws-zone-type", "spec.config", only="aws", remark="without the flag it is any, as in ExternalDNS"),
     Row(
         "aws-zone-tags",
         Fate.WIDER,

@@ -27,7 +27,8 @@ def test_the_narrower_of_two_deployments_uses_the_zones_of_the_wider_one_which_a
     first, second = (one["spec"] for one in done.pipelines)
 
     assert second["zones"] == {"selector": {"matchLabels": {PIPELINE_LABEL: Pipeline(ObjectKey("", "b"), "b").label}}}
-    assert {"config", "allowedRecords", "allowedNamespaces"}.isdisjoint(second)
+    assert {"allowedRecords", "allowedNamespaces"}.isdisjoint(second)
+    assert second["config"] == {"aws-routing-policies": "true", "aws-zone-type": "any"}
     assert first["allowedRecords"]["types"] == ["A", "AAAA", "CNAME", "MX"]
     assert first["allowedNamespaces"]["selector"]["matchExpressions"][0]["values"] == ["b", "a"]
     assert (first["namespaces"], first["managedRecordTypes"]) == (["b"], ["A", "AAAA", "CNAME"])
@@ -41,12 +42,30 @@ def test_the_narrower_of_two_deployments_uses_the_zones_of_the_wider_one_which_a
         ((*AWS, "--exclude-domains=a.example"), (*AWS, "--domain-filter=a.example")),
         (BIND, tuple(one.replace("192.0.2.53", "192.0.2.54") for one in BIND)),
         (AWS, CLOUDFLARE),
+        ((*AWS, "--aws-zone-type=public"), (*AWS, "--aws-zone-type=private")),
     ],
 )
 def test_deployments_with_different_zones_create_their_own(one: tuple[str, ...], other: tuple[str, ...]) -> None:
     done = translated(deployment(*one, name="a"), deployment(*other, name="b"))
 
     assert ["zones" in pipeline["spec"] for pipeline in done.pipelines] == [False, False]
+
+
+def test_a_deployment_for_one_type_uses_only_those_zones_of_a_deployment_for_both() -> None:
+    done = translated(deployment(*AWS, "--aws-zone-type=private", name="a"), deployment(*AWS, name="b"))
+
+    found = [
+        (one["metadata"]["name"], one["spec"]["config"]["aws-zone-type"], "zones" in one["spec"])
+        for one in done.pipelines
+    ]
+    assert found == [("b", "any", False), ("a", "private", True)]
+
+
+def test_a_deployment_for_both_types_does_not_lose_its_private_zones_to_a_public_one() -> None:
+    both = deployment(*AWS, "--domain-filter=a.example", name="b")
+    done = translated(deployment(*AWS, "--aws-zone-type=public", name="a"), both)
+
+    assert (done.status, len(done.pipelines)) == (1, 1)
 
 
 def test_a_deployment_that_shares_only_some_zones_is_left_for_later() -> None:
@@ -95,5 +114,6 @@ def test_existing_zones_need_no_identity_but_the_permission_to_take_over() -> No
     done = translated(deployment(*AWS, "--aws-prefer-cname"), options="--zone dns/example-com")
 
     assert done.spec["zones"] == {"refs": [{"namespace": "dns", "name": "example-com"}]}
-    assert (done.spec["config"], "managed" in done.values["sources"]) == ({"aws-prefer-cname": "true"}, False)
+    assert done.spec["config"] == {"aws-prefer-cname": "true", "aws-routing-policies": "true", "aws-zone-type": "any"}
+    assert "managed" not in done.values["sources"]
     assert "--namespace dns example-com dns.appthrust.io/allow-adoption=true" in done.report

@@ -84,3 +84,33 @@ def test_a_template_that_would_also_hold_for_others_is_a_warning(
     chart_values.joined(drafts, installed)
 
     assert drafts[0].has(Fate.WIDER) is is_wider
+
+
+def zone(name: str) -> Document:
+    spec = {"domainName": "example.com", "provider": {"name": "route53.dns.appthrust.io"}}
+    status = {"visibility": "Private"} if name.startswith("private") else {}
+    return {"metadata": {"namespace": "dns", "name": name}, "spec": spec, "status": status}
+
+
+@pytest.mark.parametrize(
+    ("zone_type", "existing", "named", "fate", "words"),
+    [
+        ("private", "public", False, None, ""),
+        ("public", "private", False, None, ""),
+        ("private", "public private", False, Fate.REFUSED, "Add --zone dns/private. "),
+        ("", "public private", False, Fate.REFUSED, "Add --zone dns/public --zone dns/private. "),
+        ("", "public private", True, None, ""),
+        ("", "public", True, Fate.REMARK, "One that has no Zone here gets no more updates"),
+        ("public", "private", True, Fate.REFUSED, "this Zone is private, and --aws-zone-type excludes it"),
+        ("private", "private-a private-b", True, Fate.REFUSED, "Translate once for each"),
+    ],
+)
+def test_existing_zones_count_only_if_external_dns_served_their_type(
+    zone_type: str, existing: str, fate: Fate | None, words: str, *, named: bool
+) -> None:
+    request = Request(zones=tuple(f"dns/{name}" for name in existing.split() if named))
+    installed = target.Target(is_installed=True, zones=[zone(name) for name in existing.split()])
+    (draft,) = drafted(in_files([deployment(*AWS, f"--aws-zone-type={zone_type}")], None, request), request, installed)
+
+    assert draft.has(Fate.REFUSED) == (fate is Fate.REFUSED)
+    assert fate is None or any(one.fate is fate and words in one.text for one in draft.notes)

@@ -20,6 +20,7 @@ from tests.kubectl_dns.migration.installations import (
 )
 
 SECRET = "hunter2hunter2"  # noqa: S105 — what must not be printed
+AS_EXTERNAL_DNS = {"aws-routing-policies": "true", "aws-zone-type": "any"}
 GATEWAYS = (*AWS, "--source=gateway-httproute")
 
 
@@ -38,7 +39,7 @@ def test_the_pipeline_is_a_preview_with_the_defaults_of_external_dns_and_admits_
         "allowedNamespaces": everybody,
         "allowedRecords": {"name": {"pattern": ".*"}, "types": ["A", "AAAA", "CNAME"]},
         "defaults": {"ttl": 300},
-        "config": {"aws-account-id": "123456789012", "aws-assume-role": ROLE},
+        "config": {"aws-account-id": "123456789012", "aws-assume-role": ROLE, **AS_EXTERNAL_DNS},
     }
     assert done.values == {
         "sources": {"enabled": True, "managed": {"enabled": True}, "settings": {"source": ["ingress"]}},
@@ -70,6 +71,9 @@ def test_the_pipeline_is_a_preview_with_the_defaults_of_external_dns_and_admits_
         ((*AWS, "--target-net-filter=10.1.2.3/8"), "targetNetFilter", {"include": ["10.0.0.0/8"]}),
         ((*GATEWAYS, "--gateway-name=a", "--gateway-namespace=b"), "gateways.refs", [{"namespace": "b", "name": "a"}]),
         ((*GATEWAYS, "--gateway-name=a", "--gateway-label-filter=b=c"), "gateways", None),
+        ((*AWS, "--aws-zone-type=private"), "config.aws-zone-type", "private"),
+        ((*AWS, "--aws-zone-type=public"), "config.aws-zone-type", "public"),
+        ((*AWS, "--aws-zone-type="), "config.aws-zone-type", "any"),
         ((*CLOUDFLARE, "--aws-zone-type=private", "--aws-zone-tags=a=b"), "config", None),
     ],
 )
@@ -86,7 +90,7 @@ def test_flags_keep_their_meaning(arguments: tuple[str, ...], path: str, value: 
         (("--source=ingress",), "--provider: is missing"),
         (("--provider=aws", "--source=ingress"), "Add --aws-account-id"),
         (("--provider=cloudflare", "--source=node"), "--source: names none of"),
-        ((*AWS, "--aws-zone-type=private"), "only public hosted zones"),
+        ((*AWS, "--aws-zone-type=any"), "must be public or private"),
         ((*AWS, "--registry=noop"), "adoption: Matching"),
         ((*AWS, "--registry=dynamodb"), "only the registry txt"),
         ((*AWS, "--txt-encrypt-enabled"), "cannot read encrypted markers"),
@@ -158,7 +162,7 @@ def test_the_role_of_the_service_account_names_the_account_and_must_trust_dnsapi
     done = translated(deployment(*AWS[:2]), {"kind": "ServiceAccount", "metadata": metadata})
 
     assert (done.spec["config"], done.values["route53"]["aws"]) == (
-        {"aws-account-id": "123456789012"},
+        {"aws-account-id": "123456789012", **AS_EXTERNAL_DNS},
         {"roleARN": ROLE},
     )
     assert "system:serviceaccount:dns-system:dnsapi-route53" in done.report
@@ -170,7 +174,7 @@ def test_access_keys_need_the_account_and_a_secret_that_the_controller_may_read(
     done = translated(deployment(*AWS[:2], env=keys), options="--aws-account-id 012345678901 --pipeline-namespace dns")
 
     assert (done.spec["config"], done.spec["credentialsRef"]) == (
-        {"aws-account-id": "012345678901"},
+        {"aws-account-id": "012345678901", **AS_EXTERNAL_DNS},
         {"name": "external-dns-credentials"},
     )
     assert done.values["route53"]["settings"] == {"secretNamespaces": ["dns"]}
