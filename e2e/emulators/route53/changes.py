@@ -9,7 +9,8 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from e2e.emulators.route53 import changes_syntax
-from e2e.emulators.route53.errors import InvalidChangeBatchError
+from e2e.emulators.route53.errors import AwsError, InvalidChangeBatchError
+from e2e.emulators.route53.groups import group_problems
 from e2e.emulators.route53.model import Change, RecordSet
 from e2e.emulators.route53.spelling import respelled
 from e2e.emulators.route53.table import Node, RecordTable
@@ -59,8 +60,9 @@ class Draft:
 def decide(batch: Batch) -> dict[str, dict[tuple[str, str], RecordSet]]:
     """Return the new content of every touched name.
 
-    Raises InvalidChangeBatchError with all findings of the first stage that has any.
+    Raises InvalidChangeBatchError with all findings of the first stage that has any, or AwsError NoSuchHealthCheck.
     """
+    _check_health_checks(batch)
     for stage in (_limits, _syntax, _repetitions):
         _refuse_if(stage(batch))
     draft = Draft(batch.table)
@@ -68,6 +70,14 @@ def decide(batch: Batch) -> dict[str, dict[tuple[str, str], RecordSet]]:
     _refuse_if(message for change in changes for message in _apply(batch, draft, change))
     _refuse_if(_apex(batch, draft))
     return draft.nodes
+
+
+def _check_health_checks(batch: Batch) -> None:
+    """Fail the whole call, as the API reference says. Assumed: the text, and that a deletion is not checked."""
+    for change in batch.changes:
+        check = change.record_set.health_check_id
+        if check and change.action != "DELETE" and check not in batch.health_checks:
+            raise AwsError("NoSuchHealthCheck", f"A health check with id {check} does not exist.", 404)
 
 
 def _refuse_if(messages: Iterable[str]) -> None:
@@ -86,7 +96,7 @@ def _limits(batch: Batch) -> Iterable[str]:
 
 def _syntax(batch: Batch) -> Iterable[str]:
     for change in batch.changes:
-        yield from changes_syntax.problems(change.record_set, batch.zone_name, batch.health_checks)
+        yield from changes_syntax.problems(change.record_set, batch.zone_name)
 
 
 def _repetitions(batch: Batch) -> Iterable[str]:
@@ -110,7 +120,7 @@ def _apply(batch: Batch, draft: Draft, change: Change) -> list[str]:
     rules: tuple[Callable[[], list[str]], ...] = (
         lambda: _exists(draft, change),
         lambda: _coexistence(draft, record, batch.zone_name),
-        lambda: _siblings(draft, record),
+        lambda: group_problems(draft.at(record.name), record),
         lambda: _alias(batch, draft, record),
     )
     for rule in rules:
@@ -121,7 +131,7 @@ def _apply(batch: Batch, draft: Draft, change: Change) -> list[str]:
 
 
 def _described(record: RecordSet) -> str:
-    suffix = f", set identifier='{record.set_identifier}'" if record.set_identifier else ""
+    suffix = f", set-identifier='{record.set_identifier}'" if record.set_identifier else ""  # cli53 317
     return f"[name='{record.name}', type='{record.type}'{suffix}]"
 
 
@@ -155,20 +165,6 @@ def _coexistence(draft: Draft, record: RecordSet, zone: str) -> list[str]:
             f"RRSet of type {record.type} with DNS name {record.name} is not permitted because a conflicting RRSet "
             f"of type CNAME with the same DNS name already exists in zone {zone}"
         ]
-    return []
-
-
-def _siblings(draft: Draft, record: RecordSet) -> list[str]:
-    """Refuse a mix of simple record sets and routing policies, or of two policies, at one name and type."""
-    kind = record.routing.kind if record.routing else ""
-    for (type_, identifier), other in draft.at(record.name).items():
-        other_kind = other.routing.kind if other.routing else ""
-        if type_ == record.type and identifier != record.set_identifier and other_kind != kind:
-            return [
-                f"RRSet with DNS name {record.name}, type {record.type}, SetIdentifier "
-                f"{record.set_identifier or 'null'} cannot be created because a {other_kind or 'simple'} RRSet "
-                "exists with the same name and type"
-            ]
     return []
 
 

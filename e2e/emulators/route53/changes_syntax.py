@@ -1,7 +1,7 @@
 """Rules of a single record set in a batch: its name, its type at that name, its values. Pure."""
 
 from collections import Counter
-from collections.abc import Container, Iterator
+from collections.abc import Iterator
 from typing import Final
 
 from e2e.emulators.route53.errors import SyntaxProblemError
@@ -12,12 +12,10 @@ from e2e.emulators.route53.rdata import check_value
 MAX_VALUES: Final = 400
 
 
-def problems(record: RecordSet, zone: str, health_checks: Container[str]) -> Iterator[str]:
+def problems(record: RecordSet, zone: str) -> Iterator[str]:
     """Yield what is wrong with a record set of the zone, whatever else the zone holds."""
     yield from _placement(record, zone)
     yield from _values(record)
-    if record.health_check_id and record.health_check_id not in health_checks:
-        yield f"The specified health check {record.health_check_id} does not exist."
 
 
 def _placement(record: RecordSet, zone: str) -> Iterator[str]:

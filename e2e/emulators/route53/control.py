@@ -23,6 +23,7 @@ def control_router(world: World) -> APIRouter:
     """Return the routes."""
     router = APIRouter(prefix="/_control")
     _add_scripting(router, world)
+    _add_changes(router, world)
     _add_counters(router, world)
     _add_records(router, world)
     return router
@@ -61,6 +62,15 @@ def _add_scripting(router: APIRouter, world: World) -> None:
         """Forget everything: zones, changes, sessions, counters, faults, log; settings as at the start."""
         world.reset()
         return world.state.settings
+
+
+def _add_changes(router: APIRouter, world: World) -> None:
+    @router.post("/changes/{change_id}/finish")
+    async def finish(change_id: str) -> None:
+        """Make one change INSYNC now. Earlier ones stay PENDING."""
+        if change_id not in world.state.changes:
+            raise HTTPException(404, f"No change {change_id}")
+        world.state.changes[change_id].insync_at = world.state.monotonic()
 
 
 def _add_counters(router: APIRouter, world: World) -> None:

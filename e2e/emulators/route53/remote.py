@@ -47,6 +47,10 @@ class Remote:
         """Forget all faults."""
         self._request("POST", "/faults", [])
 
+    def finish(self, change_id: str) -> None:
+        """Make one change INSYNC now, whatever its place in the order. Raises ControlError for an unknown change."""
+        self._request("POST", f"/changes/{change_id.removeprefix('/change/')}/finish")
+
     def calls(self, account_id: str = "") -> dict[str, int]:
         """Return the calls by action since the last reset, of one account if given."""
         counters = json.loads(self._request("GET", "/counters"))

@@ -12,6 +12,8 @@ from e2e.emulators.route53.xml import Reader, boolean, element, optional, wrap
 
 MAX_TTL: Final = 2**31 - 1
 
+MAX_IDENTIFIER: Final = 128
+_WEIGHTS: Final = frozenset(map(str, range(256)))
 _POLICIES: Final = (
     "Weight", "Region", "GeoLocation", "Failover", "MultiValueAnswer", "CidrRoutingConfig", "GeoProximityLocation",
 )  # fmt: skip
@@ -142,4 +144,8 @@ def _routing(record: Reader, where: str) -> RoutingPolicy | None:
     if not has_identifier:
         raise invalid_input(f"Invalid request: Missing field 'SetIdentifier' in {where}")
     kind, child = found[0]
+    if len(record.text("SetIdentifier")) > MAX_IDENTIFIER:  # the limits of the API reference; texts assumed
+        raise invalid_input(f"Invalid request: SetIdentifier has more than {MAX_IDENTIFIER} characters in {where}")
+    if kind == "Weight" and child.content() not in _WEIGHTS:
+        raise invalid_input(f"Invalid request: Weight must be a number from 0 to 255 in {where}")
     return RoutingPolicy(kind, child.fields() or child.content())

@@ -113,7 +113,7 @@ def test_an_accepted_batch_leaves_what_it_says(
             [weighted("a")],
             [change("CREATE", weighted("a"))],
             [
-                "Tried to create resource record set [name='www.example.com.', type='A', set identifier='a'] "
+                "Tried to create resource record set [name='www.example.com.', type='A', set-identifier='a'] "
                 "but it already exists"
             ],
         ),
@@ -179,7 +179,6 @@ def test_a_refused_batch_says_why_and_changes_nothing(
         ([], [change("UPSERT", a()), change("UPSERT", a(ttl=5))]),
         ([], [change("CREATE", a()), change("DELETE", a())]),
         ([a()], [change("DELETE", a()), change("DELETE", a())]),
-        ([], [change("CREATE", RecordSet(WWW, "A", 60, ("192.0.2.1",), health_check_id="unknown"))]),
         ([], [change("CREATE", RecordSet(WWW, "A", 60, tuple(f"10.0.{i // 250}.{i % 250}" for i in range(401))))]),
     ],
 )

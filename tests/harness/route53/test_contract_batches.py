@@ -176,3 +176,31 @@ async def test_records_are_edited_behind_the_api_without_a_call(
     assert remote.calls() == {}
     assert [(r.name, r.values) for r in remote.records(zone)][-1] == ("b.example.com.", ('"foreign"',))
     assert [record["Name"] for record in await listed(route53, zone)][2:] == ["b.example.com."]
+
+
+async def test_changes_can_be_finished_in_any_order(route53: "Route53Client", remote: Remote, zone: str) -> None:
+    remote.settings(insyncDelaySeconds=600)
+    for name in ("a", "b"):
+        assert await send(route53, zone, change("CREATE", f"{name}.example.com", "A", "192.0.2.1")) == ""
+    first, second = (batch.change_id for batch in remote.log()[-2:])
+    remote.finish(second)
+
+    states = [(await route53.get_change(Id=each))["ChangeInfo"]["Status"] for each in (first, second)]
+    assert states == ["PENDING", "INSYNC"]
+
+
+@pytest.mark.parametrize(
+    ("type_", "value", "more", "code"),
+    [
+        ("A", "192.0.2.1", {"Weight": 1, "HealthCheckId": "unknown"}, "NoSuchHealthCheck"),
+        ("A", "192.0.2.1", {"Weight": 256}, "InvalidInput"),
+        ("A", "192.0.2.1", {"Weight": 1, "SetIdentifier": "x" * 129}, "InvalidInput"),
+        ("NS", "ns.example.net.", {"Weight": 1}, "InvalidChangeBatch"),
+        ("CNAME", "example.net.", {"MultiValueAnswer": True}, "InvalidChangeBatch"),
+    ],
+)
+async def test_a_member_that_cannot_exist_is_refused(
+    route53: "Route53Client", zone: str, type_: str, value: str, more: dict[str, Any], code: str
+) -> None:
+    wrong = change("CREATE", "x.example.com", type_, value, **{"SetIdentifier": "x", **more})
+    assert (await send(route53, zone, wrong)).startswith(f"{code}: ")
