@@ -63,12 +63,18 @@ class Route53Dialect(ZoneFileDialect):
         return elements, characters
 
     def shown(self, record_set: RecordSet) -> str:
-        """Return the values, or the alias."""
-        alias = alias_of(record_set)
-        if alias is None:
-            return ", ".join(record_set.values)
-        evaluates = str(alias.evaluate_target_health).lower()
-        return f"alias of {alias.dns_name}, hostedZoneID {alias.hosted_zone_id}, evaluateTargetHealth {evaluates}"
+        """Return the values or the alias; for a member also its identifier, policy and health check."""
+        if not record_set.key.set_identifier:
+            return _content(record_set)
+        routing = wire.routing_of(record_set)
+        policy = record_set.foreign if routing is None else str(routing)
+        check = f"healthCheckID {routing.health_check}" if routing is not None and routing.health_check else ""
+        parts = (f"setIdentifier {record_set.key.set_identifier}", policy, _content(record_set), check)
+        return ", ".join(filter(None, parts))
+
+    def clash(self, one: RecordSet, other: RecordSet) -> str:
+        """Return why Route 53 does not allow both record sets at one name, or ""."""
+        return wire.clash(one, other)
 
     def policy(self, parameters: JsonObject) -> ZonePolicy:
         """Read the parameters of a ZoneClass."""
@@ -97,6 +103,14 @@ class Route53Dialect(ZoneFileDialect):
     def zone_data(self, zone: ProviderZone) -> JsonObject:
         """Return the hosted zone's id."""
         return {"hostedZoneID": zone.id}
+
+
+def _content(record_set: RecordSet) -> str:
+    alias = alias_of(record_set)
+    if alias is None:
+        return ", ".join(record_set.values)
+    evaluates = str(alias.evaluate_target_health).lower()
+    return f"alias of {alias.dns_name}, hostedZoneID {alias.hosted_zone_id}, evaluateTargetHealth {evaluates}"
 
 
 ROUTE53 = Route53Dialect()

@@ -12,6 +12,7 @@ from libdnsapi.engine.errors import Cause, Refusal
 from route53_controller.aws import wire
 from route53_controller.aws.api import alias_of
 from route53_controller.aws.codes import masked
+from route53_controller.member_refusals import PUNCTUATION, named_member
 
 _NAMED = re.compile(r"name='(?P<name>[^']+)'(?:,\s*type='(?P<type>[A-Z]+)')?")
 _OF_TYPE = re.compile(r"of type (?P<type>[A-Z]+) with DNS name (?P<name>[^\s,]+)")
@@ -60,11 +61,12 @@ _QUOTE = re.compile(r"(encountered with|Duplicate Resource Record:) '.*", re.DOT
 def read_refusals(batch: Sequence[NameChange], messages: Sequence[str]) -> tuple[Refusal, ...]:
     """Return what each sentence refuses; one that nobody can be found for has no name.
 
-    Where a value of the batch reads like Route 53's own words, a sentence that quotes it could accuse others: then
-    nobody is accused.
+    Where a value or set identifier of the batch reads like Route 53's own words, a sentence that quotes it could accuse
+    others: then nobody is accused.
     """
     sent = _Sent(batch)
     speaks = any(pattern.search(value) for value in sent.values for pattern in _SPECIFIC)
+    speaks = speaks or any(PUNCTUATION.search(each) for group in sent.identifiers.values() for each in group)
     found: list[Refusal] = []
     for message in messages:
         accused = () if speaks else sent.accused(message)
@@ -80,9 +82,9 @@ def _refusal(sent: "_Sent", key: RecordKey | None, message: str) -> Refusal:
     elif any(phrase in words for phrase in _MALFORMED):
         cause = Cause.MALFORMED
     conflict = any(phrase in words for phrase in _CONFLICT)
-    name, type_ = (key.name, key.type) if key is not None else ("", "")
+    who = key or RecordKey("", "")
     specific = key is None and any(pattern.search(message) for pattern in _SPECIFIC)
-    return Refusal(name, type_, cause, message, conflict=conflict, about_one=specific)
+    return Refusal(who.name, who.type, cause, message, conflict, specific, who.set_identifier)
 
 
 class _Sent:
@@ -91,17 +93,22 @@ class _Sent:
     def __init__(self, batch: Sequence[NameChange]) -> None:
         self._batch = batch
         self._changes: dict[str, list[NameChange]] = {}
+        self.identifiers: dict[tuple[str, str], set[str]] = {}
         for change in batch:
             self._changes.setdefault(change.name, []).append(change)
+            for found in (*change.before, *change.after):
+                self.identifiers.setdefault((change.name, found.key.type), set()).add(found.key.set_identifier)
 
     @cached_property
     def values(self) -> frozenset[str]:
-        """All values that are deleted or created."""
+        """All values and set identifiers that are deleted or created."""
         return frozenset(_values(self._batch))
 
     def accused(self, message: str) -> Iterable[RecordKey]:
         """Return the record sets that a sentence speaks of; those of the type that it names, or all of the name."""
         named = self._named(message)
+        if named is None:
+            return ()
         if named:
             return named
         target = _ALIAS.search(message)
@@ -122,13 +129,19 @@ class _Sent:
     def _suspects(self) -> list[str]:
         return _suspects(self.values)
 
-    def _named(self, message: str) -> list[RecordKey]:
+    def _named(self, message: str) -> list[RecordKey] | None:
+        """Return the record sets that a sentence names. None if it is not clear which member of a group it means."""
         found: list[RecordKey] = []
         for pattern in (_NAMED, _OF_TYPE, _WITH_NAME, _SET):
             for match in pattern.finditer(message):
                 name = wire.name_from_wire(match["name"].lower())
-                if name in self._changes:
-                    found.append(RecordKey(name, match["type"] or ""))
+                if name not in self._changes:
+                    continue
+                type_ = match["type"] or ""
+                member = named_member(message[match.end() :], self.identifiers.get((name, type_), ()))
+                if member is None:
+                    return None
+                found.append(RecordKey(name, type_, member))
             if found:
                 break
         return found
@@ -167,7 +180,11 @@ class _Sent:
 
 
 def _values(changes: Iterable[NameChange]) -> Iterable[str]:
-    return (value for change in changes for found in (*change.before, *change.after) for value in found.values)
+    for change in changes:
+        for found in (*change.before, *change.after):
+            yield from found.values
+            if identifier := found.key.set_identifier:
+                yield from identifier.split(", ")  # the answer is split into sentences there
 
 
 def _suspects(values: Iterable[str]) -> list[str]:

@@ -17,7 +17,9 @@ from libdnsapi.engine.adapter import (
 )
 from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.aws.api import ChangeAction, ChangeStatus, HostedZone, RecordSetChange, Route53, Sts
+from route53_controller.aws.codes import NO_SUCH_HEALTH_CHECK
 from route53_controller.aws.errors import RefusedBatchError
+from route53_controller.member_refusals import health_check_refusals
 from route53_controller.reading import PAGE, read_names
 from route53_controller.refusals import read_refusals
 
@@ -66,6 +68,8 @@ class Route53Service(Service):
         except ServiceError as error:
             if error.failure not in _REFUSED:
                 raise
+            if error.code == NO_SUCH_HEALTH_CHECK:
+                raise replace(error, refusals=health_check_refusals(batch)) from None
             messages = error.messages if isinstance(error, RefusedBatchError) else ()
             raise replace(error, refusals=read_refusals(batch, messages or (error.message,))) from None
 

@@ -12,6 +12,7 @@ from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.aws.errors import RefusedBatchError
 
 MESSAGE_LIMIT = 512
+NO_SUCH_HEALTH_CHECK = "NoSuchHealthCheck"
 THROTTLED_CODES = (
     "Throttling",
     "ThrottlingException",
@@ -84,6 +85,7 @@ _TABLE: tuple[tuple[Failure, str, tuple[str, ...]], ...] = (
     ),
     (Failure.CONFLICT, "", ("ConflictingDomainExists",)),
     (Failure.BATCH_REFUSED, "", ("InvalidChangeBatch",)),
+    (Failure.BATCH_REFUSED, "a health check does not exist in this account", (NO_SUCH_HEALTH_CHECK,)),
     (
         Failure.LIMIT_EXCEEDED,
         "a Route 53 quota is used up",

@@ -20,6 +20,7 @@ from route53_controller.aws.api import (
     RecordSetChange,
     alias_of,
 )
+from route53_controller.aws.routing_shapes import read_routing, routing_fields
 
 if TYPE_CHECKING:
     from types_aiobotocore_route53.type_defs import (
@@ -34,8 +35,6 @@ if TYPE_CHECKING:
         ResourceRecordSetOutputTypeDef,
         ResourceRecordSetTypeDef,
     )
-
-_PLAIN = frozenset({"Name", "Type", "TTL", "ResourceRecords", "AliasTarget", "SetIdentifier"})
 
 
 def hosted_zone(shape: "HostedZoneTypeDef", name_servers: Sequence[str] = ()) -> HostedZone:
@@ -72,6 +71,7 @@ def record_set(shape: "ResourceRecordSetOutputTypeDef") -> RecordSet:
     alias = shape.get("AliasTarget")
     listed = shape["Name"]
     name = sys.intern(wire.name_from_wire(listed))
+    routing, foreign = read_routing(shape)
     return RecordSet(
         key=RecordKey(name, sys.intern(shape["Type"]), shape.get("SetIdentifier", "")),
         ttl=shape.get("TTL"),
@@ -83,8 +83,9 @@ def record_set(shape: "ResourceRecordSetOutputTypeDef") -> RecordSet:
             hosted_zone_id=wire.id_from_wire(alias["HostedZoneId"]),
             evaluate_target_health=alias["EvaluateTargetHealth"],
         ),
-        foreign=_routing(shape),
+        foreign=foreign,
         handles=() if wire.name_to_wire(name) == listed else (listed,),
+        routing=routing,
     )
 
 
@@ -94,7 +95,7 @@ def change_shape(change: RecordSetChange) -> "ChangeTypeDef":
 
 
 def record_set_shape(record_set: RecordSet) -> "ResourceRecordSetTypeDef":
-    """Write one simple record set. Routing policies are never written, because such record sets are never ours."""
+    """Write one record set."""
     key = record_set.key
     shape: ResourceRecordSetTypeDef = {
         "Name": record_set.handles[0] if record_set.handles else wire.name_to_wire(key.name),
@@ -102,6 +103,8 @@ def record_set_shape(record_set: RecordSet) -> "ResourceRecordSetTypeDef":
     }
     if key.set_identifier:
         shape["SetIdentifier"] = key.set_identifier
+    if (routing := wire.routing_of(record_set)) is not None:
+        shape.update(routing_fields(routing))  # type: ignore[typeddict-item]  # Route 53 may list any region
     alias = alias_of(record_set)
     if alias is not None:
         shape["AliasTarget"] = {
@@ -130,11 +133,6 @@ def _with_parents(name: str) -> Iterable[str]:
     while name:
         yield name
         name = name.partition(".")[2]
-
-
-def _routing(shape: "ResourceRecordSetOutputTypeDef") -> str:
-    """Return the routing policy or health check of a record set, or "". A record set with one is never ours."""
-    return sys.intern(", ".join(sorted(shape.keys() - _PLAIN)))
 
 
 @dataclass(frozen=True, slots=True)

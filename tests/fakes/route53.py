@@ -2,7 +2,7 @@
 
 It keeps: hosted zones and their caller references, apex NS and SOA, tags, record sets in Route 53's order, paging,
 atomic batches (CREATE of what exists, DELETE of what differs, CNAME beside others, names outside, alias targets
-that do not exist, batch limits) and PENDING changes. It leaves out: DNS values, which Route 53 checks itself;
+that do not exist, groups, batch limits) and PENDING changes. It leaves out: DNS values, which Route 53 checks itself;
 `refuse` stands in for that.
 `tests/route53_controller/aws/test_contract.py` runs the same scenarios against it and the adapter with the emulator.
 """
@@ -86,6 +86,8 @@ class FakeRoute53:
     auto_insync: bool = True
     refuse: Callable[[RecordSetChange], str] = nobody_refuses
     """Returns Route 53's complaint about a change, or "" where there is none."""
+    missing_health_checks: set[str] = field(default_factory=set)
+    """All other health checks exist."""
     max_hosted_zones: int = 500
     zones: dict[str, FakeZone] = field(default_factory=dict)
     calls: Counter[str] = field(default_factory=Counter)
@@ -237,6 +239,9 @@ class FakeRoute53:
         self.reserved.pop(zone_id, None)
         lost = self._begin("ChangeResourceRecordSets", zone_id)
         zone = self._zone(zone_id)
+        created = (wire.routing_of(each.record_set) for each in changes if each.action == "CREATE")
+        if any(routing and routing.health_check in self.missing_health_checks for routing in created):
+            raise ServiceError(Failure.BATCH_REFUSED, "a health check does not exist", "NoSuchHealthCheck")
         try:
             after = applied(zone.zone, zone.records, changes, self.refuse)
         except Refusal as refusal:

@@ -8,6 +8,8 @@ from route53_controller.aws.api import ChangeAction, HostedZone, RecordSetChange
 
 MAX_ELEMENTS = 1000
 MAX_CHARACTERS = 32000
+MAX_MEMBERS = 100
+_ONE_FOR_EACH = {"latency": "region", "geolocation": "location", "failover": "failover role"}
 Records = Mapping[RecordKey, RecordSet]
 
 
@@ -32,8 +34,11 @@ def applied(
     _check_limits(changes)
     after = dict(records)
     complaints = []
+    routed = {key.name for key in (*records, *(c.record_set.key for c in changes)) if key.set_identifier}
     for change in changes:
         complaint = refuse(change) or _complaint(zone, after, change)
+        if not complaint and change.action is ChangeAction.CREATE and change.record_set.key.name in routed:
+            complaint = _group_complaint(after, change.record_set)
         if complaint:
             complaints.append(complaint)
         elif change.action is ChangeAction.DELETE:
@@ -47,7 +52,7 @@ def applied(
 
 
 def _listed(record_set: RecordSet) -> RecordSet:
-    return RecordSet(record_set.key, record_set.ttl, record_set.values, record_set.extra)
+    return RecordSet(record_set.key, record_set.ttl, record_set.values, record_set.extra, routing=record_set.routing)
 
 
 def _check_limits(changes: Sequence[RecordSetChange]) -> None:
@@ -62,7 +67,10 @@ def _check_limits(changes: Sequence[RecordSetChange]) -> None:
 
 def _complaint(zone: HostedZone, records: Records, change: RecordSetChange) -> str:
     key = change.record_set.key
-    what = f"resource record set [name='{key.name.replace('*', chr(92) + '052')}.', type='{key.type}']"
+    member = f", set-identifier='{key.set_identifier}'" if key.set_identifier else ""
+    what = f"resource record set [name='{key.name.replace('*', chr(92) + '052')}.', type='{key.type}'{member}]"
+    if bool(key.set_identifier) != (change.record_set.routing is not None):
+        return "Invalid request: Expected a SetIdentifier with exactly one routing policy, or neither"
     known = records.get(key)
     if change.action is ChangeAction.DELETE:
         if known is None:
@@ -79,8 +87,32 @@ def _complaint(zone: HostedZone, records: Records, change: RecordSetChange) -> s
     return ""
 
 
+def _group_complaint(records: Records, new: RecordSet) -> str:
+    """Judge a new record set by its group as the earlier changes left it. The emulator names the texts' sources."""
+    key, routing = new.key, wire.routing_of(new)
+    group = [found for found in records.values() if (found.key.name, found.key.type) == (key.name, key.type)]
+    what = f"RRSet with DNS name {wire.name_to_wire(key.name)}, type {key.type}"
+    if routing is None:
+        return f"{what} cannot be created as other RRSets exist with the same name and type." if group else ""
+    what += f", SetIdentifier {key.set_identifier} cannot be created"
+    kind = routing.policy.name.lower()
+    for other in group:
+        theirs = wire.routing_of(other)
+        if theirs is None or theirs.policy is not routing.policy:
+            return f"{what} as a non-{kind} set exists with the same name and type."
+        if kind == "weighted" and None not in (new.ttl, other.ttl) and new.ttl != other.ttl:
+            return f"{what} as weighted sets must contain the same TTL."
+        if kind in _ONE_FOR_EACH and theirs.value == routing.value:
+            return f"{what} because a {kind} RRSet with the same name, type and {_ONE_FOR_EACH[kind]} already exists."
+    return f"{what} because the limit of {MAX_MEMBERS} RRSets is reached." if len(group) >= MAX_MEMBERS else ""
+
+
 def _same(known: RecordSet, given: RecordSet) -> bool:
-    return (known.ttl, sorted(known.values), known.extra) == (given.ttl, sorted(given.values), given.extra)
+    return known.routing == given.routing and (known.ttl, sorted(known.values), known.extra) == (
+        given.ttl,
+        sorted(given.values),
+        given.extra,
+    )
 
 
 def _coexistence(after: Records, changes: Sequence[RecordSetChange]) -> list[str]:
@@ -107,4 +139,5 @@ def _targets(zone: HostedZone, after: Records, changes: Sequence[RecordSetChange
         and change.action is ChangeAction.CREATE
         and alias.hosted_zone_id == zone.id
         and RecordKey(alias.dns_name, change.record_set.key.type) not in after
+        and not any((key.name, key.type) == (alias.dns_name, change.record_set.key.type) for key in after)
     ]

@@ -8,13 +8,17 @@ domain name format", "Supported DNS record types", "Quotas".
 from libdnsapi.engine.adapter import UnwritableError
 from route53_controller.aws.wire.names import id_from_wire, is_plain, name_from_wire, name_to_wire, sort_key
 from route53_controller.aws.wire.record_sets import desired_record_set, digest, matches
+from route53_controller.aws.wire.routing import Policy, Routing, clash, routing_of
 from route53_controller.aws.wire.sizes import MAX_CHARACTERS, MAX_ELEMENTS, characters, elements, fits, size_problem
 
 __all__ = [
     "MAX_CHARACTERS",
     "MAX_ELEMENTS",
+    "Policy",
+    "Routing",
     "UnwritableError",
     "characters",
+    "clash",
     "desired_record_set",
     "digest",
     "elements",
@@ -24,6 +28,7 @@ __all__ = [
     "matches",
     "name_from_wire",
     "name_to_wire",
+    "routing_of",
     "size_problem",
     "sort_key",
 ]

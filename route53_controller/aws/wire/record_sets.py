@@ -1,5 +1,6 @@
 """Creates record sets from ledger items, and compares them with those that Route 53 lists."""
 
+import json
 import sys
 from hashlib import sha256
 
@@ -12,10 +13,12 @@ from libdnsapi.dns.names import fqdn
 from libdnsapi.engine.adapter import RecordKey, RecordSet, UnwritableError
 from route53_controller.aws.api import AliasRecord, alias_of
 from route53_controller.aws.wire.names import id_from_wire, name_from_wire
+from route53_controller.aws.wire.routing import desired_routing, routing_of
 from route53_controller.aws.wire.sizes import size_problem
 from route53_controller.aws.wire.values import read_values, text_problem, write_values
 
 DIGEST_LENGTH = 16
+_NO_OPTIONS = RecordSetOptions()
 
 
 def desired_record_set(item: RecordSetItem, domain: str) -> RecordSet:
@@ -23,33 +26,30 @@ def desired_record_set(item: RecordSetItem, domain: str) -> RecordSet:
 
     Raises UnwritableError for a payload, text or size that Route 53 would refuse.
     """
-    key = RecordKey(sys.intern(fqdn(item.name, domain)), item.type.value)
-    alias = _alias(item)
-    if alias is not None:
-        return RecordSet(key, ttl=None, extra=alias)
+    key = RecordKey(sys.intern(fqdn(item.name, domain)), item.type.value, item.set_identifier or "")
+    options = _options(item)
+    routing = desired_routing(key.set_identifier, options) if item.options or key.set_identifier else None
+    if (alias := options.alias) is not None:
+        target = AliasRecord(_target(alias.dns_name), id_from_wire(alias.hosted_zone_id), alias.evaluate_target_health)
+        return RecordSet(key, ttl=None, extra=target, routing=routing)
     problem = text_problem(item)
     if problem:
         raise UnwritableError(problem)
     values = write_values(item.type, item)
     if item.ttl is None or not values:
         raise UnwritableError("a record set that is no alias needs a TTL and at least one value")
-    record_set = RecordSet(key, ttl=item.ttl, values=values)
+    record_set = RecordSet(key, ttl=item.ttl, values=values, routing=routing)
     problem = size_problem(record_set)
     if problem:
         raise UnwritableError(problem)
     return record_set
 
 
-def _alias(item: RecordSetItem) -> AliasRecord | None:
-    if not item.options:
-        return None
+def _options(item: RecordSetItem) -> RecordSetOptions:
     try:
-        alias = RecordSetOptions.model_validate(item.options).alias
+        return RecordSetOptions.model_validate(item.options) if item.options else _NO_OPTIONS
     except ValidationError as error:
         raise UnwritableError(f"options do not fit the Provider's schema: {', '.join(unfit_fields(error))}") from None
-    if alias is None:
-        return None
-    return AliasRecord(_target(alias.dns_name), id_from_wire(alias.hosted_zone_id), alias.evaluate_target_health)
 
 
 def _target(dns_name: str) -> str:
@@ -57,12 +57,12 @@ def _target(dns_name: str) -> str:
 
 
 def matches(desired: RecordSet, observed: RecordSet) -> bool:
-    """Return True if an observed record set has the desired name, type, TTL and values, or alias target.
+    """Return True if an observed record set has the desired key and routing, and TTL and values or alias target.
 
     Spelling does not matter: forms of IPv6 addresses, quotes and parts of TXT values, final dots, case of names,
-    `/hostedzone/`. The result is False for a routing policy, a health check or a value that cannot be read.
+    `/hostedzone/`. The result is False for a foreign record set, and for a value that cannot be read.
     """
-    if desired.key != observed.key or observed.foreign:
+    if desired.key != observed.key or observed.foreign or desired.routing != observed.routing:
         return False
     if desired.extra is not None or observed.extra is not None:
         return _same_alias(alias_of(desired), alias_of(observed))
@@ -96,4 +96,8 @@ def digest(record_set: RecordSet) -> str:
         values = sorted(map(str, record_set.values if readable is None else readable))
         meaning = repr((record_set.ttl, readable is not None, values))
     text = repr((record_set.key.name, str(record_set.key.type), record_set.foreign or (), meaning))
+    if record_set.key.set_identifier:
+        routing = routing_of(record_set)
+        policy = routing and (routing.policy.value, routing.value, routing.health_check)
+        text += json.dumps((record_set.key.set_identifier, policy))  # repr depends on Python's version of Unicode
     return sha256(text.encode()).hexdigest()[:DIGEST_LENGTH]

@@ -8,6 +8,7 @@ from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
 from route53_controller.aws.api import HostedZone
 from route53_controller.aws.client import AwsClient
+from route53_controller.aws.wire import Policy, Routing
 from tests.route53_controller.aws.adapter import ACCOUNT, IMPATIENT, Adapter, create, failure
 
 
@@ -139,7 +140,7 @@ async def test_routing_policies_of_others_are_seen(adapter: Adapter) -> None:
     page = await client.list_record_sets(zone.id, start=RecordKey("w.example.com", "A"), max_items=1)
     (found,) = page.record_sets
     assert found.key.set_identifier == "blue"
-    assert found.foreign == "Weight"
+    assert (found.routing, found.foreign) == (Routing(Policy.WEIGHTED, "10"), "")
 
 
 @pytest.mark.spec("R53-BU-004")

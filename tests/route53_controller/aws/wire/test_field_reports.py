@@ -168,8 +168,10 @@ ROUTED: list[tuple[str, JsonObject]] = [
 
 @pytest.mark.parametrize(("report", "more"), ROUTED)
 @pytest.mark.spec("R53-RS-010")
-def test_what_has_a_routing_policy_or_a_health_check_is_never_taken_for_ours(report: str, more: JsonObject) -> None:
+def test_what_has_a_routing_policy_or_a_health_check_is_never_taken_for_a_simple_record(
+    report: str, more: JsonObject
+) -> None:
     found = read(listed("www.example.com.", **more))
 
-    assert found.foreign, report
+    assert bool(found.foreign) != bool(found.routing), report
     assert not agree(item("A", a={"addresses": ["192.0.2.1"]}), found)

@@ -1,0 +1,87 @@
+"""Routing policies: what the options of an item ask for, and which record sets Route 53 allows at one name.
+
+Source: Amazon Route 53 API Reference, "ResourceRecordSet".
+"""
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+from libdnsapi.api.route53.payloads import RecordSetOptions
+from libdnsapi.dns.exclusions import dns_excludes
+from libdnsapi.engine.adapter import RecordSet, UnwritableError
+
+
+class Policy(StrEnum):
+    """The routing policies that dnsapi writes, by the names of their options. Stored digests depend on the values."""
+
+    WEIGHTED = "weight"
+    FAILOVER = "failover"
+    LATENCY = "latencyRegion"
+    GEOLOCATION = "geolocation"
+    MULTIVALUE = "multiValueAnswer"
+
+
+@dataclass(frozen=True, slots=True)
+class Routing:
+    """The `routing` of a member of a group.
+
+    `value` is the weight, `Primary` or `Secondary`, the region, or `true`. For a location it is the continent, the
+    country and the subdivision with `/` between them, such as `EU//` or `/US/CA`.
+    """
+
+    policy: Policy
+    value: str
+    health_check: str = ""
+
+    def __str__(self) -> str:
+        """Return the policy in the words of a RecordSet's options."""
+        if self.policy is not Policy.GEOLOCATION:
+            return f"{self.policy} {self.value}"
+        return f"{self.policy} {'country' if self.value.startswith('/') else 'continent'} {self.value.strip('/')}"
+
+
+def routing_of(record_set: RecordSet) -> Routing | None:
+    """Return the routing of a record set. None if it is simple or has a policy that dnsapi does not know."""
+    return record_set.routing if isinstance(record_set.routing, Routing) else None
+
+
+def location(continent: str | None, country: str | None, subdivision: str | None) -> str:
+    """Return the value of a geolocation policy."""
+    return "/".join(part or "" for part in (continent, country, subdivision))
+
+
+def desired_routing(set_identifier: str, options: RecordSetOptions) -> Routing | None:
+    """Return the routing that options ask for. Raises UnwritableError unless identifier and policy go together."""
+    place = options.geolocation
+    values = {
+        Policy.WEIGHTED: None if options.weight is None else str(options.weight),
+        Policy.FAILOVER: options.failover,
+        Policy.LATENCY: options.latency_region,
+        Policy.GEOLOCATION: None if place is None else location(place.continent, place.country, place.subdivision),
+        Policy.MULTIVALUE: "true" if options.multi_value_answer else None,
+    }
+    found = [Routing(policy, value, options.health_check_id or "") for policy, value in values.items() if value]
+    if not set_identifier:
+        if found or options.health_check_id:
+            raise UnwritableError("a routing policy or health check needs a setIdentifier")
+        return None
+    if len(found) != 1:
+        raise UnwritableError("a setIdentifier needs exactly one routing policy")
+    return found[0]
+
+
+def clash(one: RecordSet, other: RecordSet) -> str:
+    """Return why two record sets with different keys cannot both exist at one name, or ""."""
+    if one.key.type != other.key.type:
+        return "a name with a CNAME can have no other type" if dns_excludes(one.key.type, other.key.type) else ""
+    if not (one.key.set_identifier and other.key.set_identifier):
+        return "record sets with and without a set identifier cannot have the same name and type"
+    first, second = routing_of(one), routing_of(other)
+    if (first and first.policy) != (second and second.policy):
+        return "all record sets of one name and type must have the same routing policy"
+    if first is None or second is None or first.policy is Policy.MULTIVALUE:
+        return ""
+    if first.policy is Policy.WEIGHTED:
+        differ = one.ttl is not None and other.ttl is not None and one.ttl != other.ttl  # an alias has no TTL
+        return "weighted record sets of one name and type must have the same TTL" if differ else ""
+    return f"only one record set of a name and type can have {first}" if first.value == second.value else ""

@@ -1,0 +1,28 @@
+"""Members of groups for tests."""
+
+from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine.adapter import RecordSet
+from route53_controller.dialect import ROUTE53
+from tests.route53_controller.aws.wire.test_record_sets import DOMAIN, item
+
+ALIAS: JsonObject = {"alias": {"dnsName": "lb.example.net.", "hostedZoneID": "ZELB", "evaluateTargetHealth": True}}
+CHECK = "0f1e2d3c-0000-4000-8000-123456789abc"
+POLICIES: list[JsonObject] = [
+    {"weight": 0},
+    {"weight": 255},
+    {"failover": "Primary"},
+    {"failover": "Secondary"},
+    {"latencyRegion": "eu-central-1"},
+    {"geolocation": {"continent": "NA"}},
+    {"geolocation": {"country": "NA"}},
+    {"geolocation": {"country": "*"}},
+    {"geolocation": {"country": "US", "subdivision": "CA"}},
+    {"multiValueAnswer": True},
+]
+
+
+def member(identifier: str | None, *, name: str = "www", ttl: int = 60, **options: object) -> RecordSet:
+    """Return the A record set that an item with these options asks for."""
+    body = {} if "alias" in options else {"a": {"addresses": ["192.0.2.1"]}}
+    wanted = item("A", name=name, ttl=ttl if body else None, setIdentifier=identifier, options=options, **body)
+    return ROUTE53.desired(wanted, DOMAIN)
