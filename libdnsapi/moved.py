@@ -33,6 +33,7 @@ MOVED: Mapping[str, str] = {
         f"libdnsapi.engine.zoneunit.plan.sending.{name}": f"libdnsapi.engine.zoneunit.plan._pacing.{name}"
         for name in ("answer_can_wait", "is_imminent")
     },
+    "libdnsapi.engine.zoneunit.plan.refusals.refuse_blocked": "libdnsapi.engine.zoneunit.plan._groups.refuse_blocked",
     "libdnsapi.engine.zoneunit.plan.bulks.BULK": "libdnsapi.engine._pacing_limits.SMALL",
     "libdnsapi.engine.zoneunit.plan.sending.LULL": "libdnsapi.engine._pacing_limits.COLLECTING_END",
     "libdnsapi.engine.zoneunit.plan.deletions.LULL": "libdnsapi.engine._pacing_limits.HOLD_NOTICE_DELAY",

@@ -30,7 +30,10 @@ DELETION_POLICY_ANNOTATION = f"{GROUP}/deletion-policy"
 ALLOW_RETAIN_ANNOTATION = f"{GROUP}/allow-retain"
 """On a Zone: "true" allows RecordSets of other namespaces to leave their records at the provider."""
 ALLOW_ADOPTION_ANNOTATION = f"{GROUP}/allow-adoption"
-"""On a Zone: "true" allows RecordSets of other namespaces to take over records that differ, or by their marker."""
+"""On a Zone: "true" allows RecordSets of other namespaces to take over records that differ, or by their marker.
+
+In a shared zone, every adoption needs it.
+"""
 PREVIEW_ANNOTATION = f"{GROUP}/preview"
 """On a Zone: "true" says that it was made for a preview. Nothing is written at the provider, not even a tag."""
 LIST_MARKERS_ANNOTATION = f"{GROUP}/list-markers"
@@ -42,6 +45,7 @@ COPIED_ANNOTATIONS = (
     RECONCILE_REQUEST_ANNOTATION,
     PAUSED_ANNOTATION,
     PREVIEW_ANNOTATION,
+    ALLOW_ADOPTION_ANNOTATION,
     CONFIRM_DELETIONS_ANNOTATION,
     RECREATE_ZONE_ANNOTATION,
     LIST_MARKERS_ANNOTATION,

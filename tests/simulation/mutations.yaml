@@ -123,8 +123,8 @@
   provider: no-promises
 - rule: Programmed needs equal content
   function: engine.plan.names:_is_settled
-  old: ' or not context.dialect.matches(desired, record_sets[0])'
-  new: ''
+  old: not context.dialect.matches(desired, record_sets[0])
+  new: 'False'
   provider: cloudflare
 - rule: One empty list does not complete a deletion
   seed: 18

@@ -46,7 +46,7 @@ KNOWN: Mapping[str, Known] = {
     names.CONFIRM_DELETIONS_ANNOTATION: Known(_ZONE),
     names.RECREATE_ZONE_ANNOTATION: Known(_ZONE),
     names.ALLOW_RETAIN_ANNOTATION: Known(("Zone",), _BOOLEAN),
-    names.ALLOW_ADOPTION_ANNOTATION: Known(("Zone",), _BOOLEAN),
+    names.ALLOW_ADOPTION_ANNOTATION: Known(_ZONE, _BOOLEAN),
     names.PREVIEW_ANNOTATION: Known(_ZONE, _BOOLEAN),
     names.LIST_MARKERS_ANNOTATION: Known(_ZONE),
     names.REMOVE_MARKERS_ANNOTATION: Known(_ZONE),

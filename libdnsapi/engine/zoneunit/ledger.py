@@ -147,9 +147,8 @@ def _shared_fact(status: str, reason: str, message: str, generation: int) -> Con
 def _mark(state: JsonObject) -> Mark | None:
     zone, name, type_ = (state.get(field) for field in ("hostedZoneID", "recordName", "recordType"))
     if isinstance(zone, str) and isinstance(name, str) and isinstance(type_, str):
-        return Mark(
-            sys.intern(zone), sys.intern(_canonical(name)), sys.intern(type_), str(state.get("setIdentifier") or "")
-        )
+        identifier, digest = (str(state.get(field) or "") for field in ("setIdentifier", "digest"))
+        return Mark(sys.intern(zone), sys.intern(_canonical(name)), sys.intern(type_), identifier, digest)
     return None
 
 
@@ -165,6 +164,7 @@ def mark_state(mark: Mark) -> JsonObject:
         "recordName": f"{mark.record_name}.",
         "recordType": mark.record_type,
         **({"setIdentifier": mark.set_identifier} if mark.set_identifier else {}),
+        **({"digest": mark.digest} if mark.digest else {}),
     }
 
 
@@ -187,6 +187,7 @@ def _item(
         desired=desired,
         digest=digest,
         places=places,
+        set_identifier=item.set_identifier or "",
         problem=problem,
         invalid_adoption=invalid,
         adopts=adoption.enabled,
@@ -211,7 +212,10 @@ def _is_zones_own(item: RecordSetItem) -> bool:
 def _desired(item: RecordSetItem, domain: str, dialect: Dialect) -> RecordSet:
     if _is_zones_own(item):
         raise UnwritableError("the name servers of the zone itself belong to the provider")
-    return dialect.desired(item, domain)
+    desired = dialect.desired(item, domain)
+    if desired.key.set_identifier != (item.set_identifier or ""):
+        raise UnwritableError("it has no set identifiers")
+    return desired
 
 
 def _shared(desired: RecordSet, seen: Iterable[RecordSet]) -> RecordSet:

@@ -96,6 +96,8 @@ class ZoneMemory:
     """The zone's tags. None before they were read."""
     records: Records | None = None
     """The zone's record sets by name. None before the first complete list."""
+    unshared: Records = field(default_factory=dict, kw_only=True)
+    """The record sets as they were known when the zone became shared."""
     doubtful: set[str] = field(default_factory=set)
     """Names that must be read again, because their record sets may have changed."""
     attention: Attention = field(default_factory=Attention)
@@ -157,6 +159,8 @@ class ZoneMemory:
     """Since when statuses and polling wait for a small change that the budget is about to allow."""
     circumstances: tuple[object, ...] = ()
     """The inputs of failed calls. When they change, these calls are tried again at once."""
+    allows_adoption: bool = field(default=False, kw_only=True)
+    """Whether the Zone allowed adoption at the last decision."""
     sent_at: datetime | None = None
     """When the last batch was sent."""
     rereads: Rereads = field(default_factory=Rereads)
@@ -232,7 +236,7 @@ class ZoneMemory:
             return
         self.zone_id = zone_id
         self.tags, self.records, self.listing, self.refresh_at, self.version = None, None, None, None, ""
-        self.list_at, self.ask_at, self.rereads = None, None, Rereads()
+        self.list_at, self.ask_at, self.rereads, self.unshared = None, None, Rereads(), {}
         self.attention.forget()
         for known in (self.doubtful, self.changed, self.settled, self.decided_at, self.rejections, self.repeats):
             known.clear()
@@ -251,6 +255,12 @@ class ZoneMemory:
                 key: rejection for key, rejection in self.rejections.items() if rejection.retry_at in (None, AT_ONCE)
             }
             self.circumstances = circumstances
+
+    def note_permission(self, *, allows_adoption: bool) -> None:
+        """Decide about all names again if the annotation allow-adoption has changed."""
+        if allows_adoption != self.allows_adoption:
+            self.allows_adoption = allows_adoption
+            self.attention.forget()
 
     def note_request(self, snapshot: ZoneSnapshot) -> None:
         """After a new reconcile request, try everything again that the provider has refused."""
@@ -347,13 +357,16 @@ class ZoneMemory:
         self.ask_at = now + settings.change_poll_first
 
     def tags_read(self, tags: dict[str, str]) -> None:
-        """Store the zone's tags."""
-        self.tags = tags
+        """Store the zone's tags. All names get a new decision if the zone becomes shared, or stops being so."""
+        was_shared, self.tags = self.sight().is_shared, tags
+        if self.sight().is_shared != was_shared:
+            self.unshared = {} if was_shared else dict(self.records or {})
+            self.attention.forget()
 
     def tags_changed(self, added: Mapping[str, str], removed: Container[str]) -> None:
         """Note that the provider accepted a change of tags."""
         self.tagging.clear()
-        self.tags = {**{key: value for key, value in (self.tags or {}).items() if key not in removed}, **added}
+        self.tags_read({**{key: value for key, value in (self.tags or {}).items() if key not in removed}, **added})
 
     # Reading record sets
 
@@ -527,6 +540,7 @@ class ZoneMemory:
             sent_at=self.sent_at,
             next_read=self.next_read(now),
             read_again=self.rereads.checked,
+            unshared=self.unshared,
             markers=self.markers,
         )
 

@@ -172,6 +172,7 @@ class ZoneUnitReconciler:
             memory.zone_in_doubt()  # it may have been found in another account
         memory.give_new_chance(circumstances)
         memory.note_request(snapshot)
+        memory.note_permission(allows_adoption=snapshot.allows_adoption)
         if memory.records is not None:  # also while the provider cannot be read: old data must not refuse a new item
             memory.names_in_doubt(doubtful_claims(snapshot, memory.records))
         if service is None:

@@ -17,7 +17,7 @@ from libdnsapi.api.dns.notices import StatusWarning
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION, SHARED_TAG
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, RECONCILE_REQUEST_ANNOTATION, SHARED_TAG
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine._pacing_limits import PENDING_QUIET
 from libdnsapi.engine.adapter import Dialect, ProviderZone, RecordSet, ZonePolicy
@@ -56,13 +56,14 @@ class Mark:
     """The ownership mark: the record set that was programmed for an item. `record_name` has no final dot.
 
     It is stored in the item's `status.provider.state`. Once a change is complete, only the mark proves that the record
-    set is ours.
+    set is ours. In a shared zone it also has the `digest` of the content. Marks of one record set are equal.
     """
 
     zone_id: str
     record_name: str
     record_type: str
     set_identifier: str = ""
+    digest: str = field(default="", compare=False)
 
     @property
     def set_key(self) -> RecordSetKey:
@@ -317,6 +318,11 @@ class ZoneSnapshot:
         return tuple(sorted(key for key, ledger_object in self.objects.items() if ledger_object.foreign))
 
     @property
+    def allows_adoption(self) -> bool:
+        """True if the Zone's owner allows adoptions although the zone is shared."""
+        return is_true(self.unit.metadata.annotations.get(ALLOW_ADOPTION_ANNOTATION))
+
+    @property
     def reconcile_request(self) -> str:
         """The value of the annotation with which the owner asks for a new comparison."""
         return self.unit.metadata.annotations.get(RECONCILE_REQUEST_ANNOTATION, "")
@@ -351,6 +357,8 @@ class Rejection:
     message: str
     retry_at: datetime | None
     failures: int = 1
+    suspects: tuple[tuple[ObjectKey, str], ...] = ()
+    """The items and digests that were refused together. An edit of one of them ends the wait of all."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -400,6 +408,8 @@ class Observation:
     next_read: datetime | None = None
     read_again: frozenset[str] = frozenset()
     """Names that a plan asked to have read again later, and that were read then."""
+    unshared: Mapping[str, tuple[RecordSet, ...]] = field(default_factory=dict, kw_only=True)
+    """The record sets as this process last knew them before the zone became shared."""
     markers: MarkerSurvey | None = None
     """What the last decision about records knew about ExternalDNS's markers."""
 

@@ -10,7 +10,7 @@ from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.zoneunit.listing import Records
 from libdnsapi.engine.zoneunit.plan._marker_proofs import needed_markers
-from libdnsapi.engine.zoneunit.plan.names import blocked_by, in_place_of, same_set
+from libdnsapi.engine.zoneunit.plan.names import blocked_by, same_set
 from libdnsapi.engine.zoneunit.snapshot import Item, ZoneSnapshot
 
 Owned = Container[tuple[str, RecordSetKey]]
@@ -75,8 +75,7 @@ def _meets_records(item: Item, records: Records, owned: Owned, dialect: Dialect)
     if item.desired is None or (item.name, item.set_key) in owned:
         return False
     seen = records.get(item.name, ())
-    others = (found for found in seen if (item.name, found.key.set_key) not in owned)
-    if blocked_by(item.desired, others, dialect) is not None:
+    others = [found for found in seen if (item.name, found.key.set_key) not in owned]
+    if blocked_by(item.desired, others, dialect) is not None or any(found.key.type == item.type for found in others):
         return True
-    expects_one = item.preview or item.marker is not None or (item.adopts and not item.creates_missing)
-    return expects_one or bool(in_place_of(item, seen))
+    return item.preview or item.marker is not None or (item.adopts and not item.creates_missing)

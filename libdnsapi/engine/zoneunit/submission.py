@@ -7,7 +7,7 @@ until the names have been read.
 
 from collections import deque
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
@@ -96,16 +96,21 @@ class Submission:
         return intent(groups, self.now).model_copy(update={"id": change_id, "status": Stage.PENDING})
 
     async def _as_read(self, batch: Batch, service: Service) -> Batch:
-        """Return the part of the batch that can be sent: all of it, if the provider itself compares contents.
+        """Return the part of the batch that can be sent.
 
-        Otherwise the names are read right before the change. A name that has changed since the plan is left out and
-        gets a new decision.
+        Names that the provider's guard does not protect are read right before the change. A name that has changed since
+        the plan is left out and gets a new decision.
         """
-        if self.dialect.traits.guard is Guard.CONTENT:
+        is_guarded = self.dialect.traits.guard is Guard.CONTENT
+        names = {group.name for group in batch if not is_guarded or _begins_group(group)}
+        if not names:
             return batch
-        names = {group.name for group in batch}
         found = await service.look_up(self.action.zone_id, names, len(names), lambda: True, Priority.USER)
-        fresh = tuple(group for group in batch if set(found.get(group.name, ())) == {*group.before, *group.beside})
+        fresh = tuple(
+            group
+            for group in batch
+            if group.name not in names or set(found.get(group.name, ())) == {*group.before, *group.beside}
+        )
         self.memory.names_in_doubt(names - {group.name for group in fresh})
         return fresh
 
@@ -218,10 +223,13 @@ class Submission:
         """Store why a group was removed from its batch: its data was old, or its content is wrong."""
         if offence.cause in _DOUBTFUL:
             self.memory.names_in_doubt([offence.group.name])
-        for affected in _at_fault(offence):
+        at_fault = list(_at_fault(offence))
+        suspects = tuple((each.key, each.digest) for each in at_fault if each.digest) if len(at_fault) > 1 else ()
+        for affected in at_fault:
             if offence.cause is Cause.STALE and self.memory.item_stale(affected.key) < STALE_LIMIT:
                 continue
-            self.memory.item_refused(affected.key, self._rejection(affected.key, affected.digest, offence))
+            rejection = self._rejection(affected.key, affected.digest, offence)
+            self.memory.item_refused(affected.key, replace(rejection, suspects=suspects))
 
     def _rejection(self, key: ObjectKey, digest: str, offence: Offence) -> Rejection:
         before = self.memory.rejections.get(key)
@@ -241,6 +249,16 @@ def _at_fault(offence: Offence) -> Iterable[Affected]:
     If new content is wrong, a deletion in the same group is not at fault and may be sent alone.
     """
     affected = offence.group.affected
-    if offence.cause is not Cause.MALFORMED or offence.group.removal:
+    if offence.group.removal or (offence.cause is not Cause.MALFORMED and not _blames_members(offence)):
         return affected
-    return (each for each in affected if each.digest)
+    return (each for each in affected if each.digest and (not offence.culprits or each.set_key in offence.culprits))
+
+
+def _blames_members(offence: Offence) -> bool:
+    return offence.cause is Cause.OTHER and any(key.set_identifier for key in offence.culprits)
+
+
+def _begins_group(group: ChangeGroup) -> bool:
+    """Return True if a change creates the first members of a group. No guard notices a group that appeared since."""
+    known = {record_set.key.type for record_set in (*group.before, *group.beside)}
+    return any(record_set.key.set_identifier and record_set.key.type not in known for record_set in group.after)

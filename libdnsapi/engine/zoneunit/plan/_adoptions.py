@@ -2,10 +2,12 @@
 
 from collections.abc import Iterable, Iterator
 
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.zoneunit.plan._differences import difference, in_full
 from libdnsapi.engine.zoneunit.plan._marker_proofs import marker_of, needed_markers, proves
+from libdnsapi.engine.zoneunit.plan._ownership import is_marked
 from libdnsapi.engine.zoneunit.plan.actions import Notice
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup, NameContext, NameDraft, own_mark
 from libdnsapi.engine.zoneunit.plan.outcomes import UNREAD_MESSAGE, outcome, programmed, short_hash, unprogrammed
@@ -19,11 +21,13 @@ def decide_foreign(item: Item, desired: RecordSet, observed: RecordSet, draft: N
     """Take the record set over as it is, replace exactly what was read, or say why it is left alone."""
     same = context.dialect.matches(desired, observed)
     is_restored = same and _is_meant(item, observed) and short_hash(item.key) in context.covered
-    if not is_restored and (obstacle := _obstacle(item, desired, observed, context)):
+    if not is_restored and (conflict := _shared_conflict(item, observed, context, same=same)):
+        draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, conflict), item.facts.mark)
+    elif not is_restored and (obstacle := _obstacle(item, desired, observed, context)):
         draft.say(item, obstacle)
     elif same:
         data = context.dialect.record_set_data(observed)
-        draft.outcomes[item.key] = outcome(item, programmed(item), mark=own_mark(item, context), data=data)
+        draft.outcomes[item.key] = outcome(item, programmed(item), mark=own_mark(item, context, observed), data=data)
     else:
         draft.delete(item, observed)
         draft.create(item, desired, overwrites=in_full(observed, context.dialect))
@@ -35,6 +39,27 @@ def overwrite_notices(batch: Iterable[ChangeGroup]) -> Iterator[Notice]:
         for each in (each for each in group.affected if each.overwrites):
             note = f"Taking over {group.name} and correcting it. Until now it was {each.overwrites}."
             yield Notice("RecordSet", each.key, "ExternalResourceOverwritten", note, "Adopt")
+
+
+def _shared_conflict(item: Item, observed: RecordSet, context: NameContext, *, same: bool) -> str:
+    """Return why a record set in a shared zone may be another cluster's, or "".
+
+    An item that had the record set before never overwrites it: that would undo its successor's takeover.
+    """
+    if not context.is_shared:
+        return ""
+    there = f"{context.dialect.words.subject} has {shown(observed, context.dialect)}"
+    if is_marked(item, context) and not (same and item.adopts and context.may_adopt):
+        return (
+            f"{there}, which this RecordSet did not write. The zone is shared, so it may be another cluster's, and is "
+            "neither restored nor deleted. Undo that edit, delete the record there, or adopt it as it is."
+        )
+    if item.adopts and not context.may_adopt:
+        return (
+            f"{there}. The zone is shared, so it may be another cluster's. To adopt it, the Zone needs the annotation "
+            f'{ALLOW_ADOPTION_ANNOTATION}: "true", in one cluster at a time.'
+        )
+    return ""
 
 
 def _obstacle(item: Item, desired: RecordSet, observed: RecordSet, context: NameContext) -> ConditionValue | None:

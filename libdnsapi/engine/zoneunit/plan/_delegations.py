@@ -39,8 +39,7 @@ def _stays_delegated(busy: Iterable[Item], draft: NameDraft, context: NameContex
     pending = (context.in_flight.get(item.key) for item in busy if item.type == "NS")
     if any(entry is not None and not entry[1] for entry in pending):
         return False
-    remaining = (record_set for record_set in draft.seen if record_set.key not in draft.deletes)
-    return _has("NS", (*remaining, *draft.kept.values(), *draft.creates.values()))
+    return _has("NS", (*draft.remaining, *draft.creates.values()))
 
 
 def without_orphans(batch: Sequence[ChangeGroup]) -> tuple[ChangeGroup, ...]:

@@ -51,7 +51,9 @@ def _left_alias(
     mark, fact = (result.mark, result.programmed) if result is not None else (item.facts.mark, None)
     is_taken = mark is not None or (fact is not None and fact.reason in PREVIEW_REASONS)
     for found in records.get(item.name, ()) if is_taken else ():
-        is_alias = found.key.type == "AAAA" and not found.foreign and snapshot.dialect.targets(found)
+        is_alias = (
+            found.key.set_key == ("AAAA", item.set_identifier) and not found.foreign and snapshot.dialect.targets(found)
+        )
         if is_alias and not _is_in_ledger(found, snapshot):
             message = f"No RecordSet manages the {shown(found, snapshot.dialect)} beside it, so that does not follow."
             return (StatusWarning(reason=WarningReason.ALIAS_LEFT_BEHIND, message=message),)
@@ -108,4 +110,4 @@ def _is_in_ledger(cut: RecordSet, snapshot: ZoneSnapshot) -> bool:
     there = (
         item for ledger_object in snapshot.objects.values() for item in ledger_object.by_name.get(cut.key.name, ())
     )
-    return any(item.type == cut.key.type for item in there)
+    return any(item.set_key == cut.key.set_key for item in there)

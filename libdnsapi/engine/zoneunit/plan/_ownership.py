@@ -7,6 +7,8 @@ There are three proofs:
 - A stored change. It covers the content that it writes. If the provider compares contents and accepted the change, it
   counts like a mark.
 - The ids in the item's status, if records have ids. While one of our records exists, all others are somebody else's.
+
+In a shared zone, other content may be another cluster's. There, mark and stored changes cover only what they wrote.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -42,12 +44,26 @@ def own_part(item: Item, observed: RecordSet, context: NameContext) -> RecordSet
         return None
     if places := sorted({*as_shown(item, observed, context), *ours_within(item, observed, context)}):
         return observed if len(places) == len(observed.values) else picked(observed, places)
-    if is_marked(item, context):
+    if is_marked(item, context) and (not context.is_shared or _is_as_marked(item, observed, context)):
         return observed
     intents, deleted = context.intents.get(item.key, ()), context.deleted.get(item.key, ())
     digest = context.dialect.digest(observed) if intents or deleted else ""
     is_deleted_again = fingerprints.replaced(digest) in deleted and not observed.handles
     return observed if digest in intents or is_deleted_again else None
+
+
+def _is_as_marked(item: Item, observed: RecordSet, context: NameContext) -> bool:
+    """Return True if a record set has the content that the item wrote last.
+
+    A mark from before the zone was shared has no digest. It covers the declared content, and what the zone had then.
+    """
+    mark, dialect = item.facts.mark, context.dialect
+    if mark is None or item.key in context.left:
+        return False
+    if mark.digest:
+        return dialect.digest(observed) == mark.digest
+    is_declared = item.desired is not None and dialect.matches(item.desired, observed)
+    return is_declared or observed in context.unshared.get(item.name, ())
 
 
 def _is_not_taken_over(item: Item, observed: RecordSet, context: NameContext) -> bool:

@@ -61,6 +61,8 @@ def _without_history(context: NameContext) -> NameContext:
         serving=context.serving,
         denied=context.denied,
         own_markers=context.own_markers,
+        is_shared=context.is_shared,
+        may_adopt=context.may_adopt,
     )
 
 

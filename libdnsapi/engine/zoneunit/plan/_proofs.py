@@ -6,9 +6,9 @@ from dataclasses import replace
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.zoneunit.plan._ownership import own_part, owns
 from libdnsapi.engine.zoneunit.plan.names import NameContext, own_mark
-from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, is_final, outcome
+from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, is_final, is_same_mark, outcome
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork
-from libdnsapi.engine.zoneunit.snapshot import Item
+from libdnsapi.engine.zoneunit.snapshot import Item, Mark
 
 
 def in_strangers_set(items: Iterable[Item], context: NameContext) -> set[ObjectKey]:
@@ -28,7 +28,7 @@ def store_proofs(items: Iterable[Item], context: NameContext, work: ZoneWork) ->
         result = work.items.get(item.key) or outcome(item, None, mark=item.facts.mark, rejected=item.facts.rejected)
         if _has_finished_changes(item, context) and not is_final(result):
             proven = _with_proof(item, result, context)
-            if proven.mark != item.facts.mark or proven.data not in (None, item.facts.data):
+            if not is_same_mark(proven.mark, item.facts.mark) or proven.data not in (None, item.facts.data):
                 work.items[item.key] = replace(proven, minor=False)
 
 
@@ -39,6 +39,15 @@ def _has_finished_changes(item: Item, context: NameContext) -> bool:
 def _with_proof(item: Item, result: RecordOutcome, context: NameContext) -> RecordOutcome:
     observed = context.observed(item)
     if not owns(item, observed, context):
+        if context.is_shared and context.left.get(item.key):
+            return replace(result, mark=_as_written(item, context))
         return replace(result, mark=None) if item.key in context.deleted else result
     own = observed and own_part(item, observed, context)
-    return replace(result, mark=own_mark(item, context), data=context.dialect.record_set_data(own) if own else None)
+    mark = own_mark(item, context, own) if own or not context.is_shared else _as_written(item, context)
+    return replace(result, mark=mark, data=context.dialect.record_set_data(own) if own else None)
+
+
+def _as_written(item: Item, context: NameContext) -> Mark:
+    """Return the mark for the content that the item wrote last, which a shared zone does not show now."""
+    known = item.facts.mark.digest if item.facts.mark is not None else ""
+    return replace(own_mark(item, context), digest=context.left.get(item.key) or known)

@@ -4,30 +4,35 @@ from collections.abc import Sequence
 
 from libdnsapi.api.reasons import Reason
 from libdnsapi.dns.ownership import waits_for_successor
+from libdnsapi.engine.zoneunit.plan._groups import refuse_blocked
 from libdnsapi.engine.zoneunit.plan.names import NameContext, NameDraft
 from libdnsapi.engine.zoneunit.plan.outcomes import unprogrammed
-from libdnsapi.engine.zoneunit.plan.refusals import refuse_blocked
 from libdnsapi.engine.zoneunit.snapshot import Item
 
 
 def wait_for_successors(leaving: Sequence[Item], live: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
     """Take back each deletion with a successor that is not created in the same change."""
     created = len(draft.creates)
+    answered = {record_set.key.type for record_set in (*draft.remaining, *draft.creates.values())} if leaving else ()
     for item in leaving:
-        missing = [other for other in live if _succeeds(other, item, context) and other.key not in draft.creates]
+        successors = (other for other in live if _succeeds(other, item, context, is_last=item.type not in answered))
+        missing = next((other for other in successors if other.key not in draft.creates), None)
         if item.key in draft.affected and missing:
             draft.keep(item)
-            message = waits_for_successor(missing[0].key)
+            message = waits_for_successor(missing.key)
             draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message), item.facts.mark)
             refuse_blocked(live, draft, context.dialect)
     if len(draft.creates) < created:  # a record that stays blocks a successor that earlier deletions counted on
         wait_for_successors(leaving, live, draft, context)
 
 
-def _succeeds(new: Item, old: Item, context: NameContext) -> bool:
+def _succeeds(new: Item, old: Item, context: NameContext, *, is_last: bool) -> bool:
+    """Return True if `new` needs the place of `old`, or would be the only member once `old` is gone."""
     namespace = old.key.namespace
     if new.key.namespace != namespace or namespace in context.terminating or context.zone_deleting:
         return False
-    return (
-        new.allowed and context.serving and (new.set_key == old.set_key or context.dialect.excludes(new.type, old.type))
-    )
+    if not (new.allowed and context.serving):
+        return False
+    if new.type != old.type:
+        return context.dialect.excludes(new.type, old.type)
+    return is_last or new.set_key.conflicts_with(old.set_key)

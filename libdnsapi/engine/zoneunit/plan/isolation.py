@@ -22,12 +22,13 @@ Slot = tuple[str, tuple[RecordSetKey, ...]]
 
 @dataclass(frozen=True, slots=True)
 class Offence:
-    """One refused group, and the provider's reason."""
+    """One refused group, and the provider's reason. `culprits` are the record sets that it names, if it does."""
 
     group: ChangeGroup
     cause: Cause
     reason: Reason
     message: str
+    culprits: frozenset[RecordSetKey] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,23 +42,48 @@ class Isolation:
 def isolate(batch: Batch, refusals: Sequence[Refusal], dialect: Dialect) -> Isolation:
     """Return the groups that the refusals name. If they name none, return the halves of the batch.
 
-    Independent record types of one name are separate parts, so a wrong record does not delay the others at its name.
+    Independent record sets of one name are separate parts, so a wrong record does not delay the others at its name.
     """
     parts = _parts(batch)
     at_name: dict[str, list[ChangeGroup]] = {}
     for part in parts:
         at_name.setdefault(part.name, []).append(part)
-    offences: dict[Slot, Offence] = {}
+    about: dict[Slot, list[Refusal]] = {}
     for refusal in refusals:
         there = at_name.get(refusal.name, [])
-        for part in [part for part in there if refusal.type in part.types] or there:
-            offences.setdefault(_slot(part), _offence(part, (refusal,), dialect))
+        for part in _meant(refusal, there):
+            about.setdefault(_slot(part), []).append(refusal)
+    offences = {
+        _slot(part): _offence(part, _distinct(about[_slot(part)]), dialect) for part in parts if _slot(part) in about
+    }
     if offences:
         rest = tuple(part for part in parts if _slot(part) not in offences)
         return Isolation(tuple(offences.values()), (rest,) if rest else ())
     if len(parts) == 1:
         return Isolation((_offence(parts[0], refusals, dialect),), ())
     return Isolation((), _halves(parts, dialect))
+
+
+def _meant(refusal: Refusal, there: Batch) -> Batch:
+    """Return the parts of a name that a refusal is about. None if it may be any member of a group: halving tells."""
+    of_type = [part for part in there if refusal.type in part.types]
+    if named := [part for part in of_type if _named(refusal) in part.set_keys]:
+        return named
+    candidates = of_type or there
+    is_open = len(candidates) > 1 and any(key.set_identifier for part in candidates for key in part.set_keys)
+    return () if is_open else candidates
+
+
+def _named(refusal: Refusal) -> RecordSetKey:
+    return RecordSetKey(refusal.type, refusal.set_identifier)
+
+
+def _distinct(refusals: Iterable[Refusal]) -> list[Refusal]:
+    """Return the first refusal about each record set."""
+    first: dict[RecordSetKey, Refusal] = {}
+    for refusal in refusals:
+        first.setdefault(_named(refusal), refusal)
+    return list(first.values())
 
 
 def give_up(batch: Batch, refusals: Sequence[Refusal], dialect: Dialect) -> Isolation:
@@ -108,7 +134,11 @@ def _offence(part: ChangeGroup, refusals: Sequence[Refusal], dialect: Dialect) -
     causes = {refusal.cause for refusal in refusals}
     cause = next((cause for cause in (Cause.STALE, Cause.MALFORMED, Cause.DENIED) if cause in causes), Cause.OTHER)
     reasons = "; ".join(refusal.message for refusal in refusals) or "it gave no reason"
-    return Offence(part, cause, _reason(refusals), f"{refused(dialect)}: {reasons}"[:MESSAGE_LIMIT])
+    new = {record_set.key.set_key for record_set in part.after}
+    culprits = frozenset(new.intersection(map(_named, refusals)))
+    if cause is Cause.MALFORMED and len(new) > 1 and not culprits:
+        cause = Cause.OTHER  # only an edit ends that refusal, and one of these record sets needs none
+    return Offence(part, cause, _reason(refusals), f"{refused(dialect)}: {reasons}"[:MESSAGE_LIMIT], culprits)
 
 
 def _reason(refusals: Iterable[Refusal]) -> Reason:

@@ -5,13 +5,13 @@ the name therefore always has an answer.
 """
 
 from collections.abc import Container, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._record_set_key import RecordSetKey
-from libdnsapi.engine.adapter import Dialect, NameChange, RecordKey, RecordSet
+from libdnsapi.engine.adapter import Clashing, Dialect, NameChange, RecordKey, RecordSet
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome
@@ -122,6 +122,12 @@ class NameContext:
     """The TXT record sets that come from RecordSets, so that a marker there proves nothing."""
     listed: Container[ObjectKey] = frozenset()
     """Items whose pending change was accepted and is already part of `records`."""
+    is_shared: bool = False
+    """True if several clusters write to the zone."""
+    may_adopt: bool = True
+    """False in a shared zone, unless its owner allows adoption."""
+    unshared: Mapping[str, Seen] = field(default_factory=dict)
+    """The record sets as this process last knew them before the zone became shared."""
 
     def observed(self, item: Item) -> RecordSet | None:
         """Return the record set at the provider that can be this item's."""
@@ -132,8 +138,8 @@ class NameContext:
 class ChangeGroup:
     """All changes of one name. `after` replaces `before`, and `beside` stays.
 
-    `bound` is True if some of its types exclude each other, as a CNAME does. The new record sets can then exist only
-    after the old ones are deleted.
+    `bound` is True if a new record set clashes with an old one, as a CNAME does with an address. The new ones can then
+    exist only after the old ones are deleted.
     """
 
     name: str
@@ -143,7 +149,7 @@ class ChangeGroup:
     beside: Seen = ()
     bound: bool = False
     unbound: frozenset[str] = frozenset()
-    """In a bound group: the old types that no new type excludes."""
+    """In a bound group: the old types that clash with nothing new."""
 
     @property
     def removal(self) -> bool:
@@ -217,6 +223,11 @@ class NameDraft:
     unsure: bool = False
     """True if the decision waits for a second read of the name."""
 
+    @property
+    def remaining(self) -> Seen:
+        """What stays of the observed record sets."""
+        return (*(record_set for record_set in self.seen if record_set.key not in self.deletes), *self.kept.values())
+
     def of_type(self, type_: str) -> Seen:
         """Return the observed record sets of a type."""
         return tuple(record_set for record_set in self.seen if record_set.key.type == type_)
@@ -258,8 +269,10 @@ class NameDraft:
         after = tuple(sorted(coming, key=lambda record_set: _depends(record_set, dialect)))
         if not before and not after:
             return None
-        old, new = ({record_set.key.type for record_set in found} for found in (before, self.creates.values()))
-        excluded = {one for one in old for other in new if one != other and dialect.excludes(one, other)}
+        old = {record_set.key.type for record_set in before}
+        excluded = {
+            record_set.key.type for record_set in before if blocked_by(record_set, self.creates.values(), dialect)
+        }
         unbound = frozenset(old - excluded if excluded else ())
         beside = tuple(record_set for record_set in self.seen if record_set.key not in self.deletes)
         return ChangeGroup(self.name, before, after, tuple(self.affected.values()), beside, bool(excluded), unbound)
@@ -293,15 +306,19 @@ def _is_settled(item: Item, seen: Seen, context: NameContext) -> bool:
     mark = item.facts.mark
     if mark is None or mark.zone_id != context.zone_id or mark.record_name != item.name:
         return False
+    if context.is_shared and mark.digest != item.digest:
+        return False
     record_sets = seen if len(seen) == 1 else in_place_of(item, seen)
-    if mark.set_key != item.set_key or len(record_sets) != 1 or not context.dialect.matches(desired, record_sets[0]):
+    is_there = mark.set_key == item.set_key and len(record_sets) == 1 and record_sets[0].key == desired.key
+    if not is_there or not context.dialect.matches(desired, record_sets[0]):
         return False
     return context.dialect.record_set_data(record_sets[0]) in (None, item.facts.data)
 
 
-def own_mark(item: Item, context: NameContext) -> Mark:
-    """Return the ownership mark that the item gets in this zone when it is programmed."""
-    return item.mark_in(context.zone_id)
+def own_mark(item: Item, context: NameContext, observed: RecordSet | None = None) -> Mark:
+    """Return the ownership mark that the item gets in this zone when `observed` is its record set."""
+    mark = item.mark_in(context.zone_id)
+    return replace(mark, digest=context.dialect.digest(observed)) if observed and context.is_shared else mark
 
 
 def same_set(item: Item, seen: Iterable[RecordSet]) -> RecordSet | None:
@@ -320,8 +337,16 @@ def simple(record_sets: Iterable[RecordSet]) -> RecordSet | None:
 
 
 def blocked_by(desired: RecordSet, remaining: Iterable[RecordSet], dialect: Dialect) -> RecordSet | None:
-    """Return a record set at this name that excludes the desired type, or None."""
-    for other in remaining:
-        if other.key.type != desired.key.type and dialect.excludes(other.key.type, desired.key.type):
-            return other
-    return None
+    """Return a record set at this name beside which the desired one cannot exist, or None."""
+    return next((other for other in remaining if clash(desired, other, dialect)), None)
+
+
+def clash(one: RecordSet, other: RecordSet, dialect: Dialect) -> str:
+    """Return why two record sets of one name cannot both exist, or "". Equal keys are one record set."""
+    if one.key == other.key:
+        return ""
+    if hasattr(dialect, "clash"):
+        return cast("Clashing", dialect).clash(one, other)
+    if one.key.type != other.key.type:
+        return "their types exclude each other" if dialect.excludes(other.key.type, one.key.type) else ""
+    return "only one has a routing policy" if one.key.set_key.conflicts_with(other.key.set_key) else ""

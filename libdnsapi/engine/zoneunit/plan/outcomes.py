@@ -151,13 +151,18 @@ def says_nothing_new(item: Item, result: RecordOutcome) -> bool:
         and facts.accepted is not None
         and facts.accepted.says(result.accepted)
         and (result.programmed is None or (facts.programmed is not None and facts.programmed.says(result.programmed)))
-        and facts.mark == result.mark
+        and is_same_mark(facts.mark, result.mark)
         and facts.rejected == result.rejected
         and result.data in (None, facts.data)
         and result.warnings in (None, facts.warnings)
         and facts.deletion_completed == result.deletion_completed
         and facts.observed_generation == item.generation
     )
+
+
+def is_same_mark(one: Mark | None, other: Mark | None) -> bool:
+    """Return True if two marks have the same stored form."""
+    return one == other and (one is None or other is None or one.digest == other.digest)
 
 
 def says_programmed(item: Item) -> bool:

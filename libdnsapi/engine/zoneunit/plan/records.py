@@ -10,6 +10,7 @@ from libdnsapi.engine.adapter import Guard, RecordSet
 from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan._adoptions import decide_foreign
 from libdnsapi.engine.zoneunit.plan._delegations import wait_for_delegation
+from libdnsapi.engine.zoneunit.plan._groups import refuse_blocked, refuse_joining
 from libdnsapi.engine.zoneunit.plan._ownership import is_marked, others, own_part, owns
 from libdnsapi.engine.zoneunit.plan._pending import busy, decide_busy, hold_completion
 from libdnsapi.engine.zoneunit.plan._successors import wait_for_successors
@@ -27,7 +28,6 @@ from libdnsapi.engine.zoneunit.plan.refusals import (
     is_rejected,
     is_repeated,
     leaves,
-    refuse_blocked,
     refuse_content,
     refuse_oversized,
     routed_message,
@@ -113,6 +113,7 @@ def _decide_free(items: Sequence[Item], draft: NameDraft, context: NameContext) 
             draft.say(item, outcomes.unsent_deletion(item), item.facts.mark)
         else:
             _decide_leaving(item, live, draft, context)
+    refuse_joining(items, draft, context)
     refuse_blocked(live, draft, context.dialect)
     wait_for_successors(leaving, live, draft, context)
 
@@ -124,9 +125,8 @@ def _decide_live(item: Item, leaving: Sequence[Item], draft: NameDraft, context:
     if is_rejected(item, draft, context):
         return
     observed = draft.observed(item)
-    routed = [record_set for record_set in in_place_of(item, draft.seen) if record_set is not observed]
-    if routed:
-        draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, routed_message(routed[0])), item.facts.mark)
+    if obstacle := _in_the_way(item, leaving, draft, context):
+        draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, obstacle), item.facts.mark)
     elif observed is None:
         _decide_missing(item, item.desired, draft, context)
     elif owners := [each for each in (item, *_predecessors(item, leaving)) if owns(each, observed, context)]:
@@ -136,6 +136,20 @@ def _decide_live(item: Item, leaving: Sequence[Item], draft: NameDraft, context:
         _delete(item, observed, own, draft)
     else:
         decide_foreign(item, item.desired, observed, draft, context)
+
+
+def _in_the_way(item: Item, leaving: Sequence[Item], draft: NameDraft, context: NameContext) -> str:
+    """Return a message if a record set of the item's type has its place and cannot become its own, otherwise ""."""
+    for other in in_place_of(item, draft.seen):
+        if other.foreign:
+            return routed_message(other)
+        owners = (each for each in leaving if each.set_key == other.key.set_key)
+        if other.key.set_key != item.set_key and not any(owns(each, other, context) for each in owners):
+            return (
+                f"{context.dialect.words.subject} has {shown(other, context.dialect)} at this name. Record sets of "
+                "one type cannot exist with and without a set identifier. Delete that one, or adopt it as it is."
+            )
+    return ""
 
 
 def _decide_missing(item: Item, desired: RecordSet, draft: NameDraft, context: NameContext) -> None:
@@ -187,7 +201,9 @@ def _delete(item: Item, observed: RecordSet, own: RecordSet, draft: NameDraft) -
 
 def _say_programmed(item: Item, observed: RecordSet, draft: NameDraft, context: NameContext) -> None:
     data = context.dialect.record_set_data(observed)
-    draft.outcomes[item.key] = outcome(item, outcomes.programmed(item), mark=own_mark(item, context), data=data)
+    draft.outcomes[item.key] = outcome(
+        item, outcomes.programmed(item), mark=own_mark(item, context, observed), data=data
+    )
 
 
 def _predecessors(item: Item, leaving: Sequence[Item]) -> list[Item]:

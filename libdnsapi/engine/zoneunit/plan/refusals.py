@@ -1,15 +1,19 @@
 """Finds record sets that cannot be written now, or never. Their status says why, and their changes are not sent."""
 
 from collections.abc import Sequence
+from typing import TYPE_CHECKING
 
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import Dialect, RecordSet
 from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan.batches import fits
 from libdnsapi.engine.zoneunit.plan.isolation import refused
-from libdnsapi.engine.zoneunit.plan.names import ChangeGroup, NameContext, NameDraft, blocked_by
+from libdnsapi.engine.zoneunit.plan.names import ChangeGroup, NameContext, NameDraft
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, unprogrammed
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, Rejection, earliest
+
+if TYPE_CHECKING:
+    from libdnsapi.engine.zoneunit.plan._groups import refuse_blocked as refuse_blocked  # noqa: PLC0414 — moved
 
 SHOWN = 60
 """The maximum length of the values that a message shows."""
@@ -88,25 +92,6 @@ def is_repeated(item: Item, observed: RecordSet | None, draft: NameDraft, contex
     return True
 
 
-def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect) -> None:
-    """Refuse new record sets that conflict with others at their name.
-
-    Otherwise the provider refuses the whole batch.
-    """
-    remaining = [record_set for record_set in draft.seen if record_set.key not in draft.deletes]
-    remaining += draft.kept.values()
-    for item in live:
-        desired = draft.creates.get(item.key)
-        other = blocked_by(desired, remaining, dialect) if desired is not None else None
-        if other is not None:
-            draft.keep(item)
-            message = (
-                f"{dialect.words.subject} has {shown(other, dialect)} at this name, which excludes a record set of "
-                f"type {item.type}. Delete that record, or choose another name or type."
-            )
-            draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
-
-
 def refuse_oversized(items: Sequence[Item], draft: NameDraft, dialect: Dialect) -> None:
     """Limit the changes of a name to the size of one batch.
 
@@ -150,7 +135,8 @@ def routed_message(record_set: RecordSet) -> str:
 
 
 def shown(record_set: RecordSet, dialect: Dialect) -> str:
-    """Return type, TTL and content of a record set for a message, shortened."""
+    """Return type, set identifier, TTL and content of a record set for a message, shortened."""
     what = dialect.shown(record_set)
     ttl = "" if record_set.ttl is None else f"TTL {record_set.ttl}, "
-    return f"{record_set.key.type} ({ttl}{what if len(what) <= SHOWN else f'{what[:SHOWN]}…'})"
+    member = f" {record_set.key.set_identifier!r}" if record_set.key.set_identifier else ""
+    return f"{record_set.key.type}{member} ({ttl}{what if len(what) <= SHOWN else f'{what[:SHOWN]}…'})"

@@ -23,7 +23,7 @@ from libdnsapi.engine.zoneunit.plan.sending import send
 from libdnsapi.engine.zoneunit.plan.stored_changes import drop_settled, read_changes
 from libdnsapi.engine.zoneunit.plan.unmanaged import unread
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork
-from libdnsapi.engine.zoneunit.snapshot import Item, Observation, RetryAfter, ZoneSnapshot, earliest
+from libdnsapi.engine.zoneunit.snapshot import Item, Observation, Rejection, RetryAfter, ZoneSnapshot, earliest
 from libdnsapi.engine.zoneunit.state import Restore, UnitState
 
 FIRST_PAUSE = timedelta(seconds=0.5)
@@ -116,7 +116,7 @@ def name_context(
         in_flight=changes.in_flight,
         intents=changes.intents,
         left=changes.left,
-        rejections=observation.rejections or {},
+        rejections=_rejections(snapshot, observation),
         repeats=observation.repeats or {},
         covered=_covered(snapshot, work.state),
         leaving=leaving,
@@ -129,11 +129,24 @@ def name_context(
         deleted=changes.deleted,
         unseen=changes.unseen,
         listed=changes.listed,
+        is_shared=observation.zone.is_shared,
+        may_adopt=not observation.zone.is_shared or snapshot.allows_adoption,
+        unshared=observation.unshared,
         read_again=observation.read_again,
         terminating=snapshot.terminating,
         zone_deleting=snapshot.zone_deleting,
         own_markers=OwnMarkers(snapshot),
     )
+
+
+def _rejections(snapshot: ZoneSnapshot, observation: Observation) -> dict[ObjectKey, Rejection]:
+    """Return the refusals that still count."""
+    items = snapshot.items
+    return {
+        key: rejection
+        for key, rejection in (observation.rejections or {}).items()
+        if all(other not in items or items[other].digest == digest for other, digest in rejection.suspects)
+    }
 
 
 def _denied(reading: RetryAfter | None) -> ServiceError | None:
@@ -197,20 +210,25 @@ def _note_deletions(snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork
         item = snapshot.items[key]
         if not result.deletion_completed or item.facts.deletion_completed or item.facts.mark is None:
             continue
-        there = in_place_of(item, context.records.get(item.name, ()))
+        seen = in_place_of(item, context.records.get(item.name, ()))
+        there = [each for each in seen if each.foreign or each.key.set_key == item.set_key]
         if not there:
             note = f"The record set {item.name} {item.type} was deleted at {provider}."
             work.notices.append(Notice("RecordSet", key, "ExternalResourceDeleted", note, "Delete"))
         elif same_set(item, there) is None:
-            work.notices.append(_retained(key, item))
+            work.notices.append(_retained(item, "was given a routing policy or other settings that are not ours"))
+        elif context.is_shared and not _has_heir(item, snapshot):
+            work.notices.append(_retained(item, "has content that this RecordSet did not write, in a shared zone"))
 
 
-def _retained(key: ObjectKey, item: Item) -> Notice:
-    note = (
-        f"The record set {item.name} {item.type} was given a routing policy or other settings that are not ours: it "
-        "stays at the provider and is not managed any more."
-    )
-    return Notice("RecordSet", key, "ExternalResourceRetained", note, "Retain", "Warning")
+def _has_heir(item: Item, snapshot: ZoneSnapshot) -> bool:
+    there = at_names([item.name], snapshot.objects, snapshot.items)[item.name]
+    return any(other.set_key == item.set_key and other.key != item.key for other in there)
+
+
+def _retained(item: Item, why: str) -> Notice:
+    note = f"The record set {item.name} {item.type} {why}: it stays at the provider and is not managed any more."
+    return Notice("RecordSet", item.key, "ExternalResourceRetained", note, "Retain", "Warning")
 
 
 def _leaves_anything(snapshot: ZoneSnapshot, plan: RecordPlan, leaving: frozenset[ObjectKey]) -> bool:

@@ -1,0 +1,80 @@
+"""Checks the record sets of a name as they would be after the batch. The provider would refuse a clash. Pure.
+
+Record sets of one name and type with set identifiers are a group, and each is a member.
+"""
+
+from collections.abc import Iterable, Sequence
+
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine.adapter import Dialect, RecordSet
+from libdnsapi.engine.zoneunit.plan._ownership import owns
+from libdnsapi.engine.zoneunit.plan.names import NameContext, NameDraft, blocked_by, clash
+from libdnsapi.engine.zoneunit.plan.outcomes import unprogrammed
+from libdnsapi.engine.zoneunit.plan.refusals import shown
+from libdnsapi.engine.zoneunit.snapshot import Item
+
+
+def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect) -> None:
+    """Take back new contents that do not fit beside the others at their name.
+
+    Those that fit today's record sets have priority, then edits. An edit that is taken back leaves its old content, so
+    the check begins again.
+    """
+    if not draft.seen and len(draft.creates) <= 1:
+        return
+    coming = sorted((item for item in live if item.key in draft.creates), key=lambda item: _rank(item, draft, dialect))
+    while refused := _first_misfit(coming, draft, dialect):
+        item, other = refused
+        message = _misfit_message(draft.creates[item.key], other, dialect, exists=other in draft.seen)
+        coming = [each for each in coming if each.key != item.key]
+        draft.keep(item)
+        draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
+
+
+def _rank(item: Item, draft: NameDraft, dialect: Dialect) -> tuple[bool, bool]:
+    return blocked_by(draft.creates[item.key], draft.seen, dialect) is not None, draft.observed(item) is None
+
+
+def _first_misfit(coming: Iterable[Item], draft: NameDraft, dialect: Dialect) -> tuple[Item, RecordSet] | None:
+    standing = list(draft.remaining)
+    for item in coming:
+        if other := blocked_by(draft.creates[item.key], standing, dialect):
+            return item, other
+        standing.append(draft.creates[item.key])
+    return None
+
+
+def _misfit_message(desired: RecordSet, other: RecordSet, dialect: Dialect, *, exists: bool) -> str:
+    there = f"{dialect.words.subject} has" if exists else "Another RecordSet asks for"
+    if other.key.type != desired.key.type:
+        return (
+            f"{there} {shown(other, dialect)} at this name, which excludes a record set of type {desired.key.type}. "
+            "Delete that record, or choose another name or type."
+        )
+    return (
+        f"{there} {shown(other, dialect)} at this name, and {clash(desired, other, dialect)}. "
+        "This one is sent as soon as all members fit together."
+    )
+
+
+def refuse_joining(items: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
+    """Take back our first members of somebody else's group, unless the zone is shared. They would take its traffic."""
+    new = [item for item in items if item.set_identifier and item.key in draft.creates]
+    for type_ in () if context.is_shared else {item.type for item in new}:
+        theirs = next((each for each in draft.of_type(type_) if each.key.set_identifier), None)
+        if theirs is None or any(_is_member(item, draft, context) for item in items if item.type == type_):
+            continue
+        message = (
+            f"{context.dialect.words.subject} has {shown(theirs, context.dialect)}, which no RecordSet of this Zone "
+            "owns, and a new member would take traffic from it. Adopt a member first, or mark the zone as shared."
+        )
+        for item in (item for item in new if item.type == type_):
+            draft.keep(item)
+            draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
+
+
+def _is_member(item: Item, draft: NameDraft, context: NameContext) -> bool:
+    """Return True if the item owns a member, even one that somebody has deleted, or takes one over now."""
+    observed, result = draft.observed(item), draft.outcomes.get(item.key)
+    is_taken = observed is not None and (observed.key in draft.deletes or (result is not None and bool(result.mark)))
+    return bool(item.set_identifier) and (is_taken or owns(item, observed, context))
