@@ -37,6 +37,8 @@ PEER_API = "externaldns.k8s.io/v1alpha1"
 EDITS = 10
 PAUSE_SECONDS = 3.0
 """Between two edits."""
+SECOND_EDITS, SECOND_EDIT_SECONDS = 3, 5.0
+"""How often one record is edited again, and how long after its last edit."""
 FIRST_TTL = 1000
 
 
@@ -86,24 +88,36 @@ def measure(found: Stack, program: Program, records: int) -> None:
     created = time.time() - started
     seconds = max(arrivals.of([(f"r{index}.{program.domain}", 300) for index in range(records)])) - started
     calls = sum(found.emulator.calls().values())
-    waits = []
-    for number in range(EDITS):
-        time.sleep(PAUSE_SECONDS)
-        index, ttl, at = number * 37 % records, FIRST_TTL + number, time.time()
+
+    def edit(index: int, ttl: int, pause: float = PAUSE_SECONDS) -> tuple[float, int]:
+        """Return the seconds until Route 53 has an edit, and the calls meanwhile except questions about changes."""
+        time.sleep(pause)
+        before, at = _work(found), time.time()
         metadata: JsonObject = documents[index]["metadata"]  # type: ignore[assignment]
         address = str(documents[index]["apiVersion"]), str(documents[index]["kind"]), NAMESPACE, str(metadata["name"])
         kube.merge_patch(*address, program.patch(index, ttl))
-        waits += [arrived - at for arrived in arrivals.of([(f"r{index}.{program.domain}", ttl)])]
+        (arrived,) = arrivals.of([(f"r{index}.{program.domain}", ttl)])
+        return arrived - at, _work(found) - before
+
+    waits = [edit(number * 37 % records, FIRST_TTL + number)[0] for number in range(EDITS)]
+    edit(records - 1, FIRST_TTL + EDITS)
+    second = [edit(records - 1, FIRST_TTL + EDITS + 1 + number, SECOND_EDIT_SECONDS) for number in range(SECOND_EDITS)]
     figures: JsonObject = {
         "created_seconds": round(created, 1),
         "in_route53_seconds": round(seconds, 1),
         "edit_p50_seconds": round(statistics.median(waits), 1),
         "edit_worst_seconds": round(max(waits), 1),
+        "second_edit_worst_seconds": round(max(wait for wait, _ in second), 1),
+        "second_edit_most_calls": max(calls for _, calls in second),
         "route53_calls_of_the_bulk": calls,
         "throttled": sum(found.emulator.throttled().values()),
     }
     row: JsonObject = {"bench": "peer", "program": program.name, "n": records}
     emit(row | figures)
+
+
+def _work(found: Stack) -> int:
+    return sum(count for action, count in found.emulator.calls().items() if action != "GetChange")
 
 
 def start_peer(found: Stack, binary: Path, arguments: Sequence[str]) -> None:
