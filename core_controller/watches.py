@@ -12,6 +12,7 @@ from core_controller.zoneunit.caches import (
     BY_PROVIDER,
     CoreCaches,
 )
+from core_controller.zoneunit.delegations import Delegations
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import Neighbours
 from core_controller.zoneunit.pacing.collector import Collector
@@ -26,6 +27,7 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import KubernetesObject, Namespace, ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION, RECORDSET_FINALIZER
+from libdnsapi.dns._other_zones import visibility_of
 from libdnsapi.ledger.documents import LedgerState, changed_names
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.runtime.clock import Clock
@@ -52,6 +54,7 @@ class Mappers:
     def attach(self) -> None:
         """Listen to every store; call it before the informers run, so that every object is seen."""
         Neighbours(self._caches, self._names).attach()
+        Delegations(self._caches, self._names).attach()
         self._caches.record_sets.add_listener(self.record_set)
         self._caches.zones.add_listener(self.zone)
         self._caches.units.add_listener(self._caches.rooms.note_unit)
@@ -185,6 +188,7 @@ def _record_sets_see_the_same(old: Zone, new: Zone) -> bool:
         and _same_annotation(ALLOW_RETAIN_ANNOTATION, old, new)
         and _same_annotation(ALLOW_ADOPTION_ANNOTATION, old, new)
         and _acceptance(old) == _acceptance(new)
+        and visibility_of(old) is visibility_of(new)
     )
 
 

@@ -48,6 +48,11 @@ ANNOTATIONS: dict[str, Marking] = {
         "`true`, in any case",
         "RecordSets of other namespaces may leave their record sets behind; those of its own always may.",
     ),
+    names.IGNORE_DELEGATIONS_ANNOTATION: Marking(
+        "Zone",
+        "`true`, in any case",
+        "The Zone's deletion does not wait for delegations with `ns.fromZone`. One that stays can be taken over.",
+    ),
     names.ALLOW_ADOPTION_ANNOTATION: Marking(
         "Zone",
         "`true`, in any case",

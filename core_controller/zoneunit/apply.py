@@ -11,6 +11,7 @@ from typing import assert_never
 import structlog
 
 from core_controller.zoneunit.caches import CoreCaches, observe_claim
+from core_controller.zoneunit.delegation_checks import DelegationChecks
 from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES, FEW_WRITES
 from core_controller.zoneunit.plan.actions import (
     Action,
@@ -54,6 +55,7 @@ class CoreApplier:
         self._client = client
         self._caches = caches
         self._ledgers = Ledgers(client, caches.units, caches.slices)
+        self._delegations = DelegationChecks(client, caches, self._ledgers)
         self._recorder = recorder
         self._statuses = statuses
         self._few = asyncio.Semaphore(CONCURRENT_WRITES)
@@ -66,6 +68,7 @@ class CoreApplier:
         LedgerRefusedError if the API server refused them. After a ConflictError the cache has the live object, so the
         next pass plans with it.
         """
+        await self._delegations.confirm(plan)
         unsafe = await self._unsafe_releases(unit, plan)
         late: list[Failure] = [(release, _unseen(release)) for release in unsafe]
         finalizers = [a for a in plan.actions if isinstance(a, SetFinalizers) and a not in unsafe]

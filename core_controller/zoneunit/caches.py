@@ -14,6 +14,7 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import Namespace, ObjectKey
 from libdnsapi.dns.name_order import NameOrder
+from libdnsapi.dns.visibility import ancestors
 from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.store import Store
 
@@ -26,6 +27,10 @@ BY_PROVIDER = "provider"
 BY_UNIT = "unit"
 BY_UNIT_AND_NAME = "unit-and-name"
 BY_CLAIM = "claim"
+BY_CHILD = "child"
+"""RecordSets by the Zone that their `ns.fromZone` names."""
+DELETED_BELOW = "deleted-below"
+"""Zones that are being deleted, by each domain above their own."""
 REMEMBERED = 8192
 """Claims whose last written status is remembered; forgetting one costs a pass that finds nothing to do."""
 
@@ -50,12 +55,14 @@ RECORD_SET_INDEXES: Indexers[RecordSet] = {
     BY_ZONE: lambda claim: (str(claim.zone_key),),
     BY_ZONE_AND_NAME: lambda claim: (unit_and_name(claim.zone_key, claim.spec.name),),
     BY_NAMESPACE: lambda claim: (claim.metadata.namespace,),
+    BY_CHILD: lambda claim: () if claim.child_key is None else (str(claim.child_key),),
 }
 ZONE_INDEXES: Indexers[Zone] = {
     BY_CLASS: lambda zone: (str(zone.class_key),),
     BY_DOMAIN: lambda zone: (zone.spec.domain_name,),
     BY_PROVIDER: lambda zone: (zone.spec.provider.name,),
     BY_NAMESPACE: lambda zone: (zone.metadata.namespace,),
+    DELETED_BELOW: lambda zone: tuple(ancestors(zone.spec.domain_name)) if zone.metadata.deleting else (),
 }
 UNIT_INDEXES: Indexers[ZoneUnit] = {
     BY_UNIT_AND_NAME: lambda unit: ledger_names(unit.key, unit),

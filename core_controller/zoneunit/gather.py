@@ -2,13 +2,18 @@
 
 import asyncio
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from datetime import datetime
 
 from core_controller.payloads import Payloads
 from core_controller.zoneunit.caches import BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
+from core_controller.zoneunit.delegations import parent_claims
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import VisibleZone
+from core_controller.zoneunit.plan.child_zones import child_servers, placed_servers
+from core_controller.zoneunit.plan.zone_acceptance import keeps
 from core_controller.zoneunit.snapshot import (
+    ChildZone,
     ClaimFacts,
     LedgerLimits,
     NameGroup,
@@ -17,11 +22,14 @@ from core_controller.zoneunit.snapshot import (
     PublishedClaim,
     UnitSnapshot,
 )
+from libdnsapi.api.dns.notices import Delegation
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.contract.record_sets import child_problem
 from libdnsapi.contract.versions import Contract
+from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.visibility import Visibility, visibility
 from libdnsapi.ledger.ledgers import require_whole_ledger
 from libdnsapi.runtime.errors import UndecodableError
@@ -75,6 +83,7 @@ class CoreGatherer:
             groups=tuple(groups),
             holders=self._holders(key, entries) if ending else (),
             orphans=self._orphans(key, entries) if unit is not None and unit.metadata.deleting else (),
+            parents=tuple(parent_claims(self._caches, zone)) if zone is not None and zone.metadata.deleting else (),
             limits=self._limits,
             other_zones=self._other_zones(groups),
             unwritable=self._unwritable(groups),
@@ -111,14 +120,34 @@ class CoreGatherer:
     ) -> ClaimFacts:
         zone = view.zone if view is not None else None
         namespace = self._caches.namespaces.fitting(ObjectKey("", claim.metadata.namespace))
-        return ClaimFacts(
+        facts = ClaimFacts(
             claim=claim,
             namespace_labels=namespace.metadata.labels if namespace is not None else None,
             conversion=None if claim.metadata.deleting else await self._payloads.of_record_set(contract, claim, zone),
             placed=entries.of_claim(claim.key),
             visibility=Visibility() if view is None else visibility(PublishedClaim(claim), view),
             namespace_deleting=namespace is not None and namespace.metadata.deleting,
+            child=self._child(claim, zone),
         )
+        return facts if view is None or facts.child is None else replace(facts, visibility=_following(facts, view))
+
+    def _child(self, claim: RecordSet, parent: Zone | None) -> ChildZone | None:
+        key = claim.child_key
+        if key is None or parent is None or child_problem(claim) is not None:
+            return None
+        domain, zone = fqdn(claim.spec.name, parent.spec.domain_name), self._caches.zones.fitting(key)
+        is_deleted = zone is not None and zone.metadata.deleting and zone.spec.domain_name == domain
+        return ChildZone(domain, zone, ends=zone is not None and is_deleted and self._is_emptied(zone))
+
+    def _is_emptied(self, zone: Zone) -> bool:
+        """Return whether a Zone has a ledger in which none of its claims has an item."""
+        try:
+            require_whole_ledger(self._caches.slices, zone.key)
+            unit = self._caches.units.get(zone.key)
+        except UndecodableError:
+            return False
+        entries = LedgerEntries(self._caches, zone.key)
+        return unit is not None and keeps(unit, zone) and not self._holders(zone.key, entries)
 
     def _other_zones(self, groups: Iterable[NameGroup]) -> dict[ObjectKey, Zone]:
         seen = [facts.visibility for group in groups for facts in group.claims]
@@ -168,3 +197,12 @@ class CoreGatherer:
         except UndecodableError:
             return True
         return False
+
+
+def _following(facts: ClaimFacts, view: VisibleZone) -> Visibility:
+    """Return the visibility of a claim with `ns.fromZone`. Its child counts, not another Zone of that domain."""
+    servers = child_servers(facts)
+    seen = visibility(PublishedClaim(facts.claim, servers or placed_servers(facts)), view)
+    if servers:
+        return replace(seen, delegates_past=None, delegation=Delegation.SERVED)
+    return seen if placed_servers(facts) else replace(seen, delegates_past=None)

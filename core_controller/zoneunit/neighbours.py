@@ -8,11 +8,11 @@ from dataclasses import dataclass, field
 
 from core_controller.zoneunit.caches import BY_DOMAIN, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
 from core_controller.zoneunit.snapshot import PublishedClaim
-from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.dns._other_zones import first_seen, may_see, served, visibility_of
 from libdnsapi.dns.visibility import OtherZone, ancestors
 from libdnsapi.runtime.store import Change
 
@@ -49,7 +49,7 @@ class Neighbours:
     def zone(self, change: Change[Zone]) -> None:
         """Mark the names in parent Zones that belong to a Zone which appears, goes, or gets other name servers."""
         old, new = change.old, change.new
-        if (old is None, _served(old)) == (new is None, _served(new)):
+        if _shown(old) == _shown(new):
             return
         for domain in {zone.spec.domain_name for zone in (old, new) if zone is not None}:
             for above in ancestors(domain):
@@ -75,12 +75,9 @@ def _published(claim: RecordSet | None) -> _PublishedName | None:
     return _PublishedName(claim.zone_key, claim.spec.name, PublishedClaim(claim).servers)
 
 
-def _served(zone: Zone | None) -> tuple[str, tuple[str, ...]] | None:
-    """Return domain and name servers of a Zone that is accepted and not being deleted."""
-    accepted = find_condition(zone.status.conditions, ConditionType.ACCEPTED) if zone is not None else None
-    if zone is None or zone.metadata.deleting or accepted is None or not accepted.is_true:
-        return None
-    return zone.spec.domain_name, zone.status.name_servers or ()
+def _shown(zone: Zone | None) -> tuple[object, ...]:
+    """Return what the warnings in other Zones depend on."""
+    return () if zone is None else (served(zone), visibility_of(zone))
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,18 +115,14 @@ class VisibleZone:
         return self.caches.published.of(self.zone.key).count_below(name)
 
     def has_zone(self, domain: str) -> bool:
-        """Return whether there is any Zone of a domain."""
-        return bool(self.caches.zones.count(BY_DOMAIN, domain))
+        """Return whether there is any Zone of a domain that may have this Zone's visibility."""
+        return any(may_see(self.zone, other) for other in self._of_domain(domain))
 
     def zone_of(self, domain: str) -> OtherZone | None:
-        """Return the first accepted Zone of a domain."""
+        """Return the first accepted Zone of a domain that has this Zone's visibility."""
         if domain not in self.zones:
-            self.zones[domain] = self._zone_of(domain)
+            self.zones[domain] = first_seen(self.zone, self._of_domain(domain))
         return self.zones[domain]
 
-    def _zone_of(self, domain: str) -> OtherZone | None:
-        for key in self.caches.zones.by_index(BY_DOMAIN, domain):
-            served = _served(self.caches.zones.fitting(key))
-            if served is not None:
-                return OtherZone(key, domain, served[1])
-        return None
+    def _of_domain(self, domain: str) -> Iterator[Zone | None]:
+        return map(self.caches.zones.fitting, self.caches.zones.by_index(BY_DOMAIN, domain))

@@ -33,6 +33,8 @@ class PublishedClaim:
     """A RecordSet as `libdnsapi.dns.visibility` sees it: what it asks for, not what the provider has."""
 
     claim: RecordSet
+    resolved: tuple[str, ...] = ()
+    """With `ns.fromZone`: name servers that are newer than those in the claim's status."""
 
     @property
     def key(self) -> ObjectKey:
@@ -52,7 +54,7 @@ class PublishedClaim:
     @property
     def servers(self) -> tuple[str, ...]:
         """The name servers of a delegation."""
-        return self.claim.spec.ns.name_servers if self.claim.spec.ns is not None else ()
+        return self.resolved or self.claim.name_servers
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,6 +119,28 @@ class OwnerState(Enum):
 
 
 @dataclass(frozen=True, slots=True)
+class ChildZone:
+    """What `ns.fromZone` of a claim leads to."""
+
+    domain: str
+    """The domain that the claim delegates."""
+    zone: Zone | None
+    """The named Zone, whatever its domain; None if the caches do not have it."""
+    ends: bool = False
+    """The Zone has this domain, is being deleted, and no RecordSet keeps its ledger any more."""
+
+
+@dataclass(frozen=True, slots=True)
+class ParentClaim:
+    """A claim with `ns.fromZone` at the domain of a deleted Zone."""
+
+    claim: RecordSet
+    zone: Zone
+    """The parent Zone."""
+    placed: tuple[PlacedItem, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class ClaimFacts:
     """One claim of the unit, and what is needed to decide about it."""
 
@@ -130,6 +154,8 @@ class ClaimFacts:
     visibility: Visibility = field(default_factory=Visibility)
     """What resolvers see of the claim and of its neighbours."""
     namespace_deleting: bool = False
+    child: ChildZone | None = None
+    """None without `ns.fromZone`, without the parent Zone, or if the claim may not name that child."""
 
     @property
     def neighbour(self) -> PublishedClaim:
@@ -208,6 +234,8 @@ class UnitSnapshot:
     """While the Zone or the unit is being deleted: claims that still have an item."""
     orphans: tuple[PlacedItem, ...] = ()
     """While the unit is being deleted: items without a claim."""
+    parents: tuple[ParentClaim, ...] = ()
+    """While the Zone is being deleted: claims of other Zones that may delegate to it."""
     limits: LedgerLimits = field(default_factory=LedgerLimits)
     refusals: Refusals = field(default_factory=Refusals)
     """What the API server refused of the first plan that was made from this snapshot."""

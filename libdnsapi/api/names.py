@@ -34,6 +34,8 @@ ALLOW_ADOPTION_ANNOTATION = f"{GROUP}/allow-adoption"
 
 In a shared zone, every adoption needs it.
 """
+IGNORE_DELEGATIONS_ANNOTATION = f"{GROUP}/ignore-delegations"
+"""On a Zone: "true" lets its deletion go on while a RecordSet with `ns.fromZone` still delegates to it."""
 PREVIEW_ANNOTATION = f"{GROUP}/preview"
 """On a Zone: "true" says that it was made for a preview. Nothing is written at the provider, not even a tag."""
 LIST_MARKERS_ANNOTATION = f"{GROUP}/list-markers"

@@ -81,7 +81,7 @@ class ZoneView(Protocol):
         ...
 
     def zone_of(self, domain: str) -> OtherZone | None:
-        """Return the accepted Zone for a full domain name."""
+        """Return the accepted Zone for a full domain name. Public and private Zones do not see each other."""
         ...
 
     def has_zone(self, domain: str) -> bool:

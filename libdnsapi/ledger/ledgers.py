@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from typing import NamedTuple
 
 import orjson
@@ -98,10 +98,21 @@ class Ledgers:
 
     async def having(self, unit: ObjectKey, claims: Collection[ObjectKey]) -> frozenset[ObjectKey]:
         """Return those RecordSets that have an item in the live ledger. The caches are updated with these objects."""
-        wanted, found = frozenset(claims), set[ObjectKey]()
-        if not wanted:
-            return frozenset()
-        found |= wanted & (await self.items(LedgerRef(unit)) or {}).keys()
+        wanted = frozenset(claims)
+        return await self._live_claims(unit, lambda item: claim_key(item) in wanted) if wanted else frozenset()
+
+    async def delegating(self, unit: ObjectKey, name: str) -> frozenset[ObjectKey]:
+        """Return the RecordSets with an NS item of this owner name in the live ledger. The caches are updated."""
+        return await self._live_claims(unit, lambda item: (item.get("name"), item.get("type")) == (name, "NS"))
+
+    async def _live_claims(self, unit: ObjectKey, matches: Callable[[JsonObject], bool]) -> frozenset[ObjectKey]:
+        def claims_in(raw: bytes) -> set[ObjectKey]:
+            return {claim_key(item) for item in entries(orjson.loads(raw), "spec") if matches(item)}
+
+        try:
+            found = claims_in(await self.units.live(unit))
+        except NotFoundError:
+            found = set()
         token, more = "", True
         while more:
             page = await self._client.list_page(
@@ -112,7 +123,7 @@ class Ledgers:
                 continue_token=token,
             )
             for piece in page.items:
-                if present := wanted & {claim_key(entry) for entry in entries(orjson.loads(piece.raw), "spec")}:
+                if present := claims_in(piece.raw):
                     self.slices.store.observe(piece.raw)
                     found |= present
             token, more = page.continue_token, bool(page.continue_token)

@@ -21,10 +21,10 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 from webhook.documents import object_at, text_at
 from webhook.lookup.caches import Caches
 from webhook.lookup.contracts import Contracts
-from webhook.lookup.neighbours import CachedZone, delegations, near_zones, reviewed
+from webhook.lookup.neighbours import CachedZone, delegations, near_zones, own_child, reviewed
 from webhook.review import Operation, Review
 from webhook.routes import AdmissionEntry
-from webhook.validators.snapshot import Snapshot
+from webhook.validators.snapshot import KnownRecordSet, Snapshot
 
 RULES_LIMIT = 0.05
 """The maximum CPU time in seconds of a Provider's rules for one object. After that, the object is refused.
@@ -70,7 +70,9 @@ class ClusterLookup:
             case "DNSProvider" | "ClusterDNSProvider", _:
                 return Snapshot(pipelines=tuple(self._caches.pipelines.values()))
             case "ZoneUnit" | "ZoneUnitSlice", Operation.DELETE:
-                return Snapshot(owner=await self._owner(entry, review), namespace_leaving=self._leaving(review))
+                found = self._delegations(review.key) if entry.resource == ZONE_UNITS else ()
+                owner = await self._owner(entry, review)
+                return Snapshot(owner=owner, namespace_leaving=self._leaving(review), delegations=found)
             case "ZoneUnitSlice", _:
                 return self._slice(review)
             case "RecordSet", Operation.CREATE:
@@ -108,9 +110,12 @@ class ClusterLookup:
             return Snapshot()
         record_sets = self._caches.record_sets.of(review.key)
         namespaces = {review.namespace, *(known.key.namespace for known in record_sets)}
-        zone = self._caches.zones.fitting(review.key) if review.operation is Operation.DELETE else None
-        found = delegations(zone, self._caches.record_sets, self._caches.zones) if zone is not None else ()
-        return Snapshot(record_sets=record_sets, labels=self._labels(namespaces), delegations=tuple(found))
+        found = self._delegations(review.key) if review.operation is Operation.DELETE else ()
+        return Snapshot(record_sets=record_sets, labels=self._labels(namespaces), delegations=found)
+
+    def _delegations(self, key: ObjectKey) -> tuple[tuple[Zone, KnownRecordSet], ...]:
+        zone = self._caches.zones.fitting(key)
+        return () if zone is None else tuple(delegations(zone, self._caches.record_sets, self._caches.zones))
 
     async def _record_set_preview(self, review: Review) -> Snapshot:
         if not review.changes("spec"):
@@ -126,6 +131,7 @@ class ClusterLookup:
             labels=labels,
             contracts=self._known_contracts(zone.spec.provider.name),
             visibility=seen,
+            child=own_child(review, self._caches.zones),
             other_zones={other.key: other for other in others if other is not None},
         )
 
@@ -133,7 +139,8 @@ class ClusterLookup:
         mine, known = reviewed(review, zone), self._caches.record_sets
         if mine is None:
             return Visibility()
-        return visibility(mine, CachedZone(zone, known, self._caches.zones, known.order(zone.key)))
+        seen = visibility(mine, CachedZone(zone, known, self._caches.zones, known.order(zone.key)))
+        return seen if mine.servers else replace(seen, delegates_past=None)  # core resolves ns.fromZone
 
     async def _live_zone(self, review: Review) -> Zone | None:
         """Read a Zone from the API server, because it may be too new for the cache."""

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from difflib import get_close_matches
 
-from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns._other_zones import first_seen, may_see
 from libdnsapi.dns.name_order import NameOrder
 from libdnsapi.dns.visibility import OtherZone, ancestors
 from libdnsapi.runtime.store import Store
@@ -54,17 +54,15 @@ class CachedZone:
         return self.order.count_below(name)
 
     def has_zone(self, domain: str) -> bool:
-        """Return True if there is a Zone for a domain."""
-        return bool(self.zones.count(BY_DOMAIN, domain))
+        """Return True if there is a Zone for a domain that may have this Zone's visibility."""
+        return any(may_see(self.zone, other) for other in self._of_domain(domain))
 
     def zone_of(self, domain: str) -> OtherZone | None:
-        """Return the accepted Zone for a domain. If there are several, return the first."""
-        for key in self.zones.by_index(BY_DOMAIN, domain):
-            found = self.zones.fitting(key)
-            accepted = find_condition(found.status.conditions, ConditionType.ACCEPTED) if found is not None else None
-            if found is not None and accepted is not None and accepted.is_true and not found.metadata.deleting:
-                return OtherZone(key, domain, found.status.name_servers or ())
-        return None
+        """Return the first accepted Zone for a domain that has this Zone's visibility."""
+        return first_seen(self.zone, self._of_domain(domain))
+
+    def _of_domain(self, domain: str) -> Iterator[Zone | None]:
+        return map(self.zones.fitting, self.zones.by_index(BY_DOMAIN, domain))
 
 
 def delegations(zone: Zone, record_sets: KnownRecordSets, zones: Store[Zone]) -> Iterator[tuple[Zone, KnownRecordSet]]:
@@ -76,7 +74,7 @@ def delegations(zone: Zone, record_sets: KnownRecordSets, zones: Store[Zone]) ->
             if parent is None:
                 continue
             for found in record_sets.named(key, domain.removesuffix(f".{above}")):
-                if found.held and not servers.isdisjoint(found.servers):
+                if found.held and (found.child == zone.key or not servers.isdisjoint(found.servers)):
                     yield parent, found
 
 
@@ -88,6 +86,12 @@ def reviewed(review: Review, zone: Zone) -> KnownRecordSet | None:
     named = tuple(server for server in servers if isinstance(server, str)) if isinstance(servers, list) else ()
     name = text_at(review.object, "spec", "name")
     return KnownRecordSet(review.key, zone.key, name, RecordType(type_), servers=named)
+
+
+def own_child(review: Review, zones: Store[Zone]) -> Zone | None:
+    """Return the Zone that `ns.fromZone` of the reviewed RecordSet names, if it is in the same namespace."""
+    namespace, name = (text_at(review.object, "spec", "ns", "fromZone", part) for part in ("namespace", "name"))
+    return zones.fitting(ObjectKey(review.namespace, name)) if namespace in {"", review.namespace} else None
 
 
 def near_zones(zones: Store[Zone], wanted: ObjectKey) -> tuple[Zone, ...]:

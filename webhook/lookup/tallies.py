@@ -11,6 +11,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.contract.record_sets import child_problem
 from libdnsapi.dns.name_order import NameOrder
 from webhook.validators.snapshot import KnownRecordSet, Usage
 
@@ -142,7 +143,8 @@ def known_record_set(key: ObjectKey, record_set: RecordSet) -> KnownRecordSet:
         held=has_item and not is_preview(record_set.spec.adoption),
         leaving=record_set.metadata.deleting,
         provider=provider_version(record_set.spec.provider),
-        servers=record_set.spec.ns.name_servers if record_set.spec.ns is not None else (),
+        servers=record_set.name_servers,
+        child=record_set.child_key if child_problem(record_set) is None else None,
     )
 
 

@@ -18,12 +18,9 @@ def trim_class(document: JsonObject) -> None:
 
 
 def trim_zone(document: JsonObject) -> None:
-    """Keep a Zone's spec without the adoption, whether it is accepted, and its name servers."""
+    """Keep a Zone's spec without the adoption, its conditions, its name servers and its visibility."""
     object_at(document, "spec").pop("adoption", None)
-    servers = value_at(document, "status", "nameServers")
-    _keep_accepted(document)
-    if servers is not None:
-        object_at(document, "status")["nameServers"] = servers
+    _keep_status(document, (ConditionType.ACCEPTED, ConditionType.PROGRAMMED), "nameServers", "visibility")
 
 
 def trim_record_set(document: JsonObject) -> None:
@@ -33,7 +30,7 @@ def trim_record_set(document: JsonObject) -> None:
     if is_preview(object_at(spec, "adoption")):
         object_at(document, "spec")["adoption"] = {"preview": True}
     _drop_extras(document, "annotations", "labels", "ownerReferences")
-    _keep_accepted(document)
+    _keep_status(document, (ConditionType.ACCEPTED,), "nameServers")
 
 
 def trim_unit(document: JsonObject) -> None:
@@ -66,13 +63,14 @@ def _drop_extras(document: JsonObject, *names: str) -> None:
         metadata.pop(name, None)
 
 
-def _keep_accepted(document: JsonObject) -> None:
+def _keep_status(document: JsonObject, types: tuple[ConditionType, ...], *fields: str) -> None:
+    status = object_at(document, "status")
     conditions = value_at(document, "status", "conditions")
     kept = [
         condition
         for condition in (conditions if isinstance(conditions, list) else [])
-        if isinstance(condition, dict) and condition.get("type") == ConditionType.ACCEPTED
+        if isinstance(condition, dict) and condition.get("type") in types
     ]
     for condition in kept:
         condition["message"] = ""
-    document["status"] = {"conditions": [*kept]}
+    document["status"] = {"conditions": [*kept], **{name: status[name] for name in fields if name in status}}

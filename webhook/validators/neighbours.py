@@ -4,6 +4,8 @@ from collections.abc import Iterator
 
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+from libdnsapi.dns._child_zones import child_mismatch
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.readers import TenantReader
 from libdnsapi.dns.visibility_advice import lasting_advice, passing_advice
@@ -30,6 +32,8 @@ def surroundings(review: Review, mine: KnownRecordSet, zone: Zone, snapshot: Sna
     """Yield warnings about names that resolvers will not see: the RecordSet's own, and others because of it."""
     reader = TenantReader(review.namespace, snapshot.labels.get(review.namespace), zone, snapshot.other_zones)
     domain = zone.spec.domain_name
+    if snapshot.child is not None and (mismatch := child_mismatch(snapshot.child, fqdn(mine.name, domain))):
+        yield mismatch
     for advice in lasting_advice(mine, snapshot.visibility, domain, reader):
         yield advice.message
     if review.operation is Operation.CREATE:
@@ -42,10 +46,17 @@ def left_delegations(review: Review, snapshot: Snapshot) -> Iterator[str]:
     for parent, record in snapshot.delegations:
         reader = TenantReader(review.namespace, snapshot.labels.get(review.namespace), parent)
         whose = f" by RecordSet {record.key}" if reader.may_know(record) else ""
-        yield (
-            f"{fqdn(record.name, parent.spec.domain_name)} stays delegated to this Zone's name servers{whose}. "
-            "Have that deleted first: whoever gets a zone on these servers can answer for the name."
-        )
+        name = fqdn(record.name, parent.spec.domain_name)
+        if record.child == review.key:
+            yield (
+                f"The delegation of {name}{whose} is withdrawn once this Zone has no RecordSets, unless that "
+                f"RecordSet has {DELETION_POLICY_ANNOTATION}: Retain."
+            )
+        elif record.child is None:
+            yield (
+                f"{name} stays delegated to this Zone's name servers{whose}. "
+                "Have that deleted first: whoever gets a zone on these servers can answer for the name."
+            )
 
 
 def _takes_some(review: Review, zone: Zone, snapshot: Snapshot) -> bool:

@@ -44,6 +44,8 @@ class KnownRecordSet:
     provider: tuple[str, str] = ("", "")
     servers: tuple[str, ...] = ()
     """The name servers, for a delegation."""
+    child: ObjectKey | None = None
+    """The Zone that `ns.fromZone` names, if the RecordSet may name it."""
 
     def to_json(self) -> JsonObject:
         """Return the known part of its ledger item."""
@@ -88,7 +90,8 @@ class Snapshot:
     - `zone`: for a RecordSet, its Zone, or None
     - `near_zones`: for a RecordSet without an existing Zone, Zones with a similar key
     - `visibility`: for a RecordSet, the effects between it and its neighbours
-    - `delegations`: for a deleted Zone, the delegations to it, each with the Zone that contains it
+    - `delegations`: for a deleted Zone or ZoneUnit, the delegations to it, each with the Zone that contains it
+    - `child`: for a RecordSet, the Zone that `ns.fromZone` names in the same namespace, or None
     - `other_zones`: for a RecordSet, the Zones in `visibility`
     - `providers`: the names of all Providers, if the object names a missing one
     - `unit`: for a slice, its ZoneUnit, or None
@@ -109,6 +112,7 @@ class Snapshot:
     near_zones: tuple[Zone, ...] = ()
     visibility: Visibility = field(default_factory=Visibility)
     delegations: tuple[tuple[Zone, KnownRecordSet], ...] = ()
+    child: Zone | None = None
     other_zones: Mapping[ObjectKey, Zone] = field(default_factory=dict)
     providers: tuple[str, ...] = ()
     unit: ZoneUnit | None = None

@@ -8,7 +8,7 @@ from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.problems import Problem
-from webhook.answer import ALLOWED, AdmissionAnswer
+from webhook.answer import ALLOWED, AdmissionAnswer, forbidden
 from webhook.documents import text_at
 from webhook.review import Review
 from webhook.validators import shape, statuses
@@ -17,7 +17,7 @@ from webhook.validators.items import enough, item_problems, item_status_problems
 from webhook.validators.providers import stored_version
 from webhook.validators.references import reference_problems
 from webhook.validators.snapshot import Snapshot
-from webhook.validators.writers import ledger_deletion, writer_refusal
+from webhook.validators.writers import is_controller, ledger_deletion, writer_refusal
 
 
 def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
@@ -57,8 +57,15 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
 
 
 def validate_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
-    """Refuse to delete a ZoneUnit while its Zone exists, because its deletion starts the cleanup at the provider."""
-    return ledger_deletion(review, snapshot, "ZoneUnit", "Zone", "delete the Zone instead")
+    """Refuse to delete a ZoneUnit while its Zone exists, because its deletion starts the cleanup at the provider.
+
+    While a delegation follows the Zone, only core deletes the ZoneUnit, even in a namespace that is being deleted.
+    """
+    answer = ledger_deletion(review, snapshot, "ZoneUnit", "Zone", "delete the Zone instead")
+    is_followed = snapshot.owner is not None and any(record.child == review.key for _, record in snapshot.delegations)
+    if answer == ALLOWED and is_followed and not is_controller(review.user, snapshot):
+        return forbidden(f"core deletes ZoneUnit {review.key} after the delegation to its Zone is withdrawn")
+    return answer
 
 
 def _zone_problems(review: Review, unit: ZoneUnit) -> Iterator[Problem]:

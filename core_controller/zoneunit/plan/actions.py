@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns.recordset import RecordSetStatus
-from libdnsapi.api.dns.zone import ZoneStatus
+from libdnsapi.api.dns.zone import Zone, ZoneStatus
 from libdnsapi.api.dns.zoneunit import ZoneUnitSpec
 from libdnsapi.api.meta import ObjectKey, ObjectMeta, ObjectReference, ResourceType
 from libdnsapi.ledger.edits import EditLedger, LedgerRef
@@ -97,3 +97,7 @@ class UnitPlan:
     requeue_after: timedelta | None = None
     awaiting: tuple[str, ...] = ()
     """Owner names to decide about again with the next event of the unit, whatever that is about."""
+    children: tuple[Zone, ...] = ()
+    """Child Zones whose delegation this pass changes: the API server is asked before whether they are still so."""
+    undelegated: Zone | None = None
+    """The Zone whose ledger this pass deletes: the API server is asked before whether it has a delegation after all."""

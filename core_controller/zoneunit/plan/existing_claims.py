@@ -1,5 +1,7 @@
 """Decides about claims that have an item: it follows the claim, stays as it is, or is deleted."""
 
+from dataclasses import replace
+
 from core_controller.zoneunit.plan.adoption import adoption_verdict, as_permitted, lacks_permission
 from core_controller.zoneunit.plan.decisions import (
     ClaimDecision,
@@ -15,6 +17,7 @@ from core_controller.zoneunit.plan.ownership import ItemOwner, LostName, desired
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict, zone_refuses
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.plan.successors import replaced_by
+from core_controller.zoneunit.plan.withdrawals import decide_withdrawal
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
 from libdnsapi.api.dns._adoption import is_preview
@@ -34,6 +37,8 @@ def decide_holder(name: NameState, facts: ClaimFacts, place: PlacedItem, group: 
         if not item.is_leaving:
             name.placement.update(place, leaving(item))  # no pass over its own name would see it
         return ClaimDecision(facts, earlier_claim_leaves(facts))
+    if (withdrawal := decide_withdrawal(name, facts, place)) is not None:
+        return withdrawal
     if item.is_leaving:
         return decide_evicted(name, facts)
     return _decide_live(name, facts, place, item)
@@ -65,6 +70,8 @@ def _decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: Re
         stays = stays.model_copy(update={"allowed": False})
     if verdict is not None and stays != item:
         name.placement.update(place, stays)
+    if verdict is None and facts.child is not None and wanted.ns != item.ns:
+        place = replace(place, item=wanted, unobserved=True)  # the generation does not tell that the result is old
     return ClaimDecision(facts, verdict or accepted_claim(facts), place, with_finalizer(facts), owner)
 
 

@@ -10,6 +10,8 @@ from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
 from core_controller.zoneunit.plan.successors import is_handing_over, wait_for_refused
 from core_controller.zoneunit.snapshot import NameGroup, OwnerState, UnitSnapshot
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
 
@@ -70,6 +72,12 @@ def _clean_up(group: NameGroup, placement: ItemPlacement) -> None:
         if group.owners.get(key) is OwnerState.REPLACED and not placed.item.is_leaving:
             placement.update(placed, leaving(placed.item))
         claim = claims.get(key)
-        released = claim is None or not claim.metadata.deleting or RECORDSET_FINALIZER not in claim.metadata.finalizers
-        if placed.item.is_leaving and released and places[key] == 1 and placed.is_clean:
+        if placed.item.is_leaving and _is_released(claim, placed.item) and places[key] == 1 and placed.is_clean:
             placement.remove(placed)
+
+
+def _is_released(claim: RecordSet | None, item: RecordSetItem) -> bool:
+    """Return whether a deleted item may go. A deleted claim and a withdrawn delegation lose their finalizer first."""
+    if claim is None or RECORDSET_FINALIZER not in claim.metadata.finalizers:
+        return True
+    return not claim.metadata.deleting and (claim.child_key is None or claim.spec.type is not item.type)

@@ -6,6 +6,7 @@ Each new warning is also told by one Event: GitOps tools do not show warnings of
 from collections.abc import Iterator, Sequence
 
 from core_controller.zoneunit.plan.actions import EmitEvent
+from core_controller.zoneunit.plan.child_zones import placed_servers
 from core_controller.zoneunit.plan.projection import zone_result
 from core_controller.zoneunit.plan.provider_warnings import provider_advice
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
@@ -90,7 +91,9 @@ def _delegation(facts: ClaimFacts) -> Delegation | None:
     While the Zone below exists but is not accepted, or is being deleted, the last answer stays.
     """
     seen, status = facts.visibility, facts.claim.status
-    same = status.observed_generation == facts.claim.metadata.generation
+    if facts.child is not None and not placed_servers(facts):
+        return None
+    same = facts.child is not None or status.observed_generation == facts.claim.metadata.generation
     before = status.delegation if same and seen.delegates_past is None else None
     if seen.delegation is Delegation.ABANDONED:
         return seen.delegation if before is not None else None

@@ -3,11 +3,12 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from core_controller.zoneunit.plan.child_zones import child_servers
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
-from libdnsapi.api.dns.bodies import CONTENT_FIELDS, RecordType
+from libdnsapi.api.dns.bodies import CONTENT_FIELDS, NSBody, RecordType
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import Reason
@@ -69,6 +70,9 @@ def desired_item(facts: ClaimFacts) -> RecordSetItem:
         if field not in {"options", "adoption"} and getattr(spec, field) is not None
     }
     content |= {field: value for field, value in payload.items() if isinstance(value, dict)}
+    if spec.ns is not None:
+        servers = spec.ns.name_servers or child_servers(facts)
+        content["ns"] = NSBody(name_servers=servers) if servers else None
     return RecordSetItem(
         record_set_namespace=facts.claim.metadata.namespace,
         record_set_name=facts.claim.metadata.name,

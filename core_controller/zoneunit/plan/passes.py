@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from core_controller.zoneunit.plan.actions import (
     Action,
+    DeleteLedger,
     SetFinalizers,
     UnitPlan,
     WriteRecordSetStatus,
@@ -18,8 +19,10 @@ from core_controller.zoneunit.plan.projection import (
     UNDER_WAY,
     ItemResult,
     composed_zone,
+    followed_servers,
     item_result,
     record_set_status,
+    resolved_zone,
     zone_result,
     zone_status,
 )
@@ -61,7 +64,18 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
         *(() if edits else deletion_actions(snapshot)),
         *_statuses(snapshot, core, decided),
     )
-    return UnitPlan(actions, _requeue(core, decided), _awaiting(decided))
+    deletes = any(isinstance(action, DeleteLedger) and not action.ref.is_slice for action in actions)
+    children = tuple(child for _, decision in decided if (child := _followed_child(decision)) is not None)
+    return UnitPlan(actions, _requeue(core, decided), _awaiting(decided), children, snapshot.zone if deletes else None)
+
+
+def _followed_child(decision: ClaimDecision) -> Zone | None:
+    """Return the child Zone of a claim if this pass gives its item other name servers or withdraws it."""
+    facts, item = decision.facts, decision.place.item if decision.place is not None else None
+    if facts.child is None or item is None:
+        return None
+    stored = [(place.item.ns, place.item.is_leaving) for place in facts.placed if place.item is not None]
+    return None if (item.ns, item.is_leaving) in stored else facts.child.zone
 
 
 def _core_verdict(snapshot: UnitSnapshot) -> Verdict | None:
@@ -155,9 +169,14 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
     if decision.verdict is None and decision.place is None:
         return None
     projected = record_set_status(claim, decision.verdict, _result(decision), snapshot.now, decision.programmed)
+    if decision.facts.child is not None:  # ZoneNotResolved can only be about the child then
+        projected = projected.model_copy(update={"zone": resolved_zone(claim)})
+    if (servers := followed_servers(claim, decision.place)) is not None:
+        projected = projected.model_copy(update={"name_servers": servers})
     status = with_notices(snapshot, decision.facts, projected)
     if status == claim.status:
         return None
+    may_wait = claim.status.name_servers in (None, servers)  # no edit shows that the stored status is old
     owner = next((facts.claim for facts in group.claims if facts.claim.key == decision.owner), None)
     warnings = warning_events(reference_to(RECORD_SETS, claim), claim.status.warnings, status.warnings)
     return WriteRecordSetStatus(
@@ -165,14 +184,14 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
         claim.metadata.uid,
         status,
         urgent=bool(news(claim.status.conditions, status.conditions)),
-        passing=_is_passing(claim.status, status),
+        passing=may_wait and _is_passing(claim.status, status),
         events=(
             *record_set_events(snapshot, claim, status.conditions, owner),
             *warnings,
             *arrival_events(snapshot, decision.facts, status),
         ),
         zone=reference_to(ZONES, snapshot.zone) if snapshot.zone is not None else None,
-        under_way=_is_under_way(claim.status, status) and not _waits_for_a_person(claim, status),
+        under_way=may_wait and _is_under_way(claim.status, status) and not _waits_for_a_person(claim, status),
     )
 
 
@@ -237,6 +256,7 @@ def _awaiting(decided: Decided) -> tuple[str, ...]:
 
 def _awaits_result(decision: ClaimDecision) -> bool:
     place = decision.place
-    if place is None or place.foreign or decision.verdict is None or not decision.verdict.is_true:
+    if place is None or place.foreign or decision.verdict is None:
         return False
-    return item_result(decision.facts, place) is not place.status
+    counts = decision.verdict.is_true or decision.facts.child is not None
+    return counts and item_result(decision.facts, place) is not place.status

@@ -31,6 +31,7 @@ HELD_BACK = "The last accepted version stays published until this one is accepte
 UNTOUCHED = "The record set stays published until its deletion is decided."
 UNDER_WAY = frozenset({Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING})
 """Reasons of a Programmed condition that is no result yet."""
+_NO_ZONE = frozenset({Reason.ZONE_NOT_RESOLVED, Reason.INVALID_ZONE_REF})
 
 
 class ItemResult(Enum):
@@ -49,11 +50,31 @@ def item_result(facts: ClaimFacts, place: PlacedItem) -> RecordSetItemStatus | N
     generation 1 again, so the generation does not tell whose result it is.
     """
     entry, item = place.status, place.item
+    if entry is not None and _may_be_of_other_servers(facts.claim, place):
+        conditions = tuple(c for c in entry.conditions if c.type != ConditionType.PROGRAMMED or not c.is_true)
+        entry = entry.model_copy(update={"conditions": conditions})
     if entry is None or item is None or not _is_older(entry.conditions, facts.claim):
         return entry
     if not place.unobserved and desired_item(facts) == item.model_copy(update={"allowed": None}):
         return entry
     return entry.model_copy(update={"conditions": ()})
+
+
+def _may_be_of_other_servers(claim: RecordSet, place: PlacedItem) -> bool:
+    """Return whether Programmed=True may be about earlier name servers of the child, which have the same generation.
+
+    That ends when the provider has seen the ledger object, or the claim has said True for the present name servers.
+    """
+    if claim.child_key is None or not place.unobserved:
+        return False
+    own = find_condition(claim.status.conditions, ConditionType.PROGRAMMED)
+    return own is None or not own.is_true or claim.status.name_servers != followed_servers(claim, place)
+
+
+def followed_servers(claim: RecordSet, place: PlacedItem | None) -> tuple[str, ...] | None:
+    """Return `status.nameServers` of a claim: with `ns.fromZone`, those of its item."""
+    item = place.item if place is not None and claim.child_key is not None else None
+    return item.ns.name_servers if item is not None and item.ns is not None else None
 
 
 def zone_result(snapshot: UnitSnapshot, zone: Zone) -> ZoneUnit | None:
@@ -114,7 +135,7 @@ def record_set_status(
         conditions = with_verdict(conditions, pending(UNTOUCHED), generation, now)  # without an item, nothing is held
     return RecordSetStatus(
         observed_generation=generation,
-        zone=_resolved_zone(claim, verdict),
+        zone=resolved_zone(claim) if verdict is None or verdict.reason not in _NO_ZONE else None,
         provider=_public(status.provider) if status is not None else None,
         conditions=conditions,
     )
@@ -126,7 +147,7 @@ def _programmed_record_set(
     if claim.metadata.deleting and core is not None and not core.is_true:
         return pending(UNTOUCHED)
     if claim.metadata.deleting:
-        return _removal(find_condition(status.conditions, ConditionType.PROGRAMMED) if status is not None else None)
+        return removal(find_condition(status.conditions, ConditionType.PROGRAMMED) if status is not None else None)
     reported = _item_verdict(status, ConditionType.PROGRAMMED, claim.metadata.generation)
     return _programmed(reported, find_condition(conditions, ConditionType.PROGRAMMED), core)
 
@@ -139,9 +160,8 @@ def _item_verdict(status: RecordSetItemStatus | None, type_: ConditionType, gene
     return _as_verdict(condition) if condition is not None else None
 
 
-def _resolved_zone(claim: RecordSet, verdict: Verdict | None) -> ResolvedZone | None:
-    if verdict is not None and verdict.reason in {Reason.ZONE_NOT_RESOLVED, Reason.INVALID_ZONE_REF}:
-        return None
+def resolved_zone(claim: RecordSet) -> ResolvedZone:
+    """Return `status.zone` of a claim whose Zone exists."""
     key = claim.zone_key
     return ResolvedZone(ref=FullRef(namespace=key.namespace, name=key.name))
 
@@ -168,6 +188,7 @@ def zone_status(
     return ZoneStatus(
         observed_generation=generation,
         name_servers=target.name_servers,
+        visibility=target.visibility,
         provider=_public(target.provider),
         conditions=conditions,
     )
@@ -176,7 +197,7 @@ def zone_status(
 def _programmed_zone(zone: Zone, unit: ZoneUnit | None, conditions: Sequence[Condition], core: Verdict) -> Verdict:
     if zone.metadata.deleting:
         target = unit.status.zone if unit is not None else None
-        return _removal(find_condition(target.conditions, ConditionType.PROGRAMMED) if target is not None else None)
+        return removal(find_condition(target.conditions, ConditionType.PROGRAMMED) if target is not None else None)
     reported = _zone_verdict(unit, ConditionType.PROGRAMMED, zone.metadata.generation)
     return _programmed(reported, find_condition(conditions, ConditionType.PROGRAMMED), core)
 
@@ -221,7 +242,7 @@ def _programmed(provider: Verdict | None, current: Condition | None, core: Verdi
     return (pending if was_published else reconciling)(message)
 
 
-def _removal(condition: Condition | None) -> Verdict:
+def removal(condition: Condition | None) -> Verdict:
     """Return Programmed of a deleted claim: what keeps the provider from the deletion, else that it is pending.
 
     `condition` is the provider's, of any generation: the deletion raises the generation, but not that of the item.

@@ -6,6 +6,7 @@ The Zone's policy comes before every check that could tell who owns a name.
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from core_controller.zoneunit.plan.child_zones import child_verdict
 from core_controller.zoneunit.plan.zone_acceptance import (
     conversion_verdict,
     denied,
@@ -20,7 +21,13 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.reasons import RECORD_SET_REASONS, Reason
 from libdnsapi.api.verdicts import refused, undecided
-from libdnsapi.contract.record_sets import claim_content_problems, name_problem, set_identifier_problem, type_problem
+from libdnsapi.contract.record_sets import (
+    child_problem,
+    claim_content_problems,
+    name_problem,
+    set_identifier_problem,
+    type_problem,
+)
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import VersionContract
 from libdnsapi.dns.names import fqdn_problem
@@ -188,6 +195,11 @@ def _name_fits(check: RecordCheck) -> Verdict | None:
     return refused(Reason.DENIED_BY_POLICY, f"spec.name: {problem}") if problem else None
 
 
+def _child_is_resolved(check: RecordCheck) -> Verdict | None:
+    problem = child_problem(check.claim)
+    return denied((problem,)) if problem is not None else child_verdict(check.facts)
+
+
 RECORD_CHECKS: tuple[Callable[[RecordCheck], Verdict | None], ...] = (
     _reference_is_legal,
     _zone_exists,
@@ -202,4 +214,5 @@ RECORD_CHECKS: tuple[Callable[[RecordCheck], Verdict | None], ...] = (
     _payload_is_converted,
     _content_is_valid,
     _name_fits,
+    _child_is_resolved,
 )

@@ -10,6 +10,8 @@ from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided
@@ -28,24 +30,29 @@ class DeletionDecision(Enum):
 
 def fate(snapshot: UnitSnapshot, claim: RecordSet) -> DeletionDecision | Verdict:
     """Return what happens to a deleted claim's record set, or why that is undecided: then it stays published."""
+    return fate_in(snapshot.key, snapshot.zone, claim)
+
+
+def fate_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> DeletionDecision | Verdict:
+    """Return the same for a claim of any Zone. `zone` is None if the Zone with this key does not exist."""
     asked = claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION, DELETE)
     if asked == DELETE:
         return DeletionDecision.GOES
     if asked != RETAIN:
         message = f"The annotation {DELETION_POLICY_ANNOTATION} must be {DELETE} or {RETAIN}. Correct or remove it."
         return refused(Reason.DENIED_BY_POLICY, message)
-    return DeletionDecision.STAYS if claim.metadata.namespace == snapshot.key.namespace else _permission(snapshot)
+    return DeletionDecision.STAYS if claim.metadata.namespace == key.namespace else _permission(key, zone)
 
 
-def _permission(snapshot: UnitSnapshot) -> DeletionDecision | Verdict:
+def _permission(key: ObjectKey, zone: Zone | None) -> DeletionDecision | Verdict:
     """Return whether the Zone's owner lets claims of other namespaces retain their record sets."""
-    if snapshot.zone is None:
-        return undecided(Reason.ZONE_NOT_RESOLVED, f"Zone {snapshot.key}, which must permit {RETAIN}, does not exist.")
-    if is_true(snapshot.zone.metadata.annotations.get(ALLOW_RETAIN_ANNOTATION)):
+    if zone is None:
+        return undecided(Reason.ZONE_NOT_RESOLVED, f"Zone {key}, which must permit {RETAIN}, does not exist.")
+    if is_true(zone.metadata.annotations.get(ALLOW_RETAIN_ANNOTATION)):
         return DeletionDecision.STAYS
     return refused(
         Reason.NOT_ALLOWED_BY_ZONE,
-        f"Zone {snapshot.key} does not let RecordSets of other namespaces retain their records. Remove the annotation "
+        f"Zone {key} does not let RecordSets of other namespaces retain their records. Remove the annotation "
         f"{DELETION_POLICY_ANNOTATION} to have the record deleted, or ask the Zone's owner for "
         f'{ALLOW_RETAIN_ANNOTATION}: "{PERMITTED}".',
     )

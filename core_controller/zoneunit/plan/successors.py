@@ -7,6 +7,7 @@ provider then replaces one record set by the other, or keeps the old one.
 
 from collections.abc import Sequence
 
+from core_controller.zoneunit.plan.child_zones import child_ends
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
 from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item, name_conflict
 from core_controller.zoneunit.plan.record_acceptance import zone_admits
@@ -66,9 +67,11 @@ def replaced_by(name: NameState, place: PlacedItem, item: RecordSetItem, group: 
 
 
 def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem) -> bool:
-    """Nothing waits in a namespace or Zone that is being deleted, or without a record."""
+    """Nothing waits in a namespace or Zone that is being deleted, without a record, or with a deleted child Zone."""
     snapshot = name.snapshot
     if facts.namespace_deleting or snapshot.zone is None or snapshot.zone.metadata.deleting:
+        return False
+    if place.item is not None and child_ends(facts, place.item):
         return False
     return place.may_have_record and fate(snapshot, facts.claim) is DeletionDecision.GOES
 

@@ -1,13 +1,15 @@
 """The ZoneUnit and its slices as objects: created for an accepted Zone, kept up to date, and deleted with it.
 
-The order of a deletion: the claims with an item go first, then the ZoneUnit's deletion is requested, then the provider
-cleans up, then core releases the slices, the ZoneUnit and at last the Zone. A missing object never proves anything.
+The order of a deletion: the claims with an item go first, then the delegations with `ns.fromZone`, then the ZoneUnit's
+deletion is requested, then the provider cleans up, then core releases the slices, the ZoneUnit and at last the Zone. A
+missing object never proves anything.
 """
 
 from collections import defaultdict
 
 from core_controller.zoneunit.plan.actions import Action, CreateUnit, DeleteLedger, SetFinalizers
 from core_controller.zoneunit.plan.ownership import leaving
+from core_controller.zoneunit.plan.withdrawals import awaited, waiting_message
 from core_controller.zoneunit.plan.zone_acceptance import keeps, zone_target
 from core_controller.zoneunit.snapshot import ObjectUsage, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
@@ -109,8 +111,11 @@ def waiting_verdict(snapshot: UnitSnapshot) -> Verdict | None:
     zone, unit = snapshot.zone, snapshot.unit
     if zone is None or (unit is not None and not keeps(unit, zone)):
         return None
+    if zone.metadata.deleting and snapshot.holders:
+        return pending(_remaining(snapshot))
     if zone.metadata.deleting:
-        return pending(_remaining(snapshot)) if snapshot.holders else None
+        parent = awaited(zone, snapshot.parents) if unit is not None else None
+        return pending(waiting_message(parent)) if parent is not None else None
     if unit is None or not unit.metadata.deleting:
         return None
     message = f"ZoneUnit {snapshot.key} was deleted while its Zone still exists."
@@ -140,6 +145,8 @@ def deletion_actions(snapshot: UnitSnapshot) -> tuple[Action, ...]:
     if zone is not None and not keeps(unit, zone):
         released = _unit_release(snapshot) if unit.metadata.deleting else ()
         return (*emptied, *_zone_release(zone, unplaced=False), *released)
+    if zone is not None and awaited(zone, snapshot.parents) is not None:
+        return emptied
     if unit.metadata.deleting:
         return (*emptied, *_unit_release(snapshot))
     if zone is not None and zone.metadata.deleting and not snapshot.holders:

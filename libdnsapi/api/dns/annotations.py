@@ -47,6 +47,7 @@ KNOWN: Mapping[str, Known] = {
     names.RECREATE_ZONE_ANNOTATION: Known(_ZONE),
     names.ALLOW_RETAIN_ANNOTATION: Known(("Zone",), _BOOLEAN),
     names.ALLOW_ADOPTION_ANNOTATION: Known(_ZONE, _BOOLEAN),
+    names.IGNORE_DELEGATIONS_ANNOTATION: Known(("Zone",), _BOOLEAN),
     names.PREVIEW_ANNOTATION: Known(_ZONE, _BOOLEAN),
     names.LIST_MARKERS_ANNOTATION: Known(_ZONE),
     names.REMOVE_MARKERS_ANNOTATION: Known(_ZONE),

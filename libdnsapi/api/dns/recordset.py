@@ -111,6 +111,11 @@ class RecordSet(KubernetesObject):
         return self.spec.zone_ref.key(self.metadata.namespace)
 
     @property
+    def name_servers(self) -> tuple[str, ...]:
+        """The name servers of a delegation: those in its spec or, with `ns.fromZone`, those that were accepted last."""
+        return () if self.spec.ns is None else self.spec.ns.name_servers or self.status.name_servers or ()
+
+    @property
     def child_key(self) -> ObjectKey | None:
         """The key of the Zone that `ns.fromZone` names, or None."""
         reference = self.spec.ns.from_zone if self.spec.ns is not None else None

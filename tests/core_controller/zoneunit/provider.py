@@ -30,6 +30,10 @@ class FakeProvider:
     """(status, reason) of Accepted and of Programmed for a claim's item; by default all is well."""
     deleted_under_a_claim: list[tuple[ObjectKey, str, str]] = field(default_factory=list)
     """What was deleted although a live claim had it."""
+    zones: dict[ObjectKey, JsonObject] = field(default_factory=dict)
+    """By unit: members of `status.zone` that replace the usual ones."""
+    ignored: set[ObjectKey] = field(default_factory=set)
+    """Units whose controller is not running."""
     cleans: bool = True
     programs: bool = True
     observes: bool = True
@@ -52,6 +56,8 @@ class FakeProvider:
             return
         ledger = (ZoneUnit if resource is ZONE_UNITS else ZoneUnitSlice).model_validate_json(orjson.dumps(document))
         unit = ledger.key if isinstance(ledger, ZoneUnit) else ledger.unit_key
+        if unit in self.ignored:
+            return
         ending = self._ending(ledger, unit)
         if ending and FINALIZER in ledger.metadata.finalizers and self.cleans:
             await self._finalizers(resource, document, [f for f in ledger.metadata.finalizers if f != FINALIZER])
@@ -102,6 +108,7 @@ class FakeProvider:
                 "nameServers": ["ns-1.example.net", "ns-2.example.net"],
                 "provider": {"data": {"hostedZoneID": "Z123"}, "state": {"internal": True}},
                 "conditions": [c.to_json() for c in conditions],
+                **self.zones.get(unit, {}),
             }
         return status
 

@@ -29,6 +29,10 @@ from webhook.validators.snapshot import KnownRecordSet
 WARN = BY_PATH["/warn-dns-appthrust-io-v1alpha1-recordset"]
 HELD: JsonObject = {"conditions": [condition("Accepted", "True", "Accepted")]}
 
+SERVED: JsonObject = {
+    "conditions": [condition("Accepted", "True", "Accepted"), condition("Programmed", "True", "Programmed")]
+}
+
 
 def published(claim: JsonObject) -> JsonObject:
     """Return a claim that the Zone holds."""
@@ -36,8 +40,8 @@ def published(claim: JsonObject) -> JsonObject:
 
 
 def served(**changes: JsonValue) -> JsonObject:
-    """Return an accepted Zone of the Provider that the manifests name."""
-    return zone(spec__provider__name="route53.dns.appthrust.io", status=HELD, **changes)
+    """Return a programmed public Zone of the Provider that the manifests name."""
+    return zone(spec__provider__name="route53.dns.appthrust.io", **{"status": SERVED, **changes})
 
 
 def cluster(

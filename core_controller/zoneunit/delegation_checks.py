@@ -1,0 +1,56 @@
+"""Asks the API server before a delegation changes and before a child's ledger is deleted.
+
+The caches of different kinds can be old by different amounts, above all after a change of leader. With an old cache,
+core could delegate to a deleted zone, withdraw the delegation of a new one, or delete a zone that is still delegated.
+"""
+
+from contextlib import suppress
+
+from core_controller.zoneunit.caches import CoreCaches, observe_claim
+from core_controller.zoneunit.delegations import parent_claims, parent_zones
+from core_controller.zoneunit.plan.actions import UnitPlan
+from core_controller.zoneunit.plan.withdrawals import awaited
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES, Zone
+from libdnsapi.dns._child_zones import is_failing
+from libdnsapi.ledger.ledgers import Ledgers
+from libdnsapi.ledger.objects import StoredObjects
+from libdnsapi.runtime.errors import ConflictError, NotFoundError
+from libdnsapi.runtime.kubernetes import Kubernetes
+
+
+class DelegationChecks:
+    """Compares what a plan assumes about delegations with live objects, which also go into the caches."""
+
+    def __init__(self, client: Kubernetes, caches: CoreCaches, ledgers: Ledgers) -> None:
+        """Keep where to read."""
+        self._client = client
+        self._caches = caches
+        self._ledgers = ledgers
+        self._zones = StoredObjects(client, ZONES, caches.zones)
+
+    async def confirm(self, plan: UnitPlan) -> None:
+        """Raise ConflictError if the plan rests on an old cache. Most plans need no request."""
+        for child in plan.children:
+            await self._confirm_child(child)
+        if plan.undelegated is not None:
+            await self._confirm_undelegated(plan.undelegated)
+
+    async def _confirm_child(self, child: Zone) -> None:
+        with suppress(NotFoundError):
+            await self._zones.live(child.key)
+        live = self._caches.zones.fitting(child.key)
+        if live is None or _state(live) != _state(child):
+            raise ConflictError(409, "Conflict", f"Zone {child.key} has a change that the cache did not show")
+
+    async def _confirm_undelegated(self, child: Zone) -> None:
+        for parent, name in list(parent_zones(self._caches, child)):
+            for key in await self._ledgers.delegating(parent.key, name):
+                with suppress(NotFoundError):
+                    observe_claim(self._caches.record_sets, key, await self._client.get(RECORD_SETS, key))
+        if awaited(child, parent_claims(self._caches, child)) is not None:
+            raise ConflictError(409, "Conflict", f"Zone {child.key} has a delegation that the cache did not show")
+
+
+def _state(zone: Zone) -> tuple[object, ...]:
+    return zone.metadata.uid, zone.metadata.deleting, zone.status.name_servers, is_failing(zone)

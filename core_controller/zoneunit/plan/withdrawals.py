@@ -1,0 +1,80 @@
+"""Withdraws the delegation to a deleted child Zone, and makes the child's ledger wait for that.
+
+Whoever gets a zone on the name servers of a deleted one can answer for a name that is still delegated to them. The
+order is: the child's RecordSets go, the parent's item is marked as deleted, the provider deletes the NS record, and
+only then the child's ledger is deleted. The delegating RecordSet stays and waits for a new child.
+"""
+
+from collections.abc import Iterable
+
+from core_controller.zoneunit.plan.child_zones import child_ends, points_at
+from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState, without_finalizer
+from core_controller.zoneunit.plan.ownership import leaving, newest_places
+from core_controller.zoneunit.plan.projection import removal
+from core_controller.zoneunit.plan.retention import DeletionDecision, fate, fate_in
+from core_controller.zoneunit.snapshot import ClaimFacts, ParentClaim, PlacedItem
+from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
+from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION, RECORDSET_FINALIZER
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import undecided
+
+
+def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision | None:
+    """Decide about a live claim with `ns.fromZone` whose item goes. None if the item stays.
+
+    The finalizer goes before the item, as for a deleted claim. Otherwise the item would seem lost after a crash.
+    """
+    item, child = place.item, facts.claim.child_key
+    if item is None or child is None or not (item.is_leaving or child_ends(facts, item)):
+        return None
+    if not item.is_leaving:
+        wish = fate(name.snapshot, facts.claim)
+        if wish is not DeletionDecision.GOES:
+            return ClaimDecision(facts, wish, place) if isinstance(wish, Verdict) else None
+        item = leaving(item)
+        name.placement.update(place, item)
+    verdict = undecided(
+        Reason.ZONE_NOT_RESOLVED,
+        f"The delegation is being withdrawn. It is published again when Zone {child} exists and has name servers.",
+    )
+    reported = find_condition(place.status.conditions if place.status is not None else (), ConditionType.PROGRAMMED)
+    is_over = item is place.item and place.is_clean and len(facts.placed) == 1
+    finalizers = without_finalizer(facts, unplaced=False) if is_over else None
+    marked = PlacedItem(place.ref, item, place.status, place.foreign, place.unobserved)
+    return ClaimDecision(facts, verdict, marked, finalizers, programmed=removal(reported))
+
+
+def awaited(child: Zone, parents: Iterable[ParentClaim]) -> ParentClaim | None:
+    """Return the first delegation that the ledger of a deleted Zone waits for, or None."""
+    if is_true(child.metadata.annotations.get(IGNORE_DELEGATIONS_ANNOTATION)):
+        return None
+    return next((parent for parent in parents if _delegates(parent, child)), None)
+
+
+def _delegates(parent: ParentClaim, child: Zone) -> bool:
+    """Return whether a claim has a record that delegates to a Zone, or is about to get one, and does not retain it."""
+    claim = parent.claim
+    place = newest_places(parent.placed).get(claim.key)
+    is_leaving = place is not None and place.item is not None and place.item.is_leaving
+    if not is_leaving and fate_in(parent.zone.key, parent.zone, claim) is DeletionDecision.STAYS:
+        return False
+    if place is None or place.item is None:
+        return claim.child_key == child.key and RECORDSET_FINALIZER in claim.metadata.finalizers
+    return points_at(claim, place.item, child) and not (is_leaving and place.is_clean)
+
+
+def waiting_message(parent: ParentClaim) -> str:
+    """Return what a deleted Zone says while it waits for a delegation."""
+    zone = parent.zone
+    if zone.status.paused is not None:
+        cause = f"The parent Zone {zone.key} is paused."
+    elif zone.status.held_deletions is not None:
+        cause = f"Deletions in the parent Zone {zone.key} wait for a confirmation."
+    else:
+        cause = "See its status."
+    return (
+        f"The Zone waits until RecordSet {parent.claim.key} has withdrawn its delegation. {cause} To go on at the risk "
+        f'of a takeover, set the annotation {IGNORE_DELEGATIONS_ANNOTATION}: "true".'
+    )

@@ -1,0 +1,29 @@
+"""The child Zone that `ns.fromZone` names: whether it fits the delegation, and its name servers."""
+
+from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.reasons import Reason
+from libdnsapi.dns._other_zones import has_condition
+
+_LOST = frozenset({Reason.EXTERNAL_RESOURCE_NOT_FOUND, Reason.EXTERNAL_RESOURCE_MISMATCH})
+
+
+def child_mismatch(child: Zone, domain: str) -> str | None:
+    """Return why a Zone cannot be the child for a delegated domain, or None. The text is for readers of that Zone."""
+    named = f"spec.ns.fromZone: Zone {child.key}"
+    if child.spec.domain_name != domain:
+        return f"{named} has the domain {child.spec.domain_name}, but this RecordSet delegates {domain}."
+    if child.status.visibility is not None:
+        return f"{named} is private and needs no delegation. Name a public Zone, or delete this RecordSet."
+    return None
+
+
+def name_servers(child: Zone) -> tuple[str, ...]:
+    """Return the name servers in a Zone's status, spelt as in a RecordSet and sorted."""
+    return tuple(sorted({server.lower().removesuffix(".") for server in child.status.name_servers or ()}))
+
+
+def is_failing(child: Zone) -> bool:
+    """Return True if the name servers in a Zone's status may not have its zone: it is not accepted, or was lost."""
+    programmed = find_condition(child.status.conditions, ConditionType.PROGRAMMED)
+    return not has_condition(child, ConditionType.ACCEPTED) or (programmed is not None and programmed.reason in _LOST)

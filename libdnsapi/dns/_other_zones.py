@@ -1,0 +1,51 @@
+"""What a Zone sees of other Zones. Public and private Zones have different clients and do not see each other."""
+
+from collections.abc import Iterable
+from enum import Enum
+
+from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.dns.visibility import OtherZone
+
+
+class ZoneVisibility(Enum):
+    """Who gets answers from a Zone."""
+
+    PUBLIC = "public"
+    PRIVATE = "private"
+    UNKNOWN = "unknown"
+    """The provider has not reported the zone yet."""
+
+
+def visibility_of(zone: Zone) -> ZoneVisibility:
+    """Return a Zone's visibility. A missing `status.visibility` means public only once the provider has the zone."""
+    if zone.status.visibility is not None:
+        return ZoneVisibility.PRIVATE
+    is_reported = zone.status.name_servers or has_condition(zone, ConditionType.PROGRAMMED)
+    return ZoneVisibility.PUBLIC if is_reported else ZoneVisibility.UNKNOWN
+
+
+def has_condition(zone: Zone, type_: ConditionType) -> bool:
+    """Return True if a condition of a Zone is True."""
+    condition = find_condition(zone.status.conditions, type_)
+    return condition is not None and condition.is_true
+
+
+def served(zone: Zone) -> OtherZone | None:
+    """Return a Zone as others see it. None if it is not accepted or is being deleted."""
+    if zone.metadata.deleting or not has_condition(zone, ConditionType.ACCEPTED):
+        return None
+    return OtherZone(zone.key, zone.spec.domain_name, zone.status.name_servers or ())
+
+
+def first_seen(viewer: Zone, others: Iterable[Zone | None]) -> OtherZone | None:
+    """Return the first served Zone that is known to have the viewer's visibility."""
+    own = visibility_of(viewer)
+    alike = (served(other) for other in others if other is not None and visibility_of(other) is own)
+    return None if own is ZoneVisibility.UNKNOWN else next(filter(None, alike), None)
+
+
+def may_see(viewer: Zone, other: Zone | None) -> bool:
+    """Return False only if one Zone is known to be public and the other private. None is an unreadable Zone."""
+    both = {ZoneVisibility.PUBLIC, ZoneVisibility.PRIVATE}
+    return other is None or {visibility_of(viewer), visibility_of(other)} != both
