@@ -20,9 +20,9 @@ def child(status: JsonObject = PUBLIC, **changes: JsonValue) -> JsonObject:
     return served(status=status, **(named | changes))
 
 
-def following(namespace: str = "team-b", **reference: JsonValue) -> JsonObject:
+def following(owner: str = "team-b", **reference: JsonValue) -> JsonObject:
     body: JsonObject = {"fromZone": {"name": "eu", **reference}}
-    return changed(document("delegation.yaml"), metadata__namespace=namespace, spec__ns=body)
+    return changed(document("delegation.yaml"), metadata__namespace=owner, spec__ns=body)
 
 
 @pytest.mark.parametrize(
