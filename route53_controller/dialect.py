@@ -6,11 +6,12 @@ from pydantic import ValidationError
 
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.route53.payloads import RecordSetAdoption, ZoneAdoption, ZoneClassParameters
+from libdnsapi.api.route53.payloads import ClassVpc, RecordSetAdoption, ZoneAdoption, ZoneClassParameters
 from libdnsapi.engine.adapter import (
     Adoption,
     Guard,
     InvalidPayloadError,
+    Network,
     ProviderZone,
     RecordSet,
     Terms,
@@ -25,7 +26,9 @@ from route53_controller.aws.api import alias_of
 class Route53Dialect(ZoneFileDialect):
     """Route 53's way to write DNS."""
 
-    words = Terms(provider="Route 53", zone="hosted zone", event="Route53", change="ChangeResourceRecordSets")
+    words = Terms(
+        provider="Route 53", zone="hosted zone", event="Route53", change="ChangeResourceRecordSets", network="VPC"
+    )
     traits = Traits(
         guard=Guard.CONTENT,
         atomic=True,
@@ -79,13 +82,19 @@ class Route53Dialect(ZoneFileDialect):
     def policy(self, parameters: JsonObject) -> ZonePolicy:
         """Read the parameters of a ZoneClass."""
         read = parsed(ZoneClassParameters, parameters)
-        if read.zone_type != "Public" or read.vpcs:
-            raise InvalidPayloadError("zoneType")
+        if read.vpcs and read.zone_type != "Private":
+            raise InvalidPayloadError("vpcs may be set only when zoneType is Private")
+        vpcs: dict[str, ClassVpc] = {}
+        for vpc in read.vpcs or ():
+            vpcs.setdefault(vpc.id, vpc)
         return ZonePolicy(
             creates=read.zone_creation_policy == "Create",
             deletes=read.zone_deletion_policy == "Delete",
             twins=read.same_name_zone_policy == "Allow",
             tags=read.tags,
+            private=read.zone_type == "Private",
+            networks=tuple(Network(vpc.id, vpc.region) for vpc in vpcs.values() if vpc.association == "Associate"),
+            authorized=tuple(Network(vpc.id, vpc.region) for vpc in vpcs.values() if vpc.association == "Authorize"),
         )
 
     def adopted_zone(self, payload: JsonObject) -> str:
@@ -101,8 +110,16 @@ class Route53Dialect(ZoneFileDialect):
         return Adoption(read.enabled, creates_missing=read.when_missing == "Create")
 
     def zone_data(self, zone: ProviderZone) -> JsonObject:
-        """Return the hosted zone's id."""
-        return {"hostedZoneID": zone.id}
+        """Return the hosted zone's id, and the VPCs of a private one."""
+        data: JsonObject = {"hostedZoneID": zone.id}
+        if zone.networks:
+            data["vpcs"] = [{"id": vpc.id, "region": vpc.region} for vpc in sorted(zone.networks)]
+        return data
+
+    def association_command(self, zone_id: str, network: Network) -> str:
+        """Return the AWS CLI command with which the owner of a VPC associates it."""
+        vpc = f"VPCRegion={network.region},VPCId={network.id}"
+        return f"aws route53 associate-vpc-with-hosted-zone --hosted-zone-id {zone_id} --vpc {vpc}"
 
 
 def _content(record_set: RecordSet) -> str:

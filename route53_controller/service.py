@@ -8,6 +8,8 @@ from libdnsapi.engine.adapter import (
     Allowance,
     CreatedZone,
     NameChange,
+    Network,
+    NetworkAction,
     Page,
     Priority,
     ProviderZone,
@@ -24,6 +26,7 @@ from route53_controller.reading import PAGE, read_names
 from route53_controller.refusals import read_refusals
 
 _REFUSED = frozenset({Failure.BATCH_REFUSED, Failure.INVALID_REQUEST, Failure.LIMIT_EXCEEDED})
+_ALREADY_GONE = frozenset({"VPCAssociationNotFound", "VPCAssociationAuthorizationNotFound"})
 
 
 class AwsAccount(Route53, Sts, Protocol):
@@ -82,6 +85,27 @@ class Route53Service(Service):
         created = await self.aws.create_hosted_zone(domain, token)
         return CreatedZone(_zone(created.zone), created.change.id)
 
+    async def create_private_zone(self, domain: str, token: str, network: Network) -> CreatedZone:
+        """Create a private hosted zone with its first VPC; the token is its CallerReference."""
+        try:
+            created = await self.aws.create_hosted_zone(domain, token, network)
+        except ServiceError as error:
+            message = f"the hosted zone could not be created with VPC {network.id} ({network.region}): {error.message}"
+            raise replace(error, message=message) from None
+        return CreatedZone(_zone(created.zone), created.change.id)
+
+    async def change_network(self, zone_id: str, action: NetworkAction, network: Network) -> None:
+        """Associate, disassociate, authorize or deauthorize a VPC."""
+        try:
+            await self.aws.change_vpc(zone_id, action, network)
+        except ServiceError as error:
+            if error.code not in _ALREADY_GONE:
+                raise
+
+    async def authorizations(self, zone_id: str) -> tuple[Network, ...]:
+        """Return the VPCs that other accounts may associate."""
+        return await self.aws.list_vpc_authorizations(zone_id)
+
     async def delete_zone(self, zone_id: str) -> str:
         """Delete a hosted zone that has only its apex NS and SOA."""
         return (await self.aws.delete_hosted_zone(zone_id)).id
@@ -116,9 +140,11 @@ def _zone(found: HostedZone) -> ProviderZone:
         id=found.id,
         domain=found.name,
         token=found.caller_reference,
-        unfit="is private" if found.private else "",
+        unfit=f"belongs to the AWS service {found.linked_service}" if found.linked_service else "",
         name_servers=found.name_servers,
         record_sets=found.record_set_count,
+        private=found.private,
+        networks=found.vpcs,
     )
 
 

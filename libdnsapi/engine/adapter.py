@@ -10,7 +10,7 @@ All names are canonical: lower case, no final dot, `*` for the wildcard label.
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
-from enum import IntEnum
+from enum import IntEnum, StrEnum
 from typing import TYPE_CHECKING, Protocol, TypeVar, runtime_checkable
 
 from libdnsapi.api.dns.identity import Identity
@@ -127,13 +127,45 @@ class NameChange:
     beside: tuple[RecordSet, ...] = ()
 
 
+@dataclass(frozen=True, slots=True, order=True)
+class Network:
+    """A network in which a private zone can answer, such as a VPC. `region` contains no slash."""
+
+    id: str
+    region: str = ""
+
+    @property
+    def key(self) -> str:
+        """The form in which ledgers store it."""
+        return f"{self.region}/{self.id}"
+
+    @classmethod
+    def of(cls, key: str) -> "Network":
+        """Read a `key`."""
+        region, _, id_ = key.partition("/")
+        return cls(id_, region)
+
+
+class NetworkAction(StrEnum):
+    """What a call does with a network of a private zone."""
+
+    ASSOCIATE = "Associate"
+    DISASSOCIATE = "Disassociate"
+    AUTHORIZE = "Authorize"
+    """Allow the account that owns the network to associate it."""
+    REVOKE = "Revoke"
+    """Delete that authorization. An association stays."""
+
+
 @dataclass(frozen=True, slots=True)
 class ProviderZone:
     """A zone at the provider.
 
     `token` is the token that the zone was created with; it is empty if the provider stores none. `unfit` says why no
-    Zone can use this zone, for example because it is private. `waits` says why it cannot be used yet. Both texts
-    continue a sentence that begins with the zone's id.
+    Zone can use this zone, for example because another service manages it. `waits` says why it cannot be used yet. Both
+    texts continue a sentence that begins with the zone's id.
+
+    A `private` zone answers only in its `networks`. `Service.zones_of` may leave the networks out.
     """
 
     id: str
@@ -143,6 +175,8 @@ class ProviderZone:
     waits: str = ""
     name_servers: tuple[str, ...] = ()
     record_sets: int | None = None
+    private: bool = field(default=False, kw_only=True)
+    networks: tuple[Network, ...] = field(default=(), kw_only=True)
 
 
 @dataclass(frozen=True, slots=True)
@@ -165,7 +199,7 @@ class Page:
 class ZonePolicy:
     """The rules of a ZoneClass: whether zones are created and deleted, and which tags they get.
 
-    `twins` allows a new zone although another one has the same name.
+    `twins` allows a new zone although another one has the same name and type.
     """
 
     creates: bool = False
@@ -174,6 +208,12 @@ class ZonePolicy:
     shared: bool = True
     """Others also write to these zones. If the provider has zone versions, the engine checks them often."""
     tags: Mapping[str, str] = field(default_factory=dict)
+    private: bool = False
+    """The class creates and adopts only private zones. Otherwise only public ones."""
+    networks: tuple[Network, ...] = ()
+    """The networks to associate. A zone is created with the first one."""
+    authorized: tuple[Network, ...] = ()
+    """The networks of other accounts to authorize. If both lists are empty, associations stay as they are."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -291,6 +331,15 @@ class Clashing(Protocol):
         ...
 
 
+@runtime_checkable
+class Authorizing(Protocol):
+    """A dialect that can tell another account how to associate its network with a private zone."""
+
+    def association_command(self, zone_id: str, network: Network) -> str:
+        """Return the command for the network's owner."""
+        ...
+
+
 class Priority(IntEnum):
     """The order of calls when the request budget is short. The lowest value goes first."""
 
@@ -382,6 +431,19 @@ class Service(Protocol):
     async def create_zone(self, domain: str, token: str) -> CreatedZone:
         """Create a zone. Two calls with the same token never create two zones."""
         raise ServiceError(Failure.INVALID_REQUEST, f"the provider does not create zones such as {domain}")
+
+    async def create_private_zone(self, domain: str, token: str, network: Network) -> CreatedZone:
+        """Create a private zone that answers in this network. The token works as in `create_zone`."""
+        raise ServiceError(Failure.INVALID_REQUEST, f"the provider does not create private zones such as {domain}")
+
+    async def change_network(self, zone_id: str, action: NetworkAction, network: Network) -> None:
+        """Change one network of a private zone. It is no error to remove what does not exist."""
+        raise ServiceError(Failure.INVALID_REQUEST, f"the provider has no networks for zones such as {zone_id}")
+
+    async def authorizations(self, zone_id: str) -> tuple[Network, ...]:
+        """Return the networks that other accounts may associate with a private zone."""
+        del zone_id
+        return ()
 
     async def delete_zone(self, zone_id: str) -> str:
         """Delete a zone that contains only its own SOA and NS records.

@@ -18,6 +18,8 @@ class Terms:
     """The action in Events about changed record sets."""
     account: str = "account"
     """What an identity names and a zone belongs to, such as account or server."""
+    network: str = "network"
+    """The provider's word for a network in which a private zone answers, such as VPC."""
 
     @property
     def subject(self) -> str:

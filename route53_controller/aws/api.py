@@ -11,10 +11,16 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Protocol
 
-from libdnsapi.engine.adapter import Allowance, Priority, RecordKey, RecordSet
+from libdnsapi.engine.adapter import Allowance, Network, NetworkAction, Priority, RecordKey, RecordSet
 
 ACCOUNT_WIDE = "*"
 """Replaces the hosted zone for calls without one, so that they take turns with hosted zones."""
+VPC_ACTIONS = {
+    NetworkAction.ASSOCIATE: "AssociateVPCWithHostedZone",
+    NetworkAction.DISASSOCIATE: "DisassociateVPCFromHostedZone",
+    NetworkAction.AUTHORIZE: "CreateVPCAssociationAuthorization",
+    NetworkAction.REVOKE: "DeleteVPCAssociationAuthorization",
+}
 
 
 class ChangeAction(StrEnum):
@@ -64,7 +70,7 @@ class ChangeInfo:
 
 @dataclass(frozen=True, slots=True)
 class HostedZone:
-    """A hosted zone. Only get and create return its `name_servers`."""
+    """A hosted zone. Only get and create return its `name_servers` or, if it is private, its `vpcs`."""
 
     id: str
     name: str
@@ -72,6 +78,9 @@ class HostedZone:
     private: bool
     record_set_count: int | None = None
     name_servers: tuple[str, ...] = ()
+    vpcs: tuple[Network, ...] = ()
+    linked_service: str = ""
+    """Another AWS service that manages the hosted zone, such as servicediscovery.amazonaws.com."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,8 +123,18 @@ class Route53(Protocol):
         """
         ...
 
-    async def create_hosted_zone(self, name: str, caller_reference: str) -> CreatedHostedZone:
-        """Create a public hosted zone."""
+    async def create_hosted_zone(
+        self, name: str, caller_reference: str, vpc: Network | None = None
+    ) -> CreatedHostedZone:
+        """Create a public hosted zone, or a private one for this VPC."""
+        ...
+
+    async def change_vpc(self, zone_id: str, action: NetworkAction, vpc: Network) -> None:
+        """Make the call that `VPC_ACTIONS` names."""
+        ...
+
+    async def list_vpc_authorizations(self, zone_id: str) -> tuple[Network, ...]:
+        """Return all VPCs that other accounts may associate with a private hosted zone."""
         ...
 
     async def delete_hosted_zone(self, zone_id: str) -> ChangeInfo:

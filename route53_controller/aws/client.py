@@ -6,18 +6,20 @@ It is repeated only if `retries` allows it.
 
 import random as system_random
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from functools import partial
 from itertools import zip_longest
 from typing import TYPE_CHECKING, TypeVar
 
-from libdnsapi.engine.adapter import Allowance, Priority, RecordKey
+from libdnsapi.engine.adapter import Allowance, Network, NetworkAction, Priority, RecordKey
 from libdnsapi.engine.budget.account import Budgets
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.runtime.backoff import Random
 from libdnsapi.runtime.clock import Clock
-from route53_controller.aws import retries, shapes, wire
+from route53_controller.aws import retries, shapes, vpcs, wire
 from route53_controller.aws.api import (
     ACCOUNT_WIDE,
+    VPC_ACTIONS,
     ChangeInfo,
     CreatedHostedZone,
     HostedZone,
@@ -103,7 +105,8 @@ class AwsClient:
         async def send(sdk: "SdkClient") -> HostedZone:
             answer = await sdk.get_hosted_zone(Id=zone_id)
             delegation: Mapping[str, object] = answer.get("DelegationSet") or {}
-            return shapes.hosted_zone(answer["HostedZone"], shapes.texts(delegation.get("NameServers")))
+            zone = shapes.hosted_zone(answer["HostedZone"], shapes.texts(delegation.get("NameServers")))
+            return replace(zone, vpcs=vpcs.networks(answer.get("VPCs", ())))
 
         return await self._send(call, send)
 
@@ -152,13 +155,18 @@ class AwsClient:
                 return tuple(found[: limit + 1])
             marker = page.next_id
 
-    async def create_hosted_zone(self, name: str, caller_reference: str) -> CreatedHostedZone:
-        """Create a public hosted zone."""
+    async def create_hosted_zone(
+        self, name: str, caller_reference: str, vpc: Network | None = None
+    ) -> CreatedHostedZone:
+        """Create a public hosted zone, or a private one for this VPC."""
+        request = vpcs.creation_request(wire.name_to_wire(name), caller_reference, vpc)
 
         async def send(sdk: "SdkClient") -> CreatedHostedZone:
-            answer = await sdk.create_hosted_zone(Name=wire.name_to_wire(name), CallerReference=caller_reference)
-            servers = answer["DelegationSet"]["NameServers"]
-            zone = shapes.hosted_zone(answer["HostedZone"], servers)
+            answer = await sdk.create_hosted_zone(**request)
+            if vpc is None:
+                zone = shapes.hosted_zone(answer["HostedZone"], answer["DelegationSet"]["NameServers"])
+            else:
+                zone = replace(shapes.hosted_zone(answer["HostedZone"]), vpcs=(vpc,))
             return CreatedHostedZone(zone, shapes.change_info(answer["ChangeInfo"]))
 
         call = AwsCall(
@@ -170,6 +178,20 @@ class AwsClient:
             surely=True,
         )
         return await self._send(call, send)
+
+    async def change_vpc(self, zone_id: str, action: NetworkAction, vpc: Network) -> None:
+        """Make the call that `VPC_ACTIONS` names."""
+        call = AwsCall(VPC_ACTIONS[action], zone_id, retry=retries.WRITE)
+        await self._send(call, lambda sdk: vpcs.change(sdk, zone_id, action, vpc))
+
+    async def list_vpc_authorizations(self, zone_id: str) -> tuple[Network, ...]:
+        """Return all VPCs that other accounts may associate with a private hosted zone."""
+        call = AwsCall("ListVPCAssociationAuthorizations", zone_id)
+        found, token = await self._send(call, partial(vpcs.authorizations, zone_id=zone_id))
+        while token:
+            more, token = await self._send(call, partial(vpcs.authorizations, zone_id=zone_id, token=token))
+            found += more
+        return found
 
     async def delete_hosted_zone(self, zone_id: str) -> ChangeInfo:
         """Delete a hosted zone that has only its apex NS and SOA."""

@@ -64,7 +64,7 @@ _TABLE: tuple[tuple[Failure, str, tuple[str, ...]], ...] = (
     (
         Failure.PRIOR_REQUEST_NOT_COMPLETE,
         "Route 53 still works on an earlier request for this hosted zone",
-        ("PriorRequestNotComplete",),
+        ("PriorRequestNotComplete", "ConcurrentModification"),
     ),
     (Failure.ACCESS_DENIED, "", DENIED_CODES),
     (
@@ -84,6 +84,17 @@ _TABLE: tuple[tuple[Failure, str, tuple[str, ...]], ...] = (
         ("HostedZoneNotEmpty",),
     ),
     (Failure.CONFLICT, "", ("ConflictingDomainExists",)),
+    (Failure.CONFLICT, "a private hosted zone must keep its last VPC", ("LastVPCAssociation",)),
+    (
+        Failure.INVALID_REQUEST,
+        "AWS does not find the VPC in this region and account",
+        ("InvalidVPCId", "NotAuthorizedException"),
+    ),
+    (
+        Failure.LIMIT_EXCEEDED,
+        "the Route 53 quota for authorizations of VPCs is used up",
+        ("TooManyVPCAssociationAuthorizations",),
+    ),
     (Failure.BATCH_REFUSED, "", ("InvalidChangeBatch",)),
     (Failure.BATCH_REFUSED, "a health check does not exist in this account", (NO_SUCH_HEALTH_CHECK,)),
     (
@@ -103,6 +114,12 @@ _TABLE: tuple[tuple[Failure, str, tuple[str, ...]], ...] = (
     ),
 )
 _CODES = {code: (failure, message) for failure, message, codes in _TABLE for code in codes}
+_CHECK_VPC = "check its id and region in the ZoneClass. A VPC of another account needs association: Authorize"
+_ADVICE = {
+    "InvalidVPCId": _CHECK_VPC,
+    "NotAuthorizedException": _CHECK_VPC,
+    "LastVPCAssociation": "add another VPC to the ZoneClass",
+}
 
 _DENIED_MESSAGES = {
     "ExpiredToken": "the credentials have expired",
@@ -118,7 +135,7 @@ _DENIED_MESSAGES = {
 }
 _GRANT = "grant it in the IAM policy of the identity's role or user"
 _NOT_ABOUT_IAM = frozenset({"RequestExpired", "RequestTimeTooSkewed", "OptInRequired"})
-_ACTION = re.compile(r"\b(?:route53|sts|iam):[A-Z][A-Za-z]+")
+_ACTION = re.compile(r"\b(?:route53|sts|iam|ec2):[A-Z][A-Za-z]+")
 
 _WORD = re.compile(r"(?<![^\s'\"\[(])[^\s'\"\[(),\]]+(?=[\s'\",\])]|$)")
 """Matches a text that may be a whole DNS name."""
@@ -185,7 +202,8 @@ def error_from_response(
         message = "the hosted zone still has DNSSEC key signing keys"
     if failure is Failure.ACCESS_DENIED:
         return _denied(code, text, operation)
-    return ServiceError(failure, message or sanitised(text, own_names) or f"{operation} was refused", code)
+    message = message or sanitised(text, own_names) or f"{operation} was refused"
+    return ServiceError(failure, message, code, advice=_ADVICE.get(code))
 
 
 def listed_messages(messages: object, own_names: Collection[str] = ()) -> tuple[str, ...]:

@@ -40,6 +40,7 @@ if TYPE_CHECKING:
 def hosted_zone(shape: "HostedZoneTypeDef", name_servers: Sequence[str] = ()) -> HostedZone:
     """Read a hosted zone. Its name servers are in the delegation set next to it."""
     config: Mapping[str, object] = shape.get("Config") or {}
+    linked = shape.get("LinkedService")
     return HostedZone(
         id=wire.id_from_wire(shape["Id"]),
         name=wire.name_from_wire(shape["Name"]),
@@ -47,6 +48,7 @@ def hosted_zone(shape: "HostedZoneTypeDef", name_servers: Sequence[str] = ()) ->
         private=bool(config.get("PrivateZone")),
         record_set_count=shape.get("ResourceRecordSetCount"),
         name_servers=tuple(sorted(server.lower().removesuffix(".") for server in name_servers)),
+        linked_service="" if linked is None else linked.get("ServicePrincipal") or "that created it",
     )
 
 

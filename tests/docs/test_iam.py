@@ -3,16 +3,18 @@
 import ast
 import json
 import re
+from typing import cast
 
+from e2e.emulators.route53.actions import OPERATIONS
 from libdnsapi.api.meta import JsonObject
-from route53_controller.aws.api import ChangeAction
+from route53_controller.aws.api import VPC_ACTIONS, ChangeAction
 from tests.docs.test_links import ROOT
 
 BLOCKS = [
     json.loads(block)
     for block in re.findall(r"```json\n(.*?)```", (ROOT / "docs/providers/route53.md").read_text(), re.DOTALL)
 ]
-PERMISSIONS, CONDITION, TRUST = BLOCKS
+PERMISSIONS, CONDITION, PRIVATE, TRUST = BLOCKS
 CLIENT = ROOT / "route53_controller" / "aws" / "client.py"
 ON_ANYTHING = {"ListHostedZones", "ListHostedZonesByName", "CreateHostedZone"}
 """Actions that know no resource (Service Authorization Reference, Amazon Route 53)."""
@@ -23,13 +25,13 @@ def called() -> set[str]:
     calls = (node for node in ast.walk(ast.parse(CLIENT.read_text())) if isinstance(node, ast.Call))
     named = (call.args[0] for call in calls if isinstance(call.func, ast.Name) and call.func.id == "AwsCall")
     names = {first.value for first in named if isinstance(first, ast.Constant) and isinstance(first.value, str)}
-    return {name for name in names if ":" not in name}
+    return {name for name in names if ":" not in name} | set(VPC_ACTIONS.values())
 
 
-def granted() -> dict[str, str]:
+def granted(policy: JsonObject) -> dict[str, str]:
     """Return the resource of each action that the policy grants."""
     found: dict[str, str] = {}
-    statements = list[JsonObject](PERMISSIONS["Statement"])
+    statements = cast("list[JsonObject]", policy["Statement"])
     for statement in statements:
         actions = statement["Action"] if isinstance(statement["Action"], list) else [statement["Action"]]
         found |= {str(action).removeprefix("route53:"): str(statement["Resource"]) for action in actions}
@@ -37,9 +39,20 @@ def granted() -> dict[str, str]:
 
 
 def test_the_policy_grants_what_is_called_and_nothing_else() -> None:
-    assert granted().keys() == called()
-    assert {action for action, resource in granted().items() if resource == "*"} == ON_ANYTHING
-    assert granted()["GetChange"] == "arn:aws:route53:::change/*"
+    public = granted(PERMISSIONS)
+    assert public.keys() == {action for action in called() if "VPC" not in action}
+    assert {action for action, resource in public.items() if resource == "*"} == ON_ANYTHING
+    assert public["GetChange"] == "arn:aws:route53:::change/*"
+
+
+def test_the_policy_for_private_zones_adds_the_calls_for_vpcs() -> None:
+    """Route 53 looks the VPC up with the caller's rights (API reference, CreateHostedZone)."""
+    on_zones = {action: "arn:aws:route53:::hostedzone/*" for action in called() if "VPC" in action}
+    assert granted(PRIVATE) == {**on_zones, "ec2:DescribeVpcs": "*"}
+
+
+def test_the_emulator_knows_every_call() -> None:
+    assert called() <= {operation.action for operation in OPERATIONS}
 
 
 def test_the_condition_allows_the_changes_that_are_made() -> None:

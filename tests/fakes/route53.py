@@ -1,7 +1,7 @@
 """Route 53 in memory: a `route53_controller.aws.api.Route53` for tests, with scripted faults.
 
-It keeps: hosted zones and their caller references, apex NS and SOA, tags, record sets in Route 53's order, paging,
-atomic batches (CREATE of what exists, DELETE of what differs, CNAME beside others, names outside, alias targets
+It keeps: hosted zones and their caller references, apex NS and SOA, tags, VPCs, record sets in Route 53's order,
+paging, atomic batches (CREATE of what exists, DELETE of what differs, CNAME beside others, names outside, alias targets
 that do not exist, groups, batch limits) and PENDING changes. It leaves out: DNS values, which Route 53 checks itself;
 `refuse` stands in for that.
 `tests/route53_controller/aws/test_contract.py` runs the same scenarios against it and the adapter with the emulator.
@@ -15,11 +15,12 @@ from itertools import count
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.route53.identity import Route53Identity
-from libdnsapi.engine.adapter import Allowance, Priority, RecordKey, RecordSet
+from libdnsapi.engine.adapter import Allowance, Network, NetworkAction, Priority, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.aws import wire
 from route53_controller.aws.api import (
     ACCOUNT_WIDE,
+    VPC_ACTIONS,
     ChangeInfo,
     ChangeStatus,
     CreatedHostedZone,
@@ -27,7 +28,7 @@ from route53_controller.aws.api import (
     RecordPage,
     RecordSetChange,
 )
-from route53_controller.aws.codes import FORBIDDEN_CODES
+from route53_controller.aws.codes import FORBIDDEN_CODES, error_from_response
 from route53_controller.aws.errors import RefusedBatchError
 from route53_controller.service import Route53Service
 from tests.fakes.route53_batches import Refusal, applied, nobody_refuses
@@ -68,6 +69,8 @@ class FakeZone:
     zone: HostedZone
     records: dict[RecordKey, RecordSet]
     tags: dict[str, str] = field(default_factory=dict)
+    vpcs: list[Network] = field(default_factory=list)
+    authorized: list[Network] = field(default_factory=list)
 
     def ordered(self) -> list[RecordSet]:
         """Return the record sets in Route 53's order."""
@@ -103,6 +106,8 @@ class FakeRoute53:
     """After which it is worth to ask again where the budget is used up."""
     reserved: dict[str, int] = field(default_factory=dict)
     """The changes that are reserved, by hosted zone."""
+    unusable_vpcs: set[str] = field(default_factory=set)
+    """The ids of VPCs that this account cannot associate: wrong ones, and those of other accounts."""
 
     def __post_init__(self) -> None:
         """Start with nothing used."""
@@ -186,18 +191,48 @@ class FakeRoute53:
         found = [self._listed(found) for found in self.zones.values()]
         return tuple(zone for zone in found if matching is None or matching(zone))[: limit + 1]
 
-    async def create_hosted_zone(self, name: str, caller_reference: str) -> CreatedHostedZone:
+    async def create_hosted_zone(
+        self, name: str, caller_reference: str, vpc: Network | None = None
+    ) -> CreatedHostedZone:
         """Create a hosted zone."""
         lost = self._begin("CreateHostedZone")
         if caller_reference in self._references:
             raise ServiceError(Failure.ZONE_TOKEN_USED, "already created", "HostedZoneAlreadyExists")
         if len(self.zones) >= self.max_hosted_zones:
             raise ServiceError(Failure.LIMIT_EXCEEDED, "a Route 53 quota is used up", "TooManyHostedZones")
+        if vpc is not None:
+            self._check_vpc(name, vpc)
         self._references.add(caller_reference)
-        zone = self.add_zone(name, reference=caller_reference)
+        created = self.zones[self.add_zone(name, private=vpc is not None, reference=caller_reference).id]
+        created.vpcs += [vpc] if vpc else []
         change = self._submit()
         _lose(lost)
-        return CreatedHostedZone(zone, change)
+        return CreatedHostedZone(self._shown(created), change)
+
+    async def change_vpc(self, zone_id: str, action: NetworkAction, vpc: Network) -> None:
+        """Associate, disassociate, authorize or deauthorize a VPC."""
+        lost = self._begin(VPC_ACTIONS[action], zone_id)
+        zone = self._zone(zone_id)
+        match action:
+            case NetworkAction.ASSOCIATE:
+                self._check_vpc(zone.zone.name, vpc)
+                zone.vpcs.append(vpc)
+            case NetworkAction.DISASSOCIATE:
+                if vpc not in zone.vpcs or len(zone.vpcs) == 1:
+                    raise _refusal("LastVPCAssociation" if vpc in zone.vpcs else "VPCAssociationNotFound")
+                zone.vpcs.remove(vpc)
+            case NetworkAction.AUTHORIZE:
+                zone.authorized += [] if vpc in zone.authorized else [vpc]
+            case NetworkAction.REVOKE:
+                if vpc not in zone.authorized:
+                    raise _refusal("VPCAssociationAuthorizationNotFound")
+                zone.authorized.remove(vpc)
+        _lose(lost)
+
+    async def list_vpc_authorizations(self, zone_id: str) -> tuple[Network, ...]:
+        """Return the VPCs that other accounts may associate."""
+        self._begin("ListVPCAssociationAuthorizations", zone_id)
+        return tuple(self._zone(zone_id).authorized)
 
     async def delete_hosted_zone(self, zone_id: str) -> ChangeInfo:
         """Delete an empty hosted zone."""
@@ -302,16 +337,27 @@ class FakeRoute53:
             raise ServiceError(Failure.NO_SUCH_ZONE, "no such hosted zone", "NoSuchHostedZone")
         return self.zones[zone_id]
 
+    def _check_vpc(self, name: str, vpc: Network) -> None:
+        if vpc.id in self.unusable_vpcs:
+            raise _refusal("InvalidVPCId")
+        if any(other.zone.name == name and vpc in other.vpcs for other in self.zones.values()):
+            raise _refusal("ConflictingDomainExists")
+
     def _shown(self, found: FakeZone) -> HostedZone:
-        return replace(found.zone, record_set_count=len(found.records))
+        servers = () if found.zone.private else found.zone.name_servers
+        return replace(found.zone, record_set_count=len(found.records), name_servers=servers, vpcs=tuple(found.vpcs))
 
     def _listed(self, found: FakeZone) -> HostedZone:
-        return replace(self._shown(found), name_servers=())
+        return replace(self._shown(found), name_servers=(), vpcs=())
 
     def _submit(self) -> ChangeInfo:
         change = ChangeInfo(f"C{next(self._numbers):012d}", ChangeStatus.PENDING, SUBMITTED_AT)
         self.changes[change.id] = change
         return change
+
+
+def _refusal(code: str) -> ServiceError:
+    return error_from_response({"Error": {"Code": code}}, "the call")
 
 
 def _lose(error: ServiceError | None) -> None:

@@ -9,6 +9,7 @@ from fastapi import APIRouter, Body, HTTPException
 from fastapi.responses import JSONResponse
 from pydantic import JsonValue, ValidationError
 
+from e2e.emulators.route53.dns_server import DnsServer
 from e2e.emulators.route53.edits import BatchDocument, ChangeDocument, RecordDocument, RecordEdits
 from e2e.emulators.route53.errors import AwsError, SyntaxProblemError
 from e2e.emulators.route53.faults import Fault
@@ -26,7 +27,21 @@ def control_router(world: World) -> APIRouter:
     _add_changes(router, world)
     _add_counters(router, world)
     _add_records(router, world)
+    _add_resolvers(router, world)
     return router
+
+
+def _add_resolvers(router: APIRouter, world: World) -> None:
+    servers: dict[str, DnsServer] = {}
+
+    @router.post("/vpcs/{vpc_id}/resolver")
+    async def resolver(vpc_id: str) -> dict[str, int]:
+        """Return the DNS port that answers as this VPC sees the zones. It stays open until the process ends."""
+        if vpc_id not in servers:
+            server = DnsServer(world, vpc_id)
+            await server.start(0)
+            servers[vpc_id] = server
+        return {"port": servers[vpc_id].port}
 
 
 def _add_scripting(router: APIRouter, world: World) -> None:
@@ -139,6 +154,7 @@ def _zone(zone: HostedZone) -> dict[str, JsonValue]:
         "accountId": zone.account_id,
         "callerReference": zone.caller_reference,
         "private": zone.private,
+        **({"vpcs": [vpc.id for vpc in zone.vpcs]} if zone.private else {}),
         "comment": zone.comment,
         "nameServers": list(zone.name_servers),
         "tags": dict(zone.tags),

@@ -26,7 +26,7 @@ PORT_ATTEMPTS: Final = 20
 _MAX_MESSAGE: Final = 65_535
 
 
-def respond(world: World, wire: bytes, limit: int) -> bytes | None:
+def respond(world: World, wire: bytes, limit: int, vpc_id: str = "") -> bytes | None:
     """Answer a query in wire form with at most `limit` octets (or what EDNS allows); None for what is no query."""
     try:
         query = dns.message.from_wire(wire)
@@ -36,7 +36,7 @@ def respond(world: World, wire: bytes, limit: int) -> bytes | None:
         return None
     response = dns.message.make_response(query, our_payload=1232)
     try:
-        _fill(world, query, response)
+        _fill(world, query, response, vpc_id)
     except (SyntaxProblemError, dns.exception.DNSException, ValueError):
         response.set_rcode(dns.rcode.SERVFAIL)
     return _fitted(response, max(limit, query.payload))
@@ -52,7 +52,7 @@ def _fitted(response: dns.message.Message, limit: int) -> bytes:
         return response.to_wire(max_size=limit)
 
 
-def _fill(world: World, query: dns.message.Message, response: dns.message.Message) -> None:
+def _fill(world: World, query: dns.message.Message, response: dns.message.Message, vpc_id: str) -> None:
     if len(query.question) != 1:
         response.set_rcode(dns.rcode.FORMERR)
         return
@@ -61,7 +61,7 @@ def _fill(world: World, query: dns.message.Message, response: dns.message.Messag
     by_name: dict[str, list[HostedZone]] = {}
     for candidate in world.state.zones.values():
         by_name.setdefault(candidate.name, []).append(candidate)
-    zone = zone_for(by_name, name) if name else None
+    zone = zone_for(by_name, name, vpc_id) if name else None
     if zone is None:
         response.set_rcode(dns.rcode.REFUSED)
         return
@@ -92,9 +92,9 @@ def _rrset(record: RecordSet) -> dns.rrset.RRset:
 class _Datagrams(asyncio.DatagramProtocol):
     """Queries over UDP."""
 
-    def __init__(self, world: World) -> None:
+    def __init__(self, world: World, vpc_id: str) -> None:
         """Answer from this world."""
-        self._world = world
+        self._world, self._vpc_id = world, vpc_id
         self._transport: asyncio.DatagramTransport | None = None
 
     def connection_made(self, transport: asyncio.DatagramTransport) -> None:  # type: ignore[override] # as asyncio calls it
@@ -103,7 +103,7 @@ class _Datagrams(asyncio.DatagramProtocol):
 
     def datagram_received(self, data: bytes, addr: tuple[str, int]) -> None:
         """Answer a query."""
-        answer = respond(self._world, data, UDP_PAYLOAD)
+        answer = respond(self._world, data, UDP_PAYLOAD, self._vpc_id)
         if answer is not None and self._transport is not None:
             self._transport.sendto(answer, addr)
 
@@ -111,9 +111,9 @@ class _Datagrams(asyncio.DatagramProtocol):
 class DnsServer:
     """The two sockets. `port` is the one both are bound to."""
 
-    def __init__(self, world: World) -> None:
-        """Answer from this world."""
-        self._world = world
+    def __init__(self, world: World, vpc_id: str = "") -> None:
+        """Answer from this world, as the internet or one VPC sees it."""
+        self._world, self._vpc_id = world, vpc_id
         self._udp: asyncio.DatagramTransport | None = None
         self._tcp: asyncio.Server | None = None
         self.port = 0
@@ -132,7 +132,9 @@ class DnsServer:
 
     async def _bind(self, port: int) -> None:
         loop = asyncio.get_running_loop()
-        self._udp, _ = await loop.create_datagram_endpoint(lambda: _Datagrams(self._world), local_addr=(HOST, port))
+        self._udp, _ = await loop.create_datagram_endpoint(
+            lambda: _Datagrams(self._world, self._vpc_id), local_addr=(HOST, port)
+        )
         self.port = self._udp.get_extra_info("sockname")[1]
         self._tcp = await asyncio.start_server(self._serve_stream, HOST, self.port)
 
@@ -147,7 +149,7 @@ class DnsServer:
         try:
             while True:
                 (length,) = struct.unpack("!H", await reader.readexactly(2))
-                answer = respond(self._world, await reader.readexactly(length), _MAX_MESSAGE)
+                answer = respond(self._world, await reader.readexactly(length), _MAX_MESSAGE, self._vpc_id)
                 if answer is None:
                     break
                 writer.write(struct.pack("!H", len(answer)) + answer)

@@ -23,13 +23,15 @@ class Answer:
     referral: RecordSet | None = None
 
 
-def zone_for(zones: Mapping[str, list[HostedZone]], name: str) -> HostedZone | None:
-    """Return the public zone with the longest match; the oldest of equal names. `zones` are by canonical name."""
-    for ancestor in parents(name):
-        for zone in zones.get(ancestor, ()):
-            if not zone.private:
-                return zone
-    return None
+def zone_for(zones: Mapping[str, list[HostedZone]], name: str, vpc_id: str = "") -> HostedZone | None:
+    """Return the zone with the longest match; the oldest of equal names. `zones` are by canonical name.
+
+    In a VPC, any private zone of it comes before all public ones (developer guide, "Considerations when working with a
+    private hosted zone"). Elsewhere only public zones answer.
+    """
+    matching = [zone for ancestor in parents(name) for zone in zones.get(ancestor, ())]
+    inside = (zone for zone in matching if any(vpc.id == vpc_id for vpc in zone.vpcs))
+    return next(inside, None) or next((zone for zone in matching if not zone.private), None)
 
 
 def find(zones: Mapping[str, HostedZone], zone: HostedZone, name: str, type_: str) -> Answer:

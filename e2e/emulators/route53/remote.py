@@ -31,6 +31,10 @@ class Remote:
         """The DNS port."""
         return int(self.dns.rpartition(":")[2])
 
+    def vpc_dns_port(self, vpc_id: str) -> int:
+        """Return the DNS port that answers as this VPC sees the zones."""
+        return int(json.loads(self._request("POST", f"/vpcs/{vpc_id}/resolver"))["port"])
+
     def settings(self, **fields: JsonValue) -> Settings:
         """Replace the given settings (camelCase names) and return all. Raises ControlError."""
         return Settings.model_validate_json(self._request("POST", "/settings", fields))

@@ -26,6 +26,13 @@ class Role(ControlModel):
     deny: bool = False
 
 
+class VpcOwner(ControlModel):
+    """Where a VPC is."""
+
+    account_id: str
+    region: str
+
+
 class Settings(ControlModel):
     """The emulator's behaviour. Seconds are floats."""
 
@@ -57,6 +64,13 @@ class Settings(ControlModel):
     """Whether a role that is not in `roles` is refused."""
     session_seconds: PositiveFloat | None = None
     """Lifetime of assumed credentials in place of the one asked for."""
+    vpcs: dict[str, VpcOwner] = Field(default_factory=dict)
+    """Account and region by VPC id."""
+    strict_vpcs: bool = False
+    """Whether a VPC that is not in `vpcs` is refused; else every account may use it."""
+    max_vpcs_per_zone: int = 300
+    max_vpc_authorizations: int = 1000
+    """Both for one hosted zone (developer guide, Quotas)."""
     max_hosted_zones: int = 500
     max_record_sets_per_zone: int | None = None
 

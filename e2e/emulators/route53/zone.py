@@ -30,6 +30,8 @@ class HostedZone:
     sequence: int
     comment: str = ""
     vpcs: list[Vpc] = field(default_factory=list)
+    authorized: list[Vpc] = field(default_factory=list)
+    """The VPCs that other accounts may associate."""
     tags: dict[str, str] = field(default_factory=dict)
     table: RecordTable = field(default_factory=RecordTable)
 

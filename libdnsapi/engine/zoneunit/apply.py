@@ -8,6 +8,7 @@ from libdnsapi.engine.adapter import Service
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import Recovery, consequence
 from libdnsapi.engine.zoneunit._marker_survey import is_marker
+from libdnsapi.engine.zoneunit._zone_calls import change_network, is_shared_now
 from libdnsapi.engine.zoneunit.inuse import UseKeeper
 from libdnsapi.engine.zoneunit.live_checks import LiveChecks
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
@@ -15,6 +16,7 @@ from libdnsapi.engine.zoneunit.notices import ClaimEvents, outside_bulks
 from libdnsapi.engine.zoneunit.plan._pacing import answer_can_wait, status_can_wait
 from libdnsapi.engine.zoneunit.plan.actions import (
     Action,
+    ChangeNetwork,
     ChangeTags,
     CreateProviderZone,
     DeleteProviderZone,
@@ -159,9 +161,9 @@ class Applier:
     async def _act(
         self, snapshot: ZoneSnapshot, plan: Plan, state: UnitState, memory: ZoneMemory, service: Service | None
     ) -> tuple[UnitState, list[Notice]]:
-        """Carry out the actions. Return the state with their results, and the Events to emit."""
+        """Carry out the actions, records before networks. Return the state with the results, and the Events to emit."""
         notices: list[Notice] = []
-        for action in plan.actions:
+        for action in sorted(plan.actions, key=lambda action: isinstance(action, ChangeNetwork)):
             state, more = await self._perform(action, snapshot, state, memory, service)
             notices.extend(more)
         return state, notices
@@ -195,14 +197,15 @@ class Applier:
     ) -> tuple[UnitState, list[Notice]]:
         if isinstance(action, Release):
             await self._writer.release(snapshot)
-            return state, []
-        if service is None:
+        if isinstance(action, Release) or service is None:
             return state, []
         match action:
             case CreateProviderZone():
                 return await self._create(action, snapshot, state, memory, service)
             case ChangeTags():
                 return await _change_tags(action, snapshot, state, memory, service)
+            case ChangeNetwork():
+                return await change_network(action, snapshot, state, memory, service), []
             case SubmitChanges():
                 submission = Submission(action, memory, snapshot.settings, snapshot.dialect, snapshot.now, self._clock)
                 return await submission.run(service, state), submission.notices
@@ -213,7 +216,10 @@ class Applier:
         self, action: CreateProviderZone, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
     ) -> tuple[UnitState, list[Notice]]:
         try:
-            created = await service.create_zone(action.domain, action.reference)
+            if action.network is None:
+                created = await service.create_zone(action.domain, action.reference)
+            else:
+                created = await service.create_private_zone(action.domain, action.reference, action.network)
         except ServiceError as error:
             memory.creation_failed(action.reference, error, snapshot.now, snapshot.settings)
             # A refusal can mean that an earlier call without an answer has just created the zone.
@@ -254,6 +260,8 @@ async def _delete(
     action: DeleteProviderZone, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
 ) -> tuple[UnitState, list[Notice]]:
     try:
+        if await is_shared_now(action.zone_id, snapshot, memory, service):
+            return state, []
         change_id = await service.delete_zone(action.zone_id)
     except ServiceError as error:
         if error.failure is not Failure.NO_SUCH_ZONE:

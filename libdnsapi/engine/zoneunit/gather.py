@@ -14,6 +14,7 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.parameters import Parameters, ParametersProblem, ParametersSource
 from libdnsapi.engine.zoneunit.ledger import NOTHING_SEEN, LedgerReader, item_facts, merge, read_object, unit_state
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
@@ -74,7 +75,7 @@ class Gatherer:
             identity=identity,
             identity_kind=self._identity_kind,
             holder=holder,
-            rival=self._rival(unit, state, identity),
+            rival=self._rival(unit, state, identity, private=isinstance(parameters, ZonePolicy) and parameters.private),
             namesakes=self._namesakes(unit, state),
             holder_marks=self._marks(holder) if holder else frozenset(),
             zone_deleting=zone is not None and zone.leaving,
@@ -134,8 +135,8 @@ class Gatherer:
             return frozenset()
         return frozenset(self._stores.units.by_index(BY_DOMAIN, unit.spec.zone.domain_name)) - {unit.key}
 
-    def _rival(self, unit: ZoneUnit, state: UnitState, identity: Identity | None) -> ObjectKey | None:
-        """Return the unit that has priority for a new zone of this name: one that is further ahead, or the older one.
+    def _rival(self, unit: ZoneUnit, state: UnitState, identity: Identity | None, *, private: bool) -> ObjectKey | None:
+        """Return the unit that has priority for a new zone of this name and type: one that is ahead, or the older one.
 
         Each unit stores a token before it creates a zone. If two units start at the same time, neither sees the other's
         zone in a list, but both see the tokens and agree on the older unit.
@@ -148,7 +149,7 @@ class Gatherer:
             for other in others
             if other is not None
             and other.key != unit.key
-            and _has_zone_in(other, identity.account)
+            and _has_zone_in(other, identity.account, private=private)
             and (not state.zone_token or _age(other) < _age(unit))
         ]
         return min(rivals, key=_age).key if rivals else None
@@ -185,9 +186,9 @@ def _verdict(problem: ParametersProblem) -> Verdict:
     )
 
 
-def _has_zone_in(unit: ZoneUnit, account_id: str) -> bool:
+def _has_zone_in(unit: ZoneUnit, account_id: str, *, private: bool) -> bool:
     state = unit_state(unit)
-    return state.has_external and state.account == account_digest(unit.key, account_id)
+    return state.has_external and state.private == private and state.account == account_digest(unit.key, account_id)
 
 
 def _age(unit: KubernetesObject) -> tuple[datetime, ObjectKey]:

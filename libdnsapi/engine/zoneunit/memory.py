@@ -12,9 +12,11 @@ from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey, is_marker
+from libdnsapi.engine.zoneunit._network_memory import NetworkMemory
 from libdnsapi.engine.zoneunit._rereads import Rereads
+from libdnsapi.engine.zoneunit._retry_state import RetryState as RetryState  # noqa: PLC0414 — users import it here
 from libdnsapi.engine.zoneunit.dirty_names import Attention
 from libdnsapi.engine.zoneunit.listing import RecordListing, Records
 from libdnsapi.engine.zoneunit.plan.actions import Plan
@@ -24,7 +26,6 @@ from libdnsapi.engine.zoneunit.snapshot import (
     Observation,
     Rejection,
     Repeat,
-    RetryAfter,
     ZoneSight,
     ZoneSnapshot,
     ZoneUnitSettings,
@@ -35,34 +36,6 @@ from libdnsapi.runtime.backoff import Random, doubled
 
 AT_ONCE = datetime.min.replace(tzinfo=UTC)
 """A time that is always in the past."""
-
-
-@dataclass(slots=True)
-class RetryState:
-    """Failures of one kind of call: how many in a row, and when to try again."""
-
-    hold: RetryAfter | None = None
-    failures: int = 0
-
-    def note(self, error: ServiceError, now: datetime, settings: ZoneUnitSettings) -> None:
-        """Count a failure.
-
-        The wait doubles, from some seconds if the failure may pass soon, otherwise from a minute.
-        """
-        self.failures += 1
-        soon = consequence(error).mends is Recovery.SOON
-        first, limit = (
-            (settings.retry_first, settings.retry_limit) if soon else (settings.later_first, settings.drift_interval)
-        )
-        self.hold = RetryAfter(error, now + doubled(first, self.failures, limit))
-
-    def clear(self) -> None:
-        """Reset after a success."""
-        self.hold, self.failures = None, 0
-
-    def rests(self, now: datetime) -> bool:
-        """Return True if it is too early for another try."""
-        return self.hold is not None and now < self.hold.until
 
 
 @dataclass(slots=True)
@@ -94,6 +67,8 @@ class ZoneMemory:
 
     tags: dict[str, str] | None = None
     """The zone's tags. None before they were read."""
+    networks: NetworkMemory = field(default_factory=NetworkMemory, kw_only=True)
+    """What is known about the networks of a private zone."""
     records: Records | None = None
     """The zone's record sets by name. None before the first complete list."""
     unshared: Records = field(default_factory=dict, kw_only=True)
@@ -234,7 +209,7 @@ class ZoneMemory:
         """Forget everything about the previous zone if the unit now has another one."""
         if zone_id == self.zone_id:
             return
-        self.zone_id = zone_id
+        self.zone_id, self.networks = zone_id, NetworkMemory()
         self.tags, self.records, self.listing, self.refresh_at, self.version = None, None, None, None, ""
         self.list_at, self.ask_at, self.rereads, self.unshared = None, None, Rereads(), {}
         self.attention.forget()
@@ -542,6 +517,7 @@ class ZoneMemory:
             read_again=self.rereads.checked,
             unshared=self.unshared,
             markers=self.markers,
+            networks=self.networks.sight(),
         )
 
     def next_read(self, now: datetime) -> datetime | None:

@@ -11,6 +11,7 @@ from collections.abc import Callable
 
 from libdnsapi.engine.adapter import Priority, Service
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.zoneunit._zone_calls import see_networks
 from libdnsapi.engine.zoneunit.dirty_names import at_names
 from libdnsapi.engine.zoneunit.ledger import share
 from libdnsapi.engine.zoneunit.listing import RecordListing
@@ -56,8 +57,11 @@ class Observer:
     async def _read(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
         step = await _see_zone(snapshot, memory, service)
         memory.zone_decided(managed=isinstance(step, Managed) and bool(snapshot.state.zone_id))
-        if not memory.within:
-            return
+        if memory.within:
+            await self._read_content(snapshot, memory, service)
+            await see_networks(snapshot, memory, service)
+
+    async def _read_content(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
         look = Look(lambda: self._is_outdated(snapshot, memory))
         memory.names_in_doubt(memory.rereads.take_due(snapshot.now))
         needs_reading = bool(memory.doubtful) or memory.records is None

@@ -20,7 +20,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, RECONCILE_REQUEST_ANNOTATION, SHARED_TAG
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine._pacing_limits import PENDING_QUIET
-from libdnsapi.engine.adapter import Dialect, ProviderZone, RecordSet, ZonePolicy
+from libdnsapi.engine.adapter import Dialect, Network, ProviderZone, RecordSet, ZonePolicy
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey
 from libdnsapi.engine.zoneunit.state import UnitState, item_hash
@@ -301,6 +301,11 @@ class ZoneSnapshot:
         return self.unit.spec.zone.ref.key
 
     @property
+    def wants_private(self) -> bool:
+        """True if the class is for private zones."""
+        return isinstance(self.parameters, ZonePolicy) and self.parameters.private
+
+    @property
     def zone_generation(self) -> int:
         """The Zone's generation that this ledger was written for. The zone's conditions refer to it. 0 if unknown."""
         return self.unit.spec.zone.observed_generation or 0
@@ -381,6 +386,21 @@ class RetryAfter:
 
 
 @dataclass(frozen=True, slots=True)
+class NetworkSight:
+    """What is known about the networks of a private zone, besides its associations."""
+
+    authorized: frozenset[Network] | None = None
+    """The networks that other accounts may associate. None: not read."""
+    in_doubt: bool = False
+    """True if the associations must be read again before a decision."""
+    look_at: datetime | None = None
+    """When they are read again, because another account may have associated its network."""
+    reading: RetryAfter | None = None
+    failures: Mapping[Network, RetryAfter] = field(default_factory=dict)
+    """The last failed call for each network. It stays during the next try."""
+
+
+@dataclass(frozen=True, slots=True)
 class Observation:
     """What is known about the provider. `records` has all types by name. It is None before the first complete list.
 
@@ -412,6 +432,7 @@ class Observation:
     """The record sets as this process last knew them before the zone became shared."""
     markers: MarkerSurvey | None = None
     """What the last decision about records knew about ExternalDNS's markers."""
+    networks: NetworkSight = field(default_factory=NetworkSight, kw_only=True)
 
 
 if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time

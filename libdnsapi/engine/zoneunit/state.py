@@ -209,12 +209,18 @@ class UnitState(WireModel):
     """The id of the zone at the provider. The stored name comes from the first provider, Route 53."""
     zone_token: str = Field(default="", alias="callerReference")
     """The token for the creation of the zone."""
+    private: bool = False
+    """True if the zone is private, or the token is for a private one."""
     account: str = ""
     """A digest of the account that the zone is in. The status never contains account ids."""
     pending_zone_change: PendingZoneChange | None = Field(default=None, alias="pendingHostedZoneChange")
     pending_record_set_changes: tuple[PendingChange, ...] = ()
     tag_keys: tuple[str, ...] = ()
     """The keys of tags that we have set. Only these tags are ever removed."""
+    networks: tuple[str, ...] = ()
+    """The keys of networks that we have associated or authorized. Only these networks are ever removed."""
+    authorizations: tuple[str, ...] = ()
+    """The keys of networks whose authorizations we have created."""
     deletion_guard: DeletionGuard = DeletionGuard()
     restore: Restore | None = None
     recreated_from: str = ""

@@ -26,11 +26,12 @@ def delegation_set(zone: HostedZone) -> str:
 
 def vpcs(zone: HostedZone, *, single: bool = False) -> str:
     """Write the VPCs of a private zone, or only the first as a VPC element."""
-    written = [_vpc(vpc) for vpc in zone.vpcs]
+    written = [vpc_element(vpc) for vpc in zone.vpcs]
     return written[0] if single else wrap("VPCs", *written)
 
 
-def _vpc(vpc: Vpc) -> str:
+def vpc_element(vpc: Vpc) -> str:
+    """Write a VPC element."""
     return wrap("VPC", element("VPCRegion", vpc.region), element("VPCId", vpc.id))
 
 

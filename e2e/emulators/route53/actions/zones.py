@@ -3,6 +3,7 @@
 from typing import Final
 
 from e2e.emulators.route53.actions.rendering import change_info, delegation_set, hosted_zone, vpcs
+from e2e.emulators.route53.actions.vpcs import check_usable
 from e2e.emulators.route53.call import Call, Operation, Reply
 from e2e.emulators.route53.errors import AwsError, SyntaxProblemError, invalid_input
 from e2e.emulators.route53.names import WILDCARD, canonical
@@ -25,6 +26,8 @@ def create(call: Call) -> Reply:
         raise AwsError("HostedZoneAlreadyExists", message, 409)
     if len(state.zones_of(zone.account_id)) >= state.settings.max_hosted_zones:
         raise AwsError("TooManyHostedZones", "Limits Exceeded")
+    for vpc in zone.vpcs:
+        check_usable(call, vpc, zone.name)
     state.add_zone(zone)
     change = state.submit(zone.account_id)
     body = document(

@@ -182,6 +182,18 @@ def _class_allows(snapshot: ZoneSnapshot) -> Acceptance | None:
     return _denied(Reason.NOT_ALLOWED_BY_ZONE_CLASS, message)
 
 
+def _private_class_is_limited(snapshot: ZoneSnapshot) -> Acceptance | None:
+    """Object if other namespaces could override any domain in the networks of a private class."""
+    zone_class = snapshot.zone_class
+    if zone_class is None or not snapshot.wants_private:
+        return None
+    allowed = zone_class.spec.allowed_zones
+    if allowed.domain_names is not None or allowed.namespaces.from_ in (None, "Same"):
+        return None
+    message = f"ZoneClass {zone_class.key} is private and open to other namespaces: it needs allowedZones.domainNames."
+    return _denied(Reason.ZONE_CLASS_NOT_ACCEPTED, message)
+
+
 def _serves_domain(zone_class: ZoneClass, domain: str) -> bool:
     """Return True if the class allows this domain: it equals or is below one of domainNames, or these are omitted."""
     suffixes = zone_class.spec.allowed_zones.domain_names
@@ -223,6 +235,7 @@ _CHECKS: tuple[AcceptanceCheck, ...] = (
     _parameters_fit,
     _identity_is_ready,
     _class_allows,
+    _private_class_is_limited,
     _tags_are_free,
     _adoption_fits,
 )

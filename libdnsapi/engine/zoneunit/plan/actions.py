@@ -7,6 +7,7 @@ from typing import Literal
 
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.engine.adapter import Network, NetworkAction
 from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome
@@ -16,10 +17,20 @@ from libdnsapi.engine.zoneunit.state import UnitState
 
 @dataclass(frozen=True, slots=True)
 class CreateProviderZone:
-    """Create the zone. Its token is already stored."""
+    """Create the zone. Its token is already stored. With a `network`, the zone is private."""
 
     domain: str
     reference: str
+    network: Network | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ChangeNetwork:
+    """Add or remove a network of the private zone. A network that is added is already stored."""
+
+    zone_id: str
+    action: NetworkAction
+    network: Network
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +80,7 @@ class Release:
     """Remove our finalizers from the ledger: from the slices first, from the ZoneUnit last."""
 
 
-Action = CreateProviderZone | ChangeTags | SubmitChanges | DeleteProviderZone | Release
+Action = CreateProviderZone | ChangeTags | ChangeNetwork | SubmitChanges | DeleteProviderZone | Release
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,6 +111,7 @@ class ZoneOutcome:
 
     It then names held deletions.
     """
+    private: bool | None = None
 
 
 @dataclass(frozen=True, slots=True)

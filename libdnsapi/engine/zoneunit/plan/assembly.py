@@ -1,11 +1,12 @@
 """Builds a plan from the zone's result, the unit's own condition and the changed items."""
 
+from dataclasses import replace
 from datetime import datetime
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine.adapter import ProviderZone
+from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 from libdnsapi.engine.failures import consequence, failure_message
 from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan.actions import Plan, StatusPlan, ZoneOutcome
@@ -53,6 +54,7 @@ def assemble(
         for key, result in work.items.items()
         if key in snapshot.items and not outcomes.says_nothing_new(snapshot.items[key], result)
     }
+    zone = replace(zone, private=_is_private(snapshot, work))
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
     total = aggregate(zone, programmed, snapshot.unsteady(news), news, snapshot.unit.metadata.generation, work.in_bulk)
     return Plan(
@@ -65,6 +67,13 @@ def assemble(
         open_names=work.open_names,
         read_again=work.read_again,
     )
+
+
+def _is_private(snapshot: ZoneSnapshot, work: ZoneWork) -> bool | None:
+    """Return the type of the unit's zone. Until there is one, the class tells. None: not known."""
+    if work.state.zone_id:
+        return work.state.private
+    return snapshot.wants_private if isinstance(snapshot.parameters, ZonePolicy) else None
 
 
 def _parameters_at(snapshot: ZoneSnapshot) -> datetime | None:

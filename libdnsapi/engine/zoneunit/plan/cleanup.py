@@ -1,7 +1,7 @@
 """Plans the steps after the ZoneUnit was deleted.
 
 Record sets are deleted first, then the zone if its class says so. Then the finalizers are removed. Only what our status
-proves to be ours is deleted. With Retain, the zone stays.
+proves to be ours is deleted. With Retain, the zone stays, and so does a shared zone.
 """
 
 from collections.abc import Iterator
@@ -9,6 +9,7 @@ from datetime import datetime
 
 from libdnsapi.api.conditions import ConditionType
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 from libdnsapi.engine.zoneunit.plan import unmanaged
@@ -25,9 +26,9 @@ from libdnsapi.engine.zoneunit.plan.provider_zone import (
     TakeZone,
     zone_step,
 )
-from libdnsapi.engine.zoneunit.plan.work import ZoneWork, paused, zone_condition, zone_notice
+from libdnsapi.engine.zoneunit.plan.work import ZoneWork, is_shared, paused, zone_condition, zone_notice
 from libdnsapi.engine.zoneunit.plan.zone_records import work_on_records
-from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Observation, ZoneSnapshot
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Observation, ZoneSight, ZoneSnapshot
 from libdnsapi.engine.zoneunit.state import ZONE_CHANGE, named
 
 DELETE = "DELETE"
@@ -41,10 +42,10 @@ def waits_for_claims(snapshot: ZoneSnapshot) -> bool:
     return any(key in snapshot.live_claims and not item.leaving for key, item in snapshot.items.items())
 
 
-def deletes_zones(snapshot: ZoneSnapshot) -> bool:
-    """Return True if the class deletes zones together with their Zones."""
+def deletes_zones(snapshot: ZoneSnapshot, sight: ZoneSight | None = None) -> bool:
+    """Return True if the class deletes zones together with their Zones, and this zone is not known to be shared."""
     parameters = snapshot.parameters
-    return isinstance(parameters, ZonePolicy) and parameters.deletes
+    return isinstance(parameters, ZonePolicy) and parameters.deletes and not is_shared(snapshot, sight or ZoneSight())
 
 
 def clean_up(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork) -> Plan:
@@ -84,7 +85,7 @@ def _towards_end(snapshot: ZoneSnapshot, observation: Observation, acceptance: A
             programmed = zone_failed(snapshot, observation.reading) if observation.reading else None
             return assemble(snapshot, observation, _outcome(snapshot, acceptance, programmed), work)
         case TakeZone(zone=zone):
-            work.state = work.state.model_copy(update={"zone_id": zone.id})
+            work.state = work.state.model_copy(update={"zone_id": zone.id, "private": zone.private})
             return assemble(snapshot, observation, _outcome(snapshot, acceptance, None), work, again=True)
         case CreateZone() | StoreReference() | Refused() if until := _may_appear_until(snapshot, observation):
             work.wake_at = until
@@ -137,7 +138,7 @@ def _beyond_reach(
 def _clean_zone(
     snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork, zone: ProviderZone
 ) -> Plan:
-    deletes = deletes_zones(snapshot)
+    deletes = deletes_zones(snapshot, observation.zone)
     leaving = _ours(snapshot) if deletes else frozenset[ObjectKey]()
     if leaving or any(item.leaving for item in snapshot.items.values()):
         work_on_records(snapshot, observation, work, serving=False, leaving=leaving, exempt=deletes)
@@ -145,7 +146,8 @@ def _clean_zone(
         message = f"The record sets are being deleted before the {snapshot.dialect.words.zone}."
         return _waiting(snapshot, observation, acceptance, work, message)
     if not deletes:
-        return _release(snapshot, observation, acceptance, work, _retained(snapshot))
+        shared = is_shared(snapshot, observation.zone)
+        return _release(snapshot, observation, acceptance, work, _retained(snapshot, shared=shared))
     return _delete_zone(snapshot, observation, acceptance, work, zone)
 
 
@@ -238,8 +240,9 @@ def _deleted(snapshot: ZoneSnapshot) -> Notice:
     return zone_notice(snapshot, "ExternalResourceDeleted", note, snapshot.dialect.words.zone_action("Delete"))
 
 
-def _retained(snapshot: ZoneSnapshot) -> Notice:
-    note = f"{_named(snapshot, snapshot.state.zone_id)} of {snapshot.unit.spec.zone.domain_name} was retained."
+def _retained(snapshot: ZoneSnapshot, *, shared: bool = False) -> Notice:
+    why = f", because the tag {SHARED_TAG} says that other clusters use it" if shared else ""
+    note = f"{_named(snapshot, snapshot.state.zone_id)} of {snapshot.unit.spec.zone.domain_name} was retained{why}."
     return zone_notice(snapshot, "ExternalResourceRetained", note, snapshot.dialect.words.zone_action("Retain"))
 
 

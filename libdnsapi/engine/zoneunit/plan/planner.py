@@ -6,9 +6,10 @@ say why.
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine.adapter import ProviderZone
+from libdnsapi.engine.adapter import NetworkAction, ProviderZone
 from libdnsapi.engine.failures import consequence, failure_message
 from libdnsapi.engine.zoneunit.plan import unmanaged
+from libdnsapi.engine.zoneunit.plan._networks import with_intent, work_on_networks
 from libdnsapi.engine.zoneunit.plan.acceptance import Acceptance, Extent, accept, own_account
 from libdnsapi.engine.zoneunit.plan.actions import CreateProviderZone, Notice, Plan, ZoneOutcome
 from libdnsapi.engine.zoneunit.plan.assembly import (
@@ -37,6 +38,8 @@ from libdnsapi.engine.zoneunit.plan.work import ZoneWork, override_live, paused,
 from libdnsapi.engine.zoneunit.plan.zone_records import work_on_records
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Observation, ZoneSnapshot, earliest
 from libdnsapi.engine.zoneunit.state import ZONE_CHANGE, PendingZoneChange, named
+
+_NO_NETWORKS = {"networks": (), "authorizations": ()}
 
 
 def make_plan(snapshot: ZoneSnapshot, observation: Observation) -> Plan:
@@ -92,21 +95,23 @@ def _towards_zone(
     work.items.update(unmanaged.unread(snapshot, None))
     match write:
         case StoreReference(reference=reference):
-            stored = {"zone_token": reference, "account": own_account(snapshot)}
+            stored = {"zone_token": reference, "account": own_account(snapshot), "private": snapshot.wants_private}
             work.state = work.state.model_copy(update=stored)
         case ForgetZone(token=token, reference=reference):
             forgotten = {"zone_id": "", "zone_token": reference, "recreated_from": token, "tag_keys": ()}
             changes = {"pending_record_set_changes": (), "pending_zone_change": None}
-            work.state = work.state.model_copy(update={**forgotten, **changes})
+            work.state = work.state.model_copy(update={**forgotten, **changes, **_NO_NETWORKS})
         case TakeZone(zone=zone, adopted=True):
-            work.state = work.state.model_copy(update={"zone_id": zone.id})
+            work.state = work.state.model_copy(update={"zone_id": zone.id, "private": zone.private, **_NO_NETWORKS})
             work.notices.append(_adopted(snapshot, zone))
         case TakeZone(zone=zone):
             creation = PendingZoneChange(operation="CREATE", submitted_at=snapshot.now)
-            found = {"zone_id": zone.id, "pending_zone_change": creation}
+            found = {"zone_id": zone.id, "private": zone.private, "pending_zone_change": creation}
             work.state = work.state.model_copy(update=found)
-        case CreateZone(domain=domain, reference=reference):
-            work.actions.append(CreateProviderZone(domain, reference))
+        case CreateZone(domain=domain, reference=reference, network=network):
+            if network is not None:
+                work.state = with_intent(work.state, NetworkAction.ASSOCIATE, network)
+            work.actions.append(CreateProviderZone(domain, reference, network))
     outcome = ZoneOutcome(accepted, _known_or_unknown(snapshot))
     return assemble(snapshot, observation, outcome, work, again=not work.actions)
 
@@ -135,16 +140,19 @@ def _known_or_unknown(snapshot: ZoneSnapshot) -> ConditionValue:
 def _in_zone(
     snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork, zone: ProviderZone
 ) -> Plan:
-    """Plan the changes of tags and record sets in the unit's own zone."""
+    """Plan the changes of tags, record sets and networks in the unit's own zone."""
     serving = acceptance.service is Extent.FULL
     if not work.state.account:
         work.state = work.state.model_copy(update={"account": own_account(snapshot)})
+    if work.state.private != zone.private:  # an earlier release drops the field
+        work.state = work.state.model_copy(update={"private": zone.private})
     untagged = work_on_tags(snapshot, observation, work) if serving else None
-    exempt = snapshot.zone_deleting and deletes_zones(snapshot)
+    exempt = snapshot.zone_deleting and deletes_zones(snapshot, observation.zone)
     work_on_records(snapshot, observation, work, serving=serving, exempt=exempt)
     if not serving:
         override_live(snapshot, work, unmanaged.without_service(snapshot, acceptance))
-    programmed = _zone_programmed(snapshot, observation, work, zone, untagged)
+    networks = work_on_networks(snapshot, observation, work, zone) if serving else None
+    programmed = _zone_programmed(snapshot, observation, work, zone, untagged, networks)
     outcome = ZoneOutcome(
         accepted=zone_fact(snapshot, acceptance.accepted),
         programmed=None if programmed is None else with_held(programmed, work.held),
@@ -161,6 +169,7 @@ def _zone_programmed(
     work: ZoneWork,
     zone: ProviderZone,
     untagged: ConditionValue | None,
+    networks: ConditionValue | None,
 ) -> ConditionValue | None:
     if snapshot.unit.metadata.deleting:
         message = "Deletion waits until the RecordSets of this zone are deleted."
@@ -176,12 +185,12 @@ def _zone_programmed(
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
     if untagged is not None:
         return untagged
-    if observation.tagging is not None:
+    if observation.tagging is not None and not observation.zone.is_shared:
         message = f"The tags of {words.zone} {zone.id} could not be set: {failure_message(observation.tagging.error)}"
         return zone_unprogrammed(snapshot, consequence(observation.tagging.error).reason, message)
     if observation.reading is not None:
-        return zone_failed(snapshot, observation.reading)
-    return _cannot_store(snapshot, observation) or zone_programmed(snapshot, zone)
+        return zone_failed(snapshot, observation.reading) or networks
+    return networks or _cannot_store(snapshot, observation) or zone_programmed(snapshot, zone)
 
 
 def _cannot_store(snapshot: ZoneSnapshot, observation: Observation) -> ConditionValue | None:

@@ -15,7 +15,7 @@ from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.names import RECREATE_ZONE_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, unprogrammed
-from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
+from libdnsapi.engine.adapter import Network, ProviderZone, ZonePolicy
 from libdnsapi.engine.zoneunit.plan.acceptance import adopted_zone_id
 from libdnsapi.engine.zoneunit.snapshot import ZoneSight, ZoneSnapshot
 
@@ -52,17 +52,18 @@ class TakeZone:
 
 @dataclass(frozen=True, slots=True)
 class StoreReference:
-    """Store the token and the account before the zone is created."""
+    """Store the token, the type and the account before the zone is created."""
 
     reference: str
 
 
 @dataclass(frozen=True, slots=True)
 class CreateZone:
-    """Create the zone with the stored token."""
+    """Create the zone with the stored token. With a `network`, the zone is private."""
 
     domain: str
     reference: str
+    network: Network | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,14 +112,28 @@ def _known(snapshot: ZoneSnapshot, sight: ZoneSight, zone_id: str) -> Step:
     zone = sight.zone
     if zone is None or zone.id != zone_id:
         return GetZone(zone_id)
-    if zone.unfit or zone.domain != snapshot.unit.spec.zone.domain_name:
-        what = zone.unfit or f"is for {zone.domain}"
-        message = f"{_named(snapshot, zone_id)} {what}, not the public zone {snapshot.unit.spec.zone.domain_name}."
+    if message := _mismatch(snapshot, zone):
         return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_MISMATCH, message), again=True)
     if zone.waits:
         message = f"{_named(snapshot, zone_id)} {zone.waits}."
         return Refused(unprogrammed(Reason.PROVIDER_CHANGE_PENDING, message), again=True, waits=True)
     return Managed(zone) if snapshot.state.zone_id else TakeZone(zone, adopted=True)
+
+
+def _mismatch(snapshot: ZoneSnapshot, zone: ProviderZone) -> str:
+    """Return why this is not the zone that the Zone and its class describe, or ""."""
+    domain, wanted = snapshot.unit.spec.zone.domain_name, _type(private=snapshot.wants_private)
+    if zone.unfit or zone.domain != domain:
+        return f"{_named(snapshot, zone.id)} {zone.unfit or f'is for {zone.domain}'}, not the {wanted} zone {domain}."
+    if zone.private == snapshot.wants_private:
+        return ""
+    found = _type(private=zone.private)
+    advice = "Restore the ZoneClass's zone type" if snapshot.state.zone_id else f"Use a ZoneClass for {found} zones"
+    return f"{_named(snapshot, zone.id)} is {found}, not the {wanted} zone {domain}. Nothing is changed. {advice}."
+
+
+def _type(*, private: bool) -> str:
+    return "private" if private else "public"
 
 
 def _missing(snapshot: ZoneSnapshot, zone_id: str) -> Step:
@@ -143,7 +158,14 @@ def _missing(snapshot: ZoneSnapshot, zone_id: str) -> Step:
 def _may_create(snapshot: ZoneSnapshot) -> bool:
     parameters = snapshot.parameters
     creates = isinstance(parameters, ZonePolicy) and parameters.creates
-    return creates and snapshot.unit.spec.zone.adoption is None
+    lacks_network = snapshot.wants_private and _first_network(snapshot) is None
+    return creates and not lacks_network and snapshot.unit.spec.zone.adoption is None
+
+
+def _first_network(snapshot: ZoneSnapshot) -> Network | None:
+    """Return the network that a private zone is created with."""
+    policy = snapshot.parameters
+    return next(iter(policy.networks), None) if isinstance(policy, ZonePolicy) and policy.private else None
 
 
 def _referenced(snapshot: ZoneSnapshot, sight: ZoneSight, reference: str) -> Step:
@@ -168,14 +190,14 @@ def _is_ours(zone: ProviderZone, snapshot: ZoneSnapshot) -> bool:
     """
     by_token = zone.token == snapshot.state.zone_token
     by_time = not (zone.token or snapshot.dialect.traits.stores_tokens) and bool(snapshot.state.account)
-    return not zone.unfit and (by_token or by_time)
+    return not zone.unfit and (by_token or (by_time and zone.private == snapshot.state.private))
 
 
 def _unused(snapshot: ZoneSnapshot, reference: str) -> StoreReference | CreateZone:
-    """Create the zone after the account has been stored in the state."""
-    if not snapshot.state.account:
+    """Create the zone after its account and type have been stored in the state."""
+    if not snapshot.state.account or snapshot.state.private != snapshot.wants_private:
         return StoreReference(reference)
-    return CreateZone(snapshot.unit.spec.zone.domain_name, reference)
+    return CreateZone(snapshot.unit.spec.zone.domain_name, reference, _first_network(snapshot))
 
 
 def _used_up(snapshot: ZoneSnapshot, burned_at: datetime) -> Refused | StoreReference:
@@ -217,7 +239,7 @@ def _creation_refused(snapshot: ZoneSnapshot, sight: ZoneSight) -> Refused | Non
     parameters = snapshot.parameters
     if isinstance(parameters, ZonePolicy) and parameters.twins:
         return None
-    twins = [zone for zone in sight.same_name or () if not zone.unfit]
+    twins = [zone for zone in sight.same_name or () if not zone.unfit and zone.private == snapshot.wants_private]
     if not twins and snapshot.rival is None:
         return None
     if not twins:
@@ -225,8 +247,8 @@ def _creation_refused(snapshot: ZoneSnapshot, sight: ZoneSight) -> Refused | Non
         message = f"Zone {snapshot.rival} is about to create a {zone} of the same name in this account."
         return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
     message = (
-        f"A public {snapshot.dialect.words.zone} of the same name exists already: {twins[0].id}. Adopt it with "
-        "spec.adoption, or let the ZoneClass allow another one."
+        f"A {_type(private=snapshot.wants_private)} {snapshot.dialect.words.zone} of the same name exists already: "
+        f"{twins[0].id}. Adopt it with spec.adoption, or let the ZoneClass allow another one."
     )
     return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
 
@@ -244,8 +266,11 @@ def recreation_token(uid: str, zone_id: str) -> str:
 
 
 def _creation_denied(snapshot: ZoneSnapshot) -> Refused:
-    zone = snapshot.dialect.words.zone
+    policy, words = snapshot.parameters, snapshot.dialect.words
+    zone = words.zone
     message = f"The ZoneClass does not allow a {zone} to be created; adopt one with spec.adoption."
+    if isinstance(policy, ZonePolicy) and policy.creates and policy.private and not policy.networks:
+        message = f"The ZoneClass names no {words.network} of its own {words.account} to create a private {zone} with."
     return Refused(refused(Reason.DENIED_BY_POLICY, message))
 
 

@@ -107,8 +107,10 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
     if result.programmed is not None:
         conditions = _with_fact(conditions, ConditionType.PROGRAMMED, result.programmed, now, always=result.has_news)
     status: JsonObject = {"conditions": _documents(conditions)}
-    name_servers = result.name_servers or old.name_servers
-    if name_servers:
+    is_private = old.visibility is not None if result.private is None else result.private
+    if is_private:
+        status["visibility"] = "Private"
+    elif name_servers := result.name_servers or old.name_servers:
         status["nameServers"] = list[JsonValue](sorted(name_servers))
     deletions = plan.held or old.held_deletions
     if deletions is not None and plan.state.deletion_guard.held_since is not None:

@@ -1,4 +1,4 @@
-"""The tags of a zone: its owner, and the tags of its class."""
+"""The tags of a zone: its owner, and the tags of its class. The tags of a shared zone are not changed."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -25,6 +25,8 @@ def work_on_tags(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWor
     """Plan the change of the tags. Return why the zone is not programmed, if the tags are the reason."""
     parameters, observed = snapshot.parameters, observation.zone.tags
     if observed is None or not isinstance(parameters, ZonePolicy) or not snapshot.dialect.traits.tags_zones:
+        return None
+    if observation.zone.is_shared:
         return None
     zone = snapshot.unit.spec.zone
     desired = desired_tags(zone.ref.key, zone.zone_class_ref.key, parameters.tags)
@@ -67,9 +69,13 @@ def desired_tags(zone: ObjectKey, zone_class: ObjectKey, class_tags: Mapping[str
 
 
 def tag_change(desired: Mapping[str, str], observed: Mapping[str, str], ours: Sequence[str]) -> TagChange | None:
-    """Return the tags to change, or None. Only tags that we have set are ever removed."""
-    add = {key: value for key, value in desired.items() if observed.get(key) != value}
-    remove = tuple(sorted(key for key in ours if key not in desired and key in observed))
+    """Return the tags to change, or None. Only tags that we have set are ever removed.
+
+    The tag for shared zones is never removed. It is set last, because no tag is written after it.
+    """
+    keys = sorted(desired, key=lambda key: key == names.SHARED_TAG)
+    add = {key: desired[key] for key in keys if observed.get(key) != desired[key]}
+    remove = tuple(sorted(key for key in ours if key not in desired and key in observed and key != names.SHARED_TAG))
     return TagChange(add, remove) if add or remove else None
 
 

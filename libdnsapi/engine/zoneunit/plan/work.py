@@ -5,13 +5,15 @@ from datetime import datetime
 
 from libdnsapi.api import names as api_names
 from libdnsapi.api.conditions import ConditionType
+from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey
 from libdnsapi.engine.zoneunit.ledger import fact
 from libdnsapi.engine.zoneunit.plan.actions import Action, Notice, ReadAgain, Waiting
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome
-from libdnsapi.engine.zoneunit.snapshot import ConditionValue, ZoneSnapshot
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, ZoneSight, ZoneSnapshot
 from libdnsapi.engine.zoneunit.state import UnitState
 
 
@@ -49,6 +51,12 @@ def paused(snapshot: ZoneSnapshot) -> bool:
 def previewed(snapshot: ZoneSnapshot) -> bool:
     """Return True if the Zone was made for a preview. Unlike in a pause, nothing waits to be written."""
     return snapshot.unit.metadata.annotations.get(api_names.PREVIEW_ANNOTATION) == "true"
+
+
+def is_shared(snapshot: ZoneSnapshot, sight: ZoneSight) -> bool:
+    """Return True if the zone has the tag for shared zones, or its class is about to set it."""
+    policy = snapshot.parameters
+    return sight.is_shared or (isinstance(policy, ZonePolicy) and is_true(policy.tags.get(api_names.SHARED_TAG)))
 
 
 def managed_count(snapshot: ZoneSnapshot) -> int:
