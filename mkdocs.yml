@@ -33,6 +33,7 @@ nav:
       - Write a provider: providers/write-one.md
   - Zones and records:
       - Zones: how-to/zones.md
+      - Private zones: how-to/private-zones.md
       - Records: how-to/records.md
       - Routes, Services and Ingresses: how-to/sources.md
       - Traefik and OpenShift: how-to/traefik-openshift.md

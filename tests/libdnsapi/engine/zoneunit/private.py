@@ -59,8 +59,7 @@ class PrivateWorld(World):
 
     def said(self, type_: str = "Programmed") -> str:
         """Return a condition of the zone as `status reason: message`."""
-        found = self.condition(type_)
-        return f"{found.status} {found.reason}: {found.message}"
+        return f"{self.zone_condition(type_)}: {self.zone_message(type_)}"
 
     def writes(self) -> set[str]:
         """Return the actions that have written at Route 53."""

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.names import ROUTE53_ZONEUNIT_FINALIZER, SHARED_TAG
+from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine.errors import Failure
 from route53_controller.dialect import ROUTE53
 from route53_controller.tags import tags_refusal
@@ -14,10 +14,6 @@ from tests.libdnsapi.engine.zoneunit.world import World, a
 
 SHARED = {SHARED_TAG: "true"}
 DELETES: JsonObject = {"zoneDeletionPolicy": "Delete"}
-
-
-def is_released(world: World) -> bool:
-    return ROUTE53_ZONEUNIT_FINALIZER not in world.unit.metadata.finalizers
 
 
 async def test_a_class_sets_the_tag_and_never_takes_it_back() -> None:
@@ -72,7 +68,7 @@ async def test_a_shared_zone_outlives_its_zone_and_an_event_says_why(when: str) 
     if when == "before a restart":
         world.start()
     await world.run()
-    assert (world.route53.records(zone_id), is_released(world)) == ({}, True)
+    assert (world.route53.records(zone_id), world.is_released) == ({}, True)
     assert world.route53.calls["DeleteHostedZone"] == 0
     assert f"was retained, because the tag {SHARED_TAG} says" in world.events[-1].note
 
@@ -83,7 +79,7 @@ async def test_a_class_that_could_not_set_the_tag_does_not_delete_the_zone() -> 
     await world.run()
     await world.delete_zone()
     await world.run()
-    assert (len(world.route53.zones), is_released(world)) == (1, True)
+    assert (len(world.route53.zones), world.is_released) == (1, True)
 
 
 async def test_no_zone_is_deleted_while_its_tags_cannot_be_read() -> None:

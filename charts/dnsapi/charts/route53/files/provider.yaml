@@ -88,7 +88,7 @@ spec:
               !has(self.spec.parameters.vpcs)
               || (has(self.spec.parameters.zoneType) && self.spec.parameters.zoneType == 'Private')
             message: spec.parameters.vpcs may be set only when spec.parameters.zoneType is Private
-          # The comparison of all pairs is too slow for long lists. The controller checks those.
+          # The comparison of all pairs is too slow for long lists. There, the first entry of a VPC counts.
           - rule: >-
               !has(self.spec.parameters.vpcs) || size(self.spec.parameters.vpcs) > 30
               || self.spec.parameters.vpcs.all(one, self.spec.parameters.vpcs.exists_one(other, other.id == one.id))
