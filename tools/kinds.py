@@ -193,6 +193,7 @@ KINDS = (
             Column("FQDN", ".status.fqdn", description="The full DNS name."),
             *CLAIM_COLUMNS,
             Column("TTL", ".spec.ttl", "integer", wide=True),
+            Column("Set", ".spec.setIdentifier", wide=True, description="The set identifier of a member of a group."),
         ),
         tenants=True,
     ),

@@ -21,6 +21,7 @@ from core_controller.zoneunit.snapshot import (
     PlacedItem,
     PublishedClaim,
     UnitSnapshot,
+    is_item_of,
 )
 from libdnsapi.api.dns.notices import Delegation
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
@@ -160,7 +161,7 @@ class CoreGatherer:
         claim = self._claim(item.key) if item is not None else None
         if item is None or claim is None:
             return OwnerState.MISSING
-        same = claim.zone_key == unit and claim.spec.name == item.name and claim.spec.type is item.type
+        same = claim.zone_key == unit and is_item_of(item, claim)
         return OwnerState.PRESENT if same else OwnerState.REPLACED
 
     def _claim(self, key: ObjectKey) -> RecordSet | None:

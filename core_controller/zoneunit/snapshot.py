@@ -107,15 +107,21 @@ class PlacedItem:
         return not self.foreign and self.status is not None and bool(self.status.deletion_completed)
 
 
+def is_item_of(item: RecordSetItem, claim: RecordSet) -> bool:
+    """Return whether an item has the claim's name, type and set identifier. A claim cannot change these."""
+    spec = claim.spec
+    return (item.name, item.type, item.set_identifier) == (spec.name, spec.type, spec.set_identifier)
+
+
 class OwnerState(Enum):
     """Whether the claim of an item still exists."""
 
     PRESENT = "present"
-    """The claim exists and asks for this zone, name and type."""
+    """The claim exists and asks for this zone and record set."""
     MISSING = "missing"
     """There is no claim of that key; that alone never removes anything."""
     REPLACED = "replaced"
-    """A claim of that key asks for something else: name and type never change, so the old claim was deleted."""
+    """A claim of that key asks for another record set. That never changes, so the old claim was deleted."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,8 +1,8 @@
 """Decides which RecordSet owns a name: the present owner, otherwise the oldest RecordSet that asks for it.
 
-Two RecordSets conflict only at the same owner name: if they are the same record set, if one is a CNAME, or if a rule of
-the Provider forbids the pair. The decision therefore needs only the RecordSets of one name, however large the zone is.
-Core decides with these functions, and admission predicts the result with them.
+Two RecordSets conflict only at the same owner name: if they have one type and are not members of one group, if one is a
+CNAME, or if a rule of the Provider forbids the pair. The decision therefore needs only the RecordSets of one name,
+however large the zone is. Core decides with these functions, and admission predicts the result with them.
 """
 
 from collections.abc import Callable, Iterable
@@ -13,10 +13,15 @@ from typing import Generic, Protocol, TypeVar
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.exclusions import dns_excludes
+
+MAX_MEMBERS = 100
+"""The size of a group. It is Route 53's limit, and it bounds the work for one name."""
+_FULL = f"at most {MAX_MEMBERS} RecordSets can have the same name and type"
 
 
 class NameClaim(Protocol):
-    """A RecordSet that asks for an owner name, or has it."""
+    """A RecordSet that asks for an owner name, or has it. A member of a group also has a `set_identifier`."""
 
     @property
     def key(self) -> ObjectKey:
@@ -55,7 +60,7 @@ C = TypeVar("C", bound=NameClaim)
 
 @dataclass(frozen=True, slots=True)
 class NameConflict(Generic[C]):
-    """The owner because of which a RecordSet cannot have its name. `problem` is the Provider's reason, or ""."""
+    """The owner because of which a RecordSet cannot have its name. `problem` is a further reason, or ""."""
 
     owner: C
     problem: str = ""
@@ -72,13 +77,14 @@ def conflict(claim: NameClaim, owners: Iterable[C], rules: PairRules) -> NameCon
     An owner that is being deleted does not block a successor in its own namespace. The provider then replaces one
     record set by the other in a single change.
     """
-    wanted = _record_set_key(claim)
+    members = 0
     for owner in owners:
         if owner.leaving and owner.key.namespace == claim.key.namespace:
             continue
-        if _record_set_key(owner) == wanted or _cname_excludes(claim, owner, rules):
+        if _excludes(claim, owner, rules):
             return NameConflict(owner)
-        if problem := rules.problem(claim, owner):
+        members += owner.type == claim.type
+        if problem := _FULL if members == MAX_MEMBERS else rules.problem(claim, owner):
             return NameConflict(owner, problem)
     return None
 
@@ -86,15 +92,15 @@ def conflict(claim: NameClaim, owners: Iterable[C], rules: PairRules) -> NameCon
 def displaced(claims: Iterable[C], rules: PairRules, is_published: Callable[[C], bool]) -> list[C]:
     """Return the owners that must give up their name to an earlier one. `claims` begins with the highest priority.
 
-    Two owners conflict only after somebody edited or restored a ledger. A published record set does not give way to a
-    CNAME, nor a published CNAME to another type, because the provider may allow both.
+    Two owners conflict only after somebody edited or restored a ledger. A published record set gives way only to
+    an owner of the same record set, because the provider may allow any other pair.
     """
     kept: list[C] = []
     found: list[C] = []
     for claim in claims:
         wanted = _record_set_key(claim)
         gives_way = any(
-            _record_set_key(other) == wanted or (not is_published(claim) and _cname_excludes(claim, other, rules))
+            _record_set_key(other) == wanted or (not is_published(claim) and _excludes(claim, other, rules))
             for other in kept
         )
         (found if gives_way else kept).append(claim)
@@ -109,9 +115,24 @@ def waits_for_successor(successor: ObjectKey) -> str:
     )
 
 
+def group_advice(claim: NameClaim, owner: NameClaim) -> str:
+    """Return a sentence about a conflict within a group. It begins with a space. Empty if neither is a member."""
+    mine, theirs = _record_set_key(claim), _record_set_key(owner)
+    if mine.type != theirs.type or not (mine.set_identifier or theirs.set_identifier):
+        return ""
+    if claim.key.namespace != owner.key.namespace:
+        return " All RecordSets of one name and type must be in one namespace."
+    if mine == theirs:
+        return " Each member of a group needs its own setIdentifier."
+    old = "all RecordSets with a setIdentifier" if theirs.set_identifier else "that RecordSet"
+    return f" Records with and without a setIdentifier exclude each other. To switch without a gap, delete {old}."
+
+
 def _record_set_key(claim: NameClaim) -> RecordSetKey:
-    return RecordSetKey(claim.type)
+    return RecordSetKey(claim.type, getattr(claim, "set_identifier", ""))
 
 
-def _cname_excludes(one: NameClaim, other: NameClaim, rules: PairRules) -> bool:
-    return _record_set_key(one).cname_excludes(_record_set_key(other)) and not rules.coexist(one, other)
+def _excludes(one: NameClaim, other: NameClaim, rules: PairRules) -> bool:
+    if one.type == other.type:  # whoever joins a group takes traffic from it, so it has one namespace
+        return one.key.namespace != other.key.namespace or _record_set_key(one).conflicts_with(_record_set_key(other))
+    return dns_excludes(one.type, other.type) and not rules.coexist(one, other)

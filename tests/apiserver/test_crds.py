@@ -330,6 +330,7 @@ def test_a_unit_is_named_as_its_zone(kube: Kube) -> None:
 
 
 ANOTHER = {"name": "another.example.org", "version": "v1"}
+MEMBER = changed(RECORD_SET, spec__setIdentifier="blue")
 IMMUTABLE: dict[str, tuple[Document, dict[str, object], str]] = {
     "the provider of a class": (ZONE_CLASS, {"spec__provider": ANOTHER}, "provider is immutable"),
     "the controller of a class": (ZONE_CLASS, {"spec__controllerName": "a.example/b"}, "controllerName is immutable"),
@@ -349,6 +350,9 @@ IMMUTABLE: dict[str, tuple[Document, dict[str, object], str]] = {
         {"spec__type": "TXT", "spec__a": ABSENT, "spec__txt": {"values": ["x"]}},
         "type is immutable",
     ),
+    "an identifier is added": (RECORD_SET, {"spec__setIdentifier": "blue"}, "cannot be added or removed"),
+    "an identifier is removed": (MEMBER, {"spec__setIdentifier": ABSENT}, "cannot be added or removed"),
+    "the identifier of a record set": (MEMBER, {"spec__setIdentifier": "green"}, "setIdentifier is immutable"),
     "the provider of a unit": (ZONE_UNIT, {"spec__provider": ANOTHER}, "provider is immutable"),
     "the name of an item": (ZONE_UNIT, {"spec__recordSets__0__name": "web"}, "name is immutable"),
     "the type of an item": (ZONE_UNIT, {"spec__recordSets__0__type": "TXT"}, "type is immutable"),

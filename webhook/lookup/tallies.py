@@ -140,6 +140,7 @@ def known_record_set(key: ObjectKey, record_set: RecordSet) -> KnownRecordSet:
         zone=_shared_key(record_set.zone_key),
         name=record_set.spec.name,
         type=record_set.spec.type,
+        set_identifier=record_set.spec.set_identifier or "",
         held=has_item and not is_preview(record_set.spec.adoption),
         leaving=record_set.metadata.deleting,
         provider=provider_version(record_set.spec.provider),

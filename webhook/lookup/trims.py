@@ -26,7 +26,8 @@ def trim_zone(document: JsonObject) -> None:
 def trim_record_set(document: JsonObject) -> None:
     """Keep a RecordSet's identity, zone, provider and delegation, and whether it is accepted and has a record."""
     spec = object_at(document, "spec")
-    document["spec"] = {name: spec[name] for name in ("zoneRef", "provider", "type", "name", "ns") if name in spec}
+    kept = ("zoneRef", "provider", "type", "name", "setIdentifier", "ns")
+    document["spec"] = {name: spec[name] for name in kept if name in spec}
     if is_preview(object_at(spec, "adoption")):
         object_at(document, "spec")["adoption"] = {"preview": True}
     _drop_extras(document, "annotations", "labels", "ownerReferences")

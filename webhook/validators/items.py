@@ -16,6 +16,7 @@ from webhook.documents import text_at
 from webhook.validators import statuses
 from webhook.validators.references import name_problem, namespace_problem
 
+_IDENTITY = ("name", "type", "setIdentifier")
 MAX_PROBLEMS = 200
 """The maximum number of problems that are searched for in one ledger. Thousands of items may have the same problem."""
 
@@ -37,14 +38,16 @@ def enough(*found: Iterable[Problem]) -> tuple[Problem, ...]:
 def item_problems(items: Sequence[RecordSetItem], old: JsonObject) -> Iterator[Problem]:
     """Yield the problems of spec.recordSets. `old` is the stored object, empty for a new one."""
     yield from key_problems("spec", items)
-    before = {claim_key(item): (text_at(item, "name"), text_at(item, "type")) for item in entries(old, "spec")}
+    before = {claim_key(item): tuple(text_at(item, field) for field in _IDENTITY) for item in entries(old, "spec")}
     for position, item in enumerate(items):
         path = f"spec.recordSets[{position}]"
         yield from _name_problems(path, item)
-        name, type_ = before.get(item.key, (item.name, item.type.value))
+        name, type_, identifier = before.get(item.key, (item.name, item.type.value, item.set_identifier or ""))
         if (name, type_) != (item.name, item.type.value):
             text = f"item {item.key} must keep its name and type ({name} {type_}); a new claim needs a new item"
             yield Problem(path, text)
+        if identifier != (item.set_identifier or ""):
+            yield Problem(f"{path}.setIdentifier", f"is immutable; item {item.key} has {identifier or 'none'}")
 
 
 def key_problems(path: str, items: Iterable[KeyedItem]) -> Iterator[Problem]:

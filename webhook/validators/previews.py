@@ -9,7 +9,7 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.contract.record_sets import ZonePairRules
 from libdnsapi.dns.advice import name_advice, shared_set_advice
 from libdnsapi.dns.names import fqdn_problem
-from libdnsapi.dns.ownership import conflict
+from libdnsapi.dns.ownership import conflict, group_advice
 from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.review import Review
 from webhook.validators import shape
@@ -62,7 +62,10 @@ def preview_record_set(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         return ALLOWED
     if snapshot.zone is None:
         return AdmissionAnswer(warnings=tuple(missing_zone(review, record_set, snapshot)))
-    known = KnownRecordSet(review.key, record_set.zone_key, record_set.spec.name, record_set.spec.type)
+    spec = record_set.spec
+    known = KnownRecordSet(
+        review.key, record_set.zone_key, spec.name, spec.type, set_identifier=spec.set_identifier or ""
+    )
     refusal = zone_refusal(snapshot.zone, known, snapshot)
     if refusal:
         way_out = f"The owner of Zone {snapshot.zone.key} can add a rule for it to spec.allowedRecordSets."
@@ -94,6 +97,7 @@ def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot
     if lost is not None:
         owner = lost.owner
         advice = shared_set_advice(owner.type, owner.key) if owner.type is known.type else ""
+        advice = f" This RecordSet must wait: {lost.problem}." if lost.problem else group_advice(known, owner) or advice
         found.append(f"{owner.type} {owner.name} in Zone {zone.key} {BELONGS_TO}{owner.key}.{advice}")
     return found
 

@@ -46,6 +46,7 @@ class KnownRecordSet:
     """The name servers, for a delegation."""
     child: ObjectKey | None = None
     """The Zone that `ns.fromZone` names, if the RecordSet may name it."""
+    set_identifier: str = field(default="", kw_only=True)
 
     def to_json(self) -> JsonObject:
         """Return the known part of its ledger item."""
@@ -54,6 +55,7 @@ class KnownRecordSet:
             "recordSetName": self.key.name,
             "name": self.name,
             "type": self.type.value,
+            **({"setIdentifier": self.set_identifier} if self.set_identifier else {}),
         }
 
 

@@ -568,5 +568,10 @@ spec:
       type: integer
       jsonPath: .spec.ttl
       priority: 1
+    - name: Set
+      type: string
+      jsonPath: .spec.setIdentifier
+      description: The set identifier of a member of a group.
+      priority: 1
     subresources:
       status: {}

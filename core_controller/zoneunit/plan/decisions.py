@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from core_controller.zoneunit.plan.actions import EmitEvent, SetFinalizers
-from core_controller.zoneunit.plan.ownership import ItemOwner
+from core_controller.zoneunit.plan.ownership import ItemOwner, subject
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
@@ -89,8 +89,7 @@ def finalizer_refused(reason: str) -> Verdict:
 
 def accepted_claim(facts: ClaimFacts) -> Verdict:
     """Return Accepted=True."""
-    spec = facts.claim.spec
-    return accepted(f"RecordSet type={spec.type.value} name={spec.name} in Zone {facts.claim.zone_key} was accepted.")
+    return accepted(f"{subject(facts.claim.spec)} in Zone {facts.claim.zone_key} was accepted.")
 
 
 def too_large() -> Verdict:

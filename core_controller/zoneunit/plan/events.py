@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Sequence
 
 from core_controller.zoneunit.plan.actions import EmitEvent
+from core_controller.zoneunit.plan.ownership import subject
 from core_controller.zoneunit.snapshot import ClaimFacts, PublishedClaim, UnitSnapshot
 from libdnsapi.api.conditions import Condition, ConditionType, changed_conditions, find_condition
 from libdnsapi.api.dns._adoption import needs_permission
@@ -133,7 +134,9 @@ def warnings(resource: ResourceType, about: KubernetesObject, found: Iterable[Ad
 
 def retained(snapshot: UnitSnapshot, claim: RecordSet) -> EmitEvent:
     """Return the Event for a deleted claim whose record set stays at the provider."""
-    message = f"{_subject(claim)} was deleted from Zone {claim.zone_key}. Its record stays at the provider, unmanaged."
+    message = (
+        f"{subject(claim.spec)} was deleted from Zone {claim.zone_key}. Its record stays at the provider, unmanaged."
+    )
     zone = reference_to(ZONES, snapshot.zone) if snapshot.zone is not None else None
     return EmitEvent(reference_to(RECORD_SETS, claim), warning=False, reason=RETAINED, message=message, related=zone)
 
@@ -144,10 +147,11 @@ def news(old: Sequence[Condition], new: Sequence[Condition]) -> list[Condition]:
 
 
 def _changes_type(claim: RecordSet, condition: Condition, owner: RecordSet | None) -> bool:
-    """Return whether a conflict may end soon: whoever changes a name from A to CNAME has both for a moment."""
+    """Return whether a conflict may end soon: a change from A to CNAME, or from simple to weighted, needs both."""
     if condition.reason != Reason.RECORD_SET_CONFLICT or owner is None:
         return False
-    return owner.metadata.namespace == claim.metadata.namespace and owner.spec.type is not claim.spec.type
+    kinds = {(spec.type, spec.set_identifier is None) for spec in (owner.spec, claim.spec)}
+    return owner.metadata.namespace == claim.metadata.namespace and len(kinds) > 1
 
 
 def _zone_text(snapshot: UnitSnapshot, zone: Zone, condition: Condition) -> str:
@@ -163,20 +167,16 @@ def _zone_text(snapshot: UnitSnapshot, zone: Zone, condition: Condition) -> str:
     return f"{message} ({identity.kind} {identity.namespace}/{identity.name})"
 
 
-def _subject(claim: RecordSet) -> str:
-    return f"RecordSet type={claim.spec.type.value} name={claim.spec.name}"
-
-
 def _record_set_text(claim: RecordSet, condition: Condition, domain: str | None) -> str:
     if condition.reason in NAMES_ITSELF:
         return condition.message
     if condition.reason == Reason.PROGRAMMED:
-        return f"{_subject(claim)} was programmed in Zone {claim.zone_key}."
+        return f"{subject(claim.spec)} was programmed in Zone {claim.zone_key}."
     if condition.reason == Reason.NOT_ALLOWED_BY_ZONE and not needs_permission(claim.spec.adoption):
-        message = f"{_subject(claim)} is not allowed by Zone {claim.zone_key}."
+        message = f"{subject(claim.spec)} is not allowed by Zone {claim.zone_key}."
         return f"{message} The owner of the Zone can add a rule for it to spec.allowedRecordSets."
     full = f" ({fqdn(claim.spec.name, domain)})" if domain is not None else ""
-    return f"{_subject(claim)}{full} in Zone {claim.zone_key}: {condition.message}"
+    return f"{subject(claim.spec)}{full} in Zone {claim.zone_key}: {condition.message}"
 
 
 def _without_identity(snapshot: UnitSnapshot, message: str) -> str:

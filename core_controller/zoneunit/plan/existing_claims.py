@@ -18,12 +18,13 @@ from core_controller.zoneunit.plan.record_acceptance import record_verdict, rule
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.plan.successors import replaced_by
 from core_controller.zoneunit.plan.withdrawals import decide_withdrawal
-from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, is_item_of
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.dns._record_set_key import RecordSetKey
 
 
 def decide_holder(name: NameState, facts: ClaimFacts, place: PlacedItem, group: NameGroup) -> ClaimDecision:
@@ -33,7 +34,7 @@ def decide_holder(name: NameState, facts: ClaimFacts, place: PlacedItem, group: 
         return ClaimDecision(facts, None)
     if claim.metadata.deleting:
         return _decide_deleted(name, facts, place, item, group)
-    if (item.name, item.type) != (claim.spec.name, claim.spec.type):
+    if not is_item_of(item, claim):
         if not item.is_leaving:
             name.placement.update(place, leaving(item))  # no pass over its own name would see it
         return ClaimDecision(facts, earlier_claim_leaves(facts))
@@ -92,13 +93,19 @@ def _update(
     verdict = rules_verdict(name.snapshot, facts)
     if verdict is not None:
         return verdict, None
-    others = [one for one in name.owners_but(wanted.key) if not one.leaving and one.type is not wanted.type]
+    others = [one for one in name.owners_but(wanted.key) if not one.leaving and not _is_double(one.item, wanted)]
     lost = name_conflict(name.snapshot, wanted, others)
     if lost is not None:
         return lost.verdict, lost.owner
     if wanted.key in name.snapshot.refusals.claims:
         return unwritable_item(name.snapshot, facts), None
     return (None if name.placement.update(place, wanted) is not None else too_large()), None
+
+
+def _is_double(one: RecordSetItem, other: RecordSetItem) -> bool:
+    """Return whether two items have one type and are not members of one group. Eviction decides between them."""
+    keys = (RecordSetKey(item.type, item.set_identifier or "") for item in (one, other))
+    return one.type is other.type and RecordSetKey.conflicts_with(*keys)
 
 
 def _decide_deleted(
@@ -130,11 +137,8 @@ def _decide_deleted(
 
 
 def _own_places(facts: ClaimFacts) -> tuple[PlacedItem, ...]:
-    """Return where a claim's item is, without items of an earlier claim of its key that had another name or type."""
-    wanted = facts.claim.spec.name, facts.claim.spec.type
-    return tuple(
-        place for place in facts.placed if place.item is not None and (place.item.name, place.item.type) == wanted
-    )
+    """Return where a claim's item is, without items of an earlier claim of its key that had another record set."""
+    return tuple(place for place in facts.placed if place.item is not None and is_item_of(place.item, facts.claim))
 
 
 def _fate_is_known(facts: ClaimFacts) -> Verdict | None:

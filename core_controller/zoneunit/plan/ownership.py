@@ -9,6 +9,7 @@ from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState,
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS, NSBody, RecordType
+from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import Reason
@@ -16,7 +17,7 @@ from libdnsapi.api.verdicts import refused, undecided
 from libdnsapi.contract.conversion import Converted
 from libdnsapi.contract.record_sets import ZonePairRules
 from libdnsapi.dns.advice import shared_set_advice
-from libdnsapi.dns.ownership import conflict, displaced, seniority
+from libdnsapi.dns.ownership import conflict, displaced, group_advice, seniority
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +37,11 @@ class ItemOwner:
     def type(self) -> RecordType:
         """The record type."""
         return self.item.type
+
+    @property
+    def set_identifier(self) -> str:
+        """The set identifier; empty for a simple record set."""
+        return self.item.set_identifier or ""
 
     @property
     def leaving(self) -> bool:
@@ -58,6 +64,12 @@ class LostName:
 def age(facts: ClaimFacts) -> tuple[object, ObjectKey]:
     """Return what claims without an item are sorted by, the oldest first."""
     return seniority(facts.claim.metadata.creation_timestamp, facts.claim.key)
+
+
+def subject(record_set: RecordSetSpec | RecordSetItem) -> str:
+    """Return how messages name a record set."""
+    member = f" setIdentifier={record_set.set_identifier}" if record_set.set_identifier else ""
+    return f"RecordSet type={record_set.type.value} name={record_set.name}{member}"
 
 
 def desired_item(facts: ClaimFacts) -> RecordSetItem:
@@ -155,7 +167,7 @@ def name_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Iterable[
     found = conflict(ItemOwner(item), rivals, _rules(snapshot))
     if found is None:
         return None
-    owner, what = found.owner, f"RecordSet type={item.type.value} name={item.name}"
+    owner, what = found.owner, subject(item)
     if found.problem:
         message = f"{what} conflicts with RecordSet {owner.key}: {found.problem}"
     elif owner.leaving:
@@ -169,6 +181,7 @@ def name_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Iterable[
     else:
         same = owner.type is item.type
         hint = shared_set_advice(item.type, owner.key) if same else " A name with a CNAME can have no other type."
+        hint = group_advice(ItemOwner(item), owner) or hint
         message = f"{what} is already allocated to RecordSet {owner.key}.{hint}"
     return LostName(refused(Reason.RECORD_SET_CONFLICT, message), owner.key)
 

@@ -1,11 +1,11 @@
 """Decides whether a deleted claim keeps its item for a successor, so that its name always has an answer.
 
-A successor is a claim of the same namespace and name, with the same or an excluding type, that the Zone admits and that
+A successor is a claim of the same namespace and name that conflicts with the deleted one, that the Zone admits and that
 is neither a preview nor being deleted. Its item must be in the ledger before the old one is marked as deleted: the
 provider then replaces one record set by the other, or keeps the old one.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from core_controller.zoneunit.plan.child_zones import child_ends
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
@@ -15,6 +15,7 @@ from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import unprogrammed
 from libdnsapi.dns.ownership import waits_for_successor
@@ -26,12 +27,15 @@ def is_handing_over(
     """Return whether a new claim is about to enter the ledger, so that a deleted one waits for a moment.
 
     That is so while the new claim gets its finalizer, while its item goes into another ledger object, or while an
-    earlier item of its key is still being deleted.
+    earlier item of its key is still being deleted. `replacedBy` names only one successor, so members in several other
+    ledger objects must be known to the provider first.
     """
     if not facts.claim.metadata.deleting or (place.item is not None and place.item.is_leaving):
         return False
     namespace = facts.claim.key.namespace
     if any(_is_recreated(other) and other.claim.key.namespace == namespace for other in group.claims):
+        return True
+    if _has_unseen_members(name, facts, place, group):
         return True
     near = [d for d in entering if d.facts.claim.key.namespace == namespace]
     return any(
@@ -44,15 +48,19 @@ def is_handing_over(
 def wait_for_refused(
     name: NameState, facts: ClaimFacts, place: PlacedItem, entering: Sequence[ClaimDecision], group: NameGroup
 ) -> ClaimDecision | None:
-    """Return the decision that a deleted claim stays published because core lets none of its successors in, or None."""
+    """Return the decision that a deleted claim stays published because core refuses its successors, or None.
+
+    One refused member is enough: without it, the others would get its traffic.
+    """
     item = place.item
     if item is None or item.is_leaving or not facts.claim.metadata.deleting or not _may_wait(name, facts, place):
         return None
     successors = {other.claim.key for other in group.claims if _succeeds(name, other, item)}
-    refused = {d.facts.claim.key for d in entering if d.place is None and d.verdict is not None}
-    if not successors or not successors <= refused:
+    refused = {d.facts.claim.key: d for d in entering if d.place is None and d.verdict is not None}
+    awaited = successors if successors <= refused.keys() else successors & _faulty_members(refused.values())
+    if not awaited:
         return None
-    waits = unprogrammed(Reason.PROVIDER_CHANGE_DEFERRED, waits_for_successor(min(successors)))
+    waits = unprogrammed(Reason.PROVIDER_CHANGE_DEFERRED, waits_for_successor(min(awaited)))
     return ClaimDecision(facts, None, place, programmed=waits)
 
 
@@ -64,6 +72,21 @@ def replaced_by(name: NameState, place: PlacedItem, item: RecordSetItem, group: 
         ):
             return other.claim.key.name
     return None
+
+
+def _faulty_members(refused: Iterable[ClaimDecision]) -> set[ObjectKey]:
+    """Return the members that are refused for a reason of their own, not because another claim has their place."""
+    return {d.facts.claim.key for d in refused if d.facts.claim.spec.set_identifier and d.owner is None}
+
+
+def _has_unseen_members(name: NameState, facts: ClaimFacts, place: PlacedItem, group: NameGroup) -> bool:
+    """Return whether successors are members in several other ledger objects, and the provider has not seen all."""
+    old = place.item
+    if old is None or not _may_wait(name, facts, place):
+        return False
+    members = (other for other in group.claims if other.claim.spec.set_identifier and _succeeds(name, other, old))
+    places = [each for other in members for each in other.placed if each.item is not None and each.ref != place.ref]
+    return len({each.ref for each in places}) > 1 and not all(each.is_reported for each in places)
 
 
 def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem) -> bool:
@@ -80,6 +103,12 @@ def _succeeds(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
     claim = new.claim
     if claim.metadata.deleting or claim.key.namespace != old.key.namespace or is_preview(claim.spec.adoption):
         return False
+    if (
+        old.set_identifier
+        and claim.spec.set_identifier not in (None, old.set_identifier)
+        and claim.spec.type is old.type
+    ):
+        return False  # members of one group are independent
     excludes = name_conflict(name.snapshot, desired_item(new), [ItemOwner(old)]) is not None
     return excludes and zone_admits(name.snapshot, name.zone, new)
 

@@ -7,7 +7,7 @@ import pytest
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.dns.ownership import NameClaim, conflict, displaced, seniority
+from libdnsapi.dns.ownership import MAX_MEMBERS, NameClaim, conflict, displaced, seniority
 
 A, AAAA, TXT, CNAME = RecordType.A, RecordType.AAAA, RecordType.TXT, RecordType.CNAME
 
@@ -98,3 +98,45 @@ def test_the_oldest_claim_comes_first_and_then_the_name_decides() -> None:
     ages = [(None, "a/a"), (new, "b/a"), (new, "a/b"), (old, "z/z")]
     ordered = sorted(ages, key=lambda age: seniority(age[0], ObjectKey.parse(age[1])))
     assert [name for _, name in ordered] == ["z/z", "a/b", "b/a", "a/a"]
+
+
+@dataclass(frozen=True)
+class Member(Claim):
+    """A claim with a set identifier."""
+
+    set_identifier: str = ""
+
+
+def member(team: str, identifier: str, type_: RecordType = A) -> Member:
+    return Member(ObjectKey(team, identifier), type_, set_identifier=identifier)
+
+
+@pytest.mark.parametrize(
+    ("one", "other", "conflicts"),
+    [
+        (member("a", "blue"), member("a", "green"), False),
+        (member("a", "blue", CNAME), member("a", "green", CNAME), False),
+        (member("a", "blue"), member("b", "blue", AAAA), False),
+        (member("a", "blue"), member("a", "blue"), True),
+        (member("a", "blue"), member("b", "green"), True),
+        (member("a", "blue"), of("a"), True),
+        (member("a", "blue"), member("a", "green", CNAME), True),
+    ],
+)
+def test_a_group_has_one_namespace_and_each_identifier_once(one: Claim, other: Claim, conflicts: bool) -> None:
+    assert (conflict(one, [other], PLAIN) is not None, conflict(other, [one], PLAIN) is not None) == (conflicts,) * 2
+    assert displaced([one, other], PLAIN, lambda _: False) == ([other] if conflicts else [])
+
+
+def test_a_published_member_gives_way_only_to_the_same_record_set() -> None:
+    claims = [member("a", "blue"), member("b", "green"), member("b", "blue")]
+    assert displaced(claims, PLAIN, lambda _: True) == claims[2:]
+
+
+def test_a_full_group_takes_a_member_when_another_leaves() -> None:
+    group: list[Claim] = [member("a", f"m{number}") for number in range(MAX_MEMBERS)]
+    found = conflict(member("a", "more"), group, PLAIN)
+
+    assert found is not None
+    assert "at most 100" in found.problem
+    assert conflict(member("a", "more"), [leaving(group[0]), *group[1:], of("a", TXT)], PLAIN) is None

@@ -194,3 +194,11 @@ def test_a_slice_status_follows_the_unit_provider(snapshot: Snapshot) -> None:
     assert zoneunitslice.validate_status(review, snapshot).allowed
     answer = zoneunitslice.validate_status(review, known)
     assert [problem.path for problem in answer.problems] == ["status.recordSets[0].provider.data.x"]
+
+
+@pytest.mark.parametrize(("old", "new"), [("blue", "green"), ("blue", None), (None, "blue")])
+def test_an_item_keeps_its_set_identifier(old: str | None, new: str | None, snapshot: Snapshot) -> None:
+    """An older core drops the field when it writes the item."""
+    before, after = (zone_unit(spec__recordSets=[item(setIdentifier=each)]) for each in (old, new))
+    answer = zoneunit.validate_spec(update(before, after), snapshot)
+    assert message(answer.problems).startswith("spec.recordSets[0].setIdentifier: is immutable")
