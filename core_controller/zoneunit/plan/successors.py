@@ -1,11 +1,12 @@
 """Decides whether a deleted claim keeps its item for a successor, so that its name always has an answer.
 
 A successor is a claim of the same namespace and name that conflicts with the deleted one, that the Zone admits and that
-is neither a preview nor being deleted. Its item must be in the ledger before the old one is marked as deleted: the
-provider then replaces one record set by the other, or keeps the old one.
+is neither a preview nor being deleted. New members of a group also succeed its last published member. A successor's
+item must be in the ledger before the old one is marked as deleted: the provider then replaces one record set by the
+other, or keeps the old one.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from core_controller.zoneunit.plan.child_zones import child_ends
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
@@ -14,6 +15,7 @@ from core_controller.zoneunit.plan.record_acceptance import zone_admits
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
@@ -55,7 +57,7 @@ def wait_for_refused(
     item = place.item
     if item is None or item.is_leaving or not facts.claim.metadata.deleting or not _may_wait(name, facts, place):
         return None
-    successors = {other.claim.key for other in group.claims if _succeeds(name, other, item)}
+    successors = {other.claim.key for other in _successors(name, item, group)}
     refused = {d.facts.claim.key: d for d in entering if d.place is None and d.verdict is not None}
     awaited = successors if successors <= refused.keys() else successors & _faulty_members(refused.values())
     if not awaited:
@@ -66,10 +68,8 @@ def wait_for_refused(
 
 def replaced_by(name: NameState, place: PlacedItem, item: RecordSetItem, group: NameGroup) -> str | None:
     """Return the name of a successor whose item is in another ledger object. The provider may not have seen it yet."""
-    for other in group.claims:
-        if any(each.item is not None and each.ref != place.ref for each in other.placed) and _succeeds(
-            name, other, item
-        ):
+    for other in _successors(name, item, group):
+        if any(each.item is not None and each.ref != place.ref for each in other.placed):
             return other.claim.key.name
     return None
 
@@ -84,7 +84,7 @@ def _has_unseen_members(name: NameState, facts: ClaimFacts, place: PlacedItem, g
     old = place.item
     if old is None or not _may_wait(name, facts, place):
         return False
-    members = (other for other in group.claims if other.claim.spec.set_identifier and _succeeds(name, other, old))
+    members = (other for other in _successors(name, old, group) if other.claim.spec.set_identifier)
     places = [each for other in members for each in other.placed if each.item is not None and each.ref != place.ref]
     return len({each.ref for each in places}) > 1 and not all(each.is_reported for each in places)
 
@@ -99,18 +99,26 @@ def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem) -> bool:
     return place.may_have_record and fate(snapshot, facts.claim) is DeletionDecision.GOES
 
 
-def _succeeds(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
-    claim = new.claim
-    if claim.metadata.deleting or claim.key.namespace != old.key.namespace or is_preview(claim.spec.adoption):
-        return False
-    if (
-        old.set_identifier
-        and claim.spec.set_identifier not in (None, old.set_identifier)
-        and claim.spec.type is old.type
-    ):
-        return False  # members of one group are independent
-    excludes = name_conflict(name.snapshot, desired_item(new), [ItemOwner(old)]) is not None
-    return excludes and zone_admits(name.snapshot, name.zone, new)
+def _successors(name: NameState, old: RecordSetItem, group: NameGroup) -> Iterator[ClaimFacts]:
+    candidates = [new for new in group.claims if _is_candidate(new.claim, old)]
+    is_last = not any(each.is_marked for new in candidates if _is_sibling(new.claim, old) for each in new.placed)
+    for new in candidates:
+        if _is_sibling(new.claim, old):
+            succeeds = is_last
+        else:
+            succeeds = name_conflict(name.snapshot, desired_item(new), [ItemOwner(old)]) is not None
+        if succeeds and zone_admits(name.snapshot, name.zone, new):
+            yield new
+
+
+def _is_candidate(new: RecordSet, old: RecordSetItem) -> bool:
+    return not new.metadata.deleting and new.key.namespace == old.key.namespace and not is_preview(new.spec.adoption)
+
+
+def _is_sibling(new: RecordSet, old: RecordSetItem) -> bool:
+    """Return whether both are different members of one group."""
+    spec = new.spec
+    return spec.type is old.type and bool(old.set_identifier) and spec.set_identifier not in (None, old.set_identifier)
 
 
 def _is_recreated(facts: ClaimFacts) -> bool:

@@ -11,6 +11,7 @@ from tests.core_controller.zoneunit.contracts import contract, platform_with
 from tests.core_controller.zoneunit.objects import ZONE, Body, allow, namespace, record_set, renamed, zone
 from tests.core_controller.zoneunit.reading import PROGRAMMED, WWW, items, message, words
 from tests.core_controller.zoneunit.test_handover import step
+from tests.core_controller.zoneunit.test_recreated import forced
 from tests.core_controller.zoneunit.world import World
 
 BLUE, GREEN, RED = (ObjectKey("platform", name) for name in ("blue", "green", "red"))
@@ -128,9 +129,23 @@ async def test_the_simple_record_stays_while_one_member_is_wrong() -> None:
     assert items(world) == {"green": "live"}
 
 
+async def test_the_last_member_stays_until_a_new_one_is_in_the_ledger() -> None:
+    world = await with_groups(member("blue"), limits=LedgerLimits(inline=1, per_slice=1))
+    world.put(member("green", a={"addresses": ["no address"]}))
+    await world.delete(RECORD_SETS, BLUE)
+    await world.settle()
+    assert items(world) == {"blue": "live"}
+
+    world.put(member("red"))
+    await world.delete(RECORD_SETS, GREEN)
+    for _ in range(8):
+        await step(world, provide=False)
+    assert ledger(world)["blue"].replaced_by == "red"
+
+
 async def test_a_claim_that_comes_back_with_another_identifier_gets_a_new_item() -> None:
     world = await with_groups(member("blue"))
-    world.api.remove(RECORD_SETS, BLUE)
+    await forced(world, RECORD_SETS, BLUE)
     world.put(renamed(member("navy"), "blue"))
     await step(world, provide=False)
     assert (ledger(world)["blue"].set_identifier, items(world)) == ("blue", {"blue": "leaving"})

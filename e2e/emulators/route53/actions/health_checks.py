@@ -1,11 +1,11 @@
 """Health checks, as far as record sets refer to them: create, read, delete; they always report success."""
 
 from typing import Final
+from uuid import uuid4
 
 from e2e.emulators.route53.call import Call, Operation, Reply
 from e2e.emulators.route53.errors import AwsError
 from e2e.emulators.route53.health_checks import HealthCheck
-from e2e.emulators.route53.state import new_id
 from e2e.emulators.route53.xml import Reader, document, element, wrap
 
 
@@ -14,7 +14,7 @@ def create(call: Call) -> Reply:
     request = Reader.parse(call.body)
     config = request.child("HealthCheckConfig")
     check = HealthCheck(
-        id=new_id("H"),
+        id=str(uuid4()),
         account_id=call.caller.account_id,
         caller_reference=request.text("CallerReference"),
         config=config.fields() if config else (),

@@ -220,7 +220,7 @@ spec:
                   description: "Multivalue routing: Route 53 answers with up to eight healthy members."
                 healthCheckID:
                   type: string
-                  pattern: '^[-0-9a-z]{1,64}$'
+                  pattern: '^[-0-9A-Za-z]{1,64}$'
                   description: >-
                     The ID of an existing Route 53 health check. Route 53 leaves this member out while it is unhealthy.
           adoption:
