@@ -1,9 +1,10 @@
 """Zones and RecordSets as people see them: full names, values in one line, owners and states."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
+from kubectl_dns import members, zone_facts
 from kubectl_dns.errors import FORBIDDEN, RequestError
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RECORDSET_FINALIZER
@@ -17,6 +18,8 @@ Document = dict[str, Any]
 ZoneKey = tuple[str, str]
 ALIAS = "ALIAS "
 """How the value of an alias begins."""
+FROM_ZONE = "ZONE "
+"""How the value of an NS record set begins that follows a Zone, while the name servers of that Zone are not known."""
 _WRITER = _rdata.writer(string=_quoting.display, strings=_quoting.display)
 
 
@@ -32,6 +35,34 @@ class ClaimedRecord:
     zone: ZoneKey
     owner: ZoneKey
     summary: Summary
+    set_identifier: str = ""
+    routing: Mapping[str, Any] = field(default_factory=dict)
+    """The options with a member's policy and health check."""
+    from_zone: ZoneKey | None = None
+    """The child Zone whose name servers it publishes."""
+
+    @property
+    def title(self) -> str:
+        """Its type, and its set identifier if it has one."""
+        return members.titled(self.type, self.set_identifier)
+
+    @property
+    def is_unresolved(self) -> bool:
+        """True if it follows a Zone whose name servers are not known."""
+        return self.from_zone is not None and self.values[0].startswith(FROM_ZONE)
+
+    @property
+    def shown(self) -> str:
+        """Its values in one line."""
+        child = f"{FROM_ZONE}{'/'.join(self.from_zone)}: " if self.from_zone and not self.is_unresolved else ""
+        return child + ", ".join(self.values)
+
+    def resolved(self, child: Document | None) -> "ClaimedRecord":
+        """Return it with the name servers of the Zone that it follows, if that Zone has any for this name."""
+        if child is None or child["spec"]["domainName"] != self.name:
+            return self
+        servers = tuple(one.rstrip(".").lower() for one in zone_facts.name_servers(child))
+        return replace(self, values=servers or self.values)
 
     @property
     def alias(self) -> bool:
@@ -48,6 +79,9 @@ class ClaimedRecord:
         return {
             "name": self.name,
             "type": self.type,
+            "setIdentifier": self.set_identifier or None,
+            "routing": self.routing or None,
+            "fromZone": self.from_zone and _reference(self.from_zone),
             "ttl": self.ttl,
             "values": self.values,
             "alias": self.alias,
@@ -62,7 +96,7 @@ class ClaimedRecord:
 def records(found: Iterable[Document], domains: Mapping[ZoneKey, str]) -> list[ClaimedRecord]:
     """Return RecordSets as records, sorted by name from the right, as zones are read."""
     listed = [record(one, domains) for one in found]
-    return sorted(listed, key=lambda one: (one.name.split(".")[::-1], one.type, one.owner))
+    return sorted(listed, key=lambda one: (one.name.split(".")[::-1], one.type, one.set_identifier, one.owner))
 
 
 def record(claim: Document, domains: Mapping[ZoneKey, str]) -> ClaimedRecord:
@@ -73,10 +107,13 @@ def record(claim: Document, domains: Mapping[ZoneKey, str]) -> ClaimedRecord:
         name=name,
         type=spec.get("type", ""),
         ttl=spec.get("ttl"),
-        values=values(spec),
+        values=values(spec, metadata["namespace"]),
         zone=zone,
         owner=(metadata["namespace"], metadata["name"]),
         summary=summarise(claim, CONDITIONS["RecordSet"]),
+        set_identifier=members.identifier(spec),
+        routing=members.routing(spec),
+        from_zone=child_of(spec, metadata["namespace"]),
     )
 
 
@@ -84,6 +121,21 @@ def zone_of(claim: Document) -> ZoneKey:
     """Return the key of the Zone that a RecordSet refers to."""
     reference = claim["spec"].get("zoneRef") or {}
     return reference.get("namespace") or claim["metadata"]["namespace"], reference.get("name", "")
+
+
+def child_of(spec: Mapping[str, Any], namespace: str) -> ZoneKey | None:
+    """Return the Zone whose name servers a RecordSet of this namespace publishes. The spec may be invalid."""
+    body = spec.get("ns") if spec.get("type") == "NS" else None
+    reference = body.get("fromZone") if isinstance(body, dict) else None
+    if not isinstance(reference, dict):
+        return None
+    return str(reference.get("namespace") or namespace), str(reference.get("name", ""))
+
+
+def movable(claim: Document) -> Document:
+    """Return the spec of a RecordSet so that it follows the same child Zone in any namespace."""
+    child = child_of(claim["spec"], claim["metadata"]["namespace"])
+    return {**claim["spec"], **({"ns": {"fromZone": _reference(child)}} if child else {})}
 
 
 def accepted(claim: Document) -> bool:
@@ -104,14 +156,16 @@ def has_name(claim: Document) -> bool:
     return RECORDSET_FINALIZER in (claim["metadata"].get("finalizers") or ()) or accepted(claim)
 
 
-def values(spec: Mapping[str, Any]) -> tuple[str, ...]:
+def values(spec: Mapping[str, Any], namespace: str = "") -> tuple[str, ...]:
     """Return what a RecordSet publishes, as a zone file writes it; an alias as `ALIAS target`."""
+    if child := child_of(spec, namespace):
+        return (FROM_ZONE + "/".join(filter(None, child)),)
     alias = (spec.get("options") or {}).get("alias")
     if isinstance(alias, dict) and "dnsName" in alias:
         return (f"{ALIAS}{str(alias['dnsName']).rstrip('.')}",)
     type_ = str(spec.get("type", ""))
     row, body = _rdata.TYPES.get(type_), spec.get(_rdata.body_field(type_))
-    return row.texts(body, _WRITER) if row and body else ()
+    return row.texts(body, _WRITER) if row and body and row.key in body else ()
 
 
 def key_of(obj: Document) -> ZoneKey:
@@ -154,6 +208,16 @@ def readable(cluster: "Cluster", resource: str, namespaces: Sequence[str]) -> li
             if error.status != FORBIDDEN:
                 raise
     return found
+
+
+def readable_zone(cluster: "Cluster", key: ZoneKey) -> Document | None:
+    """Return a Zone, or None if it does not exist or may not be read."""
+    try:
+        return cluster.find("zones", key)
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+    return None
 
 
 def _full(name: str, domain: str | None, zone: ZoneKey) -> str:

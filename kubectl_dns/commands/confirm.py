@@ -9,7 +9,7 @@ from kubectl_dns.claims import ClaimedRecord
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.options import output as output_option
-from kubectl_dns.zone_actions import annotate, key_of
+from kubectl_dns.zone_actions import annotate, key_of, named_zone
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 
 SHOWN = 20
@@ -32,7 +32,7 @@ def command(  # noqa: PLR0913 — one argument an option
     """
     key = key_of(zone, connection)
     with connection.open() as cluster:
-        found = cluster.get("zones", key[1], key[0])
+        found = named_zone(cluster, key)
         deletions = (found.get("status") or {}).get("heldDeletions")
         if not deletions:
             if shape == "json":

@@ -1,17 +1,17 @@
 """`kubectl dns export`: a backup of a Zone, as manifests or in another tool's format."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 import click
 
-from kubectl_dns import claims, output
-from kubectl_dns.claims import ClaimedRecord, Document
+from kubectl_dns import claims, output, zone_facts
+from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
 from kubectl_dns.exports import files, manifests, selection
 from kubectl_dns.exports.files import Entry, ExportedZone
 from kubectl_dns.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.options import output as output_option
-from kubectl_dns.zone_actions import key_of
+from kubectl_dns.zone_actions import key_of, named_zone
 from libdnsapi.api.states import State
 
 Remark = tuple[str, Entry, str]
@@ -30,24 +30,29 @@ def command(connection: ConnectionOptions, zone: str, shape: str) -> None:
 
     Manifests are the Zone and its RecordSets with `adoption`: `kubectl apply` restores them in another cluster. The
     other formats have only the records, and `kubectl dns import` reads them again. A record set that BIND or
-    octoDNS cannot load becomes a comment for `import`. Standard error names these, all that are left out, and those
-    that are not Live.
+    octoDNS cannot load, such as one with a routing policy, becomes a comment for `import`. Standard error names these,
+    all that are left out, and those that are not Live.
     """
     key = key_of(zone, connection)
     with connection.open() as cluster:
-        found = cluster.get("zones", key[1], key[0])
+        found = named_zone(cluster, key)
         listed, whole = claims.widest(cluster, "recordsets", key[0])
-    export(found, [one for one in listed if claims.zone_of(one) == key], shape)
+        own = [one for one in listed if claims.zone_of(one) == key]
+        followed = filter(None, (claims.child_of(one["spec"], one["metadata"]["namespace"]) for one in own))
+        children = {child: claims.readable_zone(cluster, child) for child in followed if shape != "manifests"}
+    export(found, own, shape, children)
     if not whole:
         output.say(f"You may not list RecordSets in all namespaces, so only those of {key[0]} are in this backup.")
 
 
-def export(zone: Document, record_sets: Sequence[Document], shape: str) -> None:
-    """Print the backup, and its summary on standard error."""
+def export(
+    zone: Document, record_sets: Sequence[Document], shape: str, children: Mapping[ZoneKey, Document | None] | None = None
+) -> None:
+    """Print the backup, and its summary on standard error. `children` are the Zones that NS RecordSets follow."""
     domain = zone["spec"]["domainName"]
     why_not = selection.unwanted if shape == "manifests" else selection.unpublished
     reasons = {claims.key_of(one): why_not(one) for one in record_sets}
-    everything = files.entries(record_sets, domain)
+    everything = files.entries(record_sets, domain, children or {})
     taken = [one for one in everything if not reasons[one.record.owner]]
     remarks = [(LEFT_OUT, one, reasons[one.record.owner]) for one in everything if reasons[one.record.owner]]
     if shape == "manifests":
@@ -60,10 +65,18 @@ def export(zone: Document, record_sets: Sequence[Document], shape: str) -> None:
     exported = [one.record for one in taken if one.record.owner not in left]
     output.say(f"{output.count(len(exported), 'RecordSet' if shape == 'manifests' else 'record set')} of {domain}.")
     for what, one, why in remarks:
-        output.say(f"  {what}  {one.record.name}  {one.record.type}  ({'/'.join(one.record.owner)})  {why}")
+        output.say(f"  {what}  {one.record.name}  {one.record.title}  ({'/'.join(one.record.owner)})  {why}")
     _not_live([one for one in exported if one.summary.state is not State.LIVE])
+    for advice in _advice(zone, shape):
+        output.say(f"  {advice}")
+
+
+def _advice(zone: Document, shape: str) -> Iterator[str]:
+    """Yield what a restore needs."""
+    if zone_facts.is_private(zone):
+        yield manifests.PRIVATE if shape == "manifests" else files.PRIVATE
     if shape == "manifests" and manifests.lacks_zone_id(zone):
-        output.say("  The zone's id is not known. Before a restore, set the Zone's spec.adoption.")
+        yield "The zone's id is not known. Before a restore, set the Zone's spec.adoption."
 
 
 def _not_live(records: Sequence[ClaimedRecord]) -> None:
@@ -72,7 +85,7 @@ def _not_live(records: Sequence[ClaimedRecord]) -> None:
         output.say(f"  {number} {state}: DNS may have other values than this backup, or none")
     for one in records[:SHOWN]:
         why = ": ".join(filter(None, [one.summary.state, one.summary.reason]))
-        output.say(f"  not live  {one.name}  {one.type}  ({'/'.join(one.owner)})  {why}")
+        output.say(f"  not live  {one.name}  {one.title}  ({'/'.join(one.owner)})  {why}")
     if len(records) > SHOWN:
         output.say(f"  not live  and {len(records) - SHOWN} more: kubectl dns records --all-namespaces --problems")
 
@@ -80,12 +93,14 @@ def _not_live(records: Sequence[ClaimedRecord]) -> None:
 def _manifests(zone: Document, record_sets: Sequence[Document]) -> None:
     from kubectl_dns.yaml_output import write  # noqa: PLC0415 — a slow import that JSON does not need
 
+    if zone_facts.is_private(zone):
+        click.echo(f"# {manifests.PRIVATE}")
     write([manifests.of_zone(zone), *map(manifests.of_record_set, sorted(record_sets, key=claims.key_of))])
 
 
 def _json(zone: ExportedZone, entries: Sequence[Entry]) -> None:
     items = [{**one.record.as_json(), "alias": bool(one.alias), "content": one.content} for one in entries]
-    output.document("RecordList", {"domain": zone.domain, "provider": zone.provider, "items": items})
+    output.document("RecordList", {"domain": zone.domain, **zone.facts, "items": items})
 
 
 def _file(zone: ExportedZone, entries: Sequence[Entry], shape: str) -> list[Remark]:
@@ -95,8 +110,10 @@ def _file(zone: ExportedZone, entries: Sequence[Entry], shape: str) -> list[Rema
     click.echo("\n".join(file.lines))
     named = {one.record.owner for one, _ in (*file.commented, *file.left)}
     reduced = (one for one in entries if one.has_other_options and one.record.owner not in named)
+    copied = (one for one in entries if one.record.from_zone and one.record.owner not in named)
     return [
         *(("comment", one, why) for one, why in file.commented),
         *((LEFT_OUT, one, why) for one, why in file.left),
         *(("changed", one, "its options are left out; manifests have them") for one in reduced),
+        *(("changed", one, "it has today's name servers of its child Zone; manifests keep fromZone") for one in copied),
     ]

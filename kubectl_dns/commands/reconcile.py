@@ -9,7 +9,7 @@ from kubectl_dns import output
 from kubectl_dns.claims import Document
 from kubectl_dns.errors import ExitCode
 from kubectl_dns.options import ZONE, ConnectionOptions, connected, seconds
-from kubectl_dns.zone_actions import annotate, key_of
+from kubectl_dns.zone_actions import annotate, key_of, named_zone
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
@@ -29,7 +29,7 @@ def command(connection: ConnectionOptions, *, zone: str, waits: bool, timeout: s
     key, until = key_of(zone, connection), time.monotonic() + seconds("--timeout", timeout)
     request, called = datetime.now(UTC).isoformat(), f"Zone {zone}"
     with connection.open() as cluster:
-        before = cluster.get("zones", key[1], key[0])
+        before = named_zone(cluster, key)
         annotate(cluster, "zones", key, {RECONCILE_REQUEST_ANNOTATION: request})
         if not waits:
             output.say(f"{called} is being compared. Differences are corrected and reported as Events.")

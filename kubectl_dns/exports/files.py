@@ -5,8 +5,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from kubectl_dns import claims
-from kubectl_dns.claims import ClaimedRecord, Document
+from kubectl_dns import claims, zone_facts
+from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
 from kubectl_dns.exports.manifests import zone_id
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.api.printable import printable
@@ -17,6 +17,7 @@ RECORD_MARK, ZONE_MARK = "dnsapi-record: ", "dnsapi-zone: "
 HEAD = "The records of the RecordSets of {domain}. Records that others have in the zone are not here."
 INVALID = "it has an invalid name or value"
 """Such an object can be stored while the webhook is off."""
+PRIVATE = "This zone is private. Do not give its records to a public name server."
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,12 +28,18 @@ class ExportedZone:
     provider: Mapping[str, str]
     name_servers: Sequence[str] = ()
     id: str = ""
+    private: bool = False
 
     @classmethod
     def of(cls, zone: Document) -> "ExportedZone":
         """Read a stored Zone."""
-        servers = (zone.get("status") or {}).get("nameServers") or ()
-        return cls(zone["spec"]["domainName"], zone["spec"]["provider"], servers, zone_id(zone))
+        spec, servers = zone["spec"], zone_facts.name_servers(zone)
+        return cls(spec["domainName"], spec["provider"], servers, zone_id(zone), zone_facts.is_private(zone))
+
+    @property
+    def facts(self) -> Document:
+        """What `kubectl dns import` reads about the zone."""
+        return {"provider": dict(self.provider), **({"visibility": zone_facts.PRIVATE} if self.private else {})}
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,8 +52,15 @@ class Entry:
     @property
     def content(self) -> Document:
         """The fields of its spec that say what DNS has."""
-        fields = ("ttl", body_field(self.record.type), "options")
+        fields = ("setIdentifier", "ttl", body_field(self.record.type), "options")
         return {name: self.spec[name] for name in fields if self.spec.get(name) is not None}
+
+    @property
+    def obstacle(self) -> str:
+        """Why neither a zone file nor octoDNS can have it, or ""."""
+        if self.record.set_identifier:
+            return "it has a routing policy"
+        return "the name servers of its child Zone are not known" if self.record.is_unresolved else ""
 
     @property
     def cloudflare(self) -> Mapping[str, Any]:
@@ -79,7 +93,9 @@ class Written:
     def begin(self, zone: ExportedZone, *, with_id: bool = False) -> None:
         """Add the first lines."""
         self.comment(HEAD.format(domain=zone.domain))
-        self._marked(ZONE_MARK, {"provider": dict(zone.provider), **({"id": zone.id} if with_id else {})})
+        if zone.private:
+            self.comment(PRIVATE)
+        self._marked(ZONE_MARK, {**zone.facts, **({"id": zone.id} if with_id else {})})
 
     def comment(self, text: str) -> None:
         """Add a comment. It must begin with words of ours, so that no user's text passes as a mark."""
@@ -93,7 +109,7 @@ class Written:
 
     def leave_out(self, one: Entry) -> None:
         """Name a record set that DNS cannot hold."""
-        self.comment(f"Left out: {one.record.name} {one.record.type}, because {INVALID}.")
+        self.comment(f"Left out: {one.record.name} {one.record.title}, because {INVALID}.")
         self.left.append((one, INVALID))
 
     def _marked(self, mark: str, value: Document) -> None:
@@ -101,9 +117,8 @@ class Written:
         self.lines.append(f"{self.comment_sign} {mark}{text}")
 
 
-def entries(found: Sequence[Document], domain: str) -> list[Entry]:
-    """Return RecordSets sorted by name from the right, as zones are read."""
-    specs = {claims.key_of(one): one["spec"] for one in found}
-    return [
-        Entry(one, specs[one.owner]) for one in claims.records(found, {claims.zone_of(one): domain for one in found})
-    ]
+def entries(found: Sequence[Document], domain: str, children: Mapping[ZoneKey, Document | None]) -> list[Entry]:
+    """Return RecordSets sorted by name from the right, as zones are read. `children` are the Zones that they follow."""
+    specs = {claims.key_of(one): claims.movable(one) for one in found}
+    records = claims.records(found, {claims.zone_of(one): domain for one in found})
+    return [Entry(one.resolved(one.from_zone and children.get(one.from_zone)), specs[one.owner]) for one in records]

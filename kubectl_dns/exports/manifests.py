@@ -26,6 +26,7 @@ PASSING = {
     REMOVE_MARKERS_ANNOTATION,
 }
 """Annotations that are about one moment of an object."""
+PRIVATE = "This Zone is private. Before a restore, make sure that its ZoneClass has zoneType: Private."
 _ZONE_IDS = {ROUTE53_PROVIDER: (("hostedZoneID",), "hostedZoneId"), CLOUDFLARE_PROVIDER: (("zone", "id"), "zoneID")}
 """The path of a zone's id in `status.provider.data`, and its field in `spec.adoption`."""
 _BUILT_IN = frozenset(row.group for row in BUILT_IN)

@@ -30,6 +30,9 @@ def write(entries: Sequence[Entry], zone: ExportedZone) -> Written:
     names: dict[str, list[Document]] = {}
     for one in entries:
         name = _relative(one.record.name, zone)
+        if one.obstacle:
+            file.as_comment(one, one.obstacle)
+            continue
         try:
             values.name(one.record.name)
             made = _alias(one, zone) if one.alias else _record(one, name, lenient=one.record.name in crowded)

@@ -29,7 +29,7 @@ def write(entries: Sequence[Entry], zone: ExportedZone) -> Written:
     file.lines += _apex(zone, {one.record.name for one in entries if _is_address(one)})
     for one in entries:
         try:
-            lines = [] if one.alias else _lines(one)
+            lines = [] if one.alias or one.obstacle else _lines(one)
         except ValueError:
             file.leave_out(one)
             continue
@@ -84,6 +84,8 @@ def _tag(tag: str) -> str:
 def _obstacles(one: Entry, types: set[str]) -> Iterator[str]:
     """Yield why a record set cannot be in the file. `types` are all types at its name."""
     record, comment = one.record, one.cloudflare.get("comment", "")
+    if one.obstacle:
+        yield one.obstacle
     if one.alias:
         yield "zone files have no aliases"
     if one.has_other_options and not (record.ttl and record.values):

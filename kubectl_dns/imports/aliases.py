@@ -52,7 +52,7 @@ def _at_route53(one: Found, name: str, target: ImportTarget, addresses: Containe
     if not types or not zone:
         yield _left(one, _NO_ZONE_ID if types else _NO_TARGET.format(name))
         return
-    options = {"alias": {"dnsName": f"{name}.", "hostedZoneID": zone, "evaluateTargetHealth": False}}
+    options = {"alias": {"dnsName": f"{name}.", "hostedZoneID": zone, "evaluateTargetHealth": one.evaluates_health}}
     for type_ in types:
         yield one.changed(f"{one.type} becomes an alias of Route 53", type=type_, ttl=None, body=None, options=options)
 
@@ -63,7 +63,7 @@ def _with_hosted_zone(one: Found, alias: dict[str, object], target: ImportTarget
     zone = target.zone_id if within else service.hosted_zone_id if service else ""
     if not zone:
         return _left(one, _NO_ZONE_ID if within else "it is an alias without the hosted zone of its target")
-    return replace(one, options={"alias": {**alias, "hostedZoneID": zone}})
+    return replace(one, options={**(one.options or {}), "alias": {**alias, "hostedZoneID": zone}})
 
 
 def _alias(one: Found) -> dict[str, object] | None:

@@ -8,8 +8,9 @@ from typing import Any
 
 from kubectl_dns.errors import CommandError
 from kubectl_dns.exports.files import RECORD_MARK, ZONE_MARK
-from kubectl_dns.imports.found import Found, Read, canonical, each, seconds
+from kubectl_dns.imports.found import ONE_ZONE, Found, Read, canonical, each, own_identifier, seconds
 from kubectl_dns.imports.recordsets import provider_of
+from kubectl_dns.zone_facts import PRIVATE
 from libdnsapi.dns._rdata import body_field
 
 KIND = "RecordList"
@@ -19,7 +20,8 @@ _MARKED = re.compile(rf"^[;#] ({RECORD_MARK}|{ZONE_MARK})(.*)", re.MULTILINE)
 def read(document: Mapping[str, Any], domain: str) -> Read:
     """Read the result of `export --output json`."""
     found = list(each(document["items"], _found))
-    return Read(KIND, found, domain or canonical(document["domain"]), provider=provider_of(document))
+    domain, private = domain or canonical(document["domain"]), document.get("visibility") == PRIVATE
+    return Read(KIND, found, domain, provider=provider_of(document), private=private)
 
 
 def is_marked(text: str) -> bool:
@@ -29,7 +31,7 @@ def is_marked(text: str) -> bool:
 
 def with_comments(made: Read, text: str) -> Read:
     """Add the provider, and the record sets that the file's format cannot have."""
-    found = list(made.found)
+    found, visibilities = list(made.found), set[bool]()
     for marked in _MARKED.finditer(text):
         try:
             value = json.loads(marked[2])
@@ -37,14 +39,18 @@ def with_comments(made: Read, text: str) -> Read:
                 found.append(_found(value))
             else:
                 made = replace(made, provider=provider_of(value), zone_id=str(value.get("id", "")))
+                visibilities.add(value.get("visibility") == PRIVATE)
         except (AttributeError, LookupError, RecursionError, TypeError, ValueError) as error:
             line = text.count("\n", 0, marked.start()) + 1
             raise CommandError(f"line {line}: this comment of `kubectl dns export` is damaged") from error
-    return replace(made, found=found)
+    if len(visibilities) > 1:
+        raise CommandError("it has the backups of a public and of a private Zone", ONE_ZONE)
+    return replace(made, found=found, private=made.private or True in visibilities)
 
 
 def _found(one: Mapping[str, Any]) -> Found:
     content, type_ = one["content"], str(one["type"])
     body, options = content.get(body_field(type_)), dict(content.get("options") or {})
     owner = (str(one["owner"]["namespace"]), str(one["owner"]["name"])) if one.get("owner") else None
-    return Found(canonical(one["name"]), type_, seconds(content.get("ttl")), body, options or None, owner=owner)
+    name, ttl = canonical(one["name"]), seconds(content.get("ttl"))
+    return Found(name, type_, ttl, body, options or None, owner=owner, set_identifier=own_identifier(content))

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
-from kubectl_dns.imports import cloudflare, route53
+from kubectl_dns.imports import cloudflare, route53, routing
 from kubectl_dns.imports.found import ALIAS, FieldError, Found, Read, ReadOptions, each, flag, listed, seconds
 from kubectl_dns.imports.structured import single
 from kubectl_dns.imports.values import Spelling, merged, record_set
@@ -18,12 +18,21 @@ DEFAULT_TTL = 300
 Document = Mapping[str, Any]
 _PREFIXES = ("external-dns.alpha.kubernetes.io/", "external-dns.kubernetes.io/")
 _PROXIED, _COMMENT, _TAGS = "cloudflare-proxied", "cloudflare-record-comment", "cloudflare-tags"
-_KNOWN = frozenset({"ttl", "alias", _PROXIED, _COMMENT, _TAGS})
+_IDENTIFIER, _HEALTH = "set-identifier", "aws-evaluate-target-health"
+_ROUTING = {
+    "weight": "aws-weight",
+    "failover": "aws-failover",
+    "latencyRegion": "aws-region",
+    **{part: f"aws-geolocation-{part}-code" for part in routing.LOCATION},
+    "multiValueAnswer": "aws-multi-value-answer",
+    "healthCheckID": "aws-health-check-id",
+}
+_KNOWN = frozenset({"ttl", "alias", _PROXIED, _COMMENT, _TAGS, _IDENTIFIER, _HEALTH, *_ROUTING.values()})
 _SPELLING = Spelling(text=_quoting.from_endpoint, rdata=route53.SPELLING.rdata)
 
 
 def read(documents: Sequence[Document], options: ReadOptions) -> Read:
-    """Read all endpoints of all objects. Those of one name and type are joined, with the lowest TTL."""
+    """Read all endpoints of all objects. Those of one name, type and set identifier are joined, with the lowest TTL."""
     reader, records = _Reader(options.default_ttl or DEFAULT_TTL), list[Found]()
     for one in objects(documents):
         annotations = (one.get("metadata") or {}).get("annotations") or {}
@@ -52,7 +61,9 @@ def objects(documents: Sequence[Document]) -> Iterator[Document]:
 
 
 def _bare(name: str) -> str:
-    return name.removeprefix(_PREFIXES[0]).removeprefix(_PREFIXES[1])
+    """Return an annotation without its prefix, and a property such as `aws/weight` as the annotation `aws-weight`."""
+    bare = name.removeprefix(_PREFIXES[0]).removeprefix(_PREFIXES[1])
+    return annotation if (annotation := bare.replace("aws/", "aws-", 1)) in _KNOWN else bare
 
 
 @dataclass(slots=True)
@@ -64,14 +75,13 @@ class _Reader:
         """Return the record set of an entry. Its own properties go before the annotations of its object."""
         own = {_bare(one["name"]): one["value"] for one in entry.get("providerSpecific") or ()}
         settings, type_ = {**annotations, **own}, single(entry.get("recordType") or "").upper()
-        left = "it has a routing policy" if entry.get("setIdentifier") else ""
-        if unknown := sorted(own.keys() - _KNOWN):
-            left = left or f"it has options of a provider: {', '.join(unknown)}"
+        left = _unsupported(sorted(own.keys() - _KNOWN))
         if type_ == "CNAME" and str(settings.get("alias")).lower() == "true":
             type_ = ALIAS
         ttl = seconds(entry.get("recordTTL") or None) or _annotated_ttl(settings)
         targets = map(str.strip, listed(entry.get("targets"), "targets"))
         one = record_set(entry["dnsName"], type_, targets, ttl=ttl or self.default_ttl, spelling=_SPELLING, left=left)
+        one = _routed(one, entry, settings)
         proxied = flag(settings.get(_PROXIED), _PROXIED) and type_ in cloudflare.PROXIABLE
         tags = filter(None, map(str.strip, single(settings.get(_TAGS) or "").split(",")))
         comment = single(settings.get(_COMMENT) or "").strip()
@@ -80,6 +90,20 @@ class _Reader:
             replace(one, ttl=None), proxied=proxied, comment=comment, tags=tags
         ).options
         return replace(one, options=options)
+
+
+def _unsupported(properties: Sequence[str]) -> str:
+    if any(name.startswith("aws/geoproximity-") for name in properties):
+        return routing.GEOPROXIMITY
+    return f"it has options of a provider: {', '.join(properties)}" if properties else ""
+
+
+def _routed(one: Found, entry: Document, settings: Mapping[str, Any]) -> Found:
+    given = {option: settings.get(name) for option, name in _ROUTING.items()}
+    if given["multiValueAnswer"] == "":  # ExternalDNS's documentation writes it without a value
+        given["multiValueAnswer"] = True
+    identifier = settings.get(_IDENTIFIER) if entry.get("setIdentifier") in (None, "") else entry["setIdentifier"]
+    return routing.routed(replace(one, evaluates_health=flag(settings.get(_HEALTH), _HEALTH)), identifier, given)
 
 
 def _annotated_ttl(settings: Mapping[str, Any]) -> int | None:

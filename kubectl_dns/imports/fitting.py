@@ -6,20 +6,23 @@ from dataclasses import replace
 from kubectl_dns.imports import aliases, cloudflare
 from kubectl_dns.imports.found import Found
 from kubectl_dns.imports.recordsets import provider_of
-from kubectl_dns.imports.target import ImportTarget
+from kubectl_dns.imports.target import ImportTarget, short
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 
 CLOUDFLARE_TTLS = (60, 86_400)
 CLOUDFLARE_COMMENT = 100
 """The limits in Cloudflare's Provider object."""
 _PROXIED = "Cloudflare proxies it, and this provider would publish its origin"
+_NO_MEMBERS = "it has a set identifier, and {} has no routing policies; write one simple RecordSet for this name"
 
 
 def fitted(found: Sequence[Found], target: ImportTarget) -> Iterator[Found]:
     """Yield the record sets as the provider takes them. One that it cannot take has the reason in `left`."""
     addresses = {(one.name, one.type) for one in found if one.type in aliases.ADDRESS_TYPES and not one.left}
     for one in found:
-        if one.left or (one.manifest and provider_of(one.manifest["spec"]) in (None, target.provider)):
+        if one.set_identifier and not one.left and not target.takes_members:
+            yield replace(one, left=_NO_MEMBERS.format(short(target.provider)))
+        elif one.left or (one.manifest and provider_of(one.manifest["spec"]) in (None, target.provider)):
             yield one
         elif target.provider[0] == CLOUDFLARE_PROVIDER:
             yield _at_cloudflare(aliases.as_cname(one))

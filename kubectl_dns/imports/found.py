@@ -15,6 +15,7 @@ ALIAS = "ALIAS"
 """Not a record type: a name that answers with the addresses of another. Its body is that of a CNAME."""
 LONGEST_NAME = 1024
 """No spelling of a name is longer. Converting a longer text to Punycode would take very long."""
+ONE_ZONE = "Import each zone from a file of its own, so that public and private records stay apart."
 
 
 class FieldError(ValueError):
@@ -40,6 +41,16 @@ class Found:
     """The RecordSet that it comes from."""
     owner: tuple[str, str] | None = None
     """The namespace and name of its RecordSet, in a backup that has no manifests."""
+    set_identifier: str = ""
+    routing: Body | None = None
+    """The options with a member's policy and health check, unless `options` has them already."""
+    evaluates_health: bool = False
+    """The `evaluateTargetHealth` of the alias that an ALIAS becomes."""
+
+    @property
+    def key(self) -> tuple[str, str, str]:
+        """What tells it from the other record sets of its zone."""
+        return self.name, self.type, self.set_identifier
 
     def changed(self, how: str, **fields: Any) -> Self:  # noqa: ANN401 — any field
         """Return a copy with other fields, and with the change noted for the summary."""
@@ -74,6 +85,8 @@ class Read:
     other_addresses: Sequence[str] = ()
     """Terraform resources with records of other zones."""
     from_cloudflare: bool = False
+    private: bool = False
+    """True if the file shows that its zone is private."""
 
 
 def each(entries: Iterable[T], make: Callable[[T], R], within: str = "") -> Iterator[R]:
@@ -105,6 +118,14 @@ def seconds(ttl: object) -> int | None:
     if not re.fullmatch(r"\s*[-+]?[0-9]{1,20}(\.0*)?\s*", str(ttl)):
         raise FieldError("a TTL that is not a whole number of seconds")
     return int(str(ttl).partition(".")[0])
+
+
+def own_identifier(spec: Mapping[str, Any]) -> str:
+    """Return the set identifier of a manifest or backup. Raises FieldError if it is not a text, or an empty one."""
+    found = spec.get("setIdentifier")
+    if found is not None and not (isinstance(found, str) and found):
+        raise FieldError("a `setIdentifier` that is empty or not a text: write numbers and words such as `no` in quotes")
+    return found or ""
 
 
 def flag(value: object, field: str) -> bool:

@@ -23,7 +23,7 @@ OWNERSHIP = "heritage=external-dns"
 MANAGED = "the provider manages it"
 """Why the SOA and the zone's own NS are left out. Nothing is lost by that."""
 _RESERVED = "only the Zone's own namespace may have this type at a label that begins with _"
-_OWN_FIELDS = frozenset({"zoneRef", "provider", "type", "name", "ttl", "options", "adoption"})
+_OWN_FIELDS = frozenset({"zoneRef", "provider", "type", "name", "setIdentifier", "ttl", "options", "adoption"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,9 +41,9 @@ def make(found: Sequence[Found], target: ImportTarget) -> ImportResult:
     _check_domain(found, target.domain)
     apexes = {target.domain, *(one.name for one in found if one.type == "SOA")}
     rules, result = ImportRules(target), ImportResult()
-    kept: dict[tuple[str, str], tuple[Found, Spec]] = {}
+    kept: dict[tuple[str, str, str], tuple[Found, Spec]] = {}
     for one in fitted([replace(one, left=_reason(one, target, apexes)) for one in found], target):
-        twin, _ = kept.get((one.name, one.type), (None, None))
+        twin, _ = kept.get(one.key, (None, None))
         if (
             twin
             and twin.changes
@@ -52,7 +52,7 @@ def make(found: Sequence[Found], target: ImportTarget) -> ImportResult:
             result.taken.append(replace(one, changes=()))  # the aliases for A and AAAA have become one CNAME
             continue
         try:
-            kept[one.name, one.type] = _admitted(one, target, rules)
+            kept[one.key] = _admitted(one, target, rules)
         except ValueError as reason:
             result.left.append(replace(one, left=str(reason)))
     names = object_names((_namespace(one, target), one) for one, _ in kept.values())
@@ -102,7 +102,7 @@ def _admitted(one: Found, target: ImportTarget, rules: ImportRules) -> tuple[Fou
         if "namespace" in own:
             raise ValueError(_RESERVED)
         one = one.changed(f"it goes to the namespace {target.zone[0]}: {_RESERVED}")
-    return one, rules.admit(_spec(one, target))
+    return one, rules.admit(_spec(one, target), _namespace(one, target))
 
 
 def _spec(one: Found, target: ImportTarget) -> Spec:
@@ -115,9 +115,10 @@ def _spec(one: Found, target: ImportTarget) -> Spec:
         "provider": {"name": target.provider[0], "version": target.provider[1]},
         "type": one.type,
         "name": target.relative(one.name),
+        "setIdentifier": one.set_identifier or None,
         "ttl": one.ttl,
         body_field(one.type): one.body,
-        "options": one.options,
+        "options": {**(one.options or {}), **one.routing} if one.routing else one.options,
         "adoption": ((stays and own.get("adoption")) or {"enabled": True}) if target.adopt else None,
     }
     # Admission names the fields that do not belong here.

@@ -1,6 +1,7 @@
 """Names for RecordSets that an import makes."""
 
 import hashlib
+import re
 from collections.abc import Iterable, Iterator
 
 from kubectl_dns.imports.found import Found
@@ -11,17 +12,28 @@ NAME_LENGTH = 253
 def object_names(found: Iterable[tuple[str, Found]]) -> Iterator[str]:
     """Yield a name for each record set in its namespace.
 
-    It is the name in a backup, or else the full name and type, so that several zones fit into one namespace.
+    It is the name in a backup, or else the full name, type and set identifier, so that several zones fit into one namespace.
     """
     used: set[tuple[str, str]] = set()
     for namespace, one in found:
-        name = one.owner[1] if one.owner else f"{'.'.join(map(_label, one.name.split('.')))}-{one.type.lower()}"
+        name = one.owner[1] if one.owner else _generated(one)
         scope = namespace if one.owner else ""  # a generated name must not depend on --owner
         if len(name) > NAME_LENGTH or (scope, name) in used:
-            digest = hashlib.sha256(f"{one.name} {one.type}".encode()).hexdigest()[:10]
+            digest = _digest(" ".join(filter(None, one.key)))
             name = f"{name[: NAME_LENGTH - 11].rstrip('-.')}-{digest}"
         used.add((scope, name))
         yield name
+
+
+def _generated(one: Found) -> str:
+    """Return the name. An identifier that must be respelt gets a digest, so that `Blue` and `blue` stay apart."""
+    plain = "-".join(re.findall("[a-z0-9]+", one.set_identifier.lower()))
+    digest = "" if plain == one.set_identifier else _digest(one.set_identifier)
+    return "-".join(filter(None, [".".join(map(_label, one.name.split("."))), one.type.lower(), plain, digest]))
+
+
+def _digest(text: str) -> str:
+    return hashlib.sha256(text.encode(errors="surrogatepass")).hexdigest()[:10]
 
 
 def _label(label: str) -> str:

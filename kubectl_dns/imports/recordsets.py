@@ -4,9 +4,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from kubectl_dns import zone_facts
 from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import dnsendpoint
-from kubectl_dns.imports.found import FieldError, Found, Provider, Read, ReadOptions, canonical, each, seconds
+from kubectl_dns.imports.found import FieldError, Found, Provider, Read, ReadOptions, canonical, each, own_identifier, seconds
 from kubectl_dns.output import count
 from libdnsapi.api.names import GROUP
 from libdnsapi.dns._rdata import body_field
@@ -27,7 +28,8 @@ def read(documents: Sequence[Document], options: ReadOptions) -> Read:
     claims = [one for one in ours if one["kind"] == "RecordSet"]
     keys = list(each(claims, lambda one: _zone_key(one, options)))
     key = _chosen(keys, options)
-    zone = _zone([one for one in ours if one["kind"] == "Zone"], key)
+    manifest = _zone([one for one in ours if one["kind"] == "Zone"], key)
+    zone = dict(manifest["spec"]) if manifest else {}
     domain = options.domain or (canonical(zone["domainName"]) if zone else "")
     if not domain:
         raise CommandError("the file does not have the Zone of its records: give the domain with --domain")
@@ -41,7 +43,8 @@ def read(documents: Sequence[Document], options: ReadOptions) -> Read:
     provider = next(filter(None, map(provider_of, [zone, *(one["spec"] for one in taken)])), None)
     if strays := sum(provider_of(one["spec"]) not in (None, provider) for one in taken):
         made = replace(made, notes=[*made.notes, f"{count(strays, 'RecordSet')} named another provider than the rest"])
-    return replace(made, provider=provider, zone_id=str((zone.get("adoption") or {}).get("hostedZoneId", "")))
+    zone_id = str((zone.get("adoption") or {}).get("hostedZoneId", ""))
+    return replace(made, provider=provider, zone_id=zone_id, private=zone_facts.is_private(manifest))
 
 
 def provider_of(spec: Document) -> Provider | None:
@@ -82,10 +85,10 @@ def _chosen(keys: Sequence[Key], options: ReadOptions) -> Key | None:
 
 
 def _zone(zones: Sequence[Document], key: Key | None) -> Document:
-    """Return the spec of the Zone with this key, or with its name, or of the only one. Empty if there is none."""
+    """Return the Zone with this key, or with its name, or the only one. Empty if there is none."""
     named = [one for one in zones if key is not None and one["metadata"].get("name") == key[1]]
     exact = [one for one in named if key is not None and one["metadata"].get("namespace") == key[0]]
-    return next((dict(found[0]["spec"]) for found in (exact, named, zones) if len(found) == 1), {})
+    return next((found[0] for found in (exact, named, zones) if len(found) == 1), {})
 
 
 def _notes(key: Key | None, options: ReadOptions, others: int, endpoints: int) -> Iterator[str]:
@@ -105,4 +108,5 @@ def _found(one: Document, domain: str) -> Found:
         raise FieldError("`spec.type` or `spec.options` in the wrong form")
     name = domain if spec["name"] == "@" else f"{spec['name']}.{domain}"
     body, options = spec.get(body_field(spec["type"])), spec.get("options")
-    return Found(name, spec["type"], seconds(spec.get("ttl")), body, options, manifest=one)
+    ttl = seconds(spec.get("ttl"))
+    return Found(name, spec["type"], ttl, body, options, manifest=one, set_identifier=own_identifier(spec))

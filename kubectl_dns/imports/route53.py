@@ -5,7 +5,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from kubectl_dns.errors import CommandError
-from kubectl_dns.imports.found import Found, Read, canonical, each, flag, listed
+from kubectl_dns.imports import routing
+from kubectl_dns.imports.found import ONE_ZONE, Found, Read, canonical, each, flag, listed
 from kubectl_dns.imports.values import Spelling, aliased, record_set
 from libdnsapi.dns import _quoting
 
@@ -13,11 +14,18 @@ _OCTAL = re.compile(r"\\(?!056)([0-3][0-7]{2})")
 """An escaped dot stays as it is: it does not divide labels."""
 _ESCAPE = re.compile(r"\\([0-3][0-7]{2})|\\.", re.DOTALL)
 """An escaped backslash does not begin an escape."""
-_REASONS = (
-    ("SetIdentifier", "it has a routing policy"),
-    ("HealthCheckId", "it has a health check"),
-    ("TrafficPolicyInstanceId", "it belongs to a traffic policy"),
+_UNSUPPORTED = (
+    ("TrafficPolicyInstanceId", routing.TRAFFIC_POLICY),
+    ("GeoProximityLocation", routing.GEOPROXIMITY),
+    ("CidrRoutingConfig", routing.CIDR),
 )
+_ROUTING = {
+    "weight": "Weight",
+    "failover": "Failover",
+    "latencyRegion": "Region",
+    "multiValueAnswer": "MultiValueAnswer",
+    "healthCheckID": "HealthCheckId",
+}
 
 
 def read(document: Mapping[str, Any], domain: str) -> Read:
@@ -26,7 +34,10 @@ def read(document: Mapping[str, Any], domain: str) -> Read:
         hint = "List them again without --max-items and --no-paginate."
         raise CommandError("this is only one page of the hosted zone's record sets", hint)
     found = list(each(document["ResourceRecordSets"], _found))
-    return Read("Route 53", found, domain or next((one.name for one in found if one.type == "SOA"), ""))
+    apexes = [one.name for one in found if one.type == "SOA"]
+    if len(set(apexes)) < len(apexes):
+        raise CommandError("it has two SOA records of one name, so it lists two hosted zones", ONE_ZONE)
+    return Read("Route 53", found, domain or next(iter(apexes), ""))
 
 
 def octal(name: str) -> str:
@@ -43,11 +54,17 @@ SPELLING = Spelling(lambda text: _quoting.from_zone(_decimal(text)), lambda name
 
 
 def _found(one: Mapping[str, Any]) -> Found:
-    name, type_ = octal(one["Name"]), one["Type"]
-    left = next((reason for field, reason in _REASONS if one.get(field)), "")
-    target = one.get("AliasTarget")
-    if left or target is None:
+    location = one.get("GeoLocation") or {}
+    given = {option: one.get(field) for option, field in _ROUTING.items()}
+    given |= {part: location.get(f"{part.title()}Code") for part in routing.LOCATION}
+    unsupported = next((reason for field, reason in _UNSUPPORTED if one.get(field)), "")
+    return routing.routed(_content(one), one.get("SetIdentifier"), given, unsupported)
+
+
+def _content(one: Mapping[str, Any]) -> Found:
+    name, type_, target = octal(one["Name"]), one["Type"], one.get("AliasTarget")
+    if target is None:
         values = listed([record["Value"] for record in one.get("ResourceRecords") or ()], "ResourceRecords")
-        return record_set(name, type_, values, ttl=one.get("TTL"), spelling=SPELLING, left=left)
+        return record_set(name, type_, values, ttl=one.get("TTL"), spelling=SPELLING)
     evaluate = flag(target["EvaluateTargetHealth"], "EvaluateTargetHealth")
     return aliased(name, type_, octal(target["DNSName"]), target["HostedZoneId"], evaluate=evaluate)

@@ -1,10 +1,12 @@
 """What admission and core would say of an imported RecordSet, by the rules of the built-in Providers."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import Any
 
+from kubectl_dns import members
 from kubectl_dns.imports.target import ImportTarget
 from kubectl_dns.plans.pairs import PairRules
+from kubectl_dns.plans.pairs import RecordSet as Admitted
 from kubectl_dns.plans.providers import ProviderContracts
 from kubectl_dns.validation import checked, misread, modelled, new_value_problem
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
@@ -27,9 +29,10 @@ class ImportRules:
         self._target = target
         self._providers = ProviderContracts()
         self._pairs = PairRules(self._providers)
-        self._names: dict[str, list[Spec]] = {}
+        self._names: dict[str, dict[str, dict[str, Admitted]]] = {}
+        """By name, type and set identifier."""
 
-    def admit(self, spec: Spec) -> Spec:
+    def admit(self, spec: Spec, namespace: str) -> Spec:
         """Return a spec as the API server stores it. Raises ValueError with the reason why it would be refused."""
         content = modelled(RecordSetSpec, spec)
         if problem := record_name_problem(content.name, content.type) or fqdn_problem(
@@ -40,10 +43,11 @@ class ImportRules:
         unknown = next((one for one in misread(spec, written) if one.endswith("no such field")), "")
         if problem := unknown or self._problem(content, written) or new_value_problem(written):
             raise ValueError(problem)
-        neighbours = self._names.setdefault(content.name, [])
-        for other in neighbours:
-            self._check_pair(written, other)
-        neighbours.append(written)
+        groups, identifier = self._names.setdefault(content.name, {}), members.identifier(written)
+        admitted = (("RecordSet", namespace, content.type), written)
+        for group in groups.values():  # one member stands for its group, so the time does not grow with the group
+            self._check_pair(admitted, group.get(identifier) or next(iter(group.values())))
+        groups.setdefault(content.type, {})[identifier] = admitted
         return {field: written[field] for field in spec if field in written}
 
     def _problem(self, content: RecordSetSpec, written: Spec) -> str:
@@ -58,13 +62,22 @@ class ImportRules:
             return f"this provider has no {content.type} records"
         return str(next(_problems(claim, written, version), ""))
 
-    def _check_pair(self, spec: Mapping[str, Any], other: Mapping[str, Any]) -> None:
-        if spec["type"] == other["type"]:
-            message = "the file has this name and type twice"
-            raise ValueError(message)
-        first, second = ((("RecordSet", self._target.zone[0], one["type"]), dict(one)) for one in (spec, other))
-        if self._pairs.exclude(self._target.zone, first, second):
-            raise ValueError(f"this provider does not allow it beside the {other['type']} record set of its name")
+    def _check_pair(self, one: Admitted, other: Admitted) -> None:
+        if not self._pairs.exclude(self._target.zone, one, other):
+            return
+        if one[1]["type"] == other[1]["type"]:
+            raise ValueError(_in_one_group(one, other))
+        raise ValueError(f"this provider does not allow it beside the {other[1]['type']} record set of its name")
+
+
+def _in_one_group(one: Admitted, other: Admitted) -> str:
+    """Return why two record sets of one name and type cannot both exist."""
+    own, earlier = members.identifier(one[1]), members.identifier(other[1])
+    if own == earlier:
+        return f"the file has this {'name, type and set identifier' if own else 'name and type'} twice"
+    if own and earlier:
+        return f"all members of a group must be in one namespace, and the first is in {other[0][1]}"
+    return "the file has this name and type both with and without a set identifier"
 
 
 def _problems(claim: RecordSet, written: Spec, version: VersionContract) -> Iterator[Problem]:

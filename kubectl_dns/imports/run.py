@@ -6,7 +6,7 @@ from pathlib import Path
 from kubectl_dns import output, yaml_output
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.imports import files, formats, summary, terraform
-from kubectl_dns.imports.found import Read, ReadOptions
+from kubectl_dns.imports.found import Found, Read, ReadOptions
 from kubectl_dns.imports.manifests import MANAGED, ImportResult, make
 from kubectl_dns.imports.target import ImportOwner, ImportTarget, chosen_provider, given_provider
 from libdnsapi.api.dns.references import is_object_name
@@ -45,6 +45,8 @@ def run(  # noqa: PLR0913 — one argument an option
     target = ImportTarget(read.domain, key, default, [_owner(one) for one in owners], chosen, adopt, read.zone_id)
     with files.named(name):
         result = make(read.found, target)
+    if read.private:
+        notes.append(f"this is a private zone: its records become public unless Zone {zone} is private, too")
     notes += read.notes
     if removed is not None:
         notes += _write_removed(removed, read, result)
@@ -57,10 +59,15 @@ def run(  # noqa: PLR0913 — one argument an option
 
 
 def _write_json(read: Read, result: ImportResult, notes: list[str]) -> None:
-    left = [{"name": one.name, "type": one.type, "reason": one.left} for one in result.left]
-    changed = [{"name": one.name, "type": one.type, "reason": how} for one, how in summary.changes(result)]
+    left = [_remark(one, one.left) for one in result.left]
+    changed = [_remark(one, how) for one, how in summary.changes(result)]
     fields = {"format": read.format, "domain": read.domain, "recordSets": result.manifests}
     output.document("Import", {**fields, "left": left, "changed": changed, "notes": notes})
+
+
+def _remark(one: Found, reason: str) -> dict[str, str]:
+    member = {"setIdentifier": one.set_identifier} if one.set_identifier else {}
+    return {"name": one.name, "type": one.type, **member, "reason": reason}
 
 
 def _write_removed(path: str, read: Read, result: ImportResult) -> list[str]:

@@ -3,9 +3,10 @@
 from collections import Counter
 from collections.abc import Sequence
 
-from kubectl_dns import output
+from kubectl_dns import members, output
 from kubectl_dns.imports.found import Found, Read
 from kubectl_dns.imports.manifests import ImportResult
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 
 SHOWN = 20
 """How many changed and how many left record sets are named one by one, unless --all is given."""
@@ -28,12 +29,13 @@ def tell(read: Read, result: ImportResult, notes: Sequence[str], *, everything: 
         output.say("Next: kubectl dns plan --filename FILE, then kubectl apply --filename FILE.")
     if any("adoption" in one["spec"] for one in result.manifests):
         output.say("The RecordSets adopt existing records. If the provider does not have them, import with --no-adopt.")
+        output.say(f"If clusters share the zone, the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}=true.")
 
 
 def _list(verb: str, reasons: Sequence[tuple[Found, str]], *, everything: bool) -> None:
     shown = reasons if everything else reasons[:SHOWN]
     for one, reason in shown:
-        output.say(f"  {verb}  {one.name}  {one.type}  {reason}")
+        output.say(f"  {verb}  {one.name}  {members.titled(one.type, one.set_identifier)}  {reason}")
     for reason, number in Counter(reason for _, reason in reasons[len(shown) :]).most_common():
         output.say(f"  {verb}  and {number} more: {reason}")
     if len(shown) < len(reasons):

@@ -3,8 +3,10 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
+from typing import Any
 
 from kubectl_dns.errors import CommandError
+from kubectl_dns.generated.built_in import PROVIDERS
 from kubectl_dns.imports.found import Provider, Read
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, VERSION
@@ -39,6 +41,12 @@ class ImportTarget:
     def is_built_in(self) -> bool:
         """True if this program knows the provider's rules."""
         return self.provider[0] in _BY_NAME
+
+    @property
+    def takes_members(self) -> bool:
+        """False if the provider is known to have no set identifiers."""
+        declared: Any = PROVIDERS.get(self.provider[0])
+        return not declared or any(one["recordSet"].get("setIdentifiers") for one in declared["spec"]["versions"])
 
     def relative(self, name: str) -> str:
         """Return a full name as a RecordSet has it."""

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from kubectl_dns.errors import CommandError
-from kubectl_dns.imports import terraform_cloudflare
+from kubectl_dns.imports import routing, terraform_cloudflare
 from kubectl_dns.imports.found import FieldError, Found, Read, ReadOptions, each, flag, listed
 from kubectl_dns.imports.route53 import SPELLING, octal
 from kubectl_dns.imports.terraform_zones import Resource, StateZone, chosen, zones_of
@@ -21,7 +21,14 @@ _ADDRESS = re.compile(rf"{_STEP}(?:\.{_STEP})+")
 """Nothing else may get into a `removed` block, where an address is code."""
 _RECORD = re.compile(r"(?:dns|route53|domain|zone)\w*_(?:record|rrset)|_record$")
 _REMOVED = "removed {{\n  from = {}\n  lifecycle {{\n    destroy = false\n  }}\n}}\n"
-POLICIES = ("set_identifier", "health_check_id")
+_UNSUPPORTED = (("geoproximity_routing_policy", routing.GEOPROXIMITY), ("cidr_routing_policy", routing.CIDR))
+_ROUTING = {
+    "weight": ("weighted_routing_policy", "weight"),
+    "failover": ("failover_routing_policy", "type"),
+    "latencyRegion": ("latency_routing_policy", "region"),
+    **{part: ("geolocation_routing_policy", part) for part in routing.LOCATION},
+}
+"""The block and the argument of each option."""
 RECORDS = ("aws_route53_record", *sorted(terraform_cloudflare.RESOURCES))
 
 
@@ -44,6 +51,7 @@ def read(document: Mapping[str, Any], options: ReadOptions) -> Read:
         notes=list(_notes(zone, domain, others, managed)),
         other_addresses=[str(record.get("address")) for one in others for record in one.records],
         from_cloudflare=from_cloudflare,
+        private=zone.private,
     )
 
 
@@ -54,8 +62,6 @@ def _resources(module: Mapping[str, Any]) -> Iterator[Resource]:
 
 
 def _notes(zone: StateZone, domain: str, others: Sequence[StateZone], managed: Sequence[Resource]) -> Iterator[str]:
-    if zone.private:
-        yield f"{zone.id} is a private zone: its records become public if the Zone is public"
     if not zone.may_be(domain):
         yield f"no name of zone {zone.id} ends with {domain}; check that --domain is right"
     if others:
@@ -76,16 +82,22 @@ def _found(resource: Resource, domain: str) -> Found:
 
 
 def _at_route53(values: Mapping[str, Any]) -> Found:
+    given = {option: (values.get(block) or [{}])[0].get(argument) for option, (block, argument) in _ROUTING.items()}
+    given["multiValueAnswer"] = values.get("multivalue_answer_routing_policy")
+    given["healthCheckID"] = values.get("health_check_id")
+    unsupported = next((reason for block, reason in _UNSUPPORTED if values.get(block)), "")
+    return routing.routed(_content(values), values.get("set_identifier"), given, unsupported)
+
+
+def _content(values: Mapping[str, Any]) -> Found:
     name, type_ = octal(values.get("fqdn") or values["name"]), values["type"].upper()
-    left = "it has a routing policy or a health check" if any(values.get(policy) for policy in POLICIES) else ""
-    targets = values.get("alias") or ()
-    if targets and not left:
+    if targets := values.get("alias"):
         (target,) = targets
         evaluate = flag(target["evaluate_target_health"], "evaluate_target_health")
         return aliased(name, type_, octal(target["name"]), target["zone_id"], evaluate=evaluate)
     records = listed(values.get("records"), "records")
     texts = [f'"{text}"' for text in records] if is_text(type_) else records  # Terraform omits the outer quotes
-    return record_set(name, type_, texts, ttl=values.get("ttl"), spelling=SPELLING, left=left)
+    return record_set(name, type_, texts, ttl=values.get("ttl"), spelling=SPELLING)
 
 
 def removed(taken: Iterable[Found], left: Iterable[Found], others: Iterable[str] = ()) -> tuple[str, list[str]]:

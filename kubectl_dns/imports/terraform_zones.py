@@ -11,6 +11,7 @@ from libdnsapi.dns.names import is_subdomain
 
 Resource = Mapping[str, Any]
 _ZONES = frozenset({"aws_route53_zone", "cloudflare_zone"})
+_ASSOCIATIONS = frozenset({"aws_route53_zone_association", "aws_route53_vpc_association_authorization"})
 _SHOWN = 20
 
 
@@ -40,13 +41,13 @@ class StateZone:
 def zones_of(resources: Sequence[Resource], records: Sequence[Resource]) -> list[StateZone]:
     """Return the zones of these records."""
     known = {_id(one["values"], "id"): one["values"] for one in resources if one["type"] in _ZONES}
+    private = {_id(one["values"], "id") for one in resources if _shows_private_zone(one)}
     zones: dict[str, StateZone] = {}
     for record in records:
         id_ = _id(record["values"])
         if id_ not in zones:
             values = known.get(id_, {})
-            private = bool(values.get("vpc") or values.get("private_zone"))
-            zones[id_] = StateZone(id_, canonical(values.get("zone") or values.get("name") or ""), private)
+            zones[id_] = StateZone(id_, canonical(values.get("zone") or values.get("name") or ""), id_ in private)
         zones[id_].records.append(record)
     return list(zones.values())
 
@@ -64,10 +65,16 @@ def chosen(zones: Sequence[StateZone], options: ReadOptions) -> StateZone:
         raise CommandError(f"the state has records of {len(fitting)} zones: choose one with --zone-id", *listed)
     (zone,) = fitting
     if zone.private and not options.zone_id:
-        raise CommandError(f"{zone} is a private zone. If you want to publish its records, give --zone-id {zone.id}")
+        raise CommandError(f"{zone} is a private zone. To import it, give --zone-id {zone.id} and a private --zone")
     if options.domain and zone.domain not in {"", options.domain}:
         raise CommandError(f"{zone} is not a zone of {options.domain}", "Are --zone-id and --domain right?")
     return zone
+
+
+def _shows_private_zone(resource: Resource) -> bool:
+    """Return True for a zone with networks, and for the association of a zone with one."""
+    is_about_zone = resource["type"] in _ZONES | _ASSOCIATIONS
+    return is_about_zone and any(resource["values"].get(name) for name in ("vpc", "vpc_id", "private_zone"))
 
 
 def _id(values: Mapping[str, Any], other: str = "zone_id") -> str:

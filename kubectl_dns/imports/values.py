@@ -62,10 +62,10 @@ def aliased(name: str, type_: str, target: str, hosted_zone: str, *, evaluate: b
 
 
 def merged(records: Iterable[Found], ttl_of: TtlRule = lambda _, ttls: min(ttls)) -> Iterator[Found]:
-    """Yield one record set for each name and type."""
-    sets: dict[tuple[str, str], list[Found]] = {}
+    """Yield one record set for each name, type and set identifier."""
+    sets: dict[tuple[str, str, str], list[Found]] = {}
     for one in records:
-        sets.setdefault((one.name, one.type), []).append(one)
+        sets.setdefault(one.key, []).append(one)
     for same in sets.values():
         yield same[0] if len(same) == 1 else _merge(same, ttl_of)
 
@@ -79,6 +79,8 @@ def _merge(same: Sequence[Found], ttl_of: TtlRule) -> Found:
     )
     if left := next((one.left for one in same if one.left), ""):
         return replace(first, body=None, left=left)
+    if any(one.routing != first.routing for one in same):
+        return replace(first, body=None, left="the file has this set identifier with different routing policies")
     row = _row(first.type)
     listed = (value for one in same if one.body for value in ([one.body[row.key]] if row.single else one.body[row.key]))
     values = list({repr(value): value for value in listed}.values())

@@ -5,13 +5,14 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
+from kubectl_dns import members
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.providers import ProviderContracts
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.contract.targets import Target, payload_of
 from libdnsapi.contract.versions import VersionContract
-from libdnsapi.dns.exclusions import dns_excludes
+from libdnsapi.dns._record_set_key import RecordSetKey
 
 RecordSet = tuple[Key, Document]
 """A RecordSet's key and spec."""
@@ -33,15 +34,15 @@ class PairRules:
 
     def exclude(self, zone_key: ZoneKey, one: RecordSet, other: RecordSet) -> bool:
         """Return True if the two cannot both exist. The Provider is the one that `other` names."""
-        types = str(one[1].get("type")), str(other[1].get("type"))
-        if types[0] == types[1]:
-            return True
+        mine, theirs = (RecordSetKey(str(spec.get("type")), members.identifier(spec)) for _, spec in (one, other))
+        if mine.type == theirs.type and (mine.conflicts_with(theirs) or one[0][1] != other[0][1]):
+            return True  # a group belongs to one namespace
         contract = self._contract(_provider_field(other[1], "name"))
         zone = self._zones.get(zone_key)
         if contract is None or (zone is None and _needs_zone(contract)):
-            return dns_excludes(*types)
+            return mine.cname_excludes(theirs)
         first, second = _item(one, contract), _item(other, contract)
-        if dns_excludes(*types) and not contract.coexistence_allowed(first, second, zone or {}):
+        if mine.cname_excludes(theirs) and not contract.coexistence_allowed(first, second, zone or {}):
             return True
         # The rules are written for the storage version, and only core converts to it.
         comparable = all(_provider_field(spec, "version") == contract.name for _, spec in (one, other))

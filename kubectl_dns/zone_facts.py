@@ -1,0 +1,31 @@
+"""What the status of a Zone says about its visibility and its name servers."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from libdnsapi.api.states import CONDITIONS, State, summarise
+
+PUBLIC, PRIVATE = "Public", "Private"
+Zone = Mapping[str, Any]
+
+
+def is_private(zone: Zone | None) -> bool:
+    """Return True if a Zone answers only inside its networks. None is a Zone that may not be read."""
+    return bool(zone and (zone.get("status") or {}).get("visibility") == PRIVATE)
+
+
+def visibility(zone: Zone) -> str:
+    """Return Public or Private, or "" until the provider has the zone: only then does the status tell."""
+    if is_private(zone):
+        return PRIVATE
+    return PUBLIC if name_servers(zone) or summarise(zone, CONDITIONS["Zone"]).state is State.LIVE else ""
+
+
+def name_servers(zone: Zone | None) -> tuple[str, ...]:
+    """Return the name servers that anybody can ask about a Zone. A private Zone has none."""
+    return () if zone is None or is_private(zone) else tuple((zone.get("status") or {}).get("nameServers") or ())
+
+
+def title(zone: Zone) -> str:
+    """Return `Zone NAMESPACE/NAME` or `private Zone NAMESPACE/NAME`."""
+    return f"{'private ' * is_private(zone)}Zone {zone['metadata']['namespace']}/{zone['metadata']['name']}"
