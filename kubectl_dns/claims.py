@@ -1,10 +1,10 @@
 """Zones and RecordSets as people see them: full names, values in one line, owners and states."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from kubectl_dns import members, zone_facts
+from kubectl_dns import members
 from kubectl_dns.errors import FORBIDDEN, RequestError
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RECORDSET_FINALIZER
@@ -57,13 +57,6 @@ class ClaimedRecord:
         child = f"{FROM_ZONE}{'/'.join(self.from_zone)}: " if self.from_zone and not self.is_unresolved else ""
         return child + ", ".join(self.values)
 
-    def resolved(self, child: Document | None) -> "ClaimedRecord":
-        """Return it with the name servers of the Zone that it follows, if that Zone has any for this name."""
-        if child is None or child["spec"]["domainName"] != self.name:
-            return self
-        servers = tuple(one.rstrip(".").lower() for one in zone_facts.name_servers(child))
-        return replace(self, values=servers or self.values)
-
     @property
     def alias(self) -> bool:
         """Whether it has no TTL of its own."""
@@ -102,18 +95,20 @@ def records(found: Iterable[Document], domains: Mapping[ZoneKey, str]) -> list[C
 def record(claim: Document, domains: Mapping[ZoneKey, str]) -> ClaimedRecord:
     """Return a RecordSet as a record."""
     spec, metadata, zone = claim["spec"], claim["metadata"], zone_of(claim)
-    name = (claim.get("status") or {}).get("fqdn") or _full(spec.get("name", ""), domains.get(zone), zone)
+    status, child = claim.get("status") or {}, child_of(spec, metadata["namespace"])
+    name = status.get("fqdn") or _full(spec.get("name", ""), domains.get(zone), zone)
+    resolved = tuple(status.get("nameServers") or ()) if child else ()
     return ClaimedRecord(
         name=name,
         type=spec.get("type", ""),
         ttl=spec.get("ttl"),
-        values=values(spec, metadata["namespace"]),
+        values=resolved or values(spec, metadata["namespace"]),
         zone=zone,
         owner=(metadata["namespace"], metadata["name"]),
         summary=summarise(claim, CONDITIONS["RecordSet"]),
         set_identifier=members.identifier(spec),
         routing=members.routing(spec),
-        from_zone=child_of(spec, metadata["namespace"]),
+        from_zone=child,
     )
 
 

@@ -15,12 +15,12 @@ NO_FILES = ":4"
 FILES = ":0"
 _OBJECT = "{.metadata.namespace}/{.metadata.name}"
 LISTS = {
-    "zone": ("zones.dns.appthrust.io", _OBJECT),
+    "zone": ("zones.dns.appthrust.io", _OBJECT + " {.spec.domainName} {.status.visibility}"),
     "recordset": ("recordsets.dns.appthrust.io", _OBJECT),
     "name": ("recordsets.dns.appthrust.io", "{.status.fqdn}"),
     "namespace": ("namespaces", "{.metadata.name}"),
 }
-"""What is asked of the cluster for each kind of name."""
+"""What is asked of the cluster for each kind of name. After a space follows its description."""
 Options = dict[str, tuple[str, str]]
 """What may follow an option ("" for nothing), and its help."""
 
@@ -88,7 +88,7 @@ def values_of(kind: str, typed: str, flags: list[str]) -> str:
     if kind == "files":
         return FILES
     found = listed(kind, flags) if kind in LISTS else kind.split(",") if "," in kind else []
-    return _offered(dict.fromkeys(found, ""), typed)
+    return _offered(dict(line.partition(" ")[::2] for line in found), typed)
 
 
 def _offered(found: dict[str, str], typed: str) -> str:
@@ -110,5 +110,5 @@ def listed(kind: str, flags: list[str] | None = None) -> list[str]:
         except (OSError, subprocess.TimeoutExpired):
             return []
         if done.returncode == 0:
-            return [name for name in done.stdout.split() if name.isprintable()]
+            return [line.strip() for line in done.stdout.split("\n") if line.strip() and line.isprintable()]
     return []

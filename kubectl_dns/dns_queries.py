@@ -14,9 +14,11 @@ import dns.ttl
 from dns.rdata import Rdata
 from dns.rdtypes.txtbase import TXTBase
 
+from kubectl_dns import zone_facts
 from kubectl_dns.claims import ClaimedRecord, Document
+from kubectl_dns.explain.answers import excuse, is_right
 from kubectl_dns.explain.explanation import ExplanationResult, Step
-from libdnsapi.dns import _generic, _quoting, _rdata, presentation
+from libdnsapi.dns import _generic, _quoting, _rdata
 
 SECONDS = 2.0
 """How long one server has to answer."""
@@ -36,27 +38,36 @@ class DnsAnswer:
 
 
 def follow(
-    record: ClaimedRecord, zone: Document | None, servers: Sequence[str], *, live: bool
+    record: ClaimedRecord,
+    zone: Document | None,
+    servers: Sequence[str],
+    *,
+    live: bool,
+    siblings: Sequence[ClaimedRecord] = (),
 ) -> tuple[list[Step], list[DnsAnswer]]:
     """Follow a record set from the parent zone to this machine's resolver; with `servers` ask these alone.
 
     The resolver comes last, and only if all is right until there (`live`: so says the API): it would remember an answer
-    that came too early.
+    that came too early. `siblings` are the other members of its group.
     """
-    named = servers or ((zone or {}).get("status") or {}).get("nameServers") or ()
-    heard = [ask(server, record) for server in named]
+    named, private = servers or zone_facts.name_servers(zone), zone_facts.is_private(zone)
+    heard = [ask(server, record, recursive=private) for server in named]
     steps = [delegation(zone["spec"]["domainName"], named)] if zone is not None and named and not servers else []
-    steps += [step(record, heard)] if heard else []
+    steps += [step(record, heard, siblings)] if heard else []
     if live and not servers and record.has_full_name and not any(one.stops for one in steps):
-        steps.append(caches(record))
+        steps.append(caches(record, siblings=siblings, private=private))
     return steps, heard
 
 
-def ask(server: str, record: ClaimedRecord) -> DnsAnswer:
-    """Ask a name server, given as a host or address with an optional port, for a record set."""
+def ask(server: str, record: ClaimedRecord, *, recursive: bool = False) -> DnsAnswer:
+    """Ask a name server, given as a host or address with an optional port, for a record set.
+
+    Only resolvers answer for a private zone, and they need `recursive`.
+    """
     host, port = _split(server)
     query = dns.message.make_query(record.name, record.type)
-    query.flags &= ~dns.flags.RD
+    if not recursive:
+        query.flags &= ~dns.flags.RD
     try:
         reply, _ = dns.query.udp_with_fallback(query, _address(host), SECONDS, port)
     except (OSError, dns.exception.DNSException) as error:
@@ -64,22 +75,31 @@ def ask(server: str, record: ClaimedRecord) -> DnsAnswer:
     if reply.rcode() not in {dns.rcode.NOERROR, dns.rcode.NXDOMAIN}:
         return DnsAnswer(server, error=dns.rcode.to_text(reply.rcode()))
     wanted = dns.rdatatype.from_text(record.type)
-    found = next((one for one in reply.answer if one.rdtype == wanted), None)
+    # A parent zone answers for a delegation with a referral (RFC 1034, 4.3.2).
+    referral = (one for one in reply.authority if one.name == query.question[0].name and record.type == "NS")
+    found = next((one for one in (*reply.answer, *referral) if one.rdtype == wanted), None)
     if found is None:
         return DnsAnswer(server)
     return DnsAnswer(server, tuple(sorted(map(_text, found))), found.ttl)
 
 
-def step(record: ClaimedRecord, answers: Sequence[DnsAnswer]) -> Step:
-    """Return whether all servers that answered have the values of the record set."""
+def step(record: ClaimedRecord, answers: Sequence[DnsAnswer], siblings: Sequence[ClaimedRecord] = ()) -> Step:
+    """Return whether all servers that answered have the values of the record set, or of a member of its group."""
     heard = [answer for answer in answers if not answer.problem]
     if not heard:
         return Step("answer", ExplanationResult.UNKNOWN, "no name server answered: is DNS blocked here?")
-    wrong = next((answer for answer in heard if not _right(record, answer)), None)
-    if wrong is None:
-        return Step("answer", ExplanationResult.OK, f"{len(heard)} of {len(answers)} name servers answer as asked")
-    values = ", ".join(wrong.values) or wrong.error or "nothing"
-    return Step("answer", ExplanationResult.WAIT, f"{wrong.server} answers {values}")
+    others = [answer for answer in heard if not is_right([record, *siblings], answer.values)]
+    if not others:
+        how = "for one of the members" if record.set_identifier else "as asked"
+        return Step("answer", ExplanationResult.OK, f"{len(heard)} of {len(answers)} name servers answer {how}")
+    shown = min(others, key=lambda answer: bool(_excuse(record, answer)))
+    why, values = _excuse(record, shown), ", ".join(shown.values) or shown.error or "nothing"
+    result = ExplanationResult.INFO if why else ExplanationResult.WAIT
+    return Step("answer", result, f"{shown.server} answers {values}{why}")
+
+
+def _excuse(record: ClaimedRecord, answer: DnsAnswer) -> str:
+    return "" if answer.error else excuse(record, answer.values)
 
 
 def delegation(domain: str, servers: Sequence[str], resolver: dns.resolver.Resolver | None = None) -> Step:
@@ -98,18 +118,29 @@ def delegation(domain: str, servers: Sequence[str], resolver: dns.resolver.Resol
     return Step("delegation", ExplanationResult.FAIL, f"{domain} is delegated to {', '.join(sorted(found))}: {remedy}")
 
 
-def caches(record: ClaimedRecord, resolver: dns.resolver.Resolver | None = None) -> Step:
+def caches(
+    record: ClaimedRecord,
+    resolver: dns.resolver.Resolver | None = None,
+    *,
+    siblings: Sequence[ClaimedRecord] = (),
+    private: bool = False,
+) -> Step:
     """Return what this machine's resolver answers, and for how many seconds it may repeat that at most."""
     try:
         cached = _resolved(resolver or dns.resolver.get_default_resolver(), record)
     except (OSError, dns.exception.DNSException):
         return Step("caches", ExplanationResult.UNKNOWN, "no resolver answered: is DNS blocked here?")
     most = "" if cached.ttl is None else f", for up to {cached.ttl} s"
-    if _right(record, cached):
+    values = ", ".join(cached.values) or "nothing"
+    if private:
+        message = f"{cached.server} answers {values}{most}; only resolvers in the Zone's networks see its records"
+    elif is_right([record, *siblings], cached.values):
         return Step("caches", ExplanationResult.OK, f"{cached.server} answers as asked{most}")
-    return Step(
-        "caches", ExplanationResult.INFO, f"{cached.server} still answers {', '.join(cached.values) or 'nothing'}{most}"
-    )
+    elif why := _excuse(record, cached):
+        message = f"{cached.server} answers {values}{why}"
+    else:
+        message = f"{cached.server} still answers {values}{most}"
+    return Step("caches", ExplanationResult.INFO, message)
 
 
 def _resolved(resolver: dns.resolver.Resolver, record: ClaimedRecord) -> DnsAnswer:
@@ -122,18 +153,6 @@ def _resolved(resolver: dns.resolver.Resolver, record: ClaimedRecord) -> DnsAnsw
         values, chain = (), response.resolve_chaining()
     ttl = None if chain.minimum_ttl == dns.ttl.MAX_TTL else chain.minimum_ttl
     return DnsAnswer("this machine's resolver", values, ttl)
-
-
-def _right(record: ClaimedRecord, answer: DnsAnswer) -> bool:
-    """Return whether an answer has the expected values. For an alias, any address is right."""
-    if _rdata.is_generic(record.type):
-        wanted = presentation.meaning(record.type, record.values)
-        return wanted is not None and wanted == presentation.meaning(record.type, answer.values)
-    return bool(answer.values) if record.alias else set(answer.values) == {_plain(one) for one in record.values}
-
-
-def _plain(value: str) -> str:
-    return value if value.startswith('"') else value.lower()
 
 
 def _split(server: str) -> tuple[str, int]:

@@ -29,14 +29,19 @@ def choices(cluster: Cluster, key: ZoneKey) -> Iterator[None]:
     try:
         yield
     except RequestError as error:
-        if error.status != NOT_FOUND or "." not in key[1]:
-            raise
-        zones = claims.readable(cluster, "zones", [""]) or claims.readable(cluster, "zones", [key[0]])
-        fitting = [one for one in zones if one["spec"]["domainName"] == key[1].rstrip(".").lower()]
-        if fitting:
-            listed = (f"  {'/'.join(claims.key_of(one))}  {zone_facts.visibility(one)}".rstrip() for one in fitting)
-            error.hints = (f"{key[1]} is a domain. Write NAMESPACE/NAME of the Zone that you mean:", *listed)
+        if error.status == NOT_FOUND:
+            error.hints = zones_of_domain(cluster, key)
         raise
+
+
+def zones_of_domain(cluster: Cluster, key: ZoneKey) -> tuple[str, ...]:
+    """Return lines that offer the Zones of a domain that was written in place of a Zone's name, if it was."""
+    zones = claims.readable(cluster, "zones", [""]) or claims.readable(cluster, "zones", [key[0]])
+    fitting = [one for one in zones if one["spec"]["domainName"] == key[1].rstrip(".").lower()]
+    if not fitting or any(claims.key_of(one)[1] == key[1] for one in fitting):
+        return ()
+    listed = (f"  {'/'.join(claims.key_of(one))}  {zone_facts.visibility(one)}".rstrip() for one in fitting)
+    return f"{key[1]} is a domain. Write NAMESPACE/NAME of the Zone that you mean:", *listed
 
 
 def annotate(cluster: Cluster, resource: str, key: ZoneKey, annotations: Mapping[str, str | None]) -> None:

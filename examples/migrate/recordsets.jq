@@ -4,9 +4,9 @@
 #
 #   jq --from-file recordsets.jq --arg domain example.com --arg zone dns-platform/example-com --arg namespace team-a zone.json
 #
-# What this API cannot hold (other types, routing policies, health checks, texts that are not ASCII, names that are no host
-# names) is left out and named on standard error; it stays at Route 53 as it is. NS and SOA of the domain itself belong to
-# Route 53.
+# What this API cannot hold (other types, geoproximity and IP-based routing, traffic policies, health checks without a routing
+# policy, texts that are not ASCII, names that are no host names) is left out and named on standard error; it stays at Route 53
+# as it is. NS and SOA of the domain itself belong to Route 53.
 
 def no_dot: ascii_downcase | rtrimstr(".");
 def relative: .Name | no_dot | sub("^\\\\052(?<rest>\\.|$)"; "*\(.rest)") | if . == $domain then "@" else rtrimstr("." + $domain) end;
@@ -52,11 +52,23 @@ def body:
     end
   end;
 
+def present: with_entries(select(.value != null));
+def policy: {
+  weight: .Weight,
+  failover: {PRIMARY: "Primary", SECONDARY: "Secondary"}[.Failover // ""],
+  latencyRegion: .Region,
+  geolocation: (.GeoLocation | if . then {continent: .ContinentCode, country: .CountryCode, subdivision: .SubdivisionCode} | present else . end),
+  multiValueAnswer: (.MultiValueAnswer // null)} | present;
+def member: if .SetIdentifier then {setIdentifier: .SetIdentifier, options: (policy + {healthCheckID: .HealthCheckId} | present)} else {} end;
+
 def reason:
   if [.Type] | inside(["A", "AAAA", "TXT", "CNAME", "MX", "CAA", "NS"]) | not then "its type is none of the seven"
-  elif .SetIdentifier then "it has a routing policy"
-  elif .HealthCheckId then "it has a health check"
   elif .TrafficPolicyInstanceId then "it belongs to a traffic policy"
+  elif .GeoProximityLocation then "geoproximity routing is not supported"
+  elif .CidrRoutingConfig then "IP-based (CIDR) routing is not supported"
+  elif .SetIdentifier and (policy | length != 1) then "its routing policy is not supported"
+  elif .HealthCheckId and .SetIdentifier == null then "it has a health check"
+  elif .Failover and .AliasTarget.EvaluateTargetHealth == false then "it is a failover alias that does not evaluate its target's health"
   elif (.AliasTarget and (.Type != "A" and .Type != "AAAA")) then "it is an alias of another type than A and AAAA"
   elif (relative | contains("_")) and (.Type != "TXT" and .Type != "CNAME") then "only TXT and CNAME may have underscores"
   elif owner_fits | not then "its name has signs that no name may have here"
@@ -78,7 +90,8 @@ def reason:
 def numbered: group_by(.metadata.name) | map(to_entries | map(if .key == 0 then .value else
   .key as $n | .value | .metadata.name += "-\($n + 1)" end)) | add // [];
 def kept: select((.Type == "SOA" or .Type == "NS") and relative == "@" | not);
-def named: (relative | gsub("@"; "apex") | gsub("\\*"; "any") | gsub("(?<start>^|\\.)_"; "\(.start)u-")) + "-" + (.Type | ascii_downcase);
+def named: (relative | gsub("@"; "apex") | gsub("\\*"; "any") | gsub("(?<start>^|\\.)_"; "\(.start)u-")) + "-" + (.Type | ascii_downcase)
+  + ([.SetIdentifier // "" | ascii_downcase | scan("[a-z0-9]+") | "-" + .] | join(""));
 
 {
   apiVersion: "v1",
@@ -86,7 +99,7 @@ def named: (relative | gsub("@"; "apex") | gsub("\\*"; "any") | gsub("(?<start>^
   items: ([
     .ResourceRecordSets[] | kept
     | reason as $why
-    | if $why then ("left as it is: \(.Name) \(.Type): \($why)" | debug | empty) else . end
+    | if $why then ("left as it is: \(.Name) \(.Type)\(if .SetIdentifier then " [\(.SetIdentifier)]" else "" end): \($why)" | debug | empty) else . end
     | {
         apiVersion: "dns.appthrust.io/v1alpha1",
         kind: "RecordSet",
@@ -97,7 +110,7 @@ def named: (relative | gsub("@"; "apex") | gsub("\\*"; "any") | gsub("(?<start>^
           type: .Type,
           name: relative,
           adoption: {enabled: true}
-        } + body)
+        } + body * member)
       }
   ] | numbered)
 }

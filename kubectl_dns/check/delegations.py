@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 
+from kubectl_dns import zone_facts
 from kubectl_dns.check.finding import Finding
 from kubectl_dns.claims import Document
 from kubectl_dns.cluster import Cluster
@@ -27,26 +28,27 @@ def asked(zones: Sequence[Document]) -> list[Step]:
 
 
 def _asked(zone: Document) -> Step:
-    servers = (zone.get("status") or {}).get("nameServers") or ()
+    servers = zone_facts.name_servers(zone)
     if not servers:
         return Step("delegation", ExplanationResult.UNKNOWN, "it has no name servers yet")
     return delegation(zone["spec"]["domainName"], servers)
 
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
-    """Yield how many Zones are delegated to, with what is to be done for the first that is not."""
+    """Yield how many public Zones are delegated to, with what is to be done for the first that is not."""
     try:
-        zones = cluster.list("zones")
+        listed = cluster.list("zones")
     except RequestError as error:
         if error.status not in {FORBIDDEN, NOT_FOUND}:
             raise
         return
+    zones = [one for one in listed if not zone_facts.is_private(one)]
     if not zones:
         return
     steps = asked(zones)
     missing = [step for step in steps if step.result is ExplanationResult.FAIL]
     right = sum(step.result is ExplanationResult.OK for step in steps)
-    message = f"the parent zones delegate to {right} of {len(zones)} Zones"
+    message = f"the parent zones delegate to {right} of {len(zones)} {'public ' * (len(zones) < len(listed))}Zones"
     if missing:
         yield Finding("delegation", ExplanationResult.WAIT, f"{message}: {missing[0].message}", "how-to/zones.md")
     else:

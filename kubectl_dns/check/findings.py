@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from kubectl_dns import claims
+from kubectl_dns import claims, zone_facts
 from kubectl_dns.check import leaders, providers
 from kubectl_dns.check.finding import Finding
 from kubectl_dns.cluster import Cluster
@@ -78,7 +78,9 @@ def _zones(cluster: Cluster) -> Finding:
         return Finding("zones", ExplanationResult.UNKNOWN, "you may not list zones, or they are not installed")
     wrong = [one for one in found if summarise(one, CONDITIONS["Zone"]).state is not State.LIVE]
     if not wrong:
-        return Finding("zones", ExplanationResult.OK, f"{len(found)} of {len(found)} are ready")
+        private = sum(map(zone_facts.is_private, found))
+        message = f"{len(found)} of {len(found)} are ready" + (f", {private} of them private" if private else "")
+        return Finding("zones", ExplanationResult.OK, message)
     name, summary = "/".join(claims.key_of(wrong[0])), summarise(wrong[0], CONDITIONS["Zone"])
     message = f"{len(wrong)} of {len(found)} are not ready: {name} {summary.reason}".rstrip()
     return Finding("zones", ExplanationResult.WAIT, message, "runbooks/DnsapiZoneNotProgrammed.md")

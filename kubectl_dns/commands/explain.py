@@ -1,29 +1,29 @@
 """`kubectl dns explain`: why a name is live or not, and who can act."""
 
 import ipaddress
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import asdict
 from typing import TYPE_CHECKING
 
 import click
 
-from kubectl_dns import claims, output
+from kubectl_dns import claims, output, zone_facts
 from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, CommandError, ExitCode, RequestError
-from kubectl_dns.explain import availability
-from kubectl_dns.explain.explanation import Explanation, steps
+from kubectl_dns.explain import availability, relations, report
+from kubectl_dns.explain.explanation import Explanation, Step, steps
+from kubectl_dns.explain.groups import Group, Pair, groups
 from kubectl_dns.imports.found import canonical
 from kubectl_dns.options import FULL_NAME, ZONE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.options import output as output_option
-from libdnsapi.api.states import State
+from kubectl_dns.zone_actions import named_zone
 
 if TYPE_CHECKING:
     from kubectl_dns.dns_queries import DnsAnswer
 
-SIGNS = {"ok": "ok", "wait": "wait", "fail": "FAIL", "info": "info", "unknown": "?"}
 PREFIX = "recordset/"
+Explained = tuple[Explanation, Sequence["DnsAnswer"]]
 
 
 @click.command
@@ -48,65 +48,61 @@ def command(  # noqa: PLR0913 — one argument an option
 
     NAME is a full name such as www.example.com, an IP address for its reverse name, or recordset/OBJECT.
 
-    Exit status: 0 live, 1 not live, 2 unknown.
+    Each Zone, type and set identifier of the name is explained by itself. Exit status: 0 all are live, 1 one is not
+    live, 2 unknown.
     """
     namespace = namespace_of(connection)
     with connection.open() as cluster:
         listed, whole = claims.widest(cluster, "recordsets", namespace)
-        zones, listed = _looked_at(cluster, namespace, listed, zone and claims.named(zone, namespace))
-        domains = claims.domains(zones, listed)
-        pairs = [(one, claims.record(one, domains)) for one in listed]
-        wanted, kind = _wanted(name, namespace, pairs), (type_ or "").upper()
-        found = [pair for pair in pairs if _is(pair[1], wanted) and kind in ("", pair[1].type)]
-        known = list(availability.places(zones, listed))
-        place = availability.place_of(wanted, known)
+        chosen = claims.named(zone, namespace) if zone else None
+        zones = _zones(cluster, namespace, chosen)
+        domains = claims.domains(zones.values(), listed)
+        records = [claims.record(one, domains) for one in listed]
+        pairs = [pair for pair in zip(listed, records, strict=True) if chosen in (None, pair[1].zone)]
+        (wanted, own), kind = _wanted(name, namespace, pairs), (type_ or "").upper()
+        found = [
+            (c, one) for c, one in pairs if _is(one, wanted) and kind in ("", one.type) and own in (None, one.zone)
+        ]
+        known = [one for one in availability.places(list(zones.values()), listed) if chosen in (None, one.zone)]
+        places = [] if found else availability.places_of(wanted, known)
         usual = "PTR" if wanted.endswith((".in-addr.arpa", ".ip6.arpa")) else "A"
-        offered = availability.offer(cluster, wanted, kind or usual, namespace, place) if place and not found else ""
-    explained = [_explain(group, zones, ask=ask, servers=servers) for group in _by_type(found)]
-    if shape == "json":
-        records = [_json(*one) for one in explained]
-        first = next((one for one in records if not one["live"]), records[0] if records else {})
-        output.document("Explanation", {**first, "name": wanted, "records": records, "offer": offered or None})
-    else:
-        for one, _ in explained:
-            _print(one)
-    if not explained:
-        where = "in all namespaces" if whole else f"in {namespace}; you may not read the others"
-        output.say(availability.nobody(wanted, [record for _, record in pairs], where))
-        output.say(offered if place else availability.nowhere(known))
-        return ExitCode.NO if whole and place else ExitCode.UNKNOWN
-    return ExitCode.NO if any(one.stopped for one, _ in explained) else ExitCode.DONE
+        offers = [availability.offer(cluster, wanted, kind or usual, namespace, place) for place in places]
+    explained = [one for group in groups(found) for one in _explain(group, zones, records, servers if ask else None)]
+    _print(explained, wanted, offers, shape)
+    if explained:
+        return ExitCode.NO if any(one.stopped for one, _ in explained) else ExitCode.DONE
+    where = "in all namespaces" if whole else f"in {namespace}; you may not read the others"
+    output.say(availability.nobody(wanted, [one for _, one in pairs], where, [one for one in known if one.private]))
+    for text in offers or [availability.nowhere(known)]:
+        output.say(text)
+    return ExitCode.NO if whole and offers else ExitCode.UNKNOWN
 
 
-def _looked_at(
-    cluster: Cluster, namespace: str, listed: list[Document], chosen: ZoneKey | str | None
-) -> tuple[list[Document], list[Document]]:
-    """Return the Zones that may be read, and the RecordSets; of a chosen Zone alone, where there is one."""
-    if not isinstance(chosen, tuple):
-        return claims.widest(cluster, "zones", namespace)[0], listed
+def _zones(cluster: Cluster, namespace: str, chosen: ZoneKey | None) -> dict[ZoneKey, Document]:
+    """Return the Zones that may be read. Raises if the chosen one does not exist."""
+    found = claims.readable(cluster, "zones", [""]) or claims.readable(cluster, "zones", [namespace])
     try:
-        zones = [cluster.get("zones", chosen[1], chosen[0])]
+        found += [named_zone(cluster, chosen)] if chosen else []
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
-        zones = []
-    return zones, [one for one in listed if claims.zone_of(one) == chosen]
+    return {claims.key_of(one): one for one in found}
 
 
-def _wanted(name: str, namespace: str, pairs: Sequence[tuple[Document, ClaimedRecord]]) -> str:
-    """Return the full name that is asked for."""
+def _wanted(name: str, namespace: str, pairs: Sequence[Pair]) -> tuple[str, ZoneKey | None]:
+    """Return the full name that is asked for, and the Zone if a RecordSet is named."""
     with suppress(ValueError):
-        return ipaddress.ip_address(name).reverse_pointer
+        return ipaddress.ip_address(name).reverse_pointer, None
     if not name.startswith(PREFIX):
         try:
-            return canonical(name)
+            return canonical(name), None
         except ValueError as error:
             raise CommandError(f"{name} is no domain name") from error
     owner = claims.named(name.removeprefix(PREFIX), namespace)
-    found = next((record.name for _, record in pairs if record.owner == owner), None)
+    found = next((record for _, record in pairs if record.owner == owner), None)
     if found is None:
         raise CommandError(f"there is no RecordSet {'/'.join(owner)} that you may read")
-    return found
+    return found.name, found.zone
 
 
 def _is(record: ClaimedRecord, wanted: str) -> bool:
@@ -114,65 +110,33 @@ def _is(record: ClaimedRecord, wanted: str) -> bool:
     return record.name == wanted or (not record.has_full_name and wanted.startswith(record.name.partition("[")[0]))
 
 
-def _by_type(found: Sequence[tuple[Document, ClaimedRecord]]) -> list[list[tuple[Document, ClaimedRecord]]]:
-    """Return the claims by type. The owner of the name comes first, then the one closest to Live."""
-    ranked = sorted(found, key=lambda pair: (not claims.accepted(pair[0]), list(State).index(pair[1].summary.state)))
-    types = dict.fromkeys(sorted(record.type for _, record in ranked))
-    return [[pair for pair in ranked if pair[1].type == type_] for type_ in types]
-
-
 def _explain(
-    group: Sequence[tuple[Document, ClaimedRecord]],
-    zones: Sequence[Document],
-    *,
-    ask: bool,
-    servers: tuple[str, ...],
-) -> tuple[Explanation, list["DnsAnswer"]]:
-
-    (claim, record), *others = group
-    zone = next((one for one in zones if claims.key_of(one) == record.zone), None)
-    found_steps = list(steps(claim, record, zone))
-    heard: list[DnsAnswer] = []
-    if ask:
+    group: Group, zones: Mapping[ZoneKey, Document], records: Sequence[ClaimedRecord], servers: Sequence[str] | None
+) -> Iterator[Explained]:
+    """Explain each owner. DNS is asked once for all of them, and not at all if `servers` is None."""
+    zone, owners = zones.get(group.first.zone), [record for _, record in group.owners.values()]
+    own = [
+        [*steps(claim, record, zone), *relations.routing(record, owners), *relations.child(record, zones)]
+        for claim, record in group.owners.values()
+    ]
+    asked, heard = list[Step](), list["DnsAnswer"]()
+    if servers is not None:
         from kubectl_dns import dns_queries  # noqa: PLC0415 — slow imports that --no-dns does not need
 
-        more, heard = dns_queries.follow(record, zone, servers, live=not any(step.stops for step in found_steps))
-        found_steps += more
-    return Explanation(record, found_steps, [other for _, other in others]), heard
+        live = any(not any(step.stops for step in one) for one in own)
+        asked, heard = dns_queries.follow(group.first, zone, servers, live=live, siblings=owners[1:])
+    shared = [*asked, *relations.covering(group.first, zones, records)]
+    visibility = zone_facts.visibility(zone) if zone else ""
+    for record, first in zip(owners, own, strict=True):
+        yield Explanation(record, [*first, *shared], group.waiting_for(record), visibility), heard
 
 
-def _json(one: Explanation, heard: Sequence["DnsAnswer"]) -> Document:
-    stopped = one.stopped
-    return {
-        **one.record.as_json(),
-        "live": stopped is None,
-        "stoppedAt": stopped and stopped.id,
-        "steps": [asdict(step) for step in one.steps],
-        "answers": [asdict(answer) for answer in heard],
-        "actions": [asdict(action) for action in one.actions],
-        "claims": [other.as_json() for other in (one.record, *one.others)],
-        "others": [other.as_json() for other in one.others],
-    }
-
-
-def _print(one: Explanation) -> None:
-    record, stopped = one.record, one.stopped
-    word = "" if record.summary.state is State.LIVE else f" ({record.summary.state})"
-    state = "is live" if stopped is None else f"is not live{word}"
-    if record.summary.state is State.LEAVING:
-        state = "is being deleted, and may still answer"
-    output.line(f"{record.name} {record.type} {state}. RecordSet {'/'.join(record.owner)} asks for it.")
-    output.line()
-    for step in one.steps:
-        reason = f"{step.reason}: " if step.reason else ""
-        output.line("  ", output.Sign(f"{SIGNS[step.result]:<6}"), f"{step.id:<9} {reason}{step.message}")
-    for action in one.actions:
-        output.line()
-        output.line(f"  Who can act: {action.who}. {action.text}")
-    if one.others:
-        output.line()
-        output.line("  Also asked for by")
-    for other in one.others:
-        state = output.Sign(f"{other.summary.state:<10}")
-        output.line("  ", state, f"{'/'.join(other.owner)}  {', '.join(other.values)}")
-    output.line()
+def _print(explained: Sequence[Explained], name: str, offers: Sequence[str], shape: str) -> None:
+    if shape == "json":
+        records = [report.as_json(*one) for one in explained]
+        first = next((one for one in records if not one["live"]), records[0] if records else {})
+        output.document("Explanation", {**first, "name": name, "records": records, "offer": " ".join(offers) or None})
+        return
+    several = len({one.record.zone for one, _ in explained}) > 1
+    for one, _ in explained:
+        report.show(one, with_zone=several or one.visibility == zone_facts.PRIVATE)

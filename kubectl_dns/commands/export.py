@@ -1,12 +1,12 @@
 """`kubectl dns export`: a backup of a Zone, as manifests or in another tool's format."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
 import click
 
-from kubectl_dns import claims, output, zone_facts
-from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns import claims, output, sharing, zone_facts
+from kubectl_dns.claims import ClaimedRecord, Document
 from kubectl_dns.exports import files, manifests, selection
 from kubectl_dns.exports.files import Entry, ExportedZone
 from kubectl_dns.options import ZONE, ConnectionOptions, connected
@@ -37,22 +37,21 @@ def command(connection: ConnectionOptions, zone: str, shape: str) -> None:
     with connection.open() as cluster:
         found = named_zone(cluster, key)
         listed, whole = claims.widest(cluster, "recordsets", key[0])
-        own = [one for one in listed if claims.zone_of(one) == key]
-        followed = filter(None, (claims.child_of(one["spec"], one["metadata"]["namespace"]) for one in own))
-        children = {child: claims.readable_zone(cluster, child) for child in followed if shape != "manifests"}
-    export(found, own, shape, children)
+        is_shared = sharing.is_shared(cluster, found)
+    export(found, [one for one in listed if claims.zone_of(one) == key], shape)
+    if is_shared:
+        output.say("  The zone is shared: the records of other clusters are not in this backup.")
+        output.say(f"  A restore needs {sharing.PERMISSION}.")
     if not whole:
         output.say(f"You may not list RecordSets in all namespaces, so only those of {key[0]} are in this backup.")
 
 
-def export(
-    zone: Document, record_sets: Sequence[Document], shape: str, children: Mapping[ZoneKey, Document | None] | None = None
-) -> None:
-    """Print the backup, and its summary on standard error. `children` are the Zones that NS RecordSets follow."""
+def export(zone: Document, record_sets: Sequence[Document], shape: str) -> None:
+    """Print the backup, and its summary on standard error."""
     domain = zone["spec"]["domainName"]
     why_not = selection.unwanted if shape == "manifests" else selection.unpublished
     reasons = {claims.key_of(one): why_not(one) for one in record_sets}
-    everything = files.entries(record_sets, domain, children or {})
+    everything = files.entries(record_sets, domain)
     taken = [one for one in everything if not reasons[one.record.owner]]
     remarks = [(LEFT_OUT, one, reasons[one.record.owner]) for one in everything if reasons[one.record.owner]]
     if shape == "manifests":

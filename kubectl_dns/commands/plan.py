@@ -4,12 +4,12 @@ from collections.abc import Sequence
 
 import click
 
-from kubectl_dns import claims, output
+from kubectl_dns import claims, output, zone_facts
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.options import FILE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.options import output as output_option
-from kubectl_dns.plans import changes, delegations, dry_run, manifests, markdown, owners, rules, texts
+from kubectl_dns.plans import changes, children, delegations, dry_run, groups, manifests, markdown, owners, rules, texts
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.manifests import Key, Manifests
 from kubectl_dns.plans.offline import compared, rechecked
@@ -71,7 +71,7 @@ def command(  # noqa: PLR0913 — one argument an option
     found = [one.in_file(new.files.get(one.key, "")) for one in found]
     for one in new.unnamed:
         found.append(PlannedChange(PlannedAction.CREATE, one.key, after=one.spec, file=one.file).refused(one.problem))
-    notes = list(changes.guarded(found))
+    notes, domains = list(changes.guarded(found)), texts.marked(domains)
     if shape == "json":
         listed = [texts.as_json(one, domains) for one in found]
         output.document("Plan", {"summary": texts.totals(found), "changes": listed, "notes": notes})
@@ -86,16 +86,16 @@ def command(  # noqa: PLR0913 — one argument an option
     return _code(found, exit_code=exit_code)
 
 
-def _offline(new: Manifests, old: Manifests) -> tuple[Sequence[PlannedChange], dict[ZoneKey, str]]:
+def _offline(new: Manifests, old: Manifests) -> tuple[Sequence[PlannedChange], texts.Domains]:
     providers, around = ProviderContracts(), Surroundings(new, old)
     allowed = rules.judged(compared(new, old, providers), around)
-    owned, domains = owners.judged(allowed, PairRules(providers, _zones(new)), around), _domains(old) | _domains(new)
-    return delegations.noted(owned, domains, around), domains
+    domains = _domains(old) | _domains(new)
+    return _together(allowed, PairRules(providers, _zones(new)), domains, around), domains
 
 
 def _online(
     connection: ConnectionOptions, new: Manifests, old: Manifests, prune: str, *, ask: bool
-) -> tuple[Sequence[PlannedChange], dict[ZoneKey, str]]:
+) -> tuple[Sequence[PlannedChange], texts.Domains]:
     gone: list[Key] = [key for key in old.objects if key not in new.objects]
     with connection.open() as cluster:
         zones = claims.readable(cluster, "zones", [""])
@@ -106,16 +106,23 @@ def _online(
         tried = dry_run.online(cluster, new, gone, webhook=webhook)
         tried = rules.judged(rechecked(tried, new, providers, around, webhook=webhook), around)
         pairs = PairRules(providers, {claims.key_of(one): one for one in zones} | _zones(new))
-        tried = owners.judged(tried, pairs, around)
         stored = [one.stored for one in tried if one.stored and one.place]
         domains = claims.domains(zones, stored) | _domains(old) | _domains(new)
-        tried = delegations.noted(tried, domains, around)
-    if ask:
-        from kubectl_dns.plans import existing_records  # noqa: PLC0415 — slow imports that other plans do not need
+        tried = _together(tried, pairs, domains, around)
+        if ask:
+            from kubectl_dns.plans import existing_records  # noqa: PLC0415 — slow imports that other plans do not need
 
-        servers = {claims.key_of(one): (one.get("status") or {}).get("nameServers") or () for one in zones}
-        tried = existing_records.noted(tried, domains, servers)
+            servers = {claims.key_of(one): zone_facts.name_servers(one) for one in zones}
+            tried = existing_records.noted(tried, domains, servers, around)
     return tried, domains
+
+
+def _together(
+    found: Sequence[PlannedChange], pairs: PairRules, domains: texts.Domains, around: Surroundings
+) -> list[PlannedChange]:
+    """Add what the changes mean for each other."""
+    owned = owners.judged(children.judged(found, domains, around), pairs, around)
+    return groups.noted(delegations.noted(owned, domains, around), around)
 
 
 def _zones(found: Manifests) -> dict[ZoneKey, Document]:

@@ -3,17 +3,20 @@
 import ipaddress
 from collections.abc import Callable
 from fnmatch import fnmatchcase
+from itertools import compress
 
 import click
 
-from kubectl_dns import claims, output
-from kubectl_dns.claims import ClaimedRecord
+from kubectl_dns import claims, members, output
+from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import CommandError
 from kubectl_dns.options import FULL_NAME, RECORD_SET, ZONE, ConnectionOptions, all_namespaces, connected, namespace_of
 from kubectl_dns.options import output as output_option
+from kubectl_dns.zone_actions import zones_of_domain
 from libdnsapi.api.states import State
 
-HEAD = ("NAME", "TYPE", "TTL", "VALUE", "OWNER", "STATE")
+HEAD = ("NAME", "TYPE", "TTL", "VALUE", "ROUTING", "OWNER", "ZONE", "STATE")
 SHOWN = 60
 """How many characters of the values a table shows; -o wide shows all."""
 Test = Callable[[ClaimedRecord], bool]
@@ -52,12 +55,20 @@ def command(
     tests = _tests(pattern, namespace, filters)
     with connection.open() as cluster:
         found = cluster.list("recordsets", namespace, selector=selector, exact=False)
+        if filters["zone"]:
+            _check_zone(cluster, claims.named(str(filters["zone"]), namespace), found)
         needed = any("fqdn" not in (one.get("status") or {}) for one in found)
         domains = claims.domains(claims.readable(cluster, "zones", [""]), found) if needed else {}
     shown = [one for one in claims.records(found, domains) if all(test(one) for test in tests)]
     _print(shown, shape, namespace)
     if shape != "json":
         output.say(f"{output.count(len(shown), 'record set')} of {len(found)} in {namespace or 'all namespaces'}.")
+
+
+def _check_zone(cluster: Cluster, wanted: ZoneKey, found: list[Document]) -> None:
+    """Raise if --zone is a domain and not a Zone. An empty list would look like a Zone without records."""
+    if not any(_matches(claims.zone_of(one), wanted) for one in found) and (hints := zones_of_domain(cluster, wanted)):
+        raise CommandError(f"there is no Zone with the name {wanted[1]}", *hints)
 
 
 def _print(shown: list[ClaimedRecord], shape: str, namespace: str) -> None:
@@ -67,11 +78,22 @@ def _print(shown: list[ClaimedRecord], shape: str, namespace: str) -> None:
         for one in shown:
             output.line(f"{'/'.join(one.owner)}")
     else:
-        output.table(HEAD, (_row(one, wide=shape == "wide") for one in shown))
+        _table(shown, wide=shape == "wide")
+
+
+def _table(shown: list[ClaimedRecord], *, wide: bool) -> None:
+    """Print the table, with the columns ROUTING and ZONE only if rows cannot be told apart without them."""
+    zones = {one.name: one.zone for one in shown}
+    needed = {
+        "ROUTING": any(one.set_identifier for one in shown),
+        "ZONE": any(zones[one.name] != one.zone for one in shown),
+    }
+    kept = [needed.get(title, True) for title in HEAD]
+    output.table(list(compress(HEAD, kept)), (list(compress(_row(one, wide=wide), kept)) for one in shown))
 
 
 def _row(one: ClaimedRecord, *, wide: bool) -> tuple[str, ...]:
-    value = ", ".join(one.values)
+    value = one.shown
     if not wide and len(value) > SHOWN:
         value = f"{value[: SHOWN - 3]}..."
     return (
@@ -79,7 +101,9 @@ def _row(one: ClaimedRecord, *, wide: bool) -> tuple[str, ...]:
         one.type,
         "" if one.ttl is None else str(one.ttl),
         value,
+        f"[{one.set_identifier}] {members.described(one.routing)}" if one.set_identifier else "",
         "/".join(one.owner),
+        "/".join(one.zone),
         output.Sign(one.summary.state.value),
     )
 

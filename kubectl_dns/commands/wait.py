@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 import click
 
-from kubectl_dns import claims, output
+from kubectl_dns import claims, output, zone_facts
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import CommandError, ExitCode
@@ -47,8 +47,9 @@ def command(  # noqa: PLR0913 — one argument an option
 ) -> int:
     """Wait until RecordSets are live, or gone.
 
-    `programmed`: the provider has them. `resolvable`: the Zone's name servers answer so, too. Exit status: 0 done,
-    1 waiting does not help, 4 timed out.
+    `programmed`: the provider has them. `resolvable`: the Zone's name servers answer so, too, for a group with
+    any member. A private Zone has none, so only --name-server is asked. Exit status: 0 done, 1 waiting does not help,
+    4 timed out.
     """
     if [bool(names), bool(selector), bool(files)].count(True) != 1:
         raise CommandError("name the RecordSets, or give either --selector or --filename")
@@ -108,13 +109,21 @@ def _state(one: Document | None, goal: str, cluster: Cluster, servers: tuple[str
     message = f"{summary.reason}: {summary.message}" if summary.reason else "not decided yet"
     if goal != "resolvable" or summary.state is not State.LIVE:
         return summary.state, "" if summary.state is State.LIVE else message
+    return _resolvable(record, cluster, servers)
+
+
+def _resolvable(record: claims.ClaimedRecord, cluster: Cluster, servers: tuple[str, ...]) -> tuple[State, str]:
     from kubectl_dns import dns_queries  # noqa: PLC0415 — slow imports that the other goals do not need
     from kubectl_dns.explain.explanation import ExplanationResult  # noqa: PLC0415 — only this goal needs it
 
-    zone, name = record.zone
-    named = servers or tuple((cluster.get("zones", name, zone).get("status") or {}).get("nameServers") or ())
-    step = dns_queries.step(record, [dns_queries.ask(server, record) for server in named])
-    return (State.LIVE, "") if step.result is ExplanationResult.OK else (State.PENDING, step.message)
+    zone = claims.readable_zone(cluster, record.zone) if servers else cluster.get("zones", *record.zone[::-1])
+    private = zone_facts.is_private(zone)
+    if private and not servers:
+        return State.LIVE, "DNS was not asked: its Zone is private; name a resolver of its networks with --name-server"
+    heard = [dns_queries.ask(one, record, recursive=private) for one in servers or zone_facts.name_servers(zone)]
+    step = dns_queries.step(record, heard)
+    state = State.LIVE if step.result in {ExplanationResult.OK, ExplanationResult.INFO} else State.PENDING
+    return state, "" if step.result is ExplanationResult.OK else step.message
 
 
 def _json(states: States, found: dict[ZoneKey, Document | None], code: ExitCode | None, waited: int) -> Document:

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 import click
 
-from kubectl_dns import claims, output
+from kubectl_dns import claims, output, zone_facts
 from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
 from kubectl_dns.options import ConnectionOptions, all_namespaces, connected, namespace_of
 from kubectl_dns.options import output as output_option
@@ -14,11 +14,11 @@ from libdnsapi.api.states import CONDITIONS, State, summarise
 
 _TOLD = {WarningReason.DELETIONS_HELD, WarningReason.PAUSED}
 """Warnings that fields of their own say better."""
-HEAD = ("DOMAIN", "ZONE", "STATE", "RECORDS", "LIVE", "OTHER", "NOTICE")
+HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "STATE", "RECORDS", "LIVE", "OTHER", "NOTICE")
 
 
 @click.command
-@click.option("--dns", "ask", is_flag=True, help="Ask whether the parent zones delegate to them.")
+@click.option("--dns", "ask", is_flag=True, help="Ask whether the parent zones delegate to the public ones.")
 @output_option("table", "json", "yaml", "name")
 @all_namespaces
 @connected
@@ -32,7 +32,7 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
     for one in claims.records(found, claims.domains(zones)):
         by_zone.setdefault(one.zone, []).append(one)
     zones.sort(key=lambda one: str(one["spec"]["domainName"]))
-    delegated = _delegated(zones) if ask else {}
+    delegated = _delegated([one for one in zones if not zone_facts.is_private(one)]) if ask else {}
     listed = [_zone(one, by_zone.get(claims.key_of(one), []), delegated.get(claims.key_of(one))) for one in zones]
     if shape == "json":
         output.document("ZoneList", {"items": listed, "namespaces": [namespace or "*"]})
@@ -59,6 +59,7 @@ def _zone(zone: Document, records: Sequence[ClaimedRecord], delegated: bool | No
         "zone": {"namespace": zone["metadata"]["namespace"], "name": zone["metadata"]["name"]},
         "namespace": zone["metadata"]["namespace"],
         "name": zone["metadata"]["name"],
+        "visibility": zone_facts.visibility(zone) or None,
         "state": summary.state.value,
         "reason": summary.reason,
         "message": summary.message,
@@ -96,6 +97,7 @@ def _row(zone: Document) -> tuple[str, ...]:
     return (
         zone["domain"],
         key,
+        zone["visibility"] or "",
         output.Sign(zone["state"]),
         str(sum(counts.values())),
         str(counts.get("live", 0)),

@@ -6,7 +6,7 @@ A dry run asks the API server; nothing is written.
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from kubectl_dns import claims
+from kubectl_dns import claims, zone_facts
 from kubectl_dns.admission import answers
 from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
 from kubectl_dns.cluster import Cluster
@@ -38,23 +38,35 @@ class Place(NamedTuple):
     domain: str
     zone: ZoneKey
     provider: Document
+    private: bool = False
+
+    def __str__(self) -> str:
+        """Name the Zone."""
+        return f"{'private ' * self.private}Zone {'/'.join(self.zone)}"
 
 
 def places(zones: Sequence[Document], listed: Sequence[Document]) -> Iterator[Place]:
     """Yield the Zones that may be read, and those that one's own RecordSets are in."""
     for zone in zones:
-        metadata, spec = zone["metadata"], zone["spec"]
-        yield Place(spec["domainName"], (metadata["namespace"], metadata["name"]), spec["provider"])
-    domains = claims.domains((), listed)
+        spec = zone["spec"]
+        yield Place(spec["domainName"], claims.key_of(zone), spec["provider"], zone_facts.is_private(zone))
+    read = set(map(claims.key_of, zones))
+    domains = {key: domain for key, domain in claims.domains((), listed).items() if key not in read}
     for claim in listed:
         if domain := domains.pop(claims.zone_of(claim), None):
             yield Place(domain, claims.zone_of(claim), claim["spec"]["provider"])
 
 
-def place_of(name: str, known: Sequence[Place]) -> Place | None:
-    """Return the closest Zone that a name can be in."""
-    fitting = (one for one in known if name == one.domain or name.endswith(f".{one.domain}"))
-    return max(fitting, key=lambda one: len(one.domain), default=None)
+def is_in(name: str, domain: str) -> bool:
+    """Return True if a name is a domain or below it."""
+    return name == domain or name.endswith(f".{domain}")
+
+
+def places_of(name: str, known: Sequence[Place]) -> list[Place]:
+    """Return the closest public and the closest private Zones that a name can be in."""
+    fitting = sorted((one for one in known if is_in(name, one.domain)), key=lambda one: (one.private, len(one.domain)))
+    closest = {one.private: one.domain for one in fitting}
+    return [one for one in fitting if one.domain == closest[one.private]]
 
 
 def nowhere(known: Sequence[Place]) -> str:
@@ -67,7 +79,7 @@ def nowhere(known: Sequence[Place]) -> str:
 def offer(cluster: Cluster, name: str, type_: str, namespace: str, place: Place) -> str:
     """Say whether a namespace may have a name in a Zone."""
     if type_ not in SAMPLES:
-        return f"It would be in Zone {'/'.join(place.zone)}."
+        return f"It would be in {place}."
     spec = {
         "zoneRef": {"namespace": place.zone[0], "name": place.zone[1]},
         "provider": place.provider,
@@ -76,7 +88,7 @@ def offer(cluster: Cluster, name: str, type_: str, namespace: str, place: Place)
         "ttl": 300,
         **SAMPLES[type_],
     }
-    zone = f"Zone {'/'.join(place.zone)}"
+    zone = str(place)
     metadata = {"namespace": namespace, "generateName": "explain-"}
     claim = {"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": metadata, "spec": spec}
     path = f"/apis/{API_VERSION}/namespaces/{namespace}/recordsets?dryRun=All"
@@ -95,14 +107,23 @@ def offer(cluster: Cluster, name: str, type_: str, namespace: str, place: Place)
     return f"Namespace {namespace} may use this name: {zone} would accept a RecordSet."
 
 
-def nobody(name: str, records: Sequence[ClaimedRecord], where: str) -> str:
-    """Say that no RecordSet asks for a name, and what answers for it instead."""
+def nobody(name: str, records: Sequence[ClaimedRecord], where: str, private: Sequence[Place] = ()) -> str:
+    """Say that no RecordSet asks for a name, and what answers for it instead: in public, and in each private Zone."""
+    inside = {one.zone for one in private}
+    public = instead(name, [one for one in records if one.zone not in inside])
+    others = ((place, instead(name, [one for one in records if one.zone == place.zone])) for place in private)
+    said = f"No RecordSet asks for {name}" + (f": {public}." if public else f" {where}.")
+    return " ".join([said, *(f"In {place}, {text}." for place, text in others if text)])
+
+
+def instead(name: str, records: Sequence[ClaimedRecord]) -> str:
+    """Return the delegation or wildcard that answers for a name without a RecordSet, or ""."""
     above = name.partition(".")[2]
     while above:
         for one in records:
             if one.type == "NS" and one.name == above:
-                return f"No RecordSet asks for {name}: RecordSet {'/'.join(one.owner)} delegates {above} away."
+                return f"RecordSet {'/'.join(one.owner)} delegates {above} away"
             if one.name == f"*.{above}":
-                return f"No RecordSet asks for {name}: {one.name} of RecordSet {'/'.join(one.owner)} answers for it."
+                return f"{one.name} of RecordSet {'/'.join(one.owner)} answers for it"
         above = above.partition(".")[2]
-    return f"No RecordSet asks for {name} {where}."
+    return ""

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
+from kubectl_dns import zone_facts
 from kubectl_dns.claims import ClaimedRecord, Document
 from libdnsapi.api.advice import ACTORS, ADVICE
 from libdnsapi.api.condition_types import ConditionType
@@ -52,11 +53,13 @@ class Action:
 
 @dataclass(frozen=True, slots=True)
 class Explanation:
-    """One record set, in steps; `others` ask for the same name and type."""
+    """One record set, in steps; `others` ask for its place in the same Zone."""
 
     record: ClaimedRecord
     steps: Sequence[Step]
     others: Sequence[ClaimedRecord] = ()
+    visibility: str = ""
+    """That of its Zone, "" if it is not known."""
 
     @property
     def stopped(self) -> Step | None:
@@ -76,7 +79,7 @@ class Explanation:
 def steps(claim: Document, record: ClaimedRecord, zone: Document | None) -> Iterator[Step]:
     """Yield the steps that the API knows about a RecordSet. `zone` is None if you may not read it."""
     yield _zone(record, zone)
-    value = f"{', '.join(record.values)}" + ("" if record.ttl is None else f", TTL {record.ttl}")
+    value = record.shown + ("" if record.ttl is None else f", TTL {record.ttl}")
     yield Step("claim", ExplanationResult.OK, f"RecordSet {'/'.join(record.owner)}: {value}")
     generation = claim["metadata"].get("generation", 0)
     status = claim.get("status") or {}
@@ -105,7 +108,7 @@ def _deletion(zone: Document | None) -> Step:
 
 
 def _zone(record: ClaimedRecord, zone: Document | None) -> Step:
-    name = f"Zone {'/'.join(record.zone)}"
+    name = f"{'private ' * zone_facts.is_private(zone)}Zone {'/'.join(record.zone)}"
     if zone is None:
         return Step("zone", ExplanationResult.UNKNOWN, f"{name}, which you may not read")
     paused = (zone.get("status") or {}).get("paused")

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from kubectl_dns import claims, zone_facts
-from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.claims import ClaimedRecord, Document
 from kubectl_dns.exports.manifests import zone_id
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.api.printable import printable
@@ -117,8 +117,9 @@ class Written:
         self.lines.append(f"{self.comment_sign} {mark}{text}")
 
 
-def entries(found: Sequence[Document], domain: str, children: Mapping[ZoneKey, Document | None]) -> list[Entry]:
-    """Return RecordSets sorted by name from the right, as zones are read. `children` are the Zones that they follow."""
+def entries(found: Sequence[Document], domain: str) -> list[Entry]:
+    """Return RecordSets sorted by name from the right, as zones are read."""
     specs = {claims.key_of(one): claims.movable(one) for one in found}
-    records = claims.records(found, {claims.zone_of(one): domain for one in found})
-    return [Entry(one.resolved(one.from_zone and children.get(one.from_zone)), specs[one.owner]) for one in records]
+    return [
+        Entry(one, specs[one.owner]) for one in claims.records(found, {claims.zone_of(one): domain for one in found})
+    ]

@@ -124,7 +124,9 @@ def own_identifier(spec: Mapping[str, Any]) -> str:
     """Return the set identifier of a manifest or backup. Raises FieldError if it is not a text, or an empty one."""
     found = spec.get("setIdentifier")
     if found is not None and not (isinstance(found, str) and found):
-        raise FieldError("a `setIdentifier` that is empty or not a text: write numbers and words such as `no` in quotes")
+        raise FieldError(
+            "a `setIdentifier` that is empty or not a text: write numbers and words such as `no` in quotes"
+        )
     return found or ""
 
 

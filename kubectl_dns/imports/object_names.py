@@ -12,7 +12,7 @@ NAME_LENGTH = 253
 def object_names(found: Iterable[tuple[str, Found]]) -> Iterator[str]:
     """Yield a name for each record set in its namespace.
 
-    It is the name in a backup, or else the full name, type and set identifier, so that several zones fit into one namespace.
+    It is the name in a backup, or else the full name, type and set identifier: several zones fit into one namespace.
     """
     used: set[tuple[str, str]] = set()
     for namespace, one in found:

@@ -7,7 +7,17 @@ from typing import Any
 from kubectl_dns import zone_facts
 from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import dnsendpoint
-from kubectl_dns.imports.found import FieldError, Found, Provider, Read, ReadOptions, canonical, each, own_identifier, seconds
+from kubectl_dns.imports.found import (
+    FieldError,
+    Found,
+    Provider,
+    Read,
+    ReadOptions,
+    canonical,
+    each,
+    own_identifier,
+    seconds,
+)
 from kubectl_dns.output import count
 from libdnsapi.api.names import GROUP
 from libdnsapi.dns._rdata import body_field

@@ -18,7 +18,7 @@ from libdnsapi.dns.names import fqdn_problem, record_name_problem
 from libdnsapi.dns.problems import Problem, all_at
 
 Spec = dict[str, Any]
-_METADATA = ObjectMeta(name="imported")
+_NAME = "imported"
 
 
 class ImportRules:
@@ -41,7 +41,7 @@ class ImportRules:
             raise ValueError(f"its name {problem}")
         written = content.to_json()
         unknown = next((one for one in misread(spec, written) if one.endswith("no such field")), "")
-        if problem := unknown or self._problem(content, written) or new_value_problem(written):
+        if problem := unknown or self._problem(content, written, namespace) or new_value_problem(written):
             raise ValueError(problem)
         groups, identifier = self._names.setdefault(content.name, {}), members.identifier(written)
         admitted = (("RecordSet", namespace, content.type), written)
@@ -50,7 +50,7 @@ class ImportRules:
         groups.setdefault(content.type, {})[identifier] = admitted
         return {field: written[field] for field in spec if field in written}
 
-    def _problem(self, content: RecordSetSpec, written: Spec) -> str:
+    def _problem(self, content: RecordSetSpec, written: Spec, namespace: str) -> str:
         contract = self._providers.contract(content.provider.name)
         version = contract.version(content.provider.version) if contract else None
         if contract and version is None:
@@ -58,7 +58,8 @@ class ImportRules:
         if version is None:
             checked(written)
             return ""
-        if type_problem(claim := RecordSet(metadata=_METADATA, spec=content), version):
+        claim = RecordSet(metadata=ObjectMeta(namespace=namespace, name=_NAME), spec=content)
+        if type_problem(claim, version):
             return f"this provider has no {content.type} records"
         return str(next(_problems(claim, written, version), ""))
 
@@ -84,4 +85,4 @@ def _problems(claim: RecordSet, written: Spec, version: VersionContract) -> Iter
     """Yield the problems in the webhook's order. The rules are written for payloads that match the schema."""
     yield from claim_content_problems(claim, version)
     yield from all_at("spec", version.payload_problems(Target.RECORD_SET, payload_of(Target.RECORD_SET, written)))
-    yield from version.rule_problems(Target.RECORD_SET, {"metadata": {"name": _METADATA.name}, "spec": written})
+    yield from version.rule_problems(Target.RECORD_SET, {"metadata": {"name": _NAME}, "spec": written})

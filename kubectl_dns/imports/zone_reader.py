@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 import dns.name
 
 from kubectl_dns.imports import cloudflare, generated
-from kubectl_dns.imports.found import Found
+from kubectl_dns.imports.found import ONE_ZONE, Found
 from kubectl_dns.imports.includes import IncludeError, Includes
 from kubectl_dns.imports.zone_lines import Entry, LineError, RecordFields, bare, entries, record_fields, ttl_of
 from kubectl_dns.imports.zone_records import name_of, record
@@ -31,6 +31,7 @@ class ZoneReader:
     _ttl: int | None = None
     _last_ttl: int | None = None
     _generated: generated.Generated = field(default_factory=generated.Generated)
+    _soa: list[str] | None = None
 
     def __post_init__(self) -> None:
         """Start at the domain."""
@@ -95,8 +96,16 @@ class ZoneReader:
             # Cloudflare's export has the domain without its final dot here.
             is_apex = fields.type == "SOA" and name_of(name, dns.name.root) == self.domain
             self._owner = self.domain if is_apex else name_of(name, self._origin)
+        if fields.type == "SOA" and self._owner == self.domain:
+            self._check_soa([word.lower() for word in fields.values])
         found = record(self._owner, fields, self._ttl_of(fields), self._origin)
         self.records.append(cloudflare.with_remark(found, entry.remark) if self.with_remarks else found)
+
+    def _check_soa(self, values: list[str]) -> None:
+        """Refuse two views of a zone in one file, as BIND does. A transfer ends with the same SOA as it begins."""
+        if self._soa not in (None, values):
+            raise ValueError(f"this is a second, different SOA, so the file has two zones of one domain. {ONE_ZONE}")
+        self._soa = values
 
     def _ttl_of(self, fields: RecordFields) -> int:
         """Return the record's own TTL, else that of $TTL, else the last one. A SOA without any sets its minimum."""

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
-from kubectl_dns import claims
+from kubectl_dns import claims, members
 from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
 from kubectl_dns.imports.found import seconds
 from kubectl_dns.plans.manifests import Key
@@ -14,7 +14,7 @@ from kubectl_dns.plans.manifests import Key
 DELETIONS_AT_ONCE = 100
 """From here on the provider controller may hold deletions of one Zone, with its default settings."""
 Place = tuple[ZoneKey, str, str]
-"""Zone, name and type: only one RecordSet may have them."""
+"""Zone, name and type: only one RecordSet, or the members of one group, may have them."""
 
 
 class PlannedAction(StrEnum):
@@ -114,13 +114,21 @@ def _record(key: Key, spec: Document, domains: Mapping[ZoneKey, str]) -> Claimed
     ttl = None
     with suppress(ValueError):
         ttl = seconds(spec.get("ttl"))
-    return replace(claims.record(_claim(key, spec), domains), ttl=ttl, values=values_of(spec))
+    placed = claims.record(_claim(key, spec), domains)
+    return replace(
+        placed,
+        ttl=ttl,
+        values=values_of(spec, key[1]),
+        set_identifier=members.identifier(spec),
+        routing=members.routing(spec),
+        from_zone=claims.child_of(spec, key[1]),
+    )
 
 
-def values_of(spec: Document) -> tuple[str, ...]:
+def values_of(spec: Document, namespace: str = "") -> tuple[str, ...]:
     """Return the values of a RecordSet's spec as texts; none if they have the wrong form."""
     with suppress(AttributeError, KeyError, TypeError):
-        return tuple(map(_text, claims.values(spec)))
+        return tuple(map(_text, claims.values(spec, namespace)))
     return ()
 
 

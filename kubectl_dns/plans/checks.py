@@ -12,6 +12,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.references import LocalRef
 from libdnsapi.api.dns.zone import ZoneSpec
+from libdnsapi.api.meta import ObjectMeta
 from libdnsapi.contract.record_sets import own_problems
 from libdnsapi.contract.targets import Target, payload_of
 from libdnsapi.contract.versions import VersionContract
@@ -22,10 +23,12 @@ from libdnsapi.dns.records import content_problems
 from libdnsapi.dns.validations import RecordSetValidation
 
 IMMUTABLE = {
-    "RecordSet": ("zoneRef", "provider", "type", "name"),
+    "RecordSet": ("zoneRef", "provider", "type", "name", "setIdentifier"),
     "Zone": ("domainName", "zoneClassRef", "provider"),
     "ZoneClass": ("provider", "controllerName"),
 }
+_OPTIONAL = {"setIdentifier"}
+"""Immutable fields that cannot be added later either."""
 _NEARLY_EQUAL = 0.92
 """The names of Providers share a long ending, so only a very similar one is a misspelling."""
 
@@ -40,14 +43,17 @@ def problems(kind: str, document: Document, before: Document | None, providers: 
         return found
     contract = providers.contract(spec["provider"]["name"])
     version = contract.version(spec["provider"]["version"]) if contract else None
-    own = _record_set(spec, before, version) if kind == "RecordSet" else _zone(spec) if kind == "Zone" else ()
+    namespace = document["metadata"]["namespace"]
+    own = (
+        _record_set(spec, namespace, before, version) if kind == "RecordSet" else _zone(spec) if kind == "Zone" else ()
+    )
     return list(own) or _payload(Target(kind), document, version)
 
 
 def _edited(kind: str, spec: Document, before: Document | None) -> Iterator[str]:
     for name in IMMUTABLE[kind]:
-        if before is not None and name in before and before[name] != spec.get(name):
-            was = f" (it is {before[name]})" if isinstance(before[name], str) else ""
+        if before is not None and (name in before or name in _OPTIONAL) and before.get(name) != spec.get(name):
+            was = f" (it is {before[name]})" if isinstance(before.get(name), str) else ""
             yield f"spec.{name}: is immutable{was}; give the manifest another metadata.name to replace the object"
 
 
@@ -67,8 +73,10 @@ def _provider(reference: Document, providers: ProviderContracts) -> Iterator[str
         yield f"spec.provider.version: Provider {name} has no such version; write {' or '.join(contract.versions)}"
 
 
-def _record_set(spec: Document, before: Document | None, version: VersionContract | None) -> Iterator[str]:
-    claim = RecordSet(spec=RecordSetSpec.model_validate(spec))
+def _record_set(
+    spec: Document, namespace: str, before: Document | None, version: VersionContract | None
+) -> Iterator[str]:
+    claim = RecordSet(metadata=ObjectMeta(namespace=namespace), spec=RecordSetSpec.model_validate(spec))
     found = list(own_problems(claim, version))
     if not found and version is None and "options" not in spec:  # only options can replace a TTL or a body
         ignored = frozenset({RecordSetValidation.FORBID_CNAME_APEX})

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
+from kubectl_dns import members
 from kubectl_dns.claims import ZoneKey
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.manifests import Key
@@ -82,7 +83,20 @@ def _admit(name: Contest, one: RecordSet, result: dict[Key, PlannedChange]) -> N
 def _refuse(name: Contest, one: RecordSet, owner: RecordSet | None, result: dict[Key, PlannedChange]) -> None:
     if owner is not None and one[0] in result:
         what = f"{owner[1].get('type')} {name.name} in Zone {'/'.join(name.zone)}"
-        result[one[0]] = result[one[0]].refused(f"{what} {BELONGS_TO}{_title(owner)}.")
+        result[one[0]] = result[one[0]].refused(f"{what} {BELONGS_TO}{_title(owner)}.", *_group_rule(one, owner))
+
+
+def _group_rule(one: RecordSet, owner: RecordSet) -> Iterator[str]:
+    """Yield why a set identifier does not settle a conflict."""
+    own, other = members.identifier(one[1]), members.identifier(owner[1])
+    if not (own or other) or one[1].get("type") != owner[1].get("type"):
+        return
+    if one[0][1] != owner[0][1]:
+        yield "All members of a group must be in one namespace."
+    elif own == other:
+        yield "spec.setIdentifier: each member of a group needs its own."
+    else:
+        yield f"It waits until you delete {'that RecordSet' if own else 'all members'}, and then follows without a gap."
 
 
 def _note(key: Key, note: str, result: dict[Key, PlannedChange]) -> None:

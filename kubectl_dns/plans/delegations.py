@@ -80,7 +80,8 @@ def _member(change: PlannedChange) -> _Member | None:
     if spec is None or change.place is None or change.place[2] not in RecordType.__members__:
         return None
     _, name, type_ = change.place
-    servers = tuple(one.rstrip(".").lower() for one in values_of(spec)) if type_ == "NS" else ()
+    is_listed = type_ == "NS" and claims.child_of(spec, change.key[1]) is None
+    servers = tuple(one.rstrip(".").lower() for one in values_of(spec)) if is_listed else ()
     return _Member(ObjectKey(*change.key[1:]), name, RecordType(type_), servers)
 
 

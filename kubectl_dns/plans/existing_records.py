@@ -4,19 +4,33 @@ from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
-from kubectl_dns import dns_queries
+from kubectl_dns import claims, dns_queries
 from kubectl_dns.claims import ZoneKey
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict, record
+from kubectl_dns.plans.surroundings import Surroundings
 
 AT_ONCE = 8
 
 
 def noted(
-    changes: Sequence[PlannedChange], domains: Mapping[ZoneKey, str], servers: Mapping[ZoneKey, Sequence[str]]
+    changes: Sequence[PlannedChange],
+    domains: Mapping[ZoneKey, str],
+    servers: Mapping[ZoneKey, Sequence[str]],
+    around: Surroundings,
 ) -> list[PlannedChange]:
     """Return the changes with a note where the first name server of the Zone answers for a new record set."""
+    known = {one.key for one in changes if one.action is PlannedAction.CREATE and _has_predecessor(one, around)}
     with ThreadPoolExecutor(AT_ONCE) as pool:
-        return list(pool.map(lambda change: _noted(change, domains, servers), changes))
+        return list(pool.map(lambda one: one if one.key in known else _noted(one, domains, servers), changes))
+
+
+def _has_predecessor(change: PlannedChange, around: Surroundings) -> bool:
+    """Return True if the answer comes from a RecordSet: another member of its group, or one that it replaces."""
+    if change.place is None:
+        return False
+    zone, name, type_ = change.place
+    stored = around.record_sets(zone, name, change.key[1])
+    return any(one["spec"]["type"] == type_ and claims.has_name(one) for one in stored)
 
 
 def _noted(
@@ -35,4 +49,6 @@ def _noted(
         f"{named[0]} already answers {', '.join(answer.values)}. Unless this is a wildcard, somebody else's record "
         "exists: take it over with spec.adoption, or delete it at the provider"
     )
+    if after.set_identifier:
+        message += ". A member can join the members of others only in a shared zone"
     return replace(change, notes=(*change.notes, message))

@@ -23,7 +23,7 @@ EXAMPLES = {
     "caa": "{records: [{flags: 0, tag: issue, value: ca.example.net}]}",
     "cname": "{target: www.example.net}",
     "mx": "{records: [{preference: 10, exchange: mail.example.net}]}",
-    "ns": "{nameServers: [ns1.example.net]}",
+    "ns": "{nameServers: [ns1.example.net]} or {fromZone: {name: ZONE}}",
     "txt": '{values: ["v=spf1 -all"]}',
     "rdata": '{values: ["A VALUE AS IN A ZONE FILE"]}',
     "ttl": "300",

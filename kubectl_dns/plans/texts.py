@@ -13,6 +13,18 @@ TITLES = {PlannedAction.CREATE: "Created", PlannedAction.CHANGE: "Changed", Plan
 Domains = Mapping[ZoneKey, str]
 
 
+class RepeatedDomain(str):
+    """The domain of several Zones, such as a public and a private one. A name in it does not tell its Zone."""
+
+    __slots__ = ()
+
+
+def marked(domains: Domains) -> Domains:
+    """Return the domains, with those of several Zones as `RepeatedDomain`."""
+    counts = Counter(domains.values())
+    return {key: RepeatedDomain(domain) if counts[domain] > 1 else domain for key, domain in domains.items()}
+
+
 def summary(changes: Sequence[PlannedChange]) -> str:
     """Return the plan in one sentence."""
     actions = Counter(one.action for one in changes if one.verdict is not PlanVerdict.REFUSED)
@@ -67,13 +79,18 @@ def as_json(change: PlannedChange, domains: Domains) -> Document:
         "zone": either and {"namespace": either.zone[0], "name": either.zone[1]},
         "name": either and either.name,
         "type": either and either.type,
-        "before": before and {"ttl": before.ttl, "values": before.values},
-        "after": after and {"ttl": after.ttl, "values": after.values},
+        "setIdentifier": (either and either.set_identifier) or None,
+        "before": before and _state(before),
+        "after": after and _state(after),
         "added": differing and differing.added,
         "removed": differing and differing.removed,
         "notes": change.notes,
         "file": change.file or None,
     }
+
+
+def _state(one: ClaimedRecord) -> Document:
+    return {"ttl": one.ttl, "values": one.values, **({"routing": one.routing} if one.routing else {})}
 
 
 def described(one: PlannedChange, domains: Domains) -> str:
@@ -93,7 +110,8 @@ def _what(one: PlannedChange, domains: Domains) -> str:
         content = ", ".join([*_edited_values(one, before, after), *_edits(one)])
     else:
         content = _content(named, one.after or one.before or {})
-    return f"{named.name} {named.type}  {content}  ({owner})"
+    zone = f", Zone {'/'.join(named.zone)}" if isinstance(domains.get(named.zone), RepeatedDomain) else ""
+    return f"{named.name} {named.title}  {content}  ({owner}{zone})"
 
 
 def _content(one: ClaimedRecord, spec: Document) -> str:

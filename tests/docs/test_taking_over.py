@@ -41,7 +41,14 @@ def plain(name: str, type_: str, *values: str, ttl: int = 300) -> JsonObject:
     return {"Name": name, "Type": type_, "TTL": ttl, "ResourceRecords": [{"Value": value} for value in values]}
 
 
+MEMBER = plain("w.example.com.", "A", "192.0.2.1") | {"SetIdentifier": "blue"}
 KEPT = [
+    MEMBER | {"Weight": 0, "HealthCheckId": "0f1e"},
+    MEMBER | {"SetIdentifier": "Blue!", "Failover": "SECONDARY"},
+    MEMBER | {"SetIdentifier": "west", "Region": "eu-west-1"},
+    MEMBER | {"SetIdentifier": "many", "MultiValueAnswer": True},
+    MEMBER | {"SetIdentifier": "ca", "GeoLocation": {"CountryCode": "US", "SubdivisionCode": "CA"}},
+    {"Name": "lb.example.com.", "Type": "A", "AliasTarget": ALIAS, "SetIdentifier": "blue", "Weight": 9},
     plain("example.com.", "A", "192.0.2.1", "192.0.2.2"),
     plain("apex.example.com.", "A", "192.0.2.3"),
     plain("\\052.apps.example.com.", "AAAA", "2001:db8::1"),
@@ -60,7 +67,10 @@ KEPT = [
 ]
 LEFT = [
     (plain("sip.example.com.", "SRV", "1 2 3 sip.example.net."), "its type is none of the seven"),
-    (plain("w.example.com.", "A", "192.0.2.1") | {"SetIdentifier": "blue", "Weight": 1}, "it has a routing policy"),
+    (MEMBER | {"GeoProximityLocation": {"AWSRegion": "eu-west-1"}}, "geoproximity routing is not supported"),
+    (MEMBER | {"CidrRoutingConfig": {"LocationName": "a"}}, "IP-based (CIDR) routing is not supported"),
+    (MEMBER | {"Weight": 1, "TrafficPolicyInstanceId": "1"}, "it belongs to a traffic policy"),
+    (MEMBER, "its routing policy is not supported"),
     (plain("h.example.com.", "A", "192.0.2.1") | {"HealthCheckId": "1"}, "it has a health check"),
     (plain("a\\100b.example.com.", "A", "192.0.2.1"), "its name has signs that no name may have here"),
     (plain("a.\\052.example.com.", "A", "192.0.2.1"), "its name has signs that no name may have here"),
@@ -113,7 +123,7 @@ def item(claim: RecordSet) -> RecordSetItem:
 @pytest.mark.parametrize("listed", KEPT, ids=lambda listed: f"{listed['Name']} {listed['Type']}")
 def test_a_record_set_is_claimed_as_it_stands(listed: JsonObject) -> None:
     (claim,) = taken_over(listed).items
-    spec, alias = claim.spec, claim.spec.options is not None
+    spec, alias = claim.spec, "alias" in (claim.spec.options or {})
     observed = shapes.record_set(cast("ResourceRecordSetOutputTypeDef", listed))
     disabled = frozenset({"require-ttl", "require-a-addresses"}) if alias else frozenset()
 
@@ -132,9 +142,10 @@ def test_no_two_claims_have_one_name_and_none_is_lost() -> None:
 @pytest.mark.parametrize(("listed", "why"), LEFT, ids=lambda part: part if isinstance(part, str) else part["Name"])
 def test_what_cannot_be_held_is_left_and_named(listed: JsonObject, why: str) -> None:
     result = taken_over(listed)
+    member = " [blue]" if "SetIdentifier" in listed else ""
 
     assert result.items == []
-    assert f"left as it is: {listed['Name']} {listed['Type']}: {why}".replace("\\", "\\\\") in result.said
+    assert f"left as it is: {listed['Name']} {listed['Type']}{member}: {why}".replace("\\", "\\\\") in result.said
 
 
 def test_the_name_servers_of_the_domain_itself_are_left_without_a_word() -> None:

@@ -8,7 +8,7 @@ from kubectl_dns.claims import Document
 from kubectl_dns.commands import explain, reconcile
 from kubectl_dns.commands.wait import verdict
 from kubectl_dns.errors import CommandError, ExitCode
-from kubectl_dns.explain.availability import SAMPLES, nobody, nowhere, place_of, places
+from kubectl_dns.explain.availability import SAMPLES, nobody, nowhere, places, places_of
 from kubectl_dns.explain.explanation import Explanation, steps
 from kubectl_dns.explain.explanation import ExplanationResult as Result
 from kubectl_dns.options import seconds
@@ -154,13 +154,9 @@ def test_a_name_belongs_to_the_closest_zone_or_the_zones_are_named() -> None:
     ]
     known = list(places(zones, []))
 
-    assert [
-        place and place.zone for place in (place_of(f"{one}shop.example", known) for one in ("x.api.", "", "x"))
-    ] == [
-        ("dns", "two"),
-        ("dns", "one"),
-        None,
-    ]
+    found = [[place.zone for place in places_of(f"{one}shop.example", known)] for one in ("x.api.", "", "x")]
+
+    assert found == [[("dns", "two")], [("dns", "one")], []]
     assert "(api.shop.example, shop.example)" in nowhere(known)
 
 
@@ -313,4 +309,4 @@ def test_a_server_that_reports_an_error_is_quoted(error: str, said: str) -> None
     ],
 )
 def test_an_address_stands_for_its_reverse_name(given: str, name: str) -> None:
-    assert explain._wanted(given, "team-a", []) == name
+    assert explain._wanted(given, "team-a", []) == (name, None)

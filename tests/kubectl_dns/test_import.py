@@ -225,7 +225,10 @@ def test_marks_of_external_dns_are_left_out() -> None:
     result = made(ENDPOINTS, domain=DOMAIN)
 
     assert specs(result) == {("shop", "A"): {"ttl": 60, "a": {"addresses": ["192.0.2.1"]}}}
-    assert [one.left for one in result.left] == ["it is an ownership record of ExternalDNS", "it has a routing policy"]
+    assert [one.left for one in result.left] == [
+        "it is an ownership record of ExternalDNS",
+        "it has a set identifier, but no routing policy",
+    ]
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,8 @@ import pytest
 import yaml
 from hypothesis import example, given
 
-from kubectl_dns import move_script
+from kubectl_dns.moves.script import moving
+from kubectl_dns.moves.selection import Move
 from tests.apiserver.manifests import RECORD_SET, changed
 from tests.kubectl_dns.calls import PIECES, TEXTS, called
 from tests.kubectl_dns.test_import import ZONE_RESOURCE, resource, terraform_state
@@ -48,12 +49,14 @@ def test_what_kubectl_would_take_for_a_number_or_a_truth_value_is_in_quotes(text
 
 
 def test_the_script_of_a_move_hands_every_text_to_kubectl_as_it_is() -> None:
-    copy = changed(RECORD_SET, spec__txt={"values": [ALL, "x\nEND\necho no", "a\x85b"]})
-    script = "\n".join(move_script.moving(copy, ("a", "$(echo x)"), ("b", "`echo y`"), ["--context=it's; mine"]))
+    before = changed(RECORD_SET, spec__txt={"values": [ALL, "x\nEND\necho no", "a\x85b"]})
+    move = Move(("a", "$(echo x)"), ("b", "`echo y`"), before, None)
+    script = "\n".join(moving([move], ["--context=it's; mine"]))
     kubectl = 'kubectl() { if [ "$1" = create ]; then cat; else echo "$3 $6" >&2; fi; }\n'
     done = subprocess.run(["/bin/sh", "-c", kubectl + script], capture_output=True, text=True, check=True)  # noqa: S603 — ours
 
-    assert yaml.safe_load(done.stdout) == copy
+    assert yaml.safe_load(done.stdout) == move.copy
+    assert move.copy["spec"]["txt"] == before["spec"]["txt"]
     assert done.stderr.splitlines() == [
         f"{name} --context=it's; mine" for name in ("$(echo x)", "$(echo x)", "`echo y`", "`echo y`")
     ]

@@ -1,0 +1,35 @@
+"""Whether an answer from DNS is one that RecordSets ask for."""
+
+from collections.abc import Sequence
+
+from kubectl_dns.claims import ClaimedRecord
+from libdnsapi.dns import _rdata, presentation
+
+
+def is_right(group: Sequence[ClaimedRecord], values: Sequence[str]) -> bool:
+    """Return True if these are the values of a record set, or of any member of a group."""
+    if "multiValueAnswer" in group[0].routing:  # one answer has the values of several members
+        return bool(values) and _meanings(group[0].type, values) <= {
+            meaning for one in group for meaning in _meanings(one.type, one.values)
+        }
+    return any(_has(one, values) for one in group)
+
+
+def excuse(record: ClaimedRecord, values: Sequence[str]) -> str:
+    """Return the end of a sentence that says why other values are no fault, or "" if they are one."""
+    if record.set_identifier and values:
+        return ", which may be from another member, also one of another cluster"
+    return ", as it does for a location without a member" if "geolocation" in record.routing else ""
+
+
+def _has(record: ClaimedRecord, values: Sequence[str]) -> bool:
+    """Return True if a record set has exactly these values. For an alias, any address is right."""
+    if not values or record.alias or record.is_unresolved:
+        return bool(values)
+    return _meanings(record.type, values) == _meanings(record.type, record.values)
+
+
+def _meanings(type_: str, values: Sequence[str]) -> set[object]:
+    if _rdata.is_generic(type_):
+        return {presentation.meaning(type_, [one]) or one for one in values}
+    return {one if one.startswith('"') else one.lower() for one in values}

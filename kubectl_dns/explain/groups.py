@@ -1,0 +1,54 @@
+"""Sorts the RecordSets of one name: which are explained, and which only ask for a name that another has."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from kubectl_dns import claims
+from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from libdnsapi.api.states import State
+
+Pair = tuple[Document, ClaimedRecord]
+
+
+@dataclass(slots=True)
+class Group:
+    """The RecordSets of one Zone and type. `owners` has one simple RecordSet, or members by their set identifier."""
+
+    owners: dict[str, Pair] = field(default_factory=dict)
+    others: list[ClaimedRecord] = field(default_factory=list)
+
+    @property
+    def first(self) -> ClaimedRecord:
+        """The owner that is closest to Live."""
+        return next(iter(self.owners.values()))[1]
+
+    def add(self, claim: Document, record: ClaimedRecord) -> None:
+        """Add a RecordSet that ranks below all earlier ones."""
+        if not self.owners or self._is_sibling(record):
+            self.owners[record.set_identifier] = claim, record
+        else:
+            self.others.append(record)
+
+    def waiting_for(self, owner: ClaimedRecord) -> list[ClaimedRecord]:
+        """Return the others that ask for an owner's set identifier. The first owner also gets the rest."""
+        return [one for one in self.others if self.owners.get(one.set_identifier, (None, self.first))[1] is owner]
+
+    def _is_sibling(self, record: ClaimedRecord) -> bool:
+        is_new_member = record.set_identifier not in {"", *self.owners} and "" not in self.owners
+        return is_new_member and (record.zone, record.owner[0]) == (self.first.zone, self.first.owner[0])
+
+
+def groups(found: Sequence[Pair]) -> list[Group]:
+    """Return the RecordSets by Zone and type. The owner of the name comes first, then the one closest to Live."""
+    made: dict[tuple[ZoneKey, str], Group] = {}
+    for claim, record in sorted(found, key=_rank):
+        key = record.zone, record.type
+        if not record.has_full_name:  # it only may have this name, so it must not decide the result
+            key = next((other for other in (key, *made) if other in made and other[1] == record.type), key)
+        made.setdefault(key, Group()).add(claim, record)
+    return [made[key] for key in sorted(made)]
+
+
+def _rank(pair: Pair) -> tuple[bool, bool, int, str]:
+    claim, record = pair
+    return not record.has_full_name, not claims.accepted(claim), list(State).index(record.summary.state), record.title

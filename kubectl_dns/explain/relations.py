@@ -1,0 +1,58 @@
+"""Steps about other objects: the members of a group, the child of a delegation, and private Zones above a name."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from kubectl_dns import claims, members, zone_facts
+from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.explain.availability import instead, is_in
+from kubectl_dns.explain.explanation import ExplanationResult, Step
+from kubectl_dns.output import count
+from libdnsapi.api.states import CONDITIONS, summarise
+
+
+def routing(record: ClaimedRecord, group: Sequence[ClaimedRecord]) -> Iterator[Step]:
+    """Yield the policy of a member. `group` has the members of this cluster."""
+    if not record.set_identifier:
+        return
+    check = f", health check {record.routing[members.HEALTH_CHECK]}" if members.HEALTH_CHECK in record.routing else ""
+    message = (
+        f"{members.described(record.routing) or 'no policy'}{check}; {count(len(group), 'member')} in this cluster"
+    )
+    if all(one.routing.get("weight") == 0 for one in group):
+        message += ". If no other cluster has a member with a weight, weight 0 gets traffic, too"
+    yield Step("routing", ExplanationResult.INFO, message)
+
+
+def child(record: ClaimedRecord, zones: Mapping[ZoneKey, Document]) -> Iterator[Step]:
+    """Yield the Zone that an NS RecordSet follows. Its state stops nothing: the last name servers stay."""
+    if record.from_zone is None:
+        return
+    if (zone := zones.get(record.from_zone)) is None:
+        message = f"it follows Zone {'/'.join(record.from_zone)}, which does not exist or which you may not read"
+        yield Step("child", ExplanationResult.UNKNOWN, message)
+        return
+    state, servers = summarise(zone, CONDITIONS["Zone"]).state, ", ".join(zone_facts.name_servers(zone))
+    message = f"it follows {zone_facts.title(zone)} ({zone['spec']['domainName']}, {state})"
+    yield Step("child", ExplanationResult.INFO, f"{message}, which has {servers or 'no name servers'}")
+
+
+def covering(
+    record: ClaimedRecord, zones: Mapping[ZoneKey, Document], records: Sequence[ClaimedRecord]
+) -> Iterator[Step]:
+    """Yield the private Zones that answer for a public name inside their networks."""
+    own = zones.get(record.zone)
+    if own is None or zone_facts.is_private(own):
+        return
+    for zone in zones.values():
+        if zone_facts.is_private(zone) and is_in(record.name, zone["spec"]["domainName"]):
+            inside = [one for one in records if one.zone == claims.key_of(zone)]
+            message = f"{zone_facts.title(zone)} covers this name in its networks: {_answer(record, inside)}"
+            yield Step("private", ExplanationResult.INFO, message)
+
+
+def _answer(record: ClaimedRecord, inside: Sequence[ClaimedRecord]) -> str:
+    named = [one for one in inside if one.name == record.name]
+    if same := next((one for one in named if one.type == record.type or "CNAME" in {one.type, record.type}), None):
+        return f"there, RecordSet {'/'.join(same.owner)} asks for it"
+    other = "" if named else instead(record.name, inside)
+    return other or f"no RecordSet that you may read has its {record.type} record there, so clients may get no answer"

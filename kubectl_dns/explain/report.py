@@ -1,0 +1,56 @@
+"""An explanation for people and for scripts."""
+
+from collections.abc import Sequence
+from dataclasses import asdict
+from typing import TYPE_CHECKING
+
+from kubectl_dns import output
+from kubectl_dns.claims import Document
+from kubectl_dns.explain.explanation import Explanation
+from libdnsapi.api.states import State
+
+if TYPE_CHECKING:
+    from kubectl_dns.dns_queries import DnsAnswer
+
+SIGNS = {"ok": "ok", "wait": "wait", "fail": "FAIL", "info": "info", "unknown": "?"}
+
+
+def as_json(one: Explanation, heard: Sequence["DnsAnswer"]) -> Document:
+    """Return the fields that scripts read."""
+    stopped = one.stopped
+    return {
+        **one.record.as_json(),
+        "visibility": one.visibility or None,
+        "live": stopped is None,
+        "stoppedAt": stopped and stopped.id,
+        "steps": [asdict(step) for step in one.steps],
+        "answers": [asdict(answer) for answer in heard],
+        "actions": [asdict(action) for action in one.actions],
+        "claims": [other.as_json() for other in (one.record, *one.others)],
+        "others": [other.as_json() for other in one.others],
+    }
+
+
+def show(one: Explanation, *, with_zone: bool) -> None:
+    """Print the result, the steps, who can act and who else asks for the name."""
+    record, stopped = one.record, one.stopped
+    word = "" if record.summary.state is State.LIVE else f" ({record.summary.state})"
+    state = "is live" if stopped is None else f"is not live{word}"
+    if record.summary.state is State.LEAVING:
+        state = "is being deleted, and may still answer"
+    where = " ".join(filter(None, [" in", one.visibility.lower(), "Zone", "/".join(record.zone)])) if with_zone else ""
+    output.line(f"{record.name} {record.title}{where} {state}. RecordSet {'/'.join(record.owner)} asks for it.")
+    output.line()
+    for step in one.steps:
+        reason = f"{step.reason}: " if step.reason else ""
+        output.line("  ", output.Sign(f"{SIGNS[step.result]:<6}"), f"{step.id:<9} {reason}{step.message}")
+    for action in one.actions:
+        output.line()
+        output.line(f"  Who can act: {action.who}. {action.text}")
+    if one.others:
+        output.line()
+        output.line("  Also asked for by")
+    for other in one.others:
+        member = f"[{other.set_identifier}] " if other.set_identifier else ""
+        output.line("  ", output.Sign(f"{other.summary.state:<10}"), f"{'/'.join(other.owner)}  {member}{other.shown}")
+    output.line()

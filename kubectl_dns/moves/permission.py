@@ -1,0 +1,67 @@
+"""Refuses a move that would lose the name on the way: nothing is touched until the Zone's rules allow both ends."""
+
+from collections.abc import Sequence
+
+from kubectl_dns import claims, sharing
+from kubectl_dns.claims import Document
+from kubectl_dns.cluster import Cluster
+from kubectl_dns.errors import CommandError
+from kubectl_dns.moves.selection import Move, wanted
+from kubectl_dns.validation import new_value_problem
+from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.zone import ZoneSpec
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION
+from libdnsapi.api.states import State, summarise
+from libdnsapi.dns.policy import policy_refusal
+
+
+def check(cluster: Cluster, moves: Sequence[Move]) -> None:
+    """Raise CommandError unless all RecordSets can move. They have one Zone, name and type."""
+    waiting = [(one, one.before) for one in moves if one.before is not None]
+    for one, before in waiting:
+        _check_object(one, before)
+    if waiting:
+        _check_zone(cluster, waiting[0][1], moves[0].new[0])
+
+
+def allows(zone: Document, annotation: str) -> bool:
+    """Return True if a Zone's owner has given a permission."""
+    return is_true((zone["metadata"].get("annotations") or {}).get(annotation))
+
+
+def _check_object(move: Move, before: Document) -> None:
+    if not before["metadata"].get("deletionTimestamp") and summarise(before).state is not State.LIVE:
+        message = f"RecordSet {'/'.join(move.old)} is not live, so there is no record to hand over"
+        raise CommandError(message, "See: kubectl dns explain")
+    if problem := new_value_problem(before["spec"]):
+        raise CommandError(f"a new RecordSet cannot have this value: {problem}", "Correct the value, then move it.")
+    child = claims.child_of(before["spec"], move.old[0])
+    if child is not None and move.new[0] not in {child[0], claims.zone_of(before)[0]}:
+        raise CommandError(
+            f"spec.ns.fromZone: a RecordSet in {move.new[0]} may not follow Zone {'/'.join(child)}",
+            "It must be in the namespace of the child Zone or of the parent Zone.",
+        )
+    if move.after is not None and wanted(move.after) != move.spec:
+        raise CommandError(f"there is another RecordSet {'/'.join(move.new)} already")
+
+
+def _check_zone(cluster: Cluster, before: Document, target: str) -> None:
+    key = claims.zone_of(before)
+    zone = cluster.get("zones", key[1], key[0])
+    if before["metadata"]["namespace"] != key[0] and not allows(zone, ALLOW_RETAIN_ANNOTATION):
+        raise CommandError(
+            f"Zone {'/'.join(key)} does not let RecordSets of other namespaces keep their records",
+            f"Its owner can permit it: the annotation {ALLOW_RETAIN_ANNOTATION}=true, until this is done.",
+        )
+    if not allows(zone, ALLOW_ADOPTION_ANNOTATION) and sharing.is_shared(cluster, zone):
+        raise CommandError(
+            f"Zone {'/'.join(key)} is shared with other clusters, so the new RecordSet may not take over the record",
+            f"Its owner can permit it until this is done: {sharing.PERMISSION}.",
+        )
+    if target == key[0]:
+        return
+    labels = cluster.get("namespaces", target, group="v1")["metadata"].get("labels") or {}
+    rules = ZoneSpec.model_validate(zone["spec"]).allowed_record_sets or ()
+    if refused := policy_refusal(rules, labels, before["spec"]["name"], RecordType(before["spec"]["type"])):
+        raise CommandError(f"{refused}: {target}", "The Zone's owner can add a rule to spec.allowedRecordSets.")

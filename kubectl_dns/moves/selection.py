@@ -1,0 +1,65 @@
+"""Which RecordSets move together, and what their copies are."""
+
+from dataclasses import dataclass
+
+from kubectl_dns import claims, members
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import Cluster
+from libdnsapi.api.names import API_VERSION
+
+ADOPTION = {"enabled": True}
+
+
+@dataclass(frozen=True, slots=True)
+class Move:
+    """One RecordSet. `before` is None once the old object is gone, `after` until the new one exists."""
+
+    old: ZoneKey
+    new: ZoneKey
+    before: Document | None
+    after: Document | None
+
+    @property
+    def spec(self) -> Document:
+        """The spec of the new RecordSet: the same record, with adoption."""
+        return wanted(self.before or self.after or {})
+
+    @property
+    def copy(self) -> Document:
+        """The new RecordSet, which takes over the record of the old one."""
+        labels = (self.before["metadata"].get("labels") if self.before else None) or {}
+        metadata = {"namespace": self.new[0], "name": self.new[1], "labels": labels}
+        return {"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": metadata, "spec": self.spec}
+
+    @property
+    def is_done(self) -> bool:
+        """True if only the new RecordSet exists, and it needs its adoption no more."""
+        return self.before is None and self.after is not None and "adoption" not in self.after["spec"]
+
+
+def wanted(claim: Document) -> Document:
+    """Return the spec of a RecordSet's copy."""
+    namespace, name = claims.zone_of(claim)
+    return {**claims.movable(claim), "zoneRef": {"namespace": namespace, "name": name}, "adoption": ADOPTION}
+
+
+def with_siblings(cluster: Cluster, named: Move) -> list[Move]:
+    """Return the moves of a RecordSet's whole group, also of members that an interrupted run has half moved."""
+    claim = named.before or named.after or {}
+    if not members.identifier(claim["spec"]):
+        return [named]
+    (source, _), (target, _) = named.old, named.new
+    old, new = ({one["metadata"]["name"]: one for one in cluster.list("recordsets", ns)} for ns in (source, target))
+    names = {name for name, one in old.items() if _is_sibling(one, claim) and claims.has_name(one)}
+    names |= {name for name, one in new.items() if _is_sibling(one, claim) and _is_copy(one) and name not in old}
+    others = sorted(names - {named.old[1]})
+    return [named, *(Move((source, name), (target, name), old.get(name), new.get(name)) for name in others)]
+
+
+def _is_sibling(one: Document, other: Document) -> bool:
+    places = [(claims.zone_of(claim), claim["spec"]["name"], claim["spec"]["type"]) for claim in (one, other)]
+    return places[0] == places[1] and bool(members.identifier(one["spec"]))
+
+
+def _is_copy(claim: Document) -> bool:
+    return bool(claim["spec"].get("adoption") == ADOPTION)

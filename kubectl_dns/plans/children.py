@@ -1,0 +1,53 @@
+"""What `ns.fromZone` means once the plan is applied: the child Zone must fit, and its deletion ends the delegation."""
+
+from collections.abc import Mapping, Sequence
+
+from kubectl_dns import claims, zone_facts
+from kubectl_dns.claims import ZoneKey
+from kubectl_dns.plans.changes import PlannedAction, PlannedChange, record
+from kubectl_dns.plans.manifests import Key
+from kubectl_dns.plans.surroundings import Absent, Surroundings
+
+FIELD = "spec.ns.fromZone"
+
+
+def judged(
+    changes: Sequence[PlannedChange], domains: Mapping[ZoneKey, str], around: Surroundings
+) -> list[PlannedChange]:
+    """Refuse a delegation whose child does not fit, and add notes where the child is missing or leaves."""
+    planned = {one.key: one for one in changes}
+    for one in changes:
+        child = claims.child_of(one.after or {}, one.key[1]) if one.place and not one.is_refused else None
+        if child is not None:
+            _judge(one, ("Zone", *child), planned, domains, around)
+    return list(planned.values())
+
+
+def _judge(
+    one: PlannedChange,
+    key: Key,
+    planned: dict[Key, PlannedChange],
+    domains: Mapping[ZoneKey, str],
+    around: Surroundings,
+) -> None:
+    child, stored, title = planned.get(key), around.stored(key), f"Zone {key[1]}/{key[2]}"
+    name, domain = record(one, domains)[1], domains.get(key[1:])
+    if child is not None and child.action is PlannedAction.DELETE and not child.is_refused:
+        planned[key] = child.noted(f"The NS record of RecordSet {'/'.join(one.key[1:])} is withdrawn first.")
+    elif name is not None and name.has_full_name and domain not in (None, name.name):
+        planned[one.key] = one.refused(f"{FIELD}: {title} has the domain {domain}, but this name is {name.name}.")
+    elif _is_private(key, planned) or (not isinstance(stored, Absent) and zone_facts.is_private(stored)):
+        planned[one.key] = one.refused(f"{FIELD}: {title} is private, and only a public Zone can be delegated to.")
+    elif stored is Absent.MISSING and (child is None or child.is_refused) and one.action is not PlannedAction.NONE:
+        planned[one.key] = one.noted(f"{title} does not exist. The RecordSet waits until it has name servers.")
+
+
+def _is_private(key: Key, planned: Mapping[Key, PlannedChange]) -> bool:
+    """Return True if the plan has a Zone and its ZoneClass, and the class is private."""
+    zone = planned.get(key)
+    if zone is None or zone.is_refused or zone.after is None:
+        return False
+    reference = zone.after["zoneClassRef"]
+    found = planned.get(("ZoneClass", reference.get("namespace") or key[1], reference["name"]))
+    parameters = (found.after or {}).get("parameters") if found else None
+    return isinstance(parameters, dict) and parameters.get("zoneType") == zone_facts.PRIVATE
