@@ -55,7 +55,7 @@ records|--as|text|User to impersonate.
 records|--request-timeout|text|How long to wait for one request, such as 30s.
 records|-h||Show this message and exit.
 records|--help||Show this message and exit.
-zones|--dns||Ask whether the parent zones delegate to them.
+zones|--dns||Ask whether the parent zones delegate to the public ones.
 zones|-o|table,json,yaml,name|Output format.
 zones|--output|table,json,yaml,name|Output format.
 zones|-A||Look at all namespaces.
@@ -309,6 +309,7 @@ resume|-h||Show this message and exit.
 resume|--help||Show this message and exit.
 move|0|recordset|
 move|--to|namespace|The new namespace.
+move|--group||Also move the other members of its name and type.
 move|--timeout|text|How long to wait for each step.
 move|--dry-run||Only check whether it may move, and print the steps as kubectl commands.
 move|-n|namespace|The namespace. Default: that of the kubeconfig context.

@@ -41,7 +41,8 @@ Usage: kubectl dns explain [OPTIONS] NAME [TYPE]
   NAME is a full name such as www.example.com, an IP address for its reverse
   name, or recordset/OBJECT.
 
-  Exit status: 0 live, 1 not live, 2 unknown.
+  Each Zone, type and set identifier of the name is explained by itself. Exit
+  status: 0 all are live, 1 one is not live, 2 unknown.
 
 Options:
   --zone [NAMESPACE/]ZONE        Look at this Zone only, if several have the
@@ -112,8 +113,8 @@ Usage: kubectl dns zones [OPTIONS]
   needs attention.
 
 Options:
-  --dns                           Ask whether the parent zones delegate to
-                                  them.
+  --dns                           Ask whether the parent zones delegate to the
+                                  public ones.
   -o, --output [table|json|yaml|name]
                                   Output format.  [default: table]
   -A, --all-namespaces            Look at all namespaces.
@@ -140,7 +141,9 @@ Usage: kubectl dns wait [OPTIONS] RECORDSET...
   Wait until RecordSets are live, or gone.
 
   `programmed`: the provider has them. `resolvable`: the Zone's name servers
-  answer so, too. Exit status: 0 done, 1 waiting does not help, 4 timed out.
+  answer so, too, for a group with any member. A private Zone has none, so
+  only --name-server is asked. Exit status: 0 done, 1 waiting does not help, 4
+  timed out.
 
 Options:
   -l, --selector TEXT             Wait for the RecordSets with these labels.
@@ -274,8 +277,9 @@ Usage: kubectl dns export [OPTIONS] [NAMESPACE/]ZONE
   Manifests are the Zone and its RecordSets with `adoption`: `kubectl apply`
   restores them in another cluster. The other formats have only the records,
   and `kubectl dns import` reads them again. A record set that BIND or octoDNS
-  cannot load becomes a comment for `import`. Standard error names these, all
-  that are left out, and those that are not Live.
+  cannot load, such as one with a routing policy, becomes a comment for
+  `import`. Standard error names these, all that are left out, and those that
+  are not Live.
 
 Options:
   -o, --output [manifests|bind|octodns|json]
@@ -584,6 +588,8 @@ Usage: kubectl dns move [OPTIONS] [NAMESPACE/]RECORDSET
 
 Options:
   --to NAMESPACE               The new namespace.  [required]
+  --group                      Also move the other members of its name and
+                               type.
   --timeout TEXT               How long to wait for each step.  [default: 5m]
   --dry-run                    Only check whether it may move, and print the
                                steps as kubectl commands.

@@ -13,6 +13,7 @@ import dns.rrset
 class _Handler(socketserver.BaseRequestHandler):
     answers: Mapping[tuple[str, str], list[str]] = {}
     error = ""
+    refers = False
 
     def handle(self) -> None:
         content, socket = self.request
@@ -23,7 +24,8 @@ class _Handler(socketserver.BaseRequestHandler):
         if self.error:
             reply.set_rcode(dns.rcode.from_text(self.error))
         elif values := self.answers.get((name, type_)):
-            reply.answer.append(dns.rrset.from_text_list(question.name, 60, "IN", type_, values))
+            section = reply.authority if self.refers else reply.answer
+            section.append(dns.rrset.from_text_list(question.name, 60, "IN", type_, values))
         else:
             reply.authority.append(dns.rrset.from_text(question.name, 3600, "IN", "SOA", ". . 1 2 3 4 900"))
             if name not in {known for known, _ in self.answers}:
@@ -32,9 +34,12 @@ class _Handler(socketserver.BaseRequestHandler):
 
 
 @contextlib.contextmanager
-def serving(answers: Mapping[tuple[str, str], list[str]], error: str = "") -> Iterator[str]:
-    """Serve answers by full name and type, or only a response code; give the address with its port."""
-    handler = type("Handler", (_Handler,), {"answers": answers, "error": error})
+def serving(answers: Mapping[tuple[str, str], list[str]], error: str = "", *, refers: bool = False) -> Iterator[str]:
+    """Serve answers by full name and type, or only a response code; give the address with its port.
+
+    With `refers`, answers are referrals, as a parent zone gives them for a delegation.
+    """
+    handler = type("Handler", (_Handler,), {"answers": answers, "error": error, "refers": refers})
     with socketserver.UDPServer(("127.0.0.1", 0), handler) as server:
         thread = threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01})
         thread.start()

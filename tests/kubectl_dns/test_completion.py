@@ -53,7 +53,9 @@ def asked(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Set up a kubectl that writes down what it is asked, for somebody who may read one namespace only."""
     kubectl, notes = tmp_path / "kubectl", tmp_path / "notes"
     refused = "case $* in *--all-namespaces*--as=ada*) exit 1;; esac"
-    kubectl.write_text(f"#!/bin/sh\nprintf '%s\\n' \"$*\" >>{notes}\n{refused}\nprintf 'dns/one\\nteam/two\\n'\n")
+    kubectl.write_text(
+        f"#!/bin/sh\nprintf '%s\\n' \"$*\" >>{notes}\n{refused}\nprintf 'dns/one\\nteam/two a.example Private\\n'\n"
+    )
     kubectl.chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
     return notes
@@ -70,7 +72,7 @@ def asked(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     ],
 )
 def test_names_come_from_the_cluster_and_only_what_fits(words: list[str], resource: str, asked: Path) -> None:
-    assert run(words).splitlines() == ["team/two", ":4"]
+    assert run(words).splitlines() == ["team/two\ta.example Private", ":4"]
     assert asked.read_text().startswith(f"get {resource} ")
 
 
@@ -78,7 +80,7 @@ def test_names_come_from_the_cluster_that_the_options_name(asked: Path) -> None:
     """Somebody who may not read all namespaces is offered the names of one."""
     typed = ["pause", "--context", "prod", "--color=never", "--as=ada", "-n", "team", ""]
 
-    assert run(typed).splitlines() == ["dns/one", "team/two", ":4"]
+    assert run(typed).splitlines() == ["dns/one", "team/two\ta.example Private", ":4"]
     first, second = asked.read_text().splitlines()
     assert first.endswith(" --all-namespaces --context=prod --as=ada -n=team")
     assert second.endswith("{end} --context=prod --as=ada -n=team")

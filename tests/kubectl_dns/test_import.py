@@ -294,4 +294,5 @@ def test_all_that_was_read_is_written_or_named(tmp_path: Path, capsys: pytest.Ca
         "  left out  api.shop.example.com  A  this provider does not allow it beside the CNAME record set of its name",
         "Next: kubectl dns plan --filename FILE, then kubectl apply --filename FILE.",
         "The RecordSets adopt existing records. If the provider does not have them, import with --no-adopt.",
+        "If clusters share the zone, the Zone needs the annotation dns.appthrust.io/allow-adoption=true.",
     ]

@@ -172,7 +172,9 @@ def test_a_new_name_that_has_an_answer_already_is_noted() -> None:
     new, free = change(PlannedAction.CREATE), change(PlannedAction.CREATE, "free", name="free")
     adopted = change(PlannedAction.CREATE, "old", adoption={"enabled": True})
     with serving({("www.example.com", "A"): ["203.0.113.9"]}) as server:
-        found = existing_records.noted([new, free, adopted], DOMAINS, {ZONE_KEY: [server]})
+        found = existing_records.noted(
+            [new, free, adopted], DOMAINS, {ZONE_KEY: [server]}, Surroundings(Manifests(), Manifests())
+        )
 
     assert "already answers 203.0.113.9" in found[0].notes[0]
     assert [one.notes for one in found[1:]] == [(), ()]
