@@ -1,14 +1,14 @@
 """Zones and RecordSets as people see them: full names, values in one line, owners and states."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 from kubectl_dns import members
+from kubectl_dns.claimed_record import FROM_ZONE, ClaimedRecord, as_reference
 from kubectl_dns.errors import FORBIDDEN, RequestError
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RECORDSET_FINALIZER
-from libdnsapi.api.states import CONDITIONS, Summary, summarise
+from libdnsapi.api.states import CONDITIONS, summarise
 from libdnsapi.dns import _quoting, _rdata
 
 if TYPE_CHECKING:
@@ -18,72 +18,7 @@ Document = dict[str, Any]
 ZoneKey = tuple[str, str]
 ALIAS = "ALIAS "
 """How the value of an alias begins."""
-FROM_ZONE = "ZONE "
-"""How the value of an NS record set begins that follows a Zone, while the name servers of that Zone are not known."""
 _WRITER = _rdata.writer(string=_quoting.display, strings=_quoting.display)
-
-
-@dataclass(frozen=True, slots=True)
-class ClaimedRecord:
-    """One RecordSet."""
-
-    name: str
-    """The full name; relative to a Zone in brackets where its domain is not known."""
-    type: str
-    ttl: int | None
-    values: tuple[str, ...]
-    zone: ZoneKey
-    owner: ZoneKey
-    summary: Summary
-    set_identifier: str = ""
-    routing: Mapping[str, Any] = field(default_factory=dict)
-    """The options with a member's policy and health check."""
-    from_zone: ZoneKey | None = None
-    """The child Zone whose name servers it publishes."""
-
-    @property
-    def title(self) -> str:
-        """Its type, and its set identifier if it has one."""
-        return members.titled(self.type, self.set_identifier)
-
-    @property
-    def is_unresolved(self) -> bool:
-        """True if it follows a Zone whose name servers are not known."""
-        return self.from_zone is not None and self.values[0].startswith(FROM_ZONE)
-
-    @property
-    def shown(self) -> str:
-        """Its values in one line."""
-        child = f"{FROM_ZONE}{'/'.join(self.from_zone)}: " if self.from_zone and not self.is_unresolved else ""
-        return child + ", ".join(self.values)
-
-    @property
-    def alias(self) -> bool:
-        """Whether it has no TTL of its own."""
-        return self.ttl is None
-
-    @property
-    def has_full_name(self) -> bool:
-        """Whether its domain is known."""
-        return not self.name.endswith("]")
-
-    def as_json(self) -> Document:
-        """Return the fields that scripts read."""
-        return {
-            "name": self.name,
-            "type": self.type,
-            "setIdentifier": self.set_identifier or None,
-            "routing": self.routing or None,
-            "fromZone": self.from_zone and _reference(self.from_zone),
-            "ttl": self.ttl,
-            "values": self.values,
-            "alias": self.alias,
-            "zone": _reference(self.zone),
-            "owner": _reference(self.owner),
-            "state": self.summary.state.value,
-            "reason": self.summary.reason,
-            "message": self.summary.message,
-        }
 
 
 def records(found: Iterable[Document], domains: Mapping[ZoneKey, str]) -> list[ClaimedRecord]:
@@ -130,7 +65,7 @@ def child_of(spec: Mapping[str, Any], namespace: str) -> ZoneKey | None:
 def movable(claim: Document) -> Document:
     """Return the spec of a RecordSet so that it follows the same child Zone in any namespace."""
     child = child_of(claim["spec"], claim["metadata"]["namespace"])
-    return {**claim["spec"], **({"ns": {"fromZone": _reference(child)}} if child else {})}
+    return {**claim["spec"], **({"ns": {"fromZone": as_reference(child)}} if child else {})}
 
 
 def accepted(claim: Document) -> bool:
@@ -219,7 +154,3 @@ def _full(name: str, domain: str | None, zone: ZoneKey) -> str:
     if domain is None:
         return f"{name}.[{'/'.join(zone)}]"
     return domain if name == "@" else f"{name}.{domain}"
-
-
-def _reference(key: ZoneKey) -> Document:
-    return {"namespace": key[0], "name": key[1]}

@@ -15,7 +15,8 @@ from dns.rdata import Rdata
 from dns.rdtypes.txtbase import TXTBase
 
 from kubectl_dns import zone_facts
-from kubectl_dns.claims import ClaimedRecord, Document
+from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.claims import Document
 from kubectl_dns.explain.answers import excuse, is_right
 from kubectl_dns.explain.explanation import ExplanationResult, Step
 from libdnsapi.dns import _generic, _quoting, _rdata

@@ -41,4 +41,6 @@ def _parameters(command: str) -> list[click.Parameter]:
 
 def _values(kind: str, _context: click.Context, _parameter: click.Parameter, typed: str) -> list[CompletionItem]:
     *found, directive = values_of(kind, typed, []).splitlines()
-    return [CompletionItem(typed, type="file")] if directive == FILES else [CompletionItem(one) for one in found]
+    if directive == FILES:
+        return [CompletionItem(typed, type="file")]
+    return [CompletionItem(word, help=text or None) for word, _, text in (one.partition("\t") for one in found)]

@@ -5,7 +5,7 @@ import sys
 import click
 
 from kubectl_dns import claims, output
-from kubectl_dns.claims import ClaimedRecord
+from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.options import output as output_option

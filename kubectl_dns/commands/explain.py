@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 import click
 
 from kubectl_dns import claims, output, zone_facts
-from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, CommandError, ExitCode, RequestError
 from kubectl_dns.explain import availability, relations, report

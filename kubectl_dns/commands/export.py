@@ -6,7 +6,8 @@ from collections.abc import Iterator, Sequence
 import click
 
 from kubectl_dns import claims, output, sharing, zone_facts
-from kubectl_dns.claims import ClaimedRecord, Document
+from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.claims import Document
 from kubectl_dns.exports import files, manifests, selection
 from kubectl_dns.exports.files import Entry, ExportedZone
 from kubectl_dns.options import ZONE, ConnectionOptions, connected

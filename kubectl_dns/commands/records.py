@@ -8,7 +8,8 @@ from itertools import compress
 import click
 
 from kubectl_dns import claims, members, output
-from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import CommandError
 from kubectl_dns.options import FULL_NAME, RECORD_SET, ZONE, ConnectionOptions, all_namespaces, connected, namespace_of

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 import click
 
 from kubectl_dns import claims, output, zone_facts
+from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import CommandError, ExitCode
@@ -112,7 +113,7 @@ def _state(one: Document | None, goal: str, cluster: Cluster, servers: tuple[str
     return _resolvable(record, cluster, servers)
 
 
-def _resolvable(record: claims.ClaimedRecord, cluster: Cluster, servers: tuple[str, ...]) -> tuple[State, str]:
+def _resolvable(record: ClaimedRecord, cluster: Cluster, servers: tuple[str, ...]) -> tuple[State, str]:
     from kubectl_dns import dns_queries  # noqa: PLC0415 — slow imports that the other goals do not need
     from kubectl_dns.explain.explanation import ExplanationResult  # noqa: PLC0415 — only this goal needs it
 

@@ -6,7 +6,8 @@ from collections.abc import Sequence
 import click
 
 from kubectl_dns import claims, output, zone_facts
-from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.options import ConnectionOptions, all_namespaces, connected, namespace_of
 from kubectl_dns.options import output as output_option
 from libdnsapi.api.reasons import WarningReason

@@ -8,7 +8,8 @@ from typing import Any, NamedTuple
 
 from kubectl_dns import claims, zone_facts
 from kubectl_dns.admission import answers
-from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import SERVER_FAULT, RequestError
 from libdnsapi.api.admission_warnings import refusal

@@ -6,7 +6,8 @@ from enum import StrEnum
 from typing import Any
 
 from kubectl_dns import zone_facts
-from kubectl_dns.claims import ClaimedRecord, Document
+from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.claims import Document
 from libdnsapi.api.advice import ACTORS, ADVICE
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.reasons import Reason, WarningReason

@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from kubectl_dns import claims, members, zone_facts
-from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.explain.availability import instead, is_in
 from kubectl_dns.explain.explanation import ExplanationResult, Step
 from kubectl_dns.output import count

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from kubectl_dns.claims import ClaimedRecord
+from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.exports import substitutions
 from libdnsapi.dns import _generic
 

@@ -6,7 +6,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from kubectl_dns import claims, zone_facts
-from kubectl_dns.claims import ClaimedRecord, Document
+from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.claims import Document
 from kubectl_dns.exports.manifests import zone_id
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.api.printable import printable

@@ -7,7 +7,8 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from kubectl_dns import claims, members
-from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.imports.found import seconds
 from kubectl_dns.plans.manifests import Key
 

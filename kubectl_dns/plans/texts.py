@@ -3,7 +3,8 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
-from kubectl_dns.claims import ClaimedRecord, Document, ZoneKey
+from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.output import count
 from kubectl_dns.plans import differences
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict, record

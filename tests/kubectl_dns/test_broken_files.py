@@ -10,8 +10,9 @@ import yaml
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from kubectl_dns.commands import move
 from kubectl_dns.errors import CommandError
+from kubectl_dns.moves import permission
+from kubectl_dns.moves.selection import Move
 from tests.apiserver.manifests import RECORD_SET, ZONE, changed
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.test_import import BIND, ENDPOINTS, OCTODNS, TERRAFORM, made, specs, terraform_state
@@ -161,7 +162,7 @@ def test_a_move_stops_before_its_first_step_if_the_new_record_set_would_be_refus
     leaving = changed(CAA, metadata__deletionTimestamp="2026-01-01T00:00:00Z")
 
     with pytest.raises(CommandError, match=r"a new RecordSet cannot have this value: spec\.caa\.records"):
-        move._permitted(None, leaving, ("team-b", "www"))
+        permission.check(None, [Move(("team-a", "www"), ("team-b", "www"), leaving, None)])
 
 
 def test_old_manifests_from_a_pipe_are_read(tmp_path: Path) -> None:
