@@ -47,7 +47,7 @@ WARNINGS: dict[str, Advice] = {
     ),
     WarningReason.DELEGATION_OUTDATED: Advice(
         "A delegation has none of the name servers of the Zone for this domain.",
-        "Write that Zone's `status.nameServers` into the delegation.",
+        "Name that Zone in `ns.fromZone`, or write its `status.nameServers` into the delegation.",
     ),
     WarningReason.HIDES_RECORD_SETS: Advice(
         "A new delegation hides existing records. This is reported once, by an Event.",

@@ -13,7 +13,7 @@ import dns.update
 import pytest
 
 from e2e.claims import DNS
-from e2e.kube import Document
+from e2e.kube import Document, load_documents
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.knot import Knot
 from e2e.nameservers.powerdns import PowerDns
@@ -25,8 +25,10 @@ from e2e.rfc2136.controller import NAMESPACE, PROVIDER, RFC2136
 from e2e.stack import Stack, demo
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
+from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION, RECREATE_ZONE_ANNOTATION
 
 DOMAIN = "servers.example.com"
+DELEGATION = Path(__file__).parents[2] / "examples" / "delegation" / "zones.yaml"
 OPTIONS = ("--credential-retry-interval=1s", "--retry-max=2s", "--drift-interval=5s", "--serial-interval=1s")
 KINDS: dict[str, Callable[..., NameServer]] = {"bind": Bind, "knot": Knot, "powerdns": PowerDns}
 
@@ -233,3 +235,48 @@ def all_answers(servers: dict[str, NameServer], name: str) -> set[tuple[str, ...
 def await_answer(servers: dict[str, NameServer], name: str, address: str) -> None:
     """Wait until all servers answer with an address."""
     eventually(lambda: all_answers(servers, name), lambda found: found == {(address,)}, what=f"{name} {address}")
+
+
+def test_the_delegation_of_the_example_follows_its_zone_at_route_53(
+    cluster: Cluster, team: str, tmp_path: Path
+) -> None:
+    parent, child, delegation = load_documents(
+        DELEGATION.read_text().replace("namespace: team-a", f"namespace: {team}")
+    )
+    parent["spec"]["allowedRecordSets"][0]["namespaces"]["selector"]["matchLabels"] = manifests.TEAM_LABEL
+    parent["metadata"]["namespace"] = delegation["spec"]["zoneRef"]["namespace"] = NAMESPACE
+    child["spec"]["zoneClassRef"] = {"namespace": manifests.PLATFORM, "name": manifests.DELETE}
+    name = child["spec"]["domainName"]
+    with running(Bind(tmp_path / "bind", zones=[parent["spec"]["domainName"]])) as server:
+        platform = dns_servers.platform(server, parent["spec"]["zoneClassRef"]["name"])
+        cluster.apply(*platform, delegation, parent, child)
+        cluster.programmed(child, delegation)
+        first = tuple(sorted(cluster.route53.name_servers(cluster.hosted_zone_id(child))))
+        assert dns_demo.ask(server, f"{name}.", "NS") == absolute(first)
+
+        cluster.emulator.delete_zone(cluster.hosted_zone_id(child))
+        cluster.apply(annotated(child, RECONCILE_REQUEST_ANNOTATION, "1"))
+        lost = cluster.having(child, "Programmed", "False/ExternalResourceNotFound")
+        token = str(lost["status"]["conditions"]).partition("recreate-zone=")[2].split(" ")[0]
+        cluster.apply(annotated(child, RECREATE_ZONE_ANNOTATION, token))
+        cluster.programmed(child)
+        second = tuple(sorted(cluster.route53.name_servers(cluster.hosted_zone_id(child))))
+        assert second != first
+        eventually(lambda: dns_demo.ask(server, f"{name}.", "NS") == absolute(second), what="the new name servers")
+        cluster.programmed(delegation)
+
+        cluster.delete(child)
+        assert (dns_demo.ask(server, f"{name}.", "NS"), cluster.zone_ids(name)) == ((), [])
+        cluster.having(delegation, "Accepted", "Unknown/ZoneNotResolved")
+        cluster.delete(delegation, parent)
+        cluster.delete(*reversed(platform))
+
+
+def annotated(document: Document, name: str, value: str) -> Document:
+    """Return a document with one annotation."""
+    return document | {"metadata": document["metadata"] | {"annotations": {name: value}}}
+
+
+def absolute(names: tuple[str, ...]) -> tuple[str, ...]:
+    """Return names with a final dot."""
+    return tuple(f"{name.removesuffix('.')}." for name in names)

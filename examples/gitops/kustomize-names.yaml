@@ -7,6 +7,7 @@ nameReference:
     group: dns.appthrust.io
     fieldSpecs:
       - {kind: RecordSet, group: dns.appthrust.io, path: spec/zoneRef/name}
+      - {kind: RecordSet, group: dns.appthrust.io, path: spec/ns/fromZone/name}
       - {kind: DNSProvider, group: externaldns.k8s.io, path: spec/zones/refs/name}
       - {kind: ClusterDNSProvider, group: externaldns.k8s.io, path: spec/zones/refs/name}
   - kind: ZoneClass

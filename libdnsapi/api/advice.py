@@ -124,10 +124,10 @@ ADVICE: dict[Reason, Advice] = {
         ),
     ),
     _R.ZONE_NOT_RESOLVED: Advice(
-        "The Zone or its namespace does not exist.",
+        "The Zone or its namespace does not exist, or the child Zone of `ns.fromZone` has no name servers.",
         (
             "Check `zoneRef` for a typing mistake. It cannot be edited: delete the RecordSet and create it again. If "
-            "the Zone is created later, the RecordSet follows by itself."
+            "the Zone is created later, the RecordSet follows by itself. For `ns.fromZone`, see that Zone's status."
         ),
     ),
     _R.ZONE_CLASS_NOT_RESOLVED: Advice(

@@ -18,7 +18,10 @@ OBJECTS = """
 ---
 {apiVersion: route53.dns.appthrust.io/v1alpha1, kind: Route53Identity, metadata: {name: main}}
 ---
-{apiVersion: dns.appthrust.io/v1alpha1, kind: RecordSet, metadata: {name: www}, spec: {zoneRef: {name: site}}}
+apiVersion: dns.appthrust.io/v1alpha1
+kind: RecordSet
+metadata: {name: www}
+spec: {zoneRef: {name: site}, ns: {fromZone: {name: site}}}
 ---
 apiVersion: externaldns.k8s.io/v1alpha1
 kind: DNSProvider
@@ -47,14 +50,14 @@ def overlay(folder: Path, *, configured: bool) -> dict[str, JsonObject]:
 
 def test_an_overlay_with_a_prefix_publishes_into_its_own_zone(tmp_path: Path) -> None:
     specs = overlay(tmp_path, configured=True)
-    assert specs["RecordSet"] == {"zoneRef": {"name": "dev-site"}}
+    assert specs["RecordSet"] == {"zoneRef": {"name": "dev-site"}, "ns": {"fromZone": {"name": "dev-site"}}}
     assert specs["Zone"] == {"zoneClassRef": {"name": "dev-public"}}
     assert specs["ZoneClass"] == {"identityRef": {"name": "dev-main"}}
     assert specs["DNSProvider"] == {"zones": {"refs": [{"name": "dev-site"}]}}
 
 
 def test_without_the_configuration_it_would_not(tmp_path: Path) -> None:
-    assert overlay(tmp_path, configured=False)["RecordSet"] == {"zoneRef": {"name": "site"}}
+    assert overlay(tmp_path, configured=False)["RecordSet"]["zoneRef"] == {"name": "site"}
 
 
 def test_the_page_tells_of_renames_and_of_the_configuration() -> None:

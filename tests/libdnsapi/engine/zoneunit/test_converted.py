@@ -3,7 +3,9 @@
 from datetime import timedelta
 
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine.errors import Failure
 from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
+from libdnsapi.testing.items import ns
 from tests.libdnsapi.engine.zoneunit.world import DOMAIN, SETTINGS, World, a, item
 
 WWW = f"www.{DOMAIN}"
@@ -57,3 +59,15 @@ async def test_what_is_converted_anew_in_a_bulk_is_not_said_to_stand_while_the_b
     world.route53.auto_insync = True
     await world.run()
     assert world.programmed("www") == "True Programmed"
+
+
+async def test_new_name_servers_are_not_programmed_while_the_zone_cannot_be_read_after_a_restart() -> None:
+    world = World()
+    await world.set_items(a("www"), ns("team", "old.example.net"))
+    await world.run()
+    await world.set_items(a("www"), ns("team", "new.example.net"))
+    world.start()
+    world.route53.fail("", Failure.THROTTLED, times=10_000)
+    await world.step()
+    assert world.programmed("www") == "True Programmed"
+    assert not world.programmed("team-ns").startswith("True")
