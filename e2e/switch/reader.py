@@ -1,4 +1,4 @@
-"""A person who types the commands of the migration page into a shell."""
+"""A person who types the commands of a page into a shell."""
 
 import os
 import subprocess
@@ -20,6 +20,7 @@ class Reader:
     kubeconfig: Path
     folder: Path
     own_words: Mapping[str, str] = field(default_factory=dict)
+    page: Path = PAGE
 
     def saying(self, own_words: Mapping[str, str]) -> "Reader":
         """Return a reader who replaces more examples."""
@@ -27,7 +28,7 @@ class Reader:
 
     def commands(self, heading: str) -> list[str]:
         """Return the commands of a section."""
-        found = commands(PAGE, heading)
+        found = commands(self.page, heading)
         for example, own in self.own_words.items():
             found = [one.replace(example, own) for one in found]
         return found

@@ -1,0 +1,47 @@
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: shop
+---
+# Both clusters use the same AWS account. On a real cluster: your own account id.
+apiVersion: route53.dns.appthrust.io/v1alpha1
+kind: Route53Identity
+metadata:
+  namespace: shop
+  name: main-account
+spec:
+  accountID: "123456789012"
+  region: us-east-1
+  credentials:
+    runtime: {}
+---
+# This class only adopts. It needs no tag, because green reads the tag from the hosted zone.
+apiVersion: dns.appthrust.io/v1alpha1
+kind: ZoneClass
+metadata:
+  namespace: shop
+  name: public
+spec:
+  provider: {name: route53.dns.appthrust.io, version: v1alpha1}
+  controllerName: route53.dns.appthrust.io/controller
+  identityRef: {name: main-account}
+  parameters:
+    zoneCreationPolicy: Deny
+    zoneDeletionPolicy: Retain
+    tags:
+      cluster: green  # not written while the hosted zone is shared
+  allowedZones:
+    namespaces:
+      from: Same
+---
+apiVersion: dns.appthrust.io/v1alpha1
+kind: Zone
+metadata:
+  namespace: shop
+  name: shop
+spec:
+  domainName: shop.example.com
+  zoneClassRef: {name: public}
+  provider: {name: route53.dns.appthrust.io, version: v1alpha1}
+  adoption:
+    hostedZoneId: Z0123456789ABCDEFGHIJ  # the id in the status of the Zone in blue
