@@ -178,3 +178,26 @@ def test_a_backup_adopts_the_record_that_is_left_and_creates_the_one_that_is_gon
 
     assert [one["kind"] for one in backup] == ["Zone", "RecordSet", "RecordSet"]
     assert backup[0]["spec"]["adoption"] == {"hostedZoneId": cluster.hosted_zone_id(zone)}
+
+
+def test_a_group_is_planned_explained_and_moved_whole_without_a_change_at_route_53(
+    cluster: Cluster, zone: Document, team: str, domain: str
+) -> None:
+    group = [claim(zone, team, name, "shop", setIdentifier=name, options={"weight": 1}) for name in ("blue", "green")]
+    cluster.apply(*group)
+    cluster.programmed(*group)
+    last = max(batch.sequence for batch in cluster.emulator.log())
+    third = claim(zone, team, "red", "shop", setIdentifier="red", options={"weight": 2})
+    planned = dns("plan", "--filename=-", given=json.dumps(third))
+    told = json.loads(dns("explain", f"shop.{domain}", "--no-dns", "--output=json").stdout)
+    allow = {"metadata": {"annotations": {"dns.appthrust.io/allow-retain": "true"}}}
+    cluster.kube.merge_patch(zone["apiVersion"], "Zone", manifests.PLATFORM, team, allow)
+    moved = dns("move", f"{team}/blue", "--group", f"--to={manifests.PLATFORM}", "--timeout=60s")
+    zone_id = cluster.hosted_zone_id(zone)
+    written = [batch for batch in cluster.emulator.log(last) if batch.hosted_zone_id == zone_id]
+    cluster.delete(*({**one, "metadata": {**one["metadata"], "namespace": manifests.PLATFORM}} for one in group))
+
+    assert "blue 50% -> 25%, green 50% -> 25%, red 0% -> 50%" in planned.stdout
+    assert [(one["setIdentifier"], one["live"]) for one in told["records"]] == [("blue", True), ("green", True)]
+    assert moved.returncode == 0, moved.stderr
+    assert written == []

@@ -100,9 +100,14 @@ def _unsupported(properties: Sequence[str]) -> str:
 
 def _routed(one: Found, entry: Document, settings: Mapping[str, Any]) -> Found:
     given = {option: settings.get(name) for option, name in _ROUTING.items()}
-    if given["multiValueAnswer"] == "":  # ExternalDNS's documentation writes it without a value
-        given["multiValueAnswer"] = True
     identifier = settings.get(_IDENTIFIER) if entry.get("setIdentifier") in (None, "") else entry["setIdentifier"]
+    # ExternalDNS's documentation writes it without a value, but charts also write blanks for all that is not set.
+    if (
+        identifier
+        and given["multiValueAnswer"] == ""
+        and not any(given[one] for one in given if one != "healthCheckID")
+    ):
+        given["multiValueAnswer"] = True
     return routing.routed(replace(one, evaluates_health=flag(settings.get(_HEALTH), _HEALTH)), identifier, given)
 
 

@@ -32,13 +32,13 @@ def _options(texts: Mapping[str, str]) -> Iterator[tuple[str, object]]:
     if "failover" in texts:
         yield "failover", texts["failover"].capitalize()
     if "latencyRegion" in texts:
-        yield "latencyRegion", texts["latencyRegion"]
+        yield "latencyRegion", texts["latencyRegion"].lower()
     if location := {name: texts[name].upper() for name in LOCATION if name in texts}:
         yield "geolocation", location
     if flag(texts.get("multiValueAnswer"), "multivalue answer"):
         yield "multiValueAnswer", True
     if HEALTH_CHECK in texts:
-        yield HEALTH_CHECK, texts[HEALTH_CHECK]
+        yield HEALTH_CHECK, texts[HEALTH_CHECK].lower()
 
 
 def _problem(identifier: str, options: Body) -> str:

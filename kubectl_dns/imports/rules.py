@@ -15,6 +15,7 @@ from libdnsapi.contract.record_sets import claim_content_problems, type_problem
 from libdnsapi.contract.targets import Target, payload_of
 from libdnsapi.contract.versions import VersionContract
 from libdnsapi.dns.names import fqdn_problem, record_name_problem
+from libdnsapi.dns.ownership import MAX_MEMBERS
 from libdnsapi.dns.problems import Problem, all_at
 
 Spec = dict[str, Any]
@@ -47,6 +48,8 @@ class ImportRules:
         admitted = (("RecordSet", namespace, content.type), written)
         for group in groups.values():  # one member stands for its group, so the time does not grow with the group
             self._check_pair(admitted, group.get(identifier) or next(iter(group.values())))
+        if len(groups.get(content.type, ())) >= MAX_MEMBERS:
+            raise ValueError(f"its group has more than {MAX_MEMBERS} members")
         groups.setdefault(content.type, {})[identifier] = admitted
         return {field: written[field] for field in spec if field in written}
 

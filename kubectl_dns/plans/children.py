@@ -1,6 +1,7 @@
 """What `ns.fromZone` means once the plan is applied: the child Zone must fit, and its deletion ends the delegation."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from kubectl_dns import claims, zone_facts
 from kubectl_dns.claims import ZoneKey
@@ -9,6 +10,7 @@ from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.surroundings import Absent, Surroundings
 
 FIELD = "spec.ns.fromZone"
+WITHDRAWN = "The NS record of RecordSet {} is withdrawn first, unless its deletion policy is Retain."
 
 
 def judged(
@@ -33,13 +35,21 @@ def _judge(
     child, stored, title = planned.get(key), around.stored(key), f"Zone {key[1]}/{key[2]}"
     name, domain = record(one, domains)[1], domains.get(key[1:])
     if child is not None and child.action is PlannedAction.DELETE and not child.is_refused:
-        planned[key] = child.noted(f"The NS record of RecordSet {'/'.join(one.key[1:])} is withdrawn first.")
+        if not around.is_online:  # otherwise the webhook has said it
+            planned[key] = child.noted(WITHDRAWN.format("/".join(one.key[1:])))
     elif name is not None and name.has_full_name and domain not in (None, name.name):
-        planned[one.key] = one.refused(f"{FIELD}: {title} has the domain {domain}, but this name is {name.name}.")
+        planned[one.key] = _refused(one, f"{title} has the domain {domain}, but this name is {name.name}.")
     elif _is_private(key, planned) or (not isinstance(stored, Absent) and zone_facts.is_private(stored)):
-        planned[one.key] = one.refused(f"{FIELD}: {title} is private, and only a public Zone can be delegated to.")
+        planned[one.key] = _refused(one, f"{title} is private, and only a public Zone can be delegated to.")
     elif stored is Absent.MISSING and (child is None or child.is_refused) and one.action is not PlannedAction.NONE:
         planned[one.key] = one.noted(f"{title} does not exist. The RecordSet waits until it has name servers.")
+
+
+def _refused(one: PlannedChange, why: str) -> PlannedChange:
+    """Return a refused change, without the webhook's warning that says the same."""
+    return replace(one, notes=tuple(note for note in one.notes if not note.startswith(FIELD))).refused(
+        f"{FIELD}: {why}"
+    )
 
 
 def _is_private(key: Key, planned: Mapping[Key, PlannedChange]) -> bool:

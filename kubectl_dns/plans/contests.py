@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from typing import cast
 
 from kubectl_dns import members
 from kubectl_dns.claims import ZoneKey
@@ -10,6 +11,9 @@ from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.pairs import PairRules, RecordSet
 from libdnsapi.api.admission_warnings import BELONGS_TO
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.dns.ownership import MAX_MEMBERS, group_advice
 
 
 @dataclass(slots=True)
@@ -73,6 +77,8 @@ def _admit(name: Contest, one: RecordSet, result: dict[Key, PlannedChange]) -> N
         result[change.key] = change.refused(conflict)
     elif owner := next(name.in_the_way(one, name.staying), None):
         _refuse(name, one, owner, result)
+    elif change and sum(other[1].get("type") == one[1].get("type") for other in name.staying) >= MAX_MEMBERS:
+        result[change.key] = change.refused(f"Its group has {MAX_MEMBERS} members already, which is the limit.")
     else:
         name.staying.append(one)
         if old := name.foreign(one, name.leaving):
@@ -83,20 +89,25 @@ def _admit(name: Contest, one: RecordSet, result: dict[Key, PlannedChange]) -> N
 def _refuse(name: Contest, one: RecordSet, owner: RecordSet | None, result: dict[Key, PlannedChange]) -> None:
     if owner is not None and one[0] in result:
         what = f"{owner[1].get('type')} {name.name} in Zone {'/'.join(name.zone)}"
-        result[one[0]] = result[one[0]].refused(f"{what} {BELONGS_TO}{_title(owner)}.", *_group_rule(one, owner))
+        advice = group_advice(_Claim.of(one), _Claim.of(owner))
+        result[one[0]] = result[one[0]].refused(f"{what} {BELONGS_TO}{_title(owner)}.{advice}")
 
 
-def _group_rule(one: RecordSet, owner: RecordSet) -> Iterator[str]:
-    """Yield why a set identifier does not settle a conflict."""
-    own, other = members.identifier(one[1]), members.identifier(owner[1])
-    if not (own or other) or one[1].get("type") != owner[1].get("type"):
-        return
-    if one[0][1] != owner[0][1]:
-        yield "All members of a group must be in one namespace."
-    elif own == other:
-        yield "spec.setIdentifier: each member of a group needs its own."
-    else:
-        yield f"It waits until you delete {'that RecordSet' if own else 'all members'}, and then follows without a gap."
+@dataclass(frozen=True, slots=True)
+class _Claim:
+    """A RecordSet as core's rules for names take it."""
+
+    key: ObjectKey
+    type: RecordType
+    set_identifier: str
+    leaving: bool = False
+
+    @classmethod
+    def of(cls, one: RecordSet) -> "_Claim":
+        return cls(ObjectKey(*one[0][1:]), cast("RecordType", one[1].get("type")), members.identifier(one[1]))
+
+    def to_json(self) -> JsonObject:
+        return {}
 
 
 def _note(key: Key, note: str, result: dict[Key, PlannedChange]) -> None:

@@ -3,6 +3,7 @@
 import contextlib
 import re
 from copy import deepcopy
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -44,6 +45,7 @@ class MemoryCluster(Cluster):
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
         self.objects = {_key(one): deepcopy(one) for one in objects}
+        self.path = Path()
         self.writes: list[str] = []
         self.settle = lambda: None
         monkeypatch.setattr(ConnectionOptions, "open", lambda _: contextlib.nullcontext(self))
@@ -65,6 +67,9 @@ class MemoryCluster(Cluster):
             return ClusterAnswer(deepcopy(self.objects[key]))
         self._write(method, key, deepcopy(body))
         return ClusterAnswer({})
+
+    def close(self) -> None:
+        """There is no connection."""
 
     def _write(self, method: str, key: tuple[str, str, str], body: Document) -> None:
         self.writes.append(f"{method} {key[1]}/{key[2]}")

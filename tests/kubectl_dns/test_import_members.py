@@ -67,7 +67,7 @@ def reasons(done: Imported) -> list[str]:
             {"latencyRegion": "eu-west-1"},
             {"Region": "eu-west-1"},
             {"latency_routing_policy": [{"region": "eu-west-1"}]},
-            {"aws/region": "eu-west-1"},
+            {"aws/region": "EU-West-1", "aws/multi-value-answer": "", "aws/weight": ""},
         ),
         (
             {"geolocation": {"country": "US", "subdivision": "CA"}},
@@ -109,6 +109,7 @@ def test_a_member_is_the_same_in_every_format(
         (endpoints(entry({"aws/weight": "1", "aws/region": "eu-west-1"})), "several routing policies: weight, lat"),
         (endpoints(entry({"aws/weight": "1"}), entry({"aws/weight": "2"})), "with different routing policies"),
         (listing(listed(Weight=1), listed(Weight=2)), "this name, type and set identifier twice"),
+        (listing(*(listed(str(number), Weight=1) for number in range(101))), "its group has more than 100 members"),
         (listing(listed(Weight=1), listed(None)), "both with and without a set identifier"),
         ({"www": {"type": "A", "value": "192.0.2.1", "dynamic": {}}}, "it has dynamic"),
     ],

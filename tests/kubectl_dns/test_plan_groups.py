@@ -1,10 +1,15 @@
 """A plan tells members apart by their set identifier, and checks the child of a delegation."""
 
+import json
 from pathlib import Path
 
 import pytest
 
+from kubectl_dns.plans import dry_run
 from tests.apiserver.manifests import ABSENT, RECORD_SET, ZONE, ZONE_CLASS, Document, changed
+from tests.kubectl_dns import memory_cluster
+from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.name_server import serving
 from tests.kubectl_dns.test_plan_offline import planned
 
 
@@ -31,10 +36,11 @@ TWIN = changed(ZONE, metadata__name="inside")
         ([member("green", weight=0)], [], 0, "All weights are 0, so all members get traffic"),
         ([BLUE, GREEN], [RECORD_SET], 0, "- www.[team-a/example-com] A  300"),
         ([RECORD_SET], [BLUE, GREEN], 0, "+ www.[team-a/example-com] A  300"),
-        ([RECORD_SET, BLUE], [RECORD_SET], 1, "It waits until you delete that RecordSet"),
-        ([RECORD_SET, BLUE], [BLUE, GREEN], 1, "It waits until you delete all members"),
-        ([BLUE, changed(BLUE, metadata__name="twin")], [], 1, "each member of a group needs its own"),
+        ([RECORD_SET, BLUE], [RECORD_SET], 1, "without a gap, delete that RecordSet"),
+        ([RECORD_SET, BLUE], [BLUE, GREEN], 1, "without a gap, delete all RecordSets"),
+        ([BLUE, changed(BLUE, metadata__name="twin")], [], 1, "Each member of a group needs its own"),
         ([BLUE, changed(GREEN, metadata__namespace="b", spec__zoneRef__namespace="team-a")], [], 1, "one namespace"),
+        ([member(f"m{number}", weight=1) for number in range(101)], [], 1, "has 100 members already"),
         ([changed(BLUE, **AS_CNAME), GREEN], [], 1, "belongs to RecordSet team-a/blue"),
         ([changed(BLUE, spec__setIdentifier="red")], [BLUE], 1, "spec.setIdentifier: is immutable (it is blue)"),
         ([changed(BLUE, metadata__name="www")], [RECORD_SET], 1, "spec.setIdentifier: is immutable;"),
@@ -67,3 +73,17 @@ def test_a_group_that_changes_its_ttl_as_a_whole_gets_no_note(tmp_path: Path) ->
     done = planned(tmp_path, [changed(one, spec__ttl=60) for one in (BLUE, GREEN)], [BLUE, GREEN])
 
     assert [line[:4] for line in done.out.splitlines()] == ["  ~ ", "  ~ "]
+
+
+@pytest.mark.parametrize(("siblings", "is_noted"), [([], True), ([memory_cluster.member("blue", weight=1)], False)])
+def test_the_answer_of_a_sibling_is_not_taken_for_somebody_elses_record(
+    siblings: list[Document], is_noted: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "new.json").write_text(json.dumps(changed(memory_cluster.member("green", weight=1), status=ABSENT)))
+    with serving({("www.example.com", "A"): ["192.0.2.9"]}) as server:
+        zone = memory_cluster.zone("public", nameServers=[server])
+        cluster = memory_cluster.MemoryCluster(monkeypatch, zone, *siblings)
+        monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
+        done = called("plan", "-f", tmp_path / "new.json", "-n", "team-a", "--dns")
+
+    assert ("only in a shared zone" in done.out) is is_noted
