@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from kubectl_dns.errors import CommandError
+from kubectl_dns.exports import manifests
 from kubectl_dns.exports.files import RECORD_MARK, ZONE_MARK
 from kubectl_dns.imports.found import ONE_ZONE, Found, Read, canonical, each, own_identifier, seconds
 from kubectl_dns.imports.recordsets import provider_of
@@ -30,7 +31,7 @@ def is_marked(text: str) -> bool:
 
 
 def with_comments(made: Read, text: str) -> Read:
-    """Add the provider, and the record sets that the file's format cannot have."""
+    """Add the provider, the visibility, and the record sets that the file's format cannot have."""
     found, visibilities = list(made.found), set[bool]()
     for marked in _MARKED.finditer(text):
         try:
@@ -45,6 +46,8 @@ def with_comments(made: Read, text: str) -> Read:
             raise CommandError(f"line {line}: this comment of `kubectl dns export` is damaged") from error
     if len(visibilities) > 1:
         raise CommandError("it has the backups of a public and of a private Zone", ONE_ZONE)
+    if f"# {manifests.PRIVATE}" in text and text.count("\nkind: Zone\n") == 1:  # among several, it may mean another
+        visibilities.add(True)
     return replace(made, found=found, private=made.private or True in visibilities)
 
 

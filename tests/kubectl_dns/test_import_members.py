@@ -223,11 +223,11 @@ def twins(monkeypatch: pytest.MonkeyPatch) -> MemoryCluster:
 
 
 @pytest.mark.usefixtures("twins")
-@pytest.mark.parametrize("shape", ["bind", "octodns", "json"])
+@pytest.mark.parametrize("shape", ["manifests", "bind", "octodns", "json"])
 def test_the_backup_of_a_private_zone_says_so_to_import(shape: str, tmp_path: Path) -> None:
     private, public = (called("export", f"dns/{name}", "-o", shape) for name in ("inside", "public"))
 
-    assert "This zone is private" in private.err
+    assert "this zone is private" in private.err.lower()
     assert "its records become public unless Zone dns/z is private" in imported(tmp_path, private.out).said
     assert "private" not in imported(tmp_path, public.out).said
 

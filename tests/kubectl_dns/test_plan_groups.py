@@ -79,11 +79,14 @@ def test_a_group_that_changes_its_ttl_as_a_whole_gets_no_note(tmp_path: Path) ->
 def test_the_answer_of_a_sibling_is_not_taken_for_somebody_elses_record(
     siblings: list[Document], is_noted: bool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    (tmp_path / "new.json").write_text(json.dumps(changed(memory_cluster.member("green", weight=1), status=ABSENT)))
+    new, *siblings = (
+        changed(one, metadata__namespace="dns") for one in (memory_cluster.member("green", weight=1), *siblings)
+    )
+    (tmp_path / "new.json").write_text(json.dumps(changed(new, status=ABSENT)))
     with serving({("www.example.com", "A"): ["192.0.2.9"]}) as server:
         zone = memory_cluster.zone("public", nameServers=[server])
         cluster = memory_cluster.MemoryCluster(monkeypatch, zone, *siblings)
         monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
-        done = called("plan", "-f", tmp_path / "new.json", "-n", "team-a", "--dns")
+        done = called("plan", "-f", tmp_path / "new.json", "-n", "dns", "--dns")
 
-    assert ("only in a shared zone" in done.out) is is_noted
+    assert (done.status, "only in a shared zone" in done.out) == (0, is_noted)
