@@ -10,7 +10,7 @@ from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence, failure_message
-from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, Mark
+from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, Mark, ZoneSnapshot
 
 ACCEPTED_MESSAGE = "The provider's controller accepts this record set."
 PROGRAMMED_MESSAGE = "The record set is live as it is written here."
@@ -185,6 +185,13 @@ def claims_programmed(item: Item) -> bool:
     """Return True if the item's status says that its present generation is programmed."""
     fact = item.facts.programmed
     return fact is not None and fact.status == _TRUE and fact.generation == item.generation
+
+
+def may_follow_child(item: Item, snapshot: ZoneSnapshot) -> bool:
+    """Return True if a programmed delegation may have other name servers now: `ns.fromZone` keeps the generation."""
+    if item.type != "NS" or not claims_programmed(item):
+        return False
+    return any(snapshot.objects[key].generation != snapshot.objects[key].observed_generation for key in item.places)
 
 
 def short_hash(key: ObjectKey) -> str:

@@ -62,19 +62,16 @@ def unread(snapshot: ZoneSnapshot, hold: RetryAfter | None) -> dict[ObjectKey, R
         condition = item.facts.programmed
         if item.leaving and key not in external:
             results[key] = _completed(item)
-        elif condition is not None and condition.generation == item.generation and not _may_be_new(item, snapshot):
+        elif (
+            condition is not None
+            and condition.generation == item.generation
+            and not outcomes.may_follow_child(item, snapshot)
+        ):
             results[key] = outcome(item, None, mark=item.facts.mark, rejected=item.facts.rejected)
         else:
             fact = outcomes.failed(item, hold.error) if hold else outcomes.reconciling(item)
             results[key] = outcome(item, fact, mark=item.facts.mark, rejected=item.facts.rejected)
     return results
-
-
-def _may_be_new(item: Item, snapshot: ZoneSnapshot) -> bool:
-    """Return True if a programmed delegation may have other name servers now: `ns.fromZone` keeps the generation."""
-    if item.type != "NS" or not outcomes.claims_programmed(item):
-        return False
-    return any(snapshot.objects[key].generation != snapshot.objects[key].observed_generation for key in item.places)
 
 
 def external_keys(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:

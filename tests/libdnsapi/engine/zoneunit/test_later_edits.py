@@ -8,6 +8,7 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
 from libdnsapi.engine.zoneunit.state import UnitState
+from libdnsapi.testing.items import ns
 from tests.libdnsapi.engine.zoneunit.test_killed import KilledError, killed_at
 from tests.libdnsapi.engine.zoneunit.world import World, a, cname, leaving
 
@@ -211,3 +212,11 @@ async def test_after_a_later_crash_nothing_is_sent_again() -> None:
     assert world.programmed("www") == PENDING
     await finish(world)
     assert (world.programmed("www"), len(world.route53.batches)) == (PROGRAMMED, 2)
+
+
+async def test_new_name_servers_of_a_child_are_no_drift_although_the_generation_stays() -> None:
+    world = await propagating(ns("team"))
+    world.claim("team-ns")
+    await change(world, ns("team", "ns2.example.net"))
+    assert (world.values("team.example.com", "NS"), world.programmed("team-ns")) == (("ns2.example.net.",), PENDING)
+    assert world.reasons() == ["Route53RecordSetChangeSubmitted"]
