@@ -97,7 +97,8 @@ ROUTE53: dict[str, Advice] = {
     ),
     "ExternalResourceRetained": Advice(
         "The object was deleted, but its hosted zone or record stays: because of `zoneDeletionPolicy` or "
-        "`deletion-policy`, or because somebody gave the record a routing policy or health check.",
+        "`deletion-policy`, or because somebody gave the record a routing policy or health check. A hosted zone "
+        "with the tag `appthrust.io/shared` always stays, and so do its VPCs.",
         "If you do not need the hosted zone or record, delete it at Route 53.",
     ),
 }

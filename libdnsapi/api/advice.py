@@ -165,7 +165,8 @@ ADVICE: dict[Reason, Advice] = {
     ),
     _R.EXTERNAL_RESOURCE_MISMATCH: Advice(
         "The record or zone at the provider differs from the object that wants to adopt it.",
-        "Make both equal first, or give a RecordSet's `adoption` the member `whenDifferent: Overwrite`.",
+        "Make both equal first, or give a RecordSet's `adoption` the member `whenDifferent: Overwrite`. A hosted zone "
+        "needs a ZoneClass of its own `zoneType`.",
     ),
     _R.EXTERNAL_RESOURCE_NOT_MARKED: Advice(
         "A record exists at this name, and no TXT marker proves that it belongs to the owner that is taken over.",

@@ -98,7 +98,7 @@ sections:
   rows:
     R53-HA-001: hostedZoneId is in Z form; paths and ARNs are refused
     R53-HA-002: 'An adopted zone must exist: else ExternalResourceNotFound'
-    R53-HA-003: 'An adopted zone must be public and of the domain: else ExternalResourceMismatch'
+    R53-HA-003: 'An adopted zone must be of the type of its class and of the domain: else ExternalResourceMismatch'
     R53-HA-004: What fits is managed, its id stored, its records left alone
     R53-HA-005: An adoption that comes true later needs no edit
     R53-HA-006: Once something is managed, an adoption that points elsewhere is ManagedResourceMismatch without a call

@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 from prometheus_client import CollectorRegistry
+from pydantic import JsonValue
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import SECRETS, JsonObject, ObjectKey
@@ -245,6 +246,27 @@ async def test_discovery_lists_public_zones_at_and_below_the_domains_and_changes
     assert [zone["name"] for zone in world.status()["privateHostedZones"]] == ["example.com"]
     assert "hostedZonesTruncated" not in world.status()
     assert set(account.calls) == {"GetCallerIdentity", "ListHostedZones"}
+
+
+@pytest.mark.parametrize(
+    ("types", "listed", "left_out"),
+    [
+        (None, [None], 1),
+        (["Public"], [None], 1),
+        (["Private"], [True], 0),
+        (["Public", "Private"], [None, True], 0),
+    ],
+)
+async def test_discovery_lists_private_zones_only_on_request(
+    types: JsonValue, listed: list[bool | None], left_out: int
+) -> None:
+    world = World()
+    world.route53_account.add_zone("example.com")
+    world.route53_account.add_zone("example.com", private=True)
+    world.put(identity(spec={"zoneDiscovery": {"enabled": True, **({"zoneTypes": types} if types else {})}}))
+    await world.reconcile()
+    assert [zone.get("private") for zone in world.status()["hostedZones"]] == listed
+    assert len(world.status().get("privateHostedZones", ())) == left_out
 
 
 async def test_zones_of_another_account_are_not_listed() -> None:

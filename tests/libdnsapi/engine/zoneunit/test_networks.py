@@ -183,6 +183,17 @@ async def test_a_paused_or_previewed_zone_changes_no_vpc(annotation: str, progra
     assert (world.writes(), world.condition().is_true) == (set(), programmed)
 
 
+async def test_three_hundred_vpcs_let_the_records_go_first() -> None:
+    vpcs = [Network(f"vpc-{number}", "eu-west-1") for number in range(300)]
+    world = PrivateWorld(*vpcs)
+    await world.set_items(a("www"))
+    await world.step()
+    assert world.values(f"www.{DOMAIN}") == ("192.0.2.1",)
+    assert len(world.hosted.vpcs) < len(vpcs)
+    await world.run()
+    assert (world.hosted.vpcs, world.condition().is_true) == (vpcs, True)
+
+
 async def test_a_settled_private_zone_only_reads_after_a_restart() -> None:
     world = await settled(ONE, TWO, THEIRS)
     world.start()

@@ -10,6 +10,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine.adapter import InvalidPayloadError, Network
 from libdnsapi.engine.errors import Failure
+from libdnsapi.engine.zoneunit.plan.provider_zone import recreation_token
 from route53_controller.dialect import ROUTE53
 from tests.libdnsapi.engine.zoneunit.private import ALLOWED, ONE, THEIRS, TWO, WRONG, PrivateWorld
 from tests.libdnsapi.engine.zoneunit.world import DOMAIN, World, a, leaving, unit_document
@@ -166,6 +167,18 @@ async def test_two_zones_that_are_created_together_wait_only_for_their_own_type(
     world.clock.jump(timedelta(minutes=1))
     await world.reconciler.reconcile(other)
     assert len(world.route53.zones) == zones
+
+
+async def test_a_private_zone_that_vanished_is_created_again_with_its_vpcs_after_a_confirmation() -> None:
+    world = PrivateWorld(ONE, TWO)
+    await world.run()
+    token = recreation_token(world.unit.metadata.uid, world.zone_id)
+    world.route53.zones.clear()
+    await world.pass_time(timedelta(hours=1))
+    assert (world.route53.zones, world.shown["visibility"]) == ({}, "Private")
+    await world.annotate(recreate_zone=token)
+    await world.run()
+    assert (world.hosted.vpcs, world.condition().is_true) == ([ONE, TWO], True)
 
 
 async def test_a_private_zone_is_deleted_with_its_zone() -> None:
