@@ -35,6 +35,7 @@ nav:
       - Zones: how-to/zones.md
       - Private zones: how-to/private-zones.md
       - Records: how-to/records.md
+      - Weighted and failover records: how-to/routing.md
       - Routes, Services and Ingresses: how-to/sources.md
       - Traefik and OpenShift: how-to/traefik-openshift.md
       - Keep records: how-to/retain.md
