@@ -17,6 +17,8 @@ from route53_controller.aws.api import RecordPage, Route53
 PAGE = 300
 SINGLE = 20
 """Page size for one name: enough for all its types."""
+DENSE = PAGE // 3
+"""A page with this many wanted names is as useful as a page of a whole list, and an edit can interrupt after it."""
 
 
 @dataclass(slots=True)
@@ -26,6 +28,7 @@ class NameReading:
     unread: set[str]
     found: Records = field(default_factory=dict)
     calls: int = 0
+    """The calls so far, without those that were `DENSE`."""
 
     def next_name(self) -> str:
         """Return the name to read from."""
@@ -91,12 +94,14 @@ async def _read_one(route53: Route53, zone_id: str, reading: NameReading, priori
     start = reading.next_name()
     size = PAGE if len(reading.unread) > 1 else SINGLE
     page = await route53.list_record_sets(zone_id, start=RecordKey(start, ""), max_items=size, priority=priority)
-    reading.calls += 1
     while _is_cut(start, page):
         more = await route53.list_record_sets(zone_id, start=page.next, max_items=PAGE, priority=priority)
         reading.calls += 1
         page = RecordPage((*page.record_sets, *more.record_sets), more.next)
+    wanted = len(reading.unread)
     reading.take(start, page)
+    if wanted - len(reading.unread) < DENSE:
+        reading.calls += 1
 
 
 def _is_cut(start: str, page: RecordPage) -> bool:

@@ -361,7 +361,7 @@ async def test_a_stale_cache_does_not_make_pending_programmed() -> None:
         assert world.programmed("www") == "False ProviderChangePending"
     await world.set_items(a("www", "192.0.2.5", generation=2))
     await world.step()
-    assert world.programmed("www") == "False ProviderChangeDeferred"
+    assert (world.programmed("www"), world.values(NAME)) == ("False ProviderChangePending", ("192.0.2.5",))
     world.route53.auto_insync = True
     await world.run()
     assert world.programmed("www") == "True Programmed"
