@@ -46,10 +46,8 @@ def _shared_conflict(item: Item, observed: RecordSet, context: NameContext, *, s
 
     An item that had the record set before never overwrites it: that would undo its successor's takeover.
     """
-    if not context.is_shared:
-        return ""
     there = f"{context.dialect.words.subject} has {shown(observed, context.dialect)}"
-    if is_marked(item, context) and not (same and item.adopts and context.may_adopt):
+    if context.is_shared and is_marked(item, context) and not (same and item.adopts and context.may_adopt):
         return (
             f"{there}, which this RecordSet did not write. The zone is shared, so it may be another cluster's, and is "
             "neither restored nor deleted. Undo that edit, delete the record there, or adopt it as it is."

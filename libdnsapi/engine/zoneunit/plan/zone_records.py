@@ -22,7 +22,7 @@ from libdnsapi.engine.zoneunit.plan.records import RecordPlan, decide_records
 from libdnsapi.engine.zoneunit.plan.sending import send
 from libdnsapi.engine.zoneunit.plan.stored_changes import drop_settled, read_changes
 from libdnsapi.engine.zoneunit.plan.unmanaged import unread
-from libdnsapi.engine.zoneunit.plan.work import ZoneWork
+from libdnsapi.engine.zoneunit.plan.work import ZoneWork, is_shared
 from libdnsapi.engine.zoneunit.snapshot import Item, Observation, Rejection, RetryAfter, ZoneSnapshot, earliest
 from libdnsapi.engine.zoneunit.state import Restore, UnitState
 
@@ -130,7 +130,7 @@ def name_context(
         unseen=changes.unseen,
         listed=changes.listed,
         is_shared=observation.zone.is_shared,
-        may_adopt=not observation.zone.is_shared or snapshot.allows_adoption,
+        may_adopt=not is_shared(snapshot, observation.zone) or snapshot.allows_adoption,
         unshared=observation.unshared,
         read_again=observation.read_again,
         terminating=snapshot.terminating,
