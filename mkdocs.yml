@@ -34,6 +34,7 @@ nav:
   - Zones and records:
       - Zones: how-to/zones.md
       - Private zones: how-to/private-zones.md
+      - Several clusters in one zone: how-to/shared-zones.md
       - Records: how-to/records.md
       - Weighted and failover records: how-to/routing.md
       - Routes, Services and Ingresses: how-to/sources.md
