@@ -66,14 +66,13 @@ class Route53Dialect(ZoneFileDialect):
         return elements, characters
 
     def shown(self, record_set: RecordSet) -> str:
-        """Return the values or the alias; for a member also its identifier, policy and health check."""
+        """Return the values or the alias; for a member also its policy and health check."""
         if not record_set.key.set_identifier:
             return _content(record_set)
         routing = wire.routing_of(record_set)
         policy = record_set.foreign if routing is None else str(routing)
         check = f"healthCheckID {routing.health_check}" if routing is not None and routing.health_check else ""
-        parts = (f"setIdentifier {record_set.key.set_identifier}", policy, _content(record_set), check)
-        return ", ".join(filter(None, parts))
+        return ", ".join(filter(None, (policy, _content(record_set), check)))
 
     def clash(self, one: RecordSet, other: RecordSet) -> str:
         """Return why Route 53 does not allow both record sets at one name, or ""."""

@@ -173,8 +173,8 @@
 - rule: Core keeps a record for a successor that it refuses
   seed: 9
   function: core.plan.successors:wait_for_refused
-  old: if not successors or
-  new: if True or
+  old: 'if not awaited:'
+  new: 'if True:'
   provider: rfc2136
 - rule: A successor enters the ledger first
   function: core.plan.successors:is_handing_over
@@ -347,8 +347,8 @@
   provider: rfc2136
 - rule: A preview is no successor
   story: test_no_deletion_waits_for_a_refused_preview
-  function: core.plan.successors:_succeeds
-  old: ' or is_preview(claim.spec.adoption)'
+  function: core.plan.successors:_is_candidate
+  old: ' and not is_preview(new.spec.adoption)'
   new: ''
   provider: rfc2136
 

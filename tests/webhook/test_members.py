@@ -70,7 +70,7 @@ def test_a_member_with_one_policy_is_allowed(document: JsonObject) -> None:
         *((member("blue", {"weight": wrong}), "spec.options.weight") for wrong in (-1, 256, "90", 0.5, True)),
         (member("blue", {"failover": "PRIMARY"}), "spec.options.failover"),
         (member("blue", {"latencyRegion": "eu-central-1a"}), "spec.options.latencyRegion"),
-        (member("blue", {"multiValueAnswer": False}), "spec.options.multiValueAnswer"),
+        (member("blue", {"multiValueAnswer": False}), "spec.options.multiValueAnswer: must be one of true"),
         (member("blue", {"weight": 1, "healthCheckId": CHECK}), "healthCheckID"),
         (member("blue", {"weight": 1, "healthCheckID": "arn:aws:route53:::healthcheck/x"}), "options.healthCheckID"),
         (member("blue", {"geolocation": {}}), "either continent or country"),

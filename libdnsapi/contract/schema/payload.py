@@ -163,6 +163,8 @@ def _described(declared: Mapping[str, JsonValue]) -> str:
 
 
 def _shown(option: object) -> str:
+    if isinstance(option, bool):
+        return str(option).lower()
     return f'"{option}"' if isinstance(option, str) else str(option)
 
 

@@ -104,13 +104,13 @@ def test_a_clash_says_why_in_either_order(other: RecordSet, said: str) -> None:
 @pytest.mark.parametrize(
     ("record_set", "shown"),
     [
-        (member("a", weight=0, healthCheckID="c"), "setIdentifier a, weight 0, 192.0.2.1, healthCheckID c"),
-        (member("a", geolocation={"continent": "NA"}), "setIdentifier a, geolocation continent NA, 192.0.2.1"),
+        (member("a", weight=0, healthCheckID="c"), "weight 0, 192.0.2.1, healthCheckID c"),
+        (member("a", geolocation={"continent": "NA"}), "geolocation continent NA, 192.0.2.1"),
         (
             member("a", geolocation={"country": "US", "subdivision": "CA"}),
-            "setIdentifier a, geolocation country US/CA, 192.0.2.1",
+            "geolocation country US/CA, 192.0.2.1",
         ),
-        (UNKNOWN, "setIdentifier x, GeoProximityLocation, 192.0.2.1"),
+        (UNKNOWN, "GeoProximityLocation, 192.0.2.1"),
     ],
 )
 def test_a_member_is_shown_in_the_words_of_its_options(record_set: RecordSet, shown: str) -> None:
