@@ -9,8 +9,8 @@ from collections import Counter
 from concurrent.futures import ProcessPoolExecutor
 from itertools import count, cycle
 
+from tests.simulation.authors.kinds import KINDS
 from tests.simulation.search import search
-from tests.simulation.world.providers import PROVIDERS
 
 STORIES = 25
 """For each job."""
@@ -26,9 +26,9 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--minutes", type=float, default=10)
     parser.add_argument("--seed", type=int, default=secrets.randbelow(10**9), help="the first seed; default: a new one")
-    parser.add_argument("--provider", choices=PROVIDERS, help="default: all, in turn")
+    parser.add_argument("--provider", choices=KINDS, help="the kind of story; default: all, in turn")
     options = parser.parse_args()
-    jobs = zip(cycle([options.provider] if options.provider else PROVIDERS), count(options.seed, STORIES))
+    jobs = zip(cycle([options.provider] if options.provider else KINDS), count(options.seed, STORIES))
     total, began, workers = Counter[str](), time.monotonic(), os.cpu_count() or 1
     with ProcessPoolExecutor(workers) as pool:
         running = [pool.submit(play, *next(jobs)) for _ in range(workers + 1)]

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from tests.simulation.author import Author
+from tests.simulation.authors.kinds import KINDS
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.story import Story
 
@@ -13,6 +13,7 @@ from tests.simulation.story import Story
 class Failure:
     """A story up to the step that broke a promise."""
 
+    kind: str
     seed: int
     story: Story
     error: BrokenPromiseError
@@ -20,7 +21,7 @@ class Failure:
     def report(self) -> str:
         """Return the shortest story that breaks this promise, as a test that can be pasted."""
         story = self.story.shortest(self.error.promise)
-        return f"SEED={self.seed} PROVIDER={story.provider}\n{story.play() or self.error}\n\n{story}"
+        return f"SEED={self.seed} PROVIDER={self.kind}\n{story.play() or self.error}\n\n{story}"
 
 
 @dataclass
@@ -31,20 +32,21 @@ class Search:
     failure: Failure | None = None
 
 
-def search(provider: str, seeds: Iterable[int]) -> Search:
-    """Play one story for each seed."""
+def search(kind: str, seeds: Iterable[int]) -> Search:
+    """Play one story of a kind for each seed."""
+    provider, new_author = KINDS[kind]
     found = Search()
     for seed in seeds:
-        author = Author(seed)
-        story = Story(provider, author.deletes_zones)
+        author = new_author(seed)
+        story = Story(provider, author.options)
         simulation = story.begin()
         try:
             with simulation:
-                for step in author.steps(simulation.world.judge.objects):
+                for step in author.steps(*(judge.objects for judge in simulation.time.judges)):
                     story.steps.append(step)
                     step.play(simulation)
         except BrokenPromiseError as error:
-            found.failure = Failure(seed, story, error)
+            found.failure = Failure(kind, seed, story, error)
             break
         finally:
             found.counts.update(simulation.world.network.counts, stories=1)

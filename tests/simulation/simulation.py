@@ -2,26 +2,51 @@
 
 from typing import Self
 
+from pydantic import JsonValue
+
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.meta import JsonObject
 from tests.simulation.actors.external_dns import ExternalDns
 from tests.simulation.actors.faults import FaultyProvider, Machine
 from tests.simulation.actors.owner import Owner
 from tests.simulation.actors.stranger import Stranger
 from tests.simulation.actors.tenants import Tenants
-from tests.simulation.judge.statuses import COMPARISON
+from tests.simulation.judge.objects import COMPARISON
 from tests.simulation.world.providers import PROVIDERS
-from tests.simulation.world.world import World
+from tests.simulation.world.world import Stage, World
 
 
-class Simulation:
-    """Begins with a new Zone. Each step raises BrokenPromiseError, and so does the end of a `with` block."""
+class Cluster:
+    """The actors in and around one cluster."""
 
-    def __init__(self, provider: str, *, deletes_zones: bool = False) -> None:
-        self.world = world = World(PROVIDERS[provider], deletes_zones=deletes_zones)
+    def __init__(self, stage: Stage, parameters: JsonObject) -> None:
+        self.world = world = World(stage, parameters)
         self.tenants, self.owner, self.stranger = Tenants(world), Owner(world), Stranger(world)
         self.provider, self.machine = FaultyProvider(world), Machine(world)
         self.external_dns = ExternalDns(world)
-        self.time = world
+        self.time = stage
+
+    @property
+    def claims(self) -> list[str]:
+        """All RecordSets."""
+        return [str(key) for key in self.world.api.keys(RECORD_SETS)]
+
+
+class Simulation(Cluster):
+    """Begins with a new Zone. Each step raises BrokenPromiseError, and so does the end of a `with` block.
+
+    A second cluster, `green`, has no Zone at first, and can only adopt. `parameters` are added to the first class.
+    """
+
+    def __init__(
+        self, provider: str, *, deletes_zones: bool = False, clusters: int = 1, **parameters: JsonValue
+    ) -> None:
+        stage, deletion = Stage(PROVIDERS[provider]), {"zoneDeletionPolicy": "Delete" if deletes_zones else "Retain"}
+        super().__init__(stage, {"zoneCreationPolicy": "Create", **deletion, **parameters})
+        self.clusters: list[Cluster] = [self]
+        if clusters > 1:
+            self.green = Cluster(stage, {"zoneCreationPolicy": "Deny", **deletion, "tags": {"cluster": "green"}})
+            self.clusters.append(self.green)
         self.owner.create_zone()
 
     def __enter__(self) -> Self:
@@ -32,27 +57,35 @@ class Simulation:
             if error_type is None:
                 self.end()
         finally:
-            self.world.close()
-
-    @property
-    def claims(self) -> list[str]:
-        """All RecordSets."""
-        return [str(key) for key in self.world.api.keys(RECORD_SETS)]
+            self.time.close()
 
     def end(self) -> None:
         """Stop the faults: everything must come to rest. Then delete all RecordSets: no record of ours may stay."""
-        world, judge = self.world, self.world.judge
-        world.network.accidents.clear()
-        world.wait(max(0, world.network.works_again_at - world.clock.monotonic()) + 2 * COMPARISON)
-        judge.check_end()
-        rests_since = world.clock.monotonic()
-        world.wait(COMPARISON)
-        if judge.last_write > rests_since:
-            judge.broken("It ends", f"something was written at {judge.last_write:.2f} s, long after the last change")
-        self.owner.resume()
-        self.owner.allow_retain(allowed=True)
-        self.tenants.delete(*self.claims)
+        stage, networks = self.time, [each.world.network for each in self.clusters]
+        for network in networks:
+            network.accidents.clear()
+        # One cluster may wait for a name that the other frees after its own comparisons.
+        stage.wait(
+            max(0, *(each.works_again_at - stage.zone.now for each in networks)) + (1 + len(networks)) * COMPARISON
+        )
+        self._check_end()
+        rests_since = stage.zone.now
+        stage.wait(COMPARISON)
+        for judge in stage.judges:
+            if judge.last_write > rests_since:
+                judge.broken(
+                    "It ends", f"something was written at {judge.last_write:.2f} s, long after the last change"
+                )
+        for cluster in self.clusters:
+            cluster.owner.resume()
+            cluster.owner.allow_retain(allowed=True)
+            cluster.tenants.delete(*cluster.claims)
         for _ in range(4):
-            self.owner.confirm()
-            world.wait(120)
-        judge.check_end()
+            for cluster in self.clusters:
+                cluster.owner.confirm()
+            stage.wait(120)
+        self._check_end()
+
+    def _check_end(self) -> None:
+        for judge in self.time.judges:
+            judge.check_end()

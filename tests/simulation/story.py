@@ -34,11 +34,12 @@ class Story:
     """A world and what happens in it."""
 
     provider: str
-    deletes_zones: bool
+    options: dict[str, Any]
+    """The keyword arguments of its `Simulation`."""
     steps: list[Step] = field(default_factory=list)
 
     def begin(self) -> Simulation:
-        return Simulation(self.provider, deletes_zones=self.deletes_zones)
+        return Simulation(self.provider, **self.options)
 
     def play(self) -> BrokenPromiseError | None:
         try:
@@ -60,6 +61,6 @@ class Story:
         return story
 
     def __str__(self) -> str:
-        option = ", deletes_zones=True" if self.deletes_zones else ""
+        option = "".join(f", {name}={value!r}".replace("'", '"') for name, value in self.options.items() if value)
         lines = "".join(f"        s.{each}\n" for each in self.steps)
         return f'def test_story() -> None:\n    with Simulation("{self.provider}"{option}) as s:\n{lines}'

@@ -5,7 +5,7 @@ import pytest
 from tests.simulation.actors.contents import key
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.providers import PROVIDERS
-from tests.simulation.world.zone import at
+from tests.simulation.world.records import at
 
 WWW = "team-a/www-a"
 everywhere = pytest.mark.parametrize("provider", PROVIDERS)

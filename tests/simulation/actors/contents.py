@@ -1,7 +1,7 @@
 """The few names and values that everybody uses, so that they collide."""
 
 from libdnsapi.api.meta import JsonObject
-from tests.simulation.world.zone import DOMAIN, Key
+from tests.simulation.world.records import DOMAIN, Key, Record
 
 NAMESPACES = ("team-a", "team-a", "team-a", "team-b", "dns")
 NAMES = ("www", "api", "mail", "shop")
@@ -22,8 +22,8 @@ _FORMS = {
 _FIELDS = {"A": "addresses", "AAAA": "addresses", "TXT": "values", "NS": "nameServers"}
 
 
-def key(name: str, type_: str) -> Key:
-    return Key(f"{name}.{DOMAIN}", type_)
+def key(name: str, type_: str, member: str = "") -> Key:
+    return Key(f"{name}.{DOMAIN}", type_, member)
 
 
 def values(type_: str, series: int, size: int) -> list[str]:
@@ -37,6 +37,13 @@ def marker(owner: str) -> str:
 
 def marker_name(name: str, type_: str) -> str:
     return f"{type_.lower()}-{name}"
+
+
+def copy_of(records: list[Record]) -> JsonObject:
+    """Return the content of a spec that equals a record set."""
+    first = records[0]
+    options = {"options": dict(first.routing)} if first.routing else {}
+    return body(first.key.type, first.ttl, [each.value for each in records]) | options
 
 
 def body(type_: str, ttl: int, found: list[str]) -> JsonObject:

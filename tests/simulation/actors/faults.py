@@ -1,6 +1,7 @@
 """What goes wrong at the provider and on the machine. Most faults wait for a request, and `skip` lets some pass."""
 
 import asyncio
+from itertools import cycle
 
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.testing.faults import refused
@@ -21,7 +22,7 @@ class FaultyProvider:
     def refuse(self, name: str, seconds: float) -> None:
         """Refuse all new content at a name."""
         self._zone.refuses[contents.key(name, "").name] = self._network.clock.monotonic() + seconds
-        self._network.out_of_order(seconds)
+        self._zone.out_of_order(seconds)
 
     def throttle(self, route: Route, *, skip: int = 0) -> None:
         self._fail(route, skip, Failure.THROTTLED, after=False)
@@ -64,8 +65,9 @@ class FaultyProvider:
 
         self._network.accidents.append(Accident("read", 0, False, happen))
 
-    def propagate_in(self, seconds: float) -> None:
-        self._zone.propagation = seconds
+    def propagate_in(self, *seconds: float) -> None:
+        """Have the next changes take these times in turn."""
+        self._zone.propagation = cycle(seconds)
 
     def _fail(self, route: Route, skip: int, failure: Failure, *, after: bool) -> None:
         async def happen(_: Request) -> None:

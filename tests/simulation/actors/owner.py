@@ -2,13 +2,17 @@
 
 import json
 
+from pydantic import JsonValue
+
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
+from libdnsapi.api.names import SHARED_TAG
 from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.actors.contents import DELEGATING_TYPES, TYPES
-from tests.simulation.world.world import ZONE, World
-from tests.simulation.world.zone import DOMAIN
+from tests.simulation.world.records import DOMAIN
+from tests.simulation.world.world import CLASS, ZONE, World
 
 ALLOWED = sorted({*TYPES, *DELEGATING_TYPES})
 
@@ -20,16 +24,37 @@ class Owner:
         self._world = world
 
     def create_zone(self) -> None:
-        """Create the Zone. It adopts the provider's zone if an earlier Zone left one."""
+        """Create the Zone. It adopts the provider's zone if there is one. A second cluster first marks that as shared."""
         world = self._world
         if world.api.read(ZONES, ZONE) is not None:
             return
+        if world.parameters.get("zoneCreationPolicy") == "Deny":
+            if not world.zone.id:
+                return
+            self.share()
         spec = {"domainName": DOMAIN, "zoneClassRef": {"name": "public"}, "provider": world.reference}
         spec["allowedRecordSets"] = [allow(".*", *ALLOWED)]
         if world.zone.id and world.provider.zone_field:
             spec["adoption"] = {world.provider.zone_field: world.zone.id}
         metadata = {"name": ZONE.name, "annotations": {"dns.appthrust.io/allow-retain": "true"}}
         world.run(world.api.create(ZONES, ZONE.namespace, {"metadata": metadata, "spec": spec}))
+
+    def share(self) -> None:
+        """Set the tag with another tool."""
+        if (zone := self._world.zone).id:
+            zone.tag(zone.tags | {SHARED_TAG: "true"})
+
+    def edit_class(self, **parameters: JsonValue) -> None:
+        """Change the parameters of the class. It is accepted at once."""
+        world = self._world
+        world.patch(ZONE_CLASSES, CLASS, {"spec": {"parameters": parameters}})
+        found = world.api.read(ZONE_CLASSES, CLASS)
+        conditions = [
+            each | {"observedGeneration": found["metadata"]["generation"]} for each in found["status"]["conditions"]
+        ]
+        world.run(
+            world.api.merge_patch(ZONE_CLASSES, CLASS, {"status": {"conditions": conditions}}, subresource="status")
+        )
 
     def delete_zone(self, *, with_ledger: bool = False) -> None:
         """Delete the Zone. Admission then lets the ledger be deleted too, as a cascading deletion does."""

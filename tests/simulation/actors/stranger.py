@@ -4,8 +4,9 @@ from collections.abc import Sequence
 
 from tests.simulation.actors import contents
 from tests.simulation.world.network import Accident, Request, Route
+from tests.simulation.world.records import Key, Record, Records, Routing, at, beside, remove
 from tests.simulation.world.world import World
-from tests.simulation.world.zone import Key, Record, Records, Write, at, remove
+from tests.simulation.world.zone import Write
 
 THEIRS = 9
 """A series of values that no tenant begins with."""
@@ -26,29 +27,43 @@ class Stranger:
         self._write(action, contents.key(name, type_), value, new_version=new_version)
         self._world.wait(0)
 
+    def write_member(
+        self, action: str, name: str, type_: str, member: str, *, series: int = THEIRS, **routing: object
+    ) -> None:
+        """Write a member of a group. Without options, it keeps its routing or gets a weight."""
+        key, value = contents.key(name, type_, member), contents.values(type_, series, 1)[0]
+        self._write(action, key, value, routing=tuple(sorted(routing.items())))
+        self._world.wait(0)
+
     def write_at_call(self, action: str, route: Route, *, after: bool, type_: str = "", series: int = THEIRS) -> None:
         """Write right before or after our next call, at the name that we wrote last, and by default its type."""
 
         async def happen(_: Request) -> None:
             last = self._zone.last_written
-            key = Key(last.name, type_ or last.type)
+            key = Key(last.name, type_ or last.type, "theirs" if type_ and last.member else last.member)
             self._write(action, key, contents.values(key.type, series, 1)[0])
 
         self._world.network.accidents.append(Accident(route, 0, after, happen))
 
-    def _write(self, action: str, key: Key, value: str, *, new_version: bool = True) -> None:
+    def _write(self, action: str, key: Key, value: str, *, routing: Routing = (), new_version: bool = True) -> None:
         before, after = self._zone.records, dict(self._zone.records)
-        if not self._zone.id or self._zone.obstacle(before, key):
+        there = at(before, key)
+        model = next(
+            iter(there or beside(before, key)), Record("", key, 300, "", (("weight", 1),) if key.member else ())
+        )
+        new = Record("", key, model.ttl, value, routing if routing and action == "put" else model.routing)
+        if not self._zone.id or self._zone.obstacle(before, key, new.ttl, new.routing):
             return
-        self._change(action, after, key, value, at(before, key))
+        self._change(action, after, new, there)
         self._zone.store(Write(False, self._world.clock.monotonic(), before, after), new_version=new_version)
 
-    def _change(self, action: str, records: Records, key: Key, value: str, there: Sequence[Record]) -> None:
+    def _change(self, action: str, records: Records, new: Record, there: Sequence[Record]) -> None:
+        key, value = new.key, new.value
         is_new = all(record.value != value for record in there)
         if action in ("put", "delete"):
             remove(records, there)
         if action == "put" or (action == "add" and is_new and not (there and key.type == "CNAME")):
-            self._zone.add(records, key, there[0].ttl if there else 300, [value])
+            self._zone.add(records, key, new.ttl, [value], new.routing)
         elif action == "edit" and there and is_new:
             records[there[0].id] = there[0]._replace(value=value)
         elif action == "delete-one":

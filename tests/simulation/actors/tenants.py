@@ -3,11 +3,13 @@
 import asyncio
 import re
 
+from pydantic import JsonValue
+
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
 from tests.simulation.actors import contents
+from tests.simulation.world.records import at
 from tests.simulation.world.world import ZONE, World
-from tests.simulation.world.zone import at
 
 NAMESPACE_GRACE = 5
 """Seconds after which Kubernetes begins to empty a deleted namespace."""
@@ -23,13 +25,25 @@ class Tenants:
     def create(self, namespace: str, name: str, type_: str, *, series: int = 1, size: int = 1, twin: str = "") -> None:
         self._create(namespace, name, type_, contents.body(type_, 300, contents.values(type_, series, size)), twin)
 
-    def adopt(self, namespace: str, name: str, type_: str, *, twin: str = "") -> None:
+    def join(self, claim: str, *, series: int = 1, ttl: int = 300, **routing: JsonValue) -> None:
+        """Create a member of a group. The end of its name is the set identifier, as in team-a/www-a-blue."""
+        namespace, name, type_, member, twin = re.fullmatch(r"(.+)/(\w+)-(\w+)-(\w+)(-b|)", claim).groups()
+        body = contents.body(type_.upper(), ttl, contents.values(type_.upper(), series, 1))
+        self._create(namespace, name, type_.upper(), {**body, "setIdentifier": member, "options": routing}, twin)
+
+    def route(self, claim: str, *, ttl: int = 0, **routing: JsonValue) -> None:
+        """Give a member another TTL, or other options."""
+        if (spec := self._spec(claim)) and "options" in spec:
+            options = dict.fromkeys(spec["options"]) | routing if routing else {}
+            self._world.patch(RECORD_SETS, _key(claim), {"spec": {"ttl": ttl or spec["ttl"], "options": options}})
+
+    def adopt(self, namespace: str, name: str, type_: str, *, member: str = "", twin: str = "") -> None:
         """Create a RecordSet that adopts what the provider has."""
-        if found := at(self._world.zone.records, contents.key(name, type_)):
+        if found := at(self._world.zone.records, contents.key(name, type_, member)):
             # Cloudflare has both forms. The names choose one, so that a story can be repeated.
             by_id = self._world.provider.chart == "cloudflare" and sum(f"{namespace}{name}{type_}".encode()) % 2 == 0
             adoption = {"recordIDs": [record.id for record in found]} if by_id else {"enabled": True}
-            body = contents.body(type_, found[0].ttl, [record.value for record in found])
+            body = contents.copy_of(found) | ({"setIdentifier": member} if member else {})
             self._create(namespace, name, type_, {**body, "adoption": adoption}, twin)
 
     def take_over(
@@ -66,8 +80,14 @@ class Tenants:
     def copy_from_provider(self, claim: str) -> None:
         """Edit a RecordSet so that it equals what the provider has."""
         spec = self._spec(claim)
-        if spec and (found := at(self._world.zone.records, contents.key(spec["name"], spec["type"]))):
-            body = contents.body(spec["type"], found[0].ttl, [record.value for record in found])
+        if spec and (
+            found := at(
+                self._world.zone.records, contents.key(spec["name"], spec["type"], spec.get("setIdentifier", ""))
+            )
+        ):
+            body = contents.copy_of(found)
+            if "options" in spec:
+                body["options"] = dict.fromkeys(spec["options"]) | body["options"]
             self._world.patch(RECORD_SETS, _key(claim), {"spec": body})
 
     def delete(self, *claims: str) -> None:
@@ -94,7 +114,7 @@ class Tenants:
         """Move a record to another namespace, as the manual says."""
         if spec := self._spec(claim):
             self.retain(claim)
-            self.adopt(namespace, spec["name"], spec["type"])
+            self.adopt(namespace, spec["name"], spec["type"], member=spec.get("setIdentifier", ""))
             self.delete(claim)
 
     def delete_namespace(self, namespace: str, *, pace: float = 0.1) -> None:
@@ -121,7 +141,8 @@ class Tenants:
             self._api.seed(NAMESPACES, {"metadata": metadata})
         elif "deletionTimestamp" in found["metadata"]:
             return
-        key = ObjectKey(namespace, f"{name}-{type_.lower()}{twin}")
+        member = f"-{body['setIdentifier']}" if "setIdentifier" in body else ""
+        key = ObjectKey(namespace, f"{name}-{type_.lower()}{member}{twin}")
         if self._api.read(RECORD_SETS, key) is None:
             spec = {"zoneRef": ZONE._asdict(), "provider": self._world.reference, "name": name, "type": type_, **body}
             self._world.run(self._api.create(RECORD_SETS, namespace, {"metadata": {"name": key.name}, "spec": spec}))

@@ -6,14 +6,17 @@ from datetime import datetime
 from math import inf
 
 from libdnsapi.testing.clock import START
-from tests.simulation.judge import statuses
+from tests.simulation.judge import groups, statuses
 from tests.simulation.judge.objects import Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
+from tests.simulation.judge.propagation import Propagation
 from tests.simulation.judge.writes import Finding, KeyWrite
+from tests.simulation.judge.zones import ZoneJudge
 from tests.simulation.world.network import Network
 from tests.simulation.world.process import MOST_DELETIONS
 from tests.simulation.world.providers import SimulatedProvider
-from tests.simulation.world.zone import Records, Write, at
+from tests.simulation.world.records import Records, at
+from tests.simulation.world.zone import Write, Zone
 
 LONGEST_CALL = 30
 """Seconds. No promise covers what a provider applies or shows later than this after a call without an answer."""
@@ -36,17 +39,19 @@ class BrokenPromiseError(AssertionError):
 class Judge:
     """Is told of every change of an object, and of every entry in the provider's log."""
 
-    def __init__(self, provider: SimulatedProvider, network: Network, *, deletes_zones: bool) -> None:
-        self._provider, self._deletes_zones = provider, deletes_zones
+    def __init__(self, provider: SimulatedProvider, zone: Zone, network: Network, *, deletes_zones: bool) -> None:
+        self._provider = provider
         self.objects = Objects(network)
-        self.ownership = Ownership(self.objects, provider.dialect.traits.guard)
+        self.zone = ZoneJudge(zone, self.objects, self.broken, deletes=deletes_zones)
+        self.ownership = Ownership(self.objects, self.zone, provider)
+        self._propagation = Propagation(self.objects)
         self.last_write = 0.0
         """When we last wrote anything but a reminder."""
         self._findings: list[Finding] = []
         self._unanswered: list[float] = []
         self._changed_at: deque[float] = deque()
         self._unit: Document = {}
-        self._has_zone = False
+        self._has_changes = False
 
     def broken(self, promise: str, what: str) -> None:
         self._findings.append((promise, f"at {self.objects.now:.2f} s, {what}"))
@@ -63,16 +68,6 @@ class Judge:
         self._found(statuses.unfinished(self.objects, self.ownership))
         self.check()
 
-    def zone_created(self) -> None:
-        if self._has_zone:
-            self.broken("No orphan", "a second zone was created")
-        self._has_zone = True
-
-    def zone_deleted(self) -> None:
-        if not self._deletes_zones or self.objects.zone_deleted_at == inf:
-            self.broken("Every deletion was asked for", "nobody asked for the deletion of the zone")
-        self._has_zone = False
-
     def read(self, shown: Records, names: Collection[str] | None) -> None:
         in_doubt = any(since <= self.objects.now - IN_DOUBT for since in self._unanswered)
         self.ownership.read(shown, names, in_doubt=in_doubt)
@@ -88,9 +83,11 @@ class Judge:
         in_time = write.ours and self.objects.now - write.sent_at <= LONGEST_CALL
         ours = [*self._parts_for_claims(write)] if in_time else []
         self.ownership.markers.note(write, by_stranger=not in_time)
-        guarded = not (self._deletes_zones and self.objects.zone_deleted_at < inf)
+        guarded = not (self.zone.deletes and self.objects.zone_deleted_at < inf)
         for part in ours:
-            self._found(part.findings(guarded=guarded))
+            self._found((*part.findings(guarded=guarded), *groups.joins(part)))
+            if self._provider.dialect.traits.propagates:
+                self._propagation.written(part)
         if guarded and sum(part.is_unconfirmed_deletion for part in ours) > MOST_DELETIONS:
             self.broken("Every deletion was asked for", "too many record sets went at once without a confirmation")
         self.ownership.note(write, [part.key for part in ours])
@@ -122,8 +119,8 @@ class Judge:
                 self._claim_changed(self.objects.claim_changed(document), gone=event == "DELETED")
             case "Zone":
                 self.objects.zone_changed(document, gone=event == "DELETED")
-                if event == "DELETED" and self._deletes_zones and self._has_zone:
-                    self.broken("No orphan", "the Zone is gone, and its zone at the provider is not")
+                if event == "DELETED":
+                    self.zone.object_gone()
             case "Namespace":
                 self.objects.namespace_changed(document)
             case "ZoneUnit":
@@ -169,6 +166,8 @@ class Judge:
         self._unit, status = unit, unit.get("status", {})
         changes = status.get("provider", {}).get("state", {}).get("pendingRecordSetChanges", ())
         self._unanswered = [_sent_at(each) for each in changes if each["id"] in ("", "partly")]
+        self._propagation.stored(changes)
+        self._has_changes = bool(changes)
         if not changes:
             self.ownership.without_ids.clear()
         held = status.get("zone", {}).get("heldDeletions")
@@ -182,7 +181,10 @@ class Judge:
         entries = {_claim_key(entry): entry for entry in ledger.get("status", {}).get("recordSets", ())}
         for item in ledger["spec"].get("recordSets", ()):
             claim, entry = self.objects.claims.get(_claim_key(item)), entries.get(_claim_key(item), {})
-            if claim is None or entry.get("deletionCompleted") or item.get("adoption", {}).get("preview"):
+            if claim is None or item.get("adoption", {}).get("preview"):
+                continue
+            self._found(self._propagation.entry_changed(claim, entry))
+            if entry.get("deletionCompleted"):
                 continue
             said = condition(entry, "Programmed")
             if item.get("deletionRequested"):
@@ -193,10 +195,13 @@ class Judge:
             self.ownership.claim_changed(claim)
             if said["status"] == "True" and not claim.was_programmed:
                 self._first_programmed(claim)
+            if said["status"] == "True" and not self._has_changes and said["observedGeneration"] in claim.versions:
+                self.ownership.settle(claim.key, claim.versions[said["observedGeneration"]].content)
 
     def _first_programmed(self, claim: Claim) -> None:
         claim.was_programmed, ownership = True, self.ownership
         there = at(ownership.records, claim.key)
+        self._found(groups.has_one_namespace([claim], ownership))
         if claim not in ownership.owners[claim.key]:
             self.broken("Strangers are safe", f"{claim} took a record set that it neither created nor adopted")
         elif there == at(ownership.shown, claim.key) and content(there) == claim.versions[max(claim.versions)].content:

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable
 
-from tests.simulation.world.zone import Key, Record, Records, Write, at
+from tests.simulation.world.records import Key, Record, Records, at
+from tests.simulation.world.zone import Write
 
 HERITAGE = "heritage=external-dns,external-dns/owner="
 

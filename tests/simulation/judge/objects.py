@@ -7,13 +7,17 @@ from math import inf
 from typing import Any, NamedTuple
 
 from tests.simulation.world.network import Network
-from tests.simulation.world.zone import DOMAIN, Key
+from tests.simulation.world.records import DOMAIN, Key, Record, Routing, routed
 
 Document = dict[str, Any]
 Content = frozenset[tuple[int, str]]
-"""TTL and value of each record."""
+"""TTL and value of each record. The value of a member includes its routing."""
 REACTION = 10
 """Seconds of undisturbed work in which the controllers must have noticed a change."""
+PREPARATION = 2
+"""Seconds from the last look at the ledger to the call."""
+COMPARISON = 13 * 60
+"""Seconds within which every zone is compared with the provider."""
 
 
 class Version(NamedTuple):
@@ -68,6 +72,16 @@ class Claim:
     def deleting(self) -> bool:
         return self.deleted_at < inf
 
+    @property
+    def contents(self) -> list[Content]:
+        return [each.content for each in self.versions.values()]
+
+    @property
+    def wanted(self) -> Record:
+        """The newest generation, without its values."""
+        spec = self.document["spec"]
+        return Record("", self.key, spec["ttl"], "", _routing(spec))
+
     def condition(self, type_: str) -> Document:
         return condition(self.document.get("status", {}), type_)
 
@@ -84,8 +98,8 @@ class Objects:
         self._permits_retain_since = inf
         self.policies: list[tuple[float, str]] = []
         """Since when other namespaces may write which names."""
-        self.pauses: list[tuple[float, bool]] = []
-        self.permissions: list[tuple[float, bool]] = []
+        self.pauses = [(-inf, False)]
+        self.permissions = [(-inf, False)]
         """Since when other namespaces may overwrite, and adopt by marker."""
         self.removals: list[tuple[float, str]] = []
         """Since when the markers of which owner id are to be removed."""
@@ -126,7 +140,7 @@ class Objects:
 
     def claim_changed(self, document: Document) -> Claim:
         metadata, spec = document["metadata"], document["spec"]
-        key = Key(f"{spec['name']}.{DOMAIN}", spec["type"])
+        key = Key(f"{spec['name']}.{DOMAIN}", spec["type"], spec.get("setIdentifier", ""))
         new = Claim(metadata["namespace"], metadata["name"], key, "adoption" in spec)
         claim = self.claims.setdefault((new.namespace, new.name), new)
         adoption = spec.get("adoption", {})
@@ -135,9 +149,8 @@ class Objects:
         claim.real_since = inf if adoption.get("preview") else min(claim.real_since, self.now)
         body = spec.get("rdata") or spec[spec["type"].lower()]
         values = body.get("addresses") or body.get("values") or body.get("nameServers") or [body["target"]]
-        claim.versions.setdefault(
-            metadata["generation"], Version(self.now, frozenset((spec["ttl"], v) for v in values))
-        )
+        content = frozenset((spec["ttl"], routed(value, _routing(spec))) for value in values)
+        claim.versions.setdefault(metadata["generation"], Version(self.now, content))
         claim.document = document
         retains = _annotation(document, "deletion-policy") == "Retain"
         claim.retains_since = min(claim.retains_since, self.now) if retains else inf
@@ -182,6 +195,10 @@ def condition(status: Document, type_: str) -> Document:
     """Return a condition of a status, or an empty one."""
     found = (each for each in status.get("conditions", ()) if each["type"] == type_)
     return next(found, {"status": "", "reason": "", "message": ""})
+
+
+def _routing(spec: Document) -> Routing:
+    return tuple(sorted(spec.get("options", {}).items()))
 
 
 def _annotation(document: Document, name: str) -> str:

@@ -7,14 +7,17 @@ from math import inf
 from libdnsapi.engine.adapter import Guard
 from tests.simulation.judge.markers import Markers, marker_names
 from tests.simulation.judge.objects import Claim, Content, Objects
-from tests.simulation.world.zone import Key, Record, Records, Write, at
+from tests.simulation.judge.zones import ZoneJudge
+from tests.simulation.world.providers import SimulatedProvider
+from tests.simulation.world.records import Key, Record, Records, at, routed
+from tests.simulation.world.zone import Write
 
 RECENT = 15 * 60
 """Seconds for which the ledger can remember a change."""
 
 
 def content(records: Iterable[Record]) -> Content:
-    return frozenset((record.ttl, record.value) for record in records)
+    return frozenset((record.ttl, routed(record.value, record.routing)) for record in records)
 
 
 def changed_keys(write: Write) -> list[Key]:
@@ -24,8 +27,8 @@ def changed_keys(write: Write) -> list[Key]:
 class Ownership:
     """Rights and duties are kept apart: in a race, we may or may not have taken a record."""
 
-    def __init__(self, objects: Objects, guard: Guard) -> None:
-        self._objects = objects
+    def __init__(self, objects: Objects, zone: ZoneJudge, provider: SimulatedProvider) -> None:
+        self._objects, self.zone, self.excludes, guard = objects, zone, provider.excludes, provider.dialect.traits.guard
         self._has_ids, self._compares = guard is Guard.PRESENCE, guard is Guard.CONTENT
         self.records: Records = {}
         self.markers = Markers()
@@ -42,6 +45,8 @@ class Ownership:
         """The ids of records that we may change and delete."""
         self.ours: set[str] = set()
         """The ids of records that we wrote or adopted, and that no stranger has touched. We must clean them up."""
+        self.own_contents: dict[Key, set[Content]] = defaultdict(set)
+        """What we wrote or adopted, since a status last showed the result. Only this is ours in a shared zone."""
         self.unanswered: dict[Key, set[Content]] = defaultdict(set)
         """Contents that cannot be told from ours while a call has no answer."""
         self.without_ids: set[tuple[Key, int, str]] = set()
@@ -65,7 +70,8 @@ class Ownership:
         """Return True for a claim's own record, and for drift after a write that was compared and answered."""
         last = self.written_at[record.key][-1:]
         is_proven = any(claim.placed_at < time and self._objects.network.worked(time - 1, time + 1) for time in last)
-        return self.owners[record.key] == {claim} and (record.id in self.ours or (self._compares and is_proven))
+        is_drift = self._compares and is_proven and self.zone.shared_at == inf
+        return self.owners[record.key] == {claim} and (record.id in self.ours or is_drift)
 
     def had(self, key: Key, wanted: Content, since: float) -> bool:
         """Return True if the provider had this content at any time since."""
@@ -85,11 +91,17 @@ class Ownership:
                 twins = (each for each in at(write.after, key) if (key, each.ttl, each.value) in self.without_ids)
                 self.writable.update(each.id for each in twins if each.id not in write.before)
 
-    def wrote(self, records: Iterable[Record], writers: Iterable[Claim]) -> None:
+    def wrote(self, records: list[Record], writers: Iterable[Claim]) -> None:
         for record in records:
+            self.own_contents[record.key].add(content(records))
             self.ours.add(record.id)
             self.writable.add(record.id)
             self.owners[record.key].update(writers)
+
+    def settle(self, key: Key, programmed: Content) -> None:
+        """Forget earlier contents, once the ledger has the result of our last write."""
+        if content(self.ours_at(key)) == programmed:
+            self.own_contents[key] = {programmed}
 
     def give_up(self, key: Key) -> None:
         """From now on, whatever is or appears there is a stranger's."""
@@ -97,6 +109,7 @@ class Ownership:
         self.writable -= ids
         self.ours -= ids
         self.owners.pop(key, None)
+        self.own_contents.pop(key, None)
         self.without_ids = {each for each in self.without_ids if each[0] != key}
 
     def read(self, shown: Records, names: Collection[str] | None, *, in_doubt: bool) -> None:
@@ -125,7 +138,7 @@ class Ownership:
 
     def claim_changed(self, claim: Claim) -> None:
         """An owner may add a stranger's values to its RecordSet, and a successor may take over."""
-        if claim in self.owners[claim.key] or claim.needs_permission:
+        if claim in self.owners[claim.key] or claim.needs_permission or self.zone.shared_at < inf:
             self._offer_equal(claim)
         if not claim.is_preview and any(self._is_back(claim, old) for old in self._objects.former):
             self._grant(claim, at(self.records, claim.key))
@@ -156,7 +169,8 @@ class Ownership:
             return False
         places = self.markers.places(claim.key, claim.marked_by, self.shown_at(time))
         is_marked = not claim.marked_by or any(self.was_read(name, claim.placed_at, time) for name in places)
-        return is_marked and any(self._objects.permits(claim, time))
+        is_open = not self.zone.is_shared(time) or any(self._objects.believable(self._objects.permissions, time))
+        return is_marked and is_open and any(self._objects.permits(claim, time))
 
     def _is_back(self, claim: Claim, old: Claim) -> bool:
         """A RecordSet that is retained with a pending change, and created again soon, may get its own record back."""
@@ -172,6 +186,7 @@ class Ownership:
     def _grant(self, claim: Claim, records: list[Record]) -> None:
         if records:
             self.owners[claim.key].add(claim)
+            self.own_contents[claim.key].add(content(records))
             self.writable.update(record.id for record in records)
             has_grown = not self._has_ids and len(at(self.records, claim.key)) > len(records)
             if has_grown or any(record != self.records.get(record.id) for record in records):

@@ -3,14 +3,13 @@
 from collections.abc import Iterator
 from math import inf
 
+from tests.simulation.judge import groups
 from tests.simulation.judge.markers import marker_names
-from tests.simulation.judge.objects import REACTION, Claim, Document, Objects, condition
+from tests.simulation.judge.objects import COMPARISON, REACTION, Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, content
 from tests.simulation.judge.writes import Finding
-from tests.simulation.world.zone import Key, at
+from tests.simulation.world.records import Key, at
 
-COMPARISON = 13 * 60
-"""Seconds within which every zone is compared with the provider."""
 REFUSALS = frozenset({"ProviderInvalidRequest", "ExternalResourceNotFound", "ExternalResourceMismatch"})
 
 
@@ -70,6 +69,8 @@ def _has_result(claim: Claim, programmed: Document, objects: Objects, ownership:
         return claim.is_preview and reason == _forecast(claim, ownership)
     if reason == "ExternalResourceNotMarked":
         return _lacks_marker(claim, objects, ownership)
+    if reason == "ProviderConflict" and claim.key.member:
+        return groups.has_obstacle(claim, objects, ownership) or _follows_a_deletion(claim, objects)
     if reason == "ProviderConflict":
         at_name = (each for each in ownership.records.values() if each.key.name == claim.key.name)
         return not all(ownership.is_surely_of(each, claim) for each in at_name)

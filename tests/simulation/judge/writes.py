@@ -4,16 +4,15 @@ from collections.abc import Iterator
 from math import inf
 
 from libdnsapi.engine.adapter import Guard
-from tests.simulation.judge.objects import Claim, Content, Objects
+from tests.simulation.judge.objects import PREPARATION, Claim, Content, Objects
 from tests.simulation.judge.ownership import Ownership, content
 from tests.simulation.world.process import MOST_DELETIONS
 from tests.simulation.world.providers import SimulatedProvider
-from tests.simulation.world.zone import Key, Write, at
+from tests.simulation.world.records import Key, at, beside, misfits
+from tests.simulation.world.zone import Write
 
 Finding = tuple[str, str]
 """The promise, and what happened."""
-PREPARATION = 2
-"""Seconds from the last look at the ledger to the call."""
 
 
 class KeyWrite:
@@ -26,7 +25,9 @@ class KeyWrite:
         before, after = set(at(write.before, key)), set(at(write.after, key))
         self.removed, self.added = sorted(before - after), sorted(after - before)
         self.owners = sorted(ownership.owners[key], key=str)
-        self.is_replaced = any(new.name == key.name and provider.excludes(key.type, new.type) for new in write.creates)
+        self.is_replaced = any(provider.excludes(key, new) for new in write.creates) or any(
+            misfits(old, new) for old in self.removed for new in beside(write.after, key) if new.key in write.creates
+        )
         self.writers = [claim for claim in objects.at(key.name) if claim.key == key and self._may_write(claim)]
         self.deletes = key not in write.creates and not self._only_drops_values()
 
@@ -108,6 +109,9 @@ class KeyWrite:
             came_after_the_read = self.ownership.shown_at(self.write.sent_at).get(record.id) != record
             if record.id not in self.ownership.writable and not (unprotected and came_after_the_read):
                 yield "Strangers are safe", f"a stranger's record was changed or deleted: {record}"
+        known = self.ownership.own_contents[self.key] | self.ownership.unanswered[self.key]
+        if self.removed and self.ownership.zone.is_shared(self.write.sent_at) and content(self.removed) not in known:
+            yield "Strangers are safe", f"foreign content in a shared zone was changed or deleted: {self.removed}"
 
     def _was_just_read(self) -> bool:
         return self.ownership.was_read(self.key.name, self.write.sent_at - PREPARATION, self.write.sent_at)
@@ -164,10 +168,10 @@ class KeyWrite:
 
     def _leaves_no_gap(self) -> Iterator[Finding]:
         objects, sent_at = self.objects, self.write.sent_at
-        if objects.zone_deleted_at < inf or at(self.write.after, self.key):
+        if objects.zone_deleted_at < inf or at(self.write.after, self.key) or beside(self.write.after, self.key):
             return
         for new in objects.at(self.key.name):
-            succeeds = new.key == self.key or self.provider.excludes(new.key.type, self.key.type)
+            succeeds = new.key == self.key or self.provider.excludes(new.key, self.key)
             if new.deleting or not succeeds or new.namespace in objects.terminating or self._spares(new):
                 continue
             olds = [old for old in self.owners if old is not new]

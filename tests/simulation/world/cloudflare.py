@@ -8,7 +8,8 @@ from unittest.mock import Mock
 import orjson
 
 from libdnsapi.engine.rest.client import ApiRequest
-from tests.simulation.world.zone import DOMAIN, Key, Record, Records, Zone, at, is_orphan, plain, spelled
+from tests.simulation.world.calls import Calls
+from tests.simulation.world.records import DOMAIN, Key, Record, Records, at, is_orphan, plain, spelled
 
 _DATA = {"SRV": ("priority", "weight", "port", "target"), "DS": ("key_tag", "algorithm", "digest_type", "digest")}
 
@@ -22,8 +23,8 @@ class SimulatedCloudflare:
 
     budget: ClassVar = Mock(due=lambda _: 0, take=lambda _: True, give_back=lambda: None, hurry=lambda _: None)
 
-    def __init__(self, zone: Zone) -> None:
-        self._zone = zone
+    def __init__(self, calls: Calls) -> None:
+        self._calls, self._zone = calls, calls.zone
         self.reserved: set[str] = set()
 
     async def call(self, request: ApiRequest, read: Callable[[int, bytes], Any]) -> Any:  # noqa: ANN401 — its result
@@ -38,20 +39,21 @@ class SimulatedCloudflare:
         zone, name = self._zone, request.query.get("name.exact")
         match request.action:
             case "GetZone":
-                return await zone.ask(partial(self._shown, request.zone))
+                return await self._calls.ask(partial(self._shown, request.zone))
             case "ListZones":
-                return await zone.ask(lambda: [self._shown(zone.id)] if zone.id else [])
+                return await self._calls.ask(lambda: [self._shown(zone.id)] if zone.id else [])
             case "CreateZone":
-                return await zone.tell(self._create)
+                return await self._calls.tell(self._create)
             case "DeleteZone":
-                return await zone.tell(partial(self._delete, request.zone, zone.now))
+                return await self._calls.tell(partial(self._delete, request.zone, zone.now))
             case "ListRecords":
-                return await zone.ask(partial(self._list, request.zone, name))
+                return await self._calls.ask(partial(self._list, request.zone, name))
         written = [_key(body) for part in ("patches", "posts") for body in request.body.get(part, ())]
         deleted = [
             zone.records[body["id"]].key for body in request.body.get("deletes", ()) if body["id"] in zone.records
         ]
-        return await zone.change(partial(self._batch, request), deleted, written)
+        await self._calls.change(partial(self._batch, request), deleted, written)
+        return {}
 
     def _shown(self, zone_id: str) -> dict[str, object]:
         if zone_id != self._zone.id:
@@ -67,16 +69,19 @@ class SimulatedCloudflare:
     def _delete(self, zone_id: str, sent_at: float) -> dict[str, object]:
         """Delete the zone with everything in it."""
         shown = self._shown(zone_id)
-        self._zone.delete(sent_at)
+        self._zone.delete(sent_at, self._calls.log)
         return shown
 
     def _list(self, zone_id: str, name: str | None) -> list[dict[str, object]]:
         self._shown(zone_id)
-        self._zone.log.read(self._zone.visible, None if name is None else [name])
+        self._calls.log.read(self._zone.visible, None if name is None else [name])
         found = (record for record in self._zone.visible.values() if name in (None, record.key.name))
-        return [{"id": each.id, **each.key._asdict(), "ttl": each.ttl, **_content(each)} for each in found]
+        return [
+            {"id": each.id, "name": each.key.name, "type": each.key.type, "ttl": each.ttl, **_content(each)}
+            for each in found
+        ]
 
-    def _batch(self, request: ApiRequest, records: Records) -> dict[str, object]:
+    def _batch(self, request: ApiRequest, records: Records) -> None:
         self._shown(request.zone)
         for part in ("deletes", "patches", "posts"):
             for index, body in enumerate(request.body.get(part, ())):
@@ -88,7 +93,6 @@ class SimulatedCloudflare:
                 if code := self._problem(new, records):
                     raise RefusedError(400, code, f"/{part}/{index}")
                 records[new.id] = new
-        return {}
 
     def _problem(self, new: Record, records: Records) -> int:
         beside = at(records, new.key)

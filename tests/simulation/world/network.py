@@ -4,6 +4,7 @@ import asyncio
 from collections import Counter
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
+from math import inf
 from typing import Any, Literal
 
 from tests.simulation.world.clock import VirtualClock
@@ -28,10 +29,12 @@ class Accident:
 class Network:
     """Delivers requests, and remembers when something was out of order."""
 
-    def __init__(self, clock: VirtualClock) -> None:
+    def __init__(self, clock: VirtualClock, counts: Counter[str]) -> None:
         self.clock = clock
         self.accidents: list[Accident] = []
-        self.counts: Counter[str] = Counter()
+        self.counts = counts
+        self.late_until = -inf
+        """When the last request without a sender arrives."""
         self._outages: list[tuple[float, float]] = []
 
     def out_of_order(self, seconds: float = 0) -> None:
@@ -64,6 +67,7 @@ class Network:
             await asyncio.gather(request(), return_exceptions=True)
 
         self.out_of_order(seconds)
+        self.late_until = max(self.late_until, self.clock.monotonic() + seconds)
         self.clock.loop.create_task(deliver())
 
     async def _meet(self, route: Route, request: Request, *, after: bool) -> None:

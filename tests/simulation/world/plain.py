@@ -16,7 +16,8 @@ from libdnsapi.engine.adapter import (
 )
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 from libdnsapi.engine.records import RecordOperation, record_changes
-from tests.simulation.world.zone import DOMAIN, Key, Record, Records, Zone, at, plain, remove, spelled
+from tests.simulation.world.calls import Calls
+from tests.simulation.world.records import DOMAIN, Key, Record, Records, at, plain, remove, spelled
 
 ACCOUNT = "simulation"
 
@@ -34,14 +35,14 @@ def record_sets(records: Records, *, ids: bool = False) -> list[RecordSet]:
 
 
 def key_of(record_set: RecordSet) -> Key:
-    return Key(record_set.key.name, record_set.key.type)
+    return Key(record_set.key.name, *record_set.key.set_key)
 
 
 class PlainService(Service):
     """With versions it works as incremental transfers do: only a whole list shows changes without a new version."""
 
-    def __init__(self, zone: Zone, dialect: Dialect) -> None:
-        self._zone = zone
+    def __init__(self, calls: Calls, dialect: Dialect) -> None:
+        self._calls, self._zone = calls, calls.zone
         self._dialect = dialect
         self._traits = dialect.traits
         self._copy: tuple[int, Records] = (0, {})
@@ -50,33 +51,33 @@ class PlainService(Service):
         return ACCOUNT
 
     async def zone(self, zone_id: str, **_: object) -> ProviderZone:
-        return await self._zone.ask(lambda: ProviderZone(zone_id, DOMAIN))
+        return await self._calls.ask(lambda: ProviderZone(zone_id, DOMAIN))
 
     async def zones_of(self, domain: str) -> tuple[ProviderZone, ...]:
-        return await self._zone.ask(lambda: (ProviderZone(self._zone.id, domain),))
+        return await self._calls.ask(lambda: (ProviderZone(self._zone.id, domain),))
 
     async def version(self, _zone_id: str, **_: object) -> str:
-        return await self._zone.ask(lambda: str(self._zone.visible_version))
+        return await self._calls.ask(lambda: str(self._zone.visible_version))
 
     async def page(self, _zone_id: str, _start: Hashable = None, **_: object) -> Page:
-        return Page(tuple(await self._zone.ask(partial(self._read, None, whole=True))))
+        return Page(tuple(await self._calls.ask(partial(self._read, None, whole=True))))
 
     async def catch_up(self, _zone_id: str) -> Page:
-        return Page(tuple(await self._zone.ask(partial(self._read, None))))
+        return Page(tuple(await self._calls.ask(partial(self._read, None))))
 
     async def look_up(
         self, _zone_id: str, names: Collection[str], _known: int, goes_on: Callable[[], bool], _priority: Priority
     ) -> Mapping[str, tuple[RecordSet, ...]]:
         asked = sorted(names) if goes_on() else []
-        found = await self._zone.ask(partial(self._read, asked))
+        found = await self._calls.ask(partial(self._read, asked))
         return {name: tuple(each for each in found if each.key.name == name) for name in asked}
 
     def _read(self, names: Collection[str] | None, *, whole: bool = False) -> list[RecordSet]:
         if whole or not self._traits.versions or self._copy[0] != self._zone.visible_version:
             self._copy = self._zone.visible_version, self._zone.visible
-        fails = self._traits.guard is Guard.NONE and self._zone.network.clock.monotonic() < self._zone.empty_until
+        fails = self._traits.guard is Guard.NONE and self._zone.now < self._zone.empty_until
         shown = {} if fails else self._copy[1]
-        self._zone.log.read(shown, names)
+        self._calls.log.read(shown, names)
         return record_sets(shown, ids=self._traits.guard is Guard.PRESENCE)
 
     async def submit(self, _zone_id: str, batch: Sequence[NameChange]) -> str:
@@ -86,7 +87,7 @@ class PlainService(Service):
 
         deletes = [key_of(old) for change in batch for old in change.before]
         creates = [key_of(new) for change in batch for new in change.after if not new.handles]
-        await self._zone.change(edit, deletes, creates, atomic=self._traits.atomic)
+        await self._calls.change(edit, deletes, creates, atomic=self._traits.atomic)
         return ""
 
     def _by_name(self, change: NameChange, records: Records) -> None:

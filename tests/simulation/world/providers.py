@@ -1,6 +1,6 @@
 """The simulated providers: the three built-in ones, and two with the weakest traits that an adapter can have."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cache, partial
 from pathlib import Path
@@ -15,10 +15,11 @@ from libdnsapi.testing.memory import MemoryDialect
 from rfc2136_controller.dialect import Rfc2136Dialect
 from route53_controller.dialect import ROUTE53
 from route53_controller.service import Route53Service
+from tests.simulation.world.calls import Calls
 from tests.simulation.world.cloudflare import SimulatedCloudflare
 from tests.simulation.world.plain import ACCOUNT, PlainService
+from tests.simulation.world.records import Key
 from tests.simulation.world.route53 import SimulatedRoute53
-from tests.simulation.world.zone import Zone
 
 CHARTS = Path(__file__).parents[3] / "charts/dnsapi/charts"
 Connect = Callable[[], Service]
@@ -31,7 +32,7 @@ class SimulatedProvider:
     chart: str
     """The chart whose Provider object core gets."""
     dialect: Dialect
-    serve: Callable[[Zone, Dialect], Connect]
+    serve: Callable[[Sequence[Calls], Dialect], Connect]
     """Sets the provider's side up. Each process that starts calls the result."""
     zone_field: str = ""
     """The field of a Zone's adoption that names the zone. Empty: the zone exists and is granted."""
@@ -47,12 +48,15 @@ class SimulatedProvider:
     def document(self) -> JsonObject:
         return _provider_object(self.chart)
 
-    def excludes(self, one: str, other: str) -> bool:
-        types = {one, other}
+    def excludes(self, one: Key, other: Key) -> bool:
+        """Return True for two record sets that cannot stand together, whatever their content is."""
+        types = {one.type, other.type}
+        if one.name != other.name or len(types) == 1:
+            return one.group == other.group and bool(one.member) != bool(other.member)
         if self.has_cloudflares_exclusions:
             is_second_address = "CNAME" in types and bool(types & {"A", "AAAA"})
-            return one != other and (is_second_address or ("NS" in types and "DS" not in types))
-        return one != other and "CNAME" in types
+            return is_second_address or ("NS" in types and "DS" not in types)
+        return "CNAME" in types
 
 
 @cache
@@ -60,16 +64,16 @@ def _provider_object(chart: str) -> JsonObject:
     return yaml.safe_load((CHARTS / chart / "files/provider.yaml").read_text())
 
 
-def _plain(zone: Zone, dialect: Dialect) -> Connect:
-    return partial(PlainService, zone, dialect)
+def _plain(zones: Sequence[Calls], dialect: Dialect) -> Connect:
+    return partial(PlainService, zones[0], dialect)
 
 
-def _route53(zone: Zone, _: Dialect) -> Connect:
-    return partial(Route53Service, SimulatedRoute53(zone))
+def _route53(zones: Sequence[Calls], _: Dialect) -> Connect:
+    return partial(Route53Service, SimulatedRoute53(*zones))
 
 
-def _cloudflare(zone: Zone, _: Dialect) -> Connect:
-    return lambda: CloudflareService(SimulatedCloudflare(zone), ACCOUNT)
+def _cloudflare(zones: Sequence[Calls], _: Dialect) -> Connect:
+    return lambda: CloudflareService(SimulatedCloudflare(zones[0]), ACCOUNT)
 
 
 PROVIDERS = {

@@ -1,7 +1,8 @@
-"""One cluster, one provider and both controllers, in one process and in virtual time."""
+"""Clusters with both controllers, and one provider, in one process and in virtual time."""
 
 import asyncio
 import random
+from collections import Counter
 from collections.abc import Awaitable
 from contextlib import ExitStack
 from functools import partial
@@ -14,6 +15,7 @@ from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, ResourceType
 from libdnsapi.testing.world import ACCOUNTS
 from tests.core_controller.zoneunit.objects import condition, namespace
 from tests.simulation.judge.judge import Judge
+from tests.simulation.world.calls import Calls
 from tests.simulation.world.clock import VirtualClock
 from tests.simulation.world.cluster import ApiServer
 from tests.simulation.world.network import Network
@@ -23,48 +25,66 @@ from tests.simulation.world.providers import SimulatedProvider
 from tests.simulation.world.zone import Zone
 
 ZONE = ObjectKey("dns", "example-com")
+CLASS = ObjectKey("dns", "public")
 LONGEST_RUN = 200
 
 
-class World:
-    """Everything that a Zone needs, but no Zone yet."""
+class Stage:
+    """What all clusters have in common: the time, and the zone at the provider."""
 
-    def __init__(self, provider: SimulatedProvider, *, deletes_zones: bool) -> None:
+    def __init__(self, provider: SimulatedProvider) -> None:
         random.seed(0)  # the services spread their timers with it
-        self.provider = provider
-        self.reference: JsonObject = {"name": provider.document["metadata"]["name"], "version": "v1alpha1"}
-        self.clock = VirtualClock()
-        self.network = Network(self.clock)
-        self.api = ApiServer(self.clock)
-        self.events = Events()
-        self.judge = Judge(provider, self.network, deletes_zones=deletes_zones and bool(provider.zone_field))
-        self.api.watchers.append(self.judge.object_changed)
-        self.zone = Zone(self.network, self.judge, provider.excludes, provider.id_form, provider.removes_orphans)
+        self.provider, self.clock, self.counts = provider, VirtualClock(), Counter[str]()
+        self.zone = Zone(self.clock, self.counts, provider.excludes, provider.id_form, provider.removes_orphans)
+        self.judges: list[Judge] = []
         self._closing = ExitStack()
         self._log = self._closing.enter_context(capture_logs())
         self._closing.callback(self.clock.close)
-        self._install(deletes_zones=deletes_zones)
-        connect = provider.serve(self.zone, provider.dialect)
-        engine = partial(assemble_engine, self.reference["name"], provider.dialect, connect)
-        self.processes = {
-            route: Process(route, self.api, self.network, self.events, assemble)
-            for route, assemble in (("core", assemble_core), ("engine", engine))
-        }
 
     def run(self, step: Awaitable[object]) -> None:
         """Run the world until this step is done. Raises BrokenPromiseError."""
         self.clock.loop.run_until_complete(step)
         for line in self._log:
             if line.get("frames"):
-                self.judge.broken("It ends", f"{line['event']}: {line['error']} in {line['frames'][-3:]}")
+                self.judges[0].broken("It ends", f"{line['event']}: {line['error']} in {line['frames'][-3:]}")
         self._log.clear()
-        self.judge.check()
+        for judge in self.judges:
+            judge.check()
 
     def wait(self, seconds: float) -> None:
         """Wait in parts, so that controllers that never rest are caught before they have run for hours."""
         for _ in range(int(seconds // LONGEST_RUN)):
             self.run(asyncio.sleep(LONGEST_RUN))
         self.run(asyncio.sleep(seconds % LONGEST_RUN))
+
+    def close(self) -> None:
+        self._closing.close()
+
+
+class World:
+    """One cluster with everything that a Zone needs, but no Zone yet. `parameters` are those of its class."""
+
+    def __init__(self, stage: Stage, parameters: JsonObject) -> None:
+        self.provider = provider = stage.provider
+        self.clock, self.zone, self.run, self.wait = stage.clock, stage.zone, stage.run, stage.wait
+        self.parameters = parameters if provider.zone_field else {}
+        self.reference: JsonObject = {"name": provider.document["metadata"]["name"], "version": "v1alpha1"}
+        self.network = Network(self.clock, stage.counts)
+        self.api = ApiServer(self.clock)
+        self.events = Events()
+        deletes_zones = self.parameters.get("zoneDeletionPolicy") == "Delete"
+        self.judge = self.zone.logs[self.network] = Judge(
+            provider, self.zone, self.network, deletes_zones=deletes_zones
+        )
+        stage.judges.append(self.judge)
+        self.api.watchers.append(self.judge.object_changed)
+        self._install()
+        connect = provider.serve([Calls(self.zone, self.network)], provider.dialect)
+        engine = partial(assemble_engine, self.reference["name"], provider.dialect, connect)
+        self.processes = {
+            route: Process(route, self.api, self.network, self.events, assemble)
+            for route, assemble in (("core", assemble_core), ("engine", engine))
+        }
 
     def patch(self, resource: ResourceType, key: ObjectKey, patch: JsonObject) -> None:
         """Change an object if it exists."""
@@ -79,25 +99,19 @@ class World:
         if self.api.read(resource, key) is not None:
             self.run(self.api.delete(resource, key))
 
-    def close(self) -> None:
-        self._closing.close()
-
-    def _install(self, *, deletes_zones: bool) -> None:
-        parameters = {}
-        if self.provider.zone_field:
-            parameters = {"zoneCreationPolicy": "Create", "zoneDeletionPolicy": "Delete" if deletes_zones else "Retain"}
-        else:
+    def _install(self) -> None:
+        if not self.provider.zone_field:
             self.zone.create()
         ready = [condition(type_, "True", type_) for type_ in ("Accepted", "Ready")]
         zone_class = {
             "provider": self.reference,
             "controllerName": CONTROLLER_NAME,
             "identityRef": {"name": "public"},
-            "parameters": parameters,
+            "parameters": self.parameters,
             "allowedZones": {"namespaces": {"from": "Same"}},
         }
         self.api.seed(NAMESPACES, namespace(ZONE.namespace)[1])
         self.api.seed(PROVIDERS, self.provider.document)
         for resource, spec in ((ACCOUNTS.resource, {"account": ACCOUNT}), (ZONE_CLASSES, zone_class)):
-            metadata = {"namespace": ZONE.namespace, "name": "public"}
+            metadata = CLASS._asdict()
             self.api.seed(resource, {"metadata": metadata, "spec": spec, "status": {"conditions": ready}})

@@ -1,40 +1,15 @@
 """The zone at the provider: what is really in it, what reads show of it, and a log of who did what."""
 
-from collections.abc import Awaitable, Callable, Collection, Iterable, Sequence
+from collections import Counter
+from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
-from itertools import count
+from itertools import count, repeat
 from math import inf
-from typing import NamedTuple, Protocol, TypeVar
+from typing import Protocol
 
+from tests.simulation.world.clock import VirtualClock
 from tests.simulation.world.network import Network
-
-DOMAIN = "example.com"
-T = TypeVar("T")
-
-
-class Key(NamedTuple):
-    """A record set's full name and type."""
-
-    name: str
-    type: str
-
-    def __str__(self) -> str:
-        return f"{self.name} {self.type}"
-
-
-class Record(NamedTuple):
-    """One value, without quotes or final dot. Only some providers show the id."""
-
-    id: str
-    key: Key
-    ttl: int
-    value: str
-
-    def __repr__(self) -> str:
-        return f"{self.key} {self.ttl} {self.value}"
-
-
-Records = dict[str, Record]
+from tests.simulation.world.records import DOMAIN, Key, Record, Records, Routing, is_orphan, misfits
 
 
 @dataclass(frozen=True)
@@ -48,34 +23,52 @@ class Write:
     creates: frozenset[Key] = frozenset()
     """The record sets that the call tried to create or edit."""
     deletes_zone: bool = False
+    in_sync_at: float = -inf
+    """When the change has reached all name servers."""
+
+
+class ZoneLog(Protocol):
+    """Whoever reads the log's entries about the zone itself."""
+
+    def created(self) -> None: ...
+    def deleted(self, write: Write) -> None: ...
+    def tagged(self) -> None: ...
+    def tags_read(self) -> None: ...
+    def tags_written(self, sent_at: float) -> None: ...
 
 
 class Log(Protocol):
-    """Whoever reads the provider's log."""
+    """Whoever reads the provider's log for one cluster. To it, another cluster is a stranger."""
 
+    @property
+    def zone(self) -> ZoneLog: ...
     def written(self, write: Write) -> None: ...
     def read(self, shown: Records, names: Collection[str] | None) -> None: ...
-    def zone_created(self) -> None: ...
-    def zone_deleted(self) -> None: ...
 
 
 @dataclass
 class Zone:
-    """The one zone of the account."""
+    """One zone of the account."""
 
-    network: Network
-    log: Log
-    excludes: Callable[[str, str], bool]
+    clock: VirtualClock
+    counts: Counter[str]
+    excludes: Callable[[Key, Key], bool]
     id_form: str
     removes_orphans: bool = False
     """Whether it removes a DS without NS after each write, as BIND does. The log shows that as a stranger's write."""
+    domain: str = DOMAIN
+    logs: dict[Network, Log] = field(default_factory=dict)
+    """For each cluster."""
     id: str = ""
     """Empty while there is no zone."""
     token: str = ""
+    tags: dict[str, str] = field(default_factory=dict)
+    vpcs: list[str] = field(default_factory=list)
+    """Empty for a public zone."""
     records: Records = field(default_factory=dict)
     version: int = 1
-    propagation: float = 20
-    """Seconds until the next change has reached all name servers."""
+    propagation: Iterator[float] = field(default_factory=lambda: repeat(20))
+    """For each change: the seconds until it has reached all name servers."""
     refuses: dict[str, float] = field(default_factory=dict)
     """By name: until when new content is refused there."""
     empty_until: float = -inf
@@ -88,21 +81,33 @@ class Zone:
     def new_id(self) -> str:
         return self.id_form.format(next(self._numbers))
 
-    def create(self, token: str = "") -> None:
-        self.log.zone_created()
-        self.id, self.token = self.new_id(), token
+    def create(self, token: str = "", vpcs: Iterable[str] = ()) -> None:
+        self.id, self.token, self.tags, self.vpcs = self.new_id(), token, {}, list(vpcs)
+        for log in self.logs.values():
+            log.zone.created()
 
-    def delete(self, sent_at: float | None = None) -> None:
+    def delete(self, sent_at: float, by: Log | None) -> None:
         """Delete the zone with all its records."""
-        self.store(Write(True, self.now if sent_at is None else sent_at, self.records, {}, deletes_zone=True))
+        write = Write(by is not None, sent_at, self.records, {}, deletes_zone=True)
+        self.store(write, by)
+        for log in self.logs.values():
+            log.zone.deleted(replace(write, ours=log is by))
         self.id, self._lag = "", (0, {}, 0)
-        self.log.zone_deleted()
+
+    def tag(self, tags: dict[str, str]) -> None:
+        self.tags = tags
+        for log in self.logs.values():
+            log.zone.tagged()
+
+    def out_of_order(self, seconds: float) -> None:
+        for network in self.logs:
+            network.out_of_order(seconds)
 
     def lag(self, seconds: float) -> None:
         """Have reads show the present state for a while, whatever is written."""
         if not self.lags:
             self._lag = self.now + seconds, self.records, self.version
-            self.network.out_of_order(seconds)
+            self.out_of_order(seconds)
 
     @property
     def lags(self) -> bool:
@@ -116,88 +121,32 @@ class Zone:
     def visible_version(self) -> int:
         return self._lag[2] if self.lags else self.version
 
+    @property
+    def name_servers(self) -> tuple[str, ...]:
+        return (f"ns-{self.id.lower()}.example.net",)
+
     def is_refused(self, name: str) -> bool:
         return self.now < self.refuses.get(name, 0)
 
-    def obstacle(self, records: Records, key: Key) -> Record | None:
-        """Return a record whose type excludes a record set."""
-        others = (each for each in records.values() if each.key.name == key.name and each.key.type != key.type)
-        return next((each for each in others if self.excludes(each.key.type, key.type)), None)
+    def obstacle(self, records: Records, key: Key, ttl: int = 0, routing: Routing = ()) -> Record | None:
+        """Return a record beside which a record set cannot stand."""
+        new = Record("", key, ttl, "", routing)
+        return next((each for each in records.values() if self.excludes(each.key, key) or misfits(each, new)), None)
 
-    def add(self, records: Records, key: Key, ttl: int, values: Iterable[str]) -> None:
-        records.update({(id_ := self.new_id()): Record(id_, key, ttl, value) for value in values})
+    def add(self, records: Records, key: Key, ttl: int, values: Iterable[str], routing: Routing = ()) -> None:
+        records.update({(id_ := self.new_id()): Record(id_, key, ttl, value, routing) for value in values})
 
-    def store(self, write: Write, *, new_version: bool = True) -> None:
+    def store(self, write: Write, by: Log | None = None, *, new_version: bool = True) -> None:
         if write.after != write.before:
             self.records = write.after
             self.version += new_version
-            self.network.counts["writes of ours" if write.ours else "strangers' writes"] += 1
-            self.log.written(write)
+            self.counts["writes of ours" if write.ours else "strangers' writes"] += 1
+            for log in self.logs.values():
+                log.written(replace(write, ours=log is by))
             if self.removes_orphans:
                 kept = {id_: each for id_, each in self.records.items() if not is_orphan(self.records, each.key)}
                 self.store(Write(False, self.now, self.records, kept), new_version=False)
 
-    async def ask(self, answer: Callable[[], T]) -> T:
-        """Make a call that changes nothing."""
-        return await self.network.send("read", _awaitable(answer))
-
-    async def tell(self, act: Callable[[], T]) -> T:
-        """Make a call that changes something."""
-        return await self.network.send("write", _awaitable(act))
-
-    async def change(
-        self, edit: Callable[[Records], T], deletes: Sequence[Key], creates: Sequence[Key], *, atomic: bool = True
-    ) -> T:
-        """Make a call that edits a copy of the records. If `edit` raises, an atomic call changes nothing."""
-        sent = Write(True, self.now, {}, {}, frozenset(creates))
-        self.last_written = (*creates, *deletes, self.last_written)[0]
-
-        def act() -> T:
-            write = replace(sent, before=self.records, after=dict(self.records))
-            try:
-                answer = edit(write.after)
-            except Exception:
-                if not atomic:
-                    self.store(write)
-                raise
-            self.store(write)
-            return answer
-
-        return await self.tell(act)
-
     @property
     def now(self) -> float:
-        return self.network.clock.monotonic()
-
-
-def at(records: Records, key: Key) -> list[Record]:
-    """Return the records of one record set."""
-    return [record for record in records.values() if record.key == key]
-
-
-def is_orphan(records: Records, key: Key) -> bool:
-    """Return True for a DS whose name has no NS."""
-    return key.type == "DS" and not at(records, Key(key.name, "NS"))
-
-
-def remove(records: Records, going: Iterable[Record]) -> None:
-    for record in going:
-        del records[record.id]
-
-
-def spelled(record: Record) -> str:
-    """Return a value as in a zone file."""
-    if record.key.type in {"CNAME", "NS", "SRV"}:
-        return f"{record.value}."
-    return f'"{record.value}"' if record.key.type == "TXT" else record.value
-
-
-def plain(value: str) -> str:
-    return value.strip('"').removesuffix(".")
-
-
-def _awaitable(function: Callable[[], T]) -> Callable[[], Awaitable[T]]:
-    async def call() -> T:
-        return function()
-
-    return call
+        return self.clock.monotonic()

@@ -5,9 +5,9 @@ from itertools import product
 from random import Random
 from typing import TypeVar
 
-from tests.simulation import migration
 from tests.simulation.actors.contents import DELEGATING_TYPES, NAMES, NAMESPACES, TYPES
 from tests.simulation.actors.stranger import ACTIONS, THEIRS
+from tests.simulation.authors import migration
 from tests.simulation.judge.objects import Claim, Objects
 from tests.simulation.story import Step, step
 from tests.simulation.world.process import MOST_DELETIONS
@@ -33,29 +33,42 @@ class Author:
         self._faults = self._random.sample(self._all_faults(), self.one(2, 3, 5, 8))
         # In some stories one watch is behind most of the time.
         self._slow_watch = self.one(None, None, None, self.one(*WATCHES))
-        self.deletes_zones = self.one(False, True)
+        self.options: dict[str, object] = {"deletes_zones": self.one(False, True)}
 
     def one(self, *values: T) -> T:
         return self._random.choice(values)
 
     def steps(self, objects: Objects) -> Iterator[Step]:
         """Yield the story. Each step must be played before the next is asked for."""
+        yield from self._opening()
+        for _ in range(SCENES):
+            yield from self._scene(objects)
+
+    def pick(self, *weighted: tuple[float, Step]) -> Step:
+        weights, steps = zip(*weighted, strict=True)
+        return self._random.choices(steps, weights)[0]
+
+    def _opening(self) -> Iterator[Step]:
         if self._migrates:
             yield from migration.opening(self._random)
         for _ in range(self.one(2, 4, 7)):
             yield self._creation(near=False)
         yield step("time.wait", self.one(0, 60, 60, 60))
-        for _ in range(SCENES):
-            self._choose_subject([*objects.claims.values()])
-            if self._slow_watch and self.one(False, True):
-                yield step("machine.delay_watch", *self._slow_watch, self.one(20, 100, 100, 800))
-            yield from (self.one(*self._faults)() for _ in range(self.one(0, 0, 1, 1, 2)))
-            for draw in (self._main_step, *[self._follow_up] * self.one(0, 1, 1, 2)):
-                migrates = self._migrates and self.one(False, True)
-                yield migration.draw(self._random, objects, self._name, self._type) if migrates else draw(objects)
-                yield step("time.wait", self.one(*PAUSES))
-            if self._random.random() < 0.12:
-                yield step("time.wait", self.one(*JUMPS))
+
+    def _scene(self, objects: Objects) -> Iterator[Step]:
+        self._choose_subject([*objects.claims.values()])
+        if self._slow_watch and self.one(False, True):
+            yield step("machine.delay_watch", *self._slow_watch, self.one(20, 100, 100, 800))
+        yield from (self.one(*self._faults)() for _ in range(self.one(0, 0, 1, 1, 2)))
+        yield from self._events(objects)
+        if self._random.random() < 0.12:
+            yield step("time.wait", self.one(*JUMPS))
+
+    def _events(self, objects: Objects) -> Iterator[Step]:
+        for draw in (self._main_step, *[self._follow_up] * self.one(0, 1, 1, 2)):
+            migrates = self._migrates and self.one(False, True)
+            yield migration.draw(self._random, objects, self._name, self._type) if migrates else draw(objects)
+            yield step("time.wait", self.one(*PAUSES))
 
     def _choose_subject(self, claims: list[Claim]) -> None:
         live = [claim for claim in claims if not claim.deleting]
@@ -73,7 +86,7 @@ class Author:
         holds, is_paused = "heldDeletions" in objects.zone.get("status", {}), objects.pauses[-1][1]
         is_ending = not objects.zone or "deletionTimestamp" in objects.zone["metadata"]
         is_crowded = sum(claim.was_programmed and claim.namespace == "team-a" for claim in live) > MOST_DELETIONS
-        weighted = (
+        return self.pick(
             (20 if len(live) < 4 else 5, self._creation(near=False)),
             (4, self._creation(near=True)),
             (8, self._edit()),
@@ -96,8 +109,6 @@ class Author:
             (0.5, step("owner.delete_zone", with_ledger=one(False, True))),
             (200 * (not objects.zone), step("owner.create_zone")),
         )
-        weights, steps = zip(*weighted, strict=True)
-        return self._random.choices(steps, weights)[0]
 
     def _follow_up(self, _: Objects) -> Step:
         """Return what happens to the same name while the change may still be on its way."""

@@ -1,0 +1,14 @@
+"""The kinds of story: the usual one for each provider, and those about what only Route 53 has."""
+
+from tests.simulation.authors.author import Author
+from tests.simulation.authors.edits import EditsAuthor
+from tests.simulation.authors.groups import GroupsAuthor
+from tests.simulation.authors.sharing import SharingAuthor
+from tests.simulation.world.providers import PROVIDERS
+
+KINDS: dict[str, tuple[str, type[Author]]] = {
+    **{provider: (provider, Author) for provider in PROVIDERS},
+    "route53-edits": ("route53", EditsAuthor),
+    "route53-groups": ("route53", GroupsAuthor),
+    "route53-shared": ("route53", SharingAuthor),
+}

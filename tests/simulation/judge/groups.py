@@ -1,0 +1,71 @@
+"""The promises about routing groups."""
+
+from collections.abc import Iterator
+from itertools import combinations
+from math import inf
+
+from tests.simulation.judge.objects import Claim, Objects
+from tests.simulation.judge.ownership import Ownership
+from tests.simulation.judge.writes import Finding, KeyWrite
+from tests.simulation.world.records import MISSING_CHECK, Record, at, beside, misfits
+
+
+def joins(part: KeyWrite) -> Iterator[Finding]:
+    """Our first member joins strangers' members only in a shared zone, or if they came after our read."""
+    write, ownership = part.write, part.ownership
+    if not part.key.member or not part.added:
+        return
+    for claim in part.writers[:1]:
+        yield from has_one_namespace(part.writers, ownership)
+        others = [each for each in beside(write.before, part.key) if each.id in write.after]
+        had_a_member = any(owners for key, owners in ownership.owners.items() if key.group == part.key.group)
+        if had_a_member or ownership.zone.shared_at < inf:
+            continue
+        was_read = ownership.was_read(part.key.name, claim.placed_at, write.sent_at)
+        if any(each.id in ownership.shown_at(write.sent_at) or not was_read for each in others):
+            yield "Strangers are safe", f"{claim} joined a stranger's group: {others}"
+
+
+def has_one_namespace(new: list[Claim], ownership: Ownership) -> Iterator[Finding]:
+    """Find a member of ours in another namespace than the RecordSets that may have written or adopted a new one."""
+    for other in beside(ownership.records, new[0].key):
+        owners = [each for each in ownership.owners[other.key] if not each.may_be_retained]
+        if (
+            other.id in ownership.ours
+            and owners
+            and not {each.namespace for each in new} & {each.namespace for each in ownership.owners[other.key]}
+        ):
+            yield "One owner", f"{new[0]} joined the group of {owners[0]}"
+
+
+def has_obstacle(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
+    """Return True if a member has a reason for ProviderConflict."""
+    wanted, records = claim.wanted, ownership.records
+    if not all(ownership.is_surely_of(each, claim) for each in at(records, claim.key)):
+        return True
+    others = beside(records, claim.key)
+    at_name = (each for each in records.values() if each.key.name == claim.key.name)
+    if any(ownership.excludes(each.key, claim.key) for each in at_name):
+        return True
+    siblings = [each for each in objects.at(claim.key.name) if each.key.group == claim.key.group and _is_live(each)]
+    ours = [each for each in records.values() if any(ownership.is_surely_of(each, one) for one in siblings)]
+    if others and ownership.zone.shared_at == inf and not any(each.key.group == claim.key.group for each in ours):
+        return True
+    return any(misfits(wanted, each) for each in others) and not _all_fit(siblings, others, ours)
+
+
+def _all_fit(members: list[Claim], present: list[Record], ours: list[Record]) -> bool:
+    """Return True if one batch can give all our members their content."""
+    after = [*(each.wanted for each in members), *(each for each in present if each not in ours)]
+    can_be_written = all(
+        each.key.member
+        and ("healthCheckID", MISSING_CHECK) not in each.wanted.routing
+        and each.condition("Accepted")["status"] == "True"
+        for each in members
+    )
+    is_free = not {each.key for each in members} & {each.key for each in present if each not in ours}
+    return can_be_written and is_free and not any(misfits(*pair) for pair in combinations(after, 2))
+
+
+def _is_live(claim: Claim) -> bool:
+    return claim.placed_at < inf and not claim.deleting

@@ -1,0 +1,47 @@
+"""Promise 6 while changes propagate: nothing is reported as done before the newest change of its record set is."""
+
+from collections.abc import Iterator
+from math import inf
+
+from tests.simulation.judge.objects import PREPARATION, Claim, Document, Objects, condition
+from tests.simulation.judge.ownership import content
+from tests.simulation.judge.writes import Finding, KeyWrite
+from tests.simulation.world.records import Key
+
+
+class Propagation:
+    """No promise covers a change whose answer was lost, because nobody can ask about it."""
+
+    def __init__(self, objects: Objects) -> None:
+        self._objects = objects
+        self._newest: dict[Key, KeyWrite] = {}
+        self._stored: set[str] = set()
+        self._reported: dict[Claim, object] = {}
+
+    def written(self, part: KeyWrite) -> None:
+        self._newest[part.key] = part
+
+    def stored(self, changes: list[Document]) -> None:
+        self._stored.update(each["id"] for each in changes)
+
+    def entry_changed(self, claim: Claim, entry: Document) -> Iterator[Finding]:
+        """Look at an entry in the ledger when it begins to say that its item is done."""
+        said = condition(entry, "Programmed")
+        is_deleted = bool(entry.get("deletionCompleted"))
+        done = "deleted" if is_deleted else said["status"] == "True" and said["observedGeneration"]
+        if not entry or done == self._reported.get(claim):
+            return
+        self._reported[claim] = done
+        part = self._newest.get(claim.key)
+        if done and part and self._is_pending(part):
+            is_about_it = not part.added if is_deleted else content(part.added) in claim.contents
+            # A report about an earlier change may be written right after the next call.
+            if is_about_it or part.write.sent_at < self._objects.now - PREPARATION:
+                state = "deleted" if is_deleted else "Programmed"
+                yield "The status is true", f"{claim} is {state}, but the newest change of {claim.key} is pending"
+
+    def _is_pending(self, part: KeyWrite) -> bool:
+        write, network, now = part.write, self._objects.network, self._objects.now
+        is_answered = str(write.in_sync_at) in self._stored or network.worked(write.sent_at, now)
+        is_in_ledger = any(claim.gone_at == inf and claim.retains_since == inf for claim in part.writers or part.owners)
+        return now < write.in_sync_at and is_answered and is_in_ledger and now > network.late_until + 1

@@ -1,0 +1,52 @@
+"""The promises about the zone itself: there is one, it goes only on request, and a shared one is left alone."""
+
+from collections.abc import Callable
+from math import inf
+
+from libdnsapi.api.names import SHARED_TAG
+from tests.simulation.judge.objects import COMPARISON, PREPARATION, Objects
+from tests.simulation.world.zone import Write, Zone
+
+
+class ZoneJudge:
+    """Reads the log's entries about one zone, for one cluster."""
+
+    def __init__(self, zone: Zone, objects: Objects, broken: Callable[[str, str], None], *, deletes: bool) -> None:
+        self._zone, self._objects, self._broken, self.deletes = zone, objects, broken, deletes
+        self.exists = False
+        self.shared_at = self._shown_shared_at = inf
+
+    def is_shared(self, time: float) -> bool:
+        """Return True if the cluster has seen the tag by then, or must have."""
+        is_overdue = self.shared_at < time - COMPARISON and self._objects.network.worked(time - COMPARISON, time)
+        return self._shown_shared_at < time or is_overdue
+
+    def created(self) -> None:
+        if self.exists:
+            self._broken("No orphan", "a second zone was created")
+        self.exists = True
+
+    def deleted(self, write: Write) -> None:
+        if write.ours and (not self.deletes or self._objects.zone_deleted_at == inf):
+            self._broken("Every deletion was asked for", "nobody asked for the deletion of the zone")
+        if write.ours and self.shared_at < write.sent_at - PREPARATION:
+            self._broken("Strangers are safe", "a shared zone was deleted")
+        self.exists, self.shared_at, self._shown_shared_at = False, inf, inf
+
+    def object_gone(self) -> None:
+        if self.deletes and self.exists and self.shared_at == inf:
+            self._broken("No orphan", "the Zone is gone, and its zone at the provider is not")
+
+    def tagged(self) -> None:
+        if SHARED_TAG in self._zone.tags:
+            self.shared_at = min(self.shared_at, self._objects.now)
+        elif self.shared_at < inf:
+            self._broken("Strangers are safe", "the tag of a shared zone was removed")
+
+    def tags_read(self) -> None:
+        if self.shared_at < inf:
+            self._shown_shared_at = min(self._shown_shared_at, self._objects.now)
+
+    def tags_written(self, sent_at: float) -> None:
+        if self.is_shared(sent_at):
+            self._broken("Strangers are safe", "the tags of a shared zone were written")

@@ -1,0 +1,60 @@
+"""One cluster's calls to a zone at the provider."""
+
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass, replace
+from typing import TypeVar
+
+from tests.simulation.world.network import Network
+from tests.simulation.world.records import Key, Records
+from tests.simulation.world.zone import Log, Write, Zone
+
+T = TypeVar("T")
+
+
+@dataclass(frozen=True)
+class Calls:
+    """They go over the cluster's own network, and into its own log."""
+
+    zone: Zone
+    network: Network
+
+    @property
+    def log(self) -> Log:
+        return self.zone.logs[self.network]
+
+    async def ask(self, answer: Callable[[], T]) -> T:
+        """Make a call that changes nothing."""
+        return await self.network.send("read", _awaitable(answer))
+
+    async def tell(self, act: Callable[[], T]) -> T:
+        """Make a call that changes something."""
+        return await self.network.send("write", _awaitable(act))
+
+    async def change(
+        self, edit: Callable[[Records], object], deletes: Sequence[Key], creates: Sequence[Key], *, atomic: bool = True
+    ) -> Write:
+        """Make a call that edits a copy of the records. If `edit` raises, an atomic call changes nothing."""
+        zone = self.zone
+        sent = Write(True, zone.now, {}, {}, frozenset(creates))
+        zone.last_written = (*creates, *deletes, zone.last_written)[0]
+
+        def act() -> Write:
+            in_sync_at = zone.now + next(zone.propagation)
+            write = replace(sent, before=zone.records, after=dict(zone.records), in_sync_at=in_sync_at)
+            try:
+                edit(write.after)
+            except Exception:
+                if not atomic:
+                    zone.store(write, self.log)
+                raise
+            zone.store(write, self.log)
+            return write
+
+        return await self.tell(act)
+
+
+def _awaitable(function: Callable[[], T]) -> Callable[[], Awaitable[T]]:
+    async def call() -> T:
+        return function()
+
+    return call
