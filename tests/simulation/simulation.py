@@ -1,11 +1,11 @@
 """The world with its actors: what a story is written with."""
 
+from collections.abc import Sequence
 from typing import Self
-
-from pydantic import JsonValue
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject
+from tests.simulation.actors.child import Child
 from tests.simulation.actors.external_dns import ExternalDns
 from tests.simulation.actors.faults import FaultyProvider, Machine
 from tests.simulation.actors.owner import Owner
@@ -13,6 +13,7 @@ from tests.simulation.actors.stranger import Stranger
 from tests.simulation.actors.tenants import Tenants
 from tests.simulation.judge.objects import COMPARISON
 from tests.simulation.world.providers import PROVIDERS
+from tests.simulation.world.vpcs import listed
 from tests.simulation.world.world import Stage, World
 
 
@@ -23,7 +24,7 @@ class Cluster:
         self.world = world = World(stage, parameters)
         self.tenants, self.owner, self.stranger = Tenants(world), Owner(world), Stranger(world)
         self.provider, self.machine = FaultyProvider(world), Machine(world)
-        self.external_dns = ExternalDns(world)
+        self.external_dns, self.child = ExternalDns(world), Child(world)
         self.time = stage
 
     @property
@@ -35,14 +36,23 @@ class Cluster:
 class Simulation(Cluster):
     """Begins with a new Zone. Each step raises BrokenPromiseError, and so does the end of a `with` block.
 
-    A second cluster, `green`, has no Zone at first, and can only adopt. `parameters` are added to the first class.
+    A second cluster, `green`, has no Zone at first, and can only adopt. `tags` and `vpcs` belong to the first class.
     """
 
     def __init__(
-        self, provider: str, *, deletes_zones: bool = False, clusters: int = 1, **parameters: JsonValue
+        self,
+        provider: str,
+        *,
+        deletes_zones: bool = False,
+        clusters: int = 1,
+        tags: JsonObject | None = None,
+        vpcs: Sequence[str] = (),
     ) -> None:
         stage, deletion = Stage(PROVIDERS[provider]), {"zoneDeletionPolicy": "Delete" if deletes_zones else "Retain"}
-        super().__init__(stage, {"zoneCreationPolicy": "Create", **deletion, **parameters})
+        private = {"zoneType": "Private", "vpcs": listed(*vpcs)} if vpcs else {}
+        super().__init__(
+            stage, {"zoneCreationPolicy": "Create", **deletion, **private} | ({"tags": tags} if tags else {})
+        )
         self.clusters: list[Cluster] = [self]
         if clusters > 1:
             self.green = Cluster(stage, {"zoneCreationPolicy": "Deny", **deletion, "tags": {"cluster": "green"}})

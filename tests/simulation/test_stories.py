@@ -188,6 +188,8 @@ def test_a_record_that_has_changed_since_the_last_comparison_is_not_adopted(prov
 
 def test_retain_rescues_a_record_whose_deletion_waits_for_an_earlier_change() -> None:
     with Simulation("route53") as s:
+        s.time.wait(5)
+        s.provider.lose_answer()
         s.tenants.create("team-a", "www", "A")
         s.time.wait(5)
         s.tenants.delete(WWW)

@@ -12,6 +12,7 @@ from libdnsapi.api.names import SHARED_TAG
 from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.actors.contents import DELEGATING_TYPES, TYPES
 from tests.simulation.world.records import DOMAIN
+from tests.simulation.world.vpcs import listed
 from tests.simulation.world.world import CLASS, ZONE, World
 
 ALLOWED = sorted({*TYPES, *DELEGATING_TYPES})
@@ -24,7 +25,7 @@ class Owner:
         self._world = world
 
     def create_zone(self) -> None:
-        """Create the Zone. It adopts the provider's zone if there is one. A second cluster first marks that as shared."""
+        """Create the Zone. It adopts the provider's zone if there is one. A second cluster first sets the tag."""
         world = self._world
         if world.api.read(ZONES, ZONE) is not None:
             return
@@ -55,6 +56,9 @@ class Owner:
         world.run(
             world.api.merge_patch(ZONE_CLASSES, CLASS, {"status": {"conditions": conditions}}, subresource="status")
         )
+
+    def list_vpcs(self, *vpcs: str) -> None:
+        self.edit_class(vpcs=listed(*vpcs))
 
     def delete_zone(self, *, with_ledger: bool = False) -> None:
         """Delete the Zone. Admission then lets the ledger be deleted too, as a cascading deletion does."""

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from tests.simulation.actors import contents
 from tests.simulation.world.network import Accident, Request, Route
 from tests.simulation.world.records import Key, Record, Records, Routing, at, beside, remove
+from tests.simulation.world.vpcs import VPCS
 from tests.simulation.world.world import World
 from tests.simulation.world.zone import Write
 
@@ -34,6 +35,18 @@ class Stranger:
         key, value = contents.key(name, type_, member), contents.values(type_, series, 1)[0]
         self._write(action, key, value, routing=tuple(sorted(routing.items())))
         self._world.wait(0)
+
+    def associate(self, vpc: str) -> None:
+        """Associate a VPC. Another account needs an authorization."""
+        zone = self._zone
+        if zone.id and vpc not in zone.vpcs and vpc in {*VPCS, *zone.authorized}:
+            self._world.judge.networks.added(vpc, None)
+            zone.vpcs.append(vpc)
+
+    def disassociate(self, vpc: str) -> None:
+        if vpc in self._zone.vpcs and len(self._zone.vpcs) > 1:
+            self._world.judge.networks.removed(vpc, None)
+            self._zone.vpcs.remove(vpc)
 
     def write_at_call(self, action: str, route: Route, *, after: bool, type_: str = "", series: int = THEIRS) -> None:
         """Write right before or after our next call, at the name that we wrote last, and by default its type."""

@@ -1,8 +1,10 @@
 """The kinds of story: the usual one for each provider, and those about what only Route 53 has."""
 
 from tests.simulation.authors.author import Author
+from tests.simulation.authors.delegation import DelegationAuthor
 from tests.simulation.authors.edits import EditsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
+from tests.simulation.authors.networks import NetworksAuthor
 from tests.simulation.authors.sharing import SharingAuthor
 from tests.simulation.world.providers import PROVIDERS
 
@@ -11,4 +13,6 @@ KINDS: dict[str, tuple[str, type[Author]]] = {
     "route53-edits": ("route53", EditsAuthor),
     "route53-groups": ("route53", GroupsAuthor),
     "route53-shared": ("route53", SharingAuthor),
+    "route53-private": ("route53", NetworksAuthor),
+    "route53-delegation": ("route53", DelegationAuthor),
 }

@@ -6,8 +6,9 @@ from datetime import datetime
 from math import inf
 
 from libdnsapi.testing.clock import START
-from tests.simulation.judge import groups, statuses
-from tests.simulation.judge.objects import Claim, Document, Objects, condition
+from tests.simulation.judge import delegation, groups, statuses
+from tests.simulation.judge.networks import NetworkJudge
+from tests.simulation.judge.objects import LONGEST_CALL, Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.propagation import Propagation
 from tests.simulation.judge.writes import Finding, KeyWrite
@@ -18,8 +19,6 @@ from tests.simulation.world.providers import SimulatedProvider
 from tests.simulation.world.records import Records, at
 from tests.simulation.world.zone import Write, Zone
 
-LONGEST_CALL = 30
-"""Seconds. No promise covers what a provider applies or shows later than this after a call without an answer."""
 IN_DOUBT = 15
 """Seconds after which a stored change without an id has lost its answer."""
 MOST_CHANGES = 1000
@@ -39,11 +38,15 @@ class BrokenPromiseError(AssertionError):
 class Judge:
     """Is told of every change of an object, and of every entry in the provider's log."""
 
-    def __init__(self, provider: SimulatedProvider, zone: Zone, network: Network, *, deletes_zones: bool) -> None:
+    def __init__(
+        self, provider: SimulatedProvider, zone: Zone, child: Zone, network: Network, *, deletes_zones: bool
+    ) -> None:
         self._provider = provider
         self.objects = Objects(network)
         self.zone = ZoneJudge(zone, self.objects, self.broken, deletes=deletes_zones)
         self.ownership = Ownership(self.objects, self.zone, provider)
+        self.networks = NetworkJudge(zone, self.objects, self.zone, self.broken)
+        self.delegation = delegation.DelegationJudge(child, self.objects, self.broken, deletes=deletes_zones)
         self._propagation = Propagation(self.objects)
         self.last_write = 0.0
         """When we last wrote anything but a reminder."""
@@ -66,11 +69,16 @@ class Judge:
 
     def check_end(self) -> None:
         self._found(statuses.unfinished(self.objects, self.ownership))
+        if not self.networks.has_problem:
+            self._found(statuses.unfinished_zone(self.objects, self.ownership))
+        self.networks.check_end()
+        self.delegation.check_end()
         self.check()
 
     def read(self, shown: Records, names: Collection[str] | None) -> None:
         in_doubt = any(since <= self.objects.now - IN_DOUBT for since in self._unanswered)
         self.ownership.read(shown, names, in_doubt=in_doubt)
+        self.delegation.parent_read(shown, in_doubt=in_doubt)
         if in_doubt:
             hidden = (record for record in self.ownership.records.values() if shown.get(record.id) != record)
             for key in {record.key for record in hidden if record.id in self.ownership.ours}:
@@ -81,6 +89,8 @@ class Judge:
     def written(self, write: Write) -> None:
         """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
         in_time = write.ours and self.objects.now - write.sent_at <= LONGEST_CALL
+        if delegation.KEY in changed_keys(write):
+            self.delegation.parent_written(write)
         ours = [*self._parts_for_claims(write)] if in_time else []
         self.ownership.markers.note(write, by_stranger=not in_time)
         guarded = not (self.zone.deletes and self.objects.zone_deleted_at < inf)
@@ -103,7 +113,7 @@ class Judge:
                 self.ownership.unanswered[part.key] = set() if self._provider.has_ids else {content(part.removed)}
 
     def _parts_for_claims(self, write: Write) -> Iterator[KeyWrite]:
-        for key in changed_keys(write):
+        for key in (key for key in changed_keys(write) if key != delegation.KEY):
             self.ownership.overwrite(write, key)
             part = KeyWrite(write, key, self.objects, self.ownership, self._provider)
             if part.removes_markers:
@@ -114,7 +124,11 @@ class Judge:
 
     def object_changed(self, kind: str, event: str, document: Document) -> None:
         self._count_change(kind, document)
+        if self.delegation.takes(kind, document, gone=event == "DELETED"):
+            return
         match kind:
+            case "ZoneClass":
+                self.networks.class_changed(document)
             case "RecordSet":
                 self._claim_changed(self.objects.claim_changed(document), gone=event == "DELETED")
             case "Zone":
@@ -127,6 +141,7 @@ class Judge:
                 self._unit_changed(document)
                 if event == "DELETED":
                     self.ownership.markers.disown(self.ownership.records.values())
+                    self.networks.ledger_gone()
                 self._ledger_changed(document)
             case "ZoneUnitSlice":
                 self._ledger_changed(document)

@@ -14,6 +14,8 @@ Content = frozenset[tuple[int, str]]
 """TTL and value of each record. The value of a member includes its routing."""
 REACTION = 10
 """Seconds of undisturbed work in which the controllers must have noticed a change."""
+LONGEST_CALL = 30
+"""Seconds. No promise covers what a provider applies or shows later than this after a call without an answer."""
 PREPARATION = 2
 """Seconds from the last look at the ledger to the call."""
 COMPARISON = 13 * 60
@@ -169,7 +171,9 @@ class Objects:
         self.zone_deleted_at = (
             min(self.zone_deleted_at, self.now) if "deletionTimestamp" in document["metadata"] else inf
         )
-        pattern = document["spec"]["allowedRecordSets"][0]["records"][0]["name"]["pattern"]
+        pattern = next(
+            (rule["records"][0]["name"]["pattern"] for rule in document["spec"].get("allowedRecordSets", ())), ""
+        )
         for history, value in (
             (self.policies, pattern),
             (self.pauses, _annotation(document, "paused") == "true"),

@@ -35,11 +35,14 @@ def last_comparison(objects: Objects) -> float:
 
 
 def unfinished(objects: Objects, ownership: Ownership) -> Iterator[Finding]:
-    """Find objects that are not in a final state."""
+    """Find RecordSets that are not in a final state."""
     for claim in objects.claims.values():
         if not _is_final(claim, objects, ownership):
             said = [claim.condition(type_) for type_ in ("Accepted", "Programmed")]
             yield "It ends", f"{claim} still says {[(each['reason'], each['message']) for each in said]}"
+
+
+def unfinished_zone(objects: Objects, ownership: Ownership) -> Iterator[Finding]:
     said = condition(objects.zone.get("status", {}), "Programmed")
     waits = objects.zone_deleted_at < inf and (
         objects.claims or (said["reason"] == "ProviderConflict" and ownership.records)
@@ -69,17 +72,21 @@ def _has_result(claim: Claim, programmed: Document, objects: Objects, ownership:
         return claim.is_preview and reason == _forecast(claim, ownership)
     if reason == "ExternalResourceNotMarked":
         return _lacks_marker(claim, objects, ownership)
-    if reason == "ProviderConflict" and claim.key.member:
-        return groups.has_obstacle(claim, objects, ownership) or _follows_a_deletion(claim, objects)
     if reason == "ProviderConflict":
-        at_name = (each for each in ownership.records.values() if each.key.name == claim.key.name)
-        return not all(ownership.is_surely_of(each, claim) for each in at_name)
+        return _has_obstacle(claim, objects, ownership)
     if "Waiting for an NS record" in programmed["message"]:
         return claim.key.type == "DS" and _lacks_delegation(Key(claim.key.name, "NS"), objects, ownership)
     if "Another RecordSet of this Zone is recorded" in programmed["message"]:
         is_blocked = any(old.key == claim.key and _waits_to_retain(old) for old in objects.at(claim.key.name))
         return is_blocked or _follows_a_deletion(claim, objects)
     return programmed["status"] == "True" or reason in REFUSALS or _follows_a_deletion(claim, objects)
+
+
+def _has_obstacle(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
+    if claim.key.member:
+        return groups.has_obstacle(claim, objects, ownership) or _follows_a_deletion(claim, objects)
+    at_name = (each for each in ownership.records.values() if each.key.name == claim.key.name)
+    return not all(ownership.is_surely_of(each, claim) for each in at_name)
 
 
 def _forecast(claim: Claim, ownership: Ownership) -> str:

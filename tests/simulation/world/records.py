@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 DOMAIN = "example.com"
+CHILD_DOMAIN = f"sub.{DOMAIN}"
 MISSING_CHECK = "0f1e2d3c-0000-4000-8000-123456789abc"
 """The id of a health check that does not exist."""
 Routing = tuple[tuple[str, object], ...]

@@ -1,9 +1,10 @@
 """Route 53's API on simulated zones, for the adapter's real service."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 
-from libdnsapi.engine.adapter import Allowance, RecordKey
+from libdnsapi.engine.adapter import Allowance, Network, NetworkAction, RecordKey
 from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.aws.api import (
     ChangeAction,
@@ -14,12 +15,12 @@ from route53_controller.aws.api import (
     RecordPage,
     RecordSetChange,
 )
-from route53_controller.aws.errors import RefusedBatchError
 from tests.fakes.route53 import place
-from tests.fakes.route53_batches import Refusal, applied
 from tests.simulation.world.calls import Calls
-from tests.simulation.world.plain import ACCOUNT, key_of, record_sets
-from tests.simulation.world.records import DOMAIN, Records, at, plain, remove
+from tests.simulation.world.plain import ACCOUNT, key_of
+from tests.simulation.world.records import DOMAIN, Records
+from tests.simulation.world.route53_records import apply_batch, listed
+from tests.simulation.world.vpcs import REGION, change_vpc
 from tests.simulation.world.zone import Zone
 
 
@@ -35,23 +36,33 @@ class SimulatedRoute53:
         return ACCOUNT
 
     async def get_hosted_zone(self, zone_id: str, **_: object) -> HostedZone:
-        return await self._ask(lambda: _hosted(self._calls(zone_id).zone))
+        return await self._ask(lambda: self._shown(self._calls(zone_id)))
 
     async def list_hosted_zones_by_name(self, name: str) -> tuple[HostedZone, ...]:
         zone = self._zones[name].zone
-        return await self._ask(lambda: (_hosted(zone),) if zone.id else ())
+        return await self._ask(lambda: (replace(_hosted(zone), vpcs=()),) if zone.id else ())
 
-    async def create_hosted_zone(self, name: str, reference: str) -> CreatedHostedZone:
-        zone = self._zones[name].zone
+    async def create_hosted_zone(self, name: str, reference: str, vpc: Network | None = None) -> CreatedHostedZone:
+        calls, sent_at = self._zones[name], self._clock.monotonic()
+        zone = calls.zone
 
         def create() -> CreatedHostedZone:
             if reference in self._references:
                 raise ServiceError(Failure.ZONE_TOKEN_USED, "already created")
             self._references.add(reference)
             zone.create(reference)
-            return CreatedHostedZone(_hosted(zone), _pending(zone.now + next(zone.propagation)))
+            if vpc:
+                change_vpc(calls, NetworkAction.ASSOCIATE, vpc.id, sent_at)
+            return CreatedHostedZone(self._shown(calls), _pending(zone.now + next(zone.propagation)))
 
         return await self._tell(create)
+
+    async def change_vpc(self, zone_id: str, action: NetworkAction, vpc: Network) -> None:
+        sent_at = self._clock.monotonic()
+        await self._tell(lambda: change_vpc(self._calls(zone_id), action, vpc.id, sent_at))
+
+    async def list_vpc_authorizations(self, zone_id: str) -> tuple[Network, ...]:
+        return await self._ask(lambda: tuple(Network(each, REGION) for each in self._calls(zone_id).zone.authorized))
 
     async def delete_hosted_zone(self, zone_id: str) -> ChangeInfo:
         def delete(sent_at: float) -> ChangeInfo:
@@ -83,7 +94,7 @@ class SimulatedRoute53:
         def page() -> RecordPage:
             calls = self._calls(zone_id)
             calls.log.read(calls.zone.visible, None)
-            found = sorted(record_sets(calls.zone.visible), key=lambda each: place(each.key))
+            found = sorted(listed(calls.zone.visible), key=lambda each: place(each.key))
             return RecordPage(tuple(each for each in found if not start or place(each.key) >= place(start)), None)
 
         return await self._ask(page)
@@ -92,17 +103,7 @@ class SimulatedRoute53:
         calls = self._zones[DOMAIN]
 
         def edit(records: Records) -> None:
-            zone, present = self._calls(zone_id).zone, {each.key: each for each in record_sets(records)}
-            try:
-                applied(_hosted(zone), present, changes, partial(_complaint, zone))
-            except Refusal as refusal:
-                said = refusal.messages
-                raise RefusedBatchError(Failure.BATCH_REFUSED, said[0], "InvalidChangeBatch", messages=said) from None
-            for change in changes:
-                key, new = key_of(change.record_set), change.record_set
-                remove(records, at(records, key))
-                if change.action is ChangeAction.CREATE:
-                    zone.add(records, key, new.ttl, map(plain, new.values))
+            apply_batch(self._calls(zone_id).zone, _hosted(calls.zone), records, changes)
 
         creates = [key_of(each.record_set) for each in changes if each.action is ChangeAction.CREATE]
         return _pending((await calls.change(edit, [key_of(each.record_set) for each in changes], creates)).in_sync_at)
@@ -120,6 +121,11 @@ class SimulatedRoute53:
 
     give_back = hurry = reserve
 
+    def _shown(self, calls: Calls) -> HostedZone:
+        if calls.zone.vpcs:
+            calls.log.networks.read()
+        return _hosted(calls.zone)
+
     def _calls(self, zone_id: str) -> Calls:
         for calls in self._zones.values():
             if calls.zone.id == zone_id:
@@ -128,14 +134,9 @@ class SimulatedRoute53:
 
 
 def _hosted(zone: Zone) -> HostedZone:
-    return HostedZone(zone.id, zone.domain, zone.token, private=False, name_servers=zone.name_servers)
+    vpcs = tuple(Network(each, REGION) for each in zone.vpcs)
+    return HostedZone(zone.id, zone.domain, zone.token, bool(vpcs), None, () if vpcs else zone.name_servers, vpcs)
 
 
 def _pending(in_sync_at: float) -> ChangeInfo:
     return ChangeInfo(str(in_sync_at), ChangeStatus.PENDING)
-
-
-def _complaint(zone: Zone, change: RecordSetChange) -> str:
-    name = change.record_set.key.name
-    is_refused = change.action is ChangeAction.CREATE and zone.is_refused(name)
-    return f"RRSet with DNS name {name}. is not permitted in zone {zone.domain}." if is_refused else ""

@@ -22,6 +22,7 @@ from tests.simulation.world.network import Network
 from tests.simulation.world.plain import ACCOUNT
 from tests.simulation.world.process import CONTROLLER_NAME, Events, Process, assemble_core, assemble_engine
 from tests.simulation.world.providers import SimulatedProvider
+from tests.simulation.world.records import CHILD_DOMAIN
 from tests.simulation.world.zone import Zone
 
 ZONE = ObjectKey("dns", "example-com")
@@ -36,6 +37,7 @@ class Stage:
         random.seed(0)  # the services spread their timers with it
         self.provider, self.clock, self.counts = provider, VirtualClock(), Counter[str]()
         self.zone = Zone(self.clock, self.counts, provider.excludes, provider.id_form, provider.removes_orphans)
+        self.child = Zone(self.clock, self.counts, provider.excludes, "ZC{:011d}", domain=CHILD_DOMAIN)
         self.judges: list[Judge] = []
         self._closing = ExitStack()
         self._log = self._closing.enter_context(capture_logs())
@@ -66,20 +68,20 @@ class World:
 
     def __init__(self, stage: Stage, parameters: JsonObject) -> None:
         self.provider = provider = stage.provider
-        self.clock, self.zone, self.run, self.wait = stage.clock, stage.zone, stage.run, stage.wait
+        self.clock, self.run, self.wait = stage.clock, stage.run, stage.wait
+        self.zone, self.child = stage.zone, stage.child
         self.parameters = parameters if provider.zone_field else {}
         self.reference: JsonObject = {"name": provider.document["metadata"]["name"], "version": "v1alpha1"}
         self.network = Network(self.clock, stage.counts)
         self.api = ApiServer(self.clock)
         self.events = Events()
         deletes_zones = self.parameters.get("zoneDeletionPolicy") == "Delete"
-        self.judge = self.zone.logs[self.network] = Judge(
-            provider, self.zone, self.network, deletes_zones=deletes_zones
-        )
+        self.judge = Judge(provider, self.zone, self.child, self.network, deletes_zones=deletes_zones)
+        self.zone.logs[self.network], self.child.logs[self.network] = self.judge, self.judge.delegation
         stage.judges.append(self.judge)
         self.api.watchers.append(self.judge.object_changed)
         self._install()
-        connect = provider.serve([Calls(self.zone, self.network)], provider.dialect)
+        connect = provider.serve([Calls(zone, self.network) for zone in (self.zone, self.child)], provider.dialect)
         engine = partial(assemble_engine, self.reference["name"], provider.dialect, connect)
         self.processes = {
             route: Process(route, self.api, self.network, self.events, assemble)

@@ -37,11 +37,21 @@ class ZoneLog(Protocol):
     def tags_written(self, sent_at: float) -> None: ...
 
 
+class NetworkLog(Protocol):
+    """Whoever reads the log's entries about VPCs. A stranger's have no `sent_at`."""
+
+    def read(self) -> None: ...
+    def added(self, vpc: str, sent_at: float | None) -> None: ...
+    def removed(self, vpc: str, sent_at: float | None) -> None: ...
+
+
 class Log(Protocol):
     """Whoever reads the provider's log for one cluster. To it, another cluster is a stranger."""
 
     @property
     def zone(self) -> ZoneLog: ...
+    @property
+    def networks(self) -> NetworkLog: ...
     def written(self, write: Write) -> None: ...
     def read(self, shown: Records, names: Collection[str] | None) -> None: ...
 
@@ -65,6 +75,7 @@ class Zone:
     tags: dict[str, str] = field(default_factory=dict)
     vpcs: list[str] = field(default_factory=list)
     """Empty for a public zone."""
+    authorized: set[str] = field(default_factory=set)
     records: Records = field(default_factory=dict)
     version: int = 1
     propagation: Iterator[float] = field(default_factory=lambda: repeat(20))
@@ -81,8 +92,8 @@ class Zone:
     def new_id(self) -> str:
         return self.id_form.format(next(self._numbers))
 
-    def create(self, token: str = "", vpcs: Iterable[str] = ()) -> None:
-        self.id, self.token, self.tags, self.vpcs = self.new_id(), token, {}, list(vpcs)
+    def create(self, token: str = "") -> None:
+        self.id, self.token, self.tags, self.vpcs, self.authorized = self.new_id(), token, {}, [], set()
         for log in self.logs.values():
             log.zone.created()
 
