@@ -1,10 +1,11 @@
 """`make mutations`: switches off one safety rule at a time. The simulation must notice each."""
 
+import importlib
 import inspect
 import pkgutil
 import sys
 import textwrap
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
@@ -13,7 +14,6 @@ from typing import NamedTuple
 
 import yaml
 
-from tests.simulation import test_migration_stories, test_stories
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.search import search
 
@@ -22,7 +22,7 @@ PACKAGES = {"engine": "libdnsapi.engine.zoneunit", "core": "core_controller.zone
 
 
 class Mutation(NamedTuple):
-    """An edit of one function's source, and the provider at which the rule matters."""
+    """An edit of one function's source, and the provider or kind of story in which the rule matters."""
 
     rule: str
     function: str
@@ -66,9 +66,15 @@ def try_out(mutation: Mutation) -> tuple[bool, str]:
     return True, f"seed {failure.seed} breaks: {failure.error.promise}{advice}"
 
 
+def kept_story(name: str) -> Callable[[], None]:
+    files = Path(__file__).parent.glob("test_*stories.py")
+    modules = (importlib.import_module(f"tests.simulation.{file.stem}") for file in files)
+    return next(getattr(module, name) for module in modules if hasattr(module, name))
+
+
 def _try_kept_story(mutation: Mutation) -> tuple[bool, str]:
     """Only the judge counts, not an assertion of the test."""
-    play = (vars(test_stories) | vars(test_migration_stories))[mutation.story]
+    play = kept_story(mutation.story)
     play()
     try:
         with mutation.applied():

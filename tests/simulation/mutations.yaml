@@ -1,5 +1,5 @@
 # Safety rules, and the edit that switches each off. `function` begins with engine or core.
-# `story` names a test in test_stories.py or test_migration_stories.py, for a race that too few random stories have.
+# `story` names a test in a file test_*stories.py, for a race that too few random stories have.
 # `seed` is played first, because its story noticed the edit last time. If it no longer does, all seeds from 0 follow.
 
 # The stored intent

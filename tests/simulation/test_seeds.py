@@ -2,18 +2,21 @@
 
 import pytest
 
-from tests.simulation.mutations import MUTATIONS, Mutation
+from tests.simulation.authors.kinds import KINDS
+from tests.simulation.mutations import MUTATIONS, Mutation, kept_story
 from tests.simulation.search import search
 from tests.simulation.world.providers import PROVIDERS
 
 STORIES = 20
+SHARES = dict.fromkeys(KINDS, 6) | dict.fromkeys(PROVIDERS, 14) | {"route53": 12, "route53-groups": 8}
+"""How many of the 100 stories are of each kind."""
 
 
-@pytest.mark.parametrize(("seed", "provider"), [*enumerate(PROVIDERS)])
-def test_no_story_breaks_a_promise(seed: int, provider: str) -> None:
-    found = search(provider, range(seed * STORIES, (seed + 1) * STORIES))
+@pytest.mark.parametrize(("place", "kind"), [*enumerate(KINDS)])
+def test_no_story_breaks_a_promise(place: int, kind: str) -> None:
+    found = search(kind, range(place * STORIES, place * STORIES + SHARES[kind]))
     assert found.failure is None, found.failure.report()
-    assert found.counts["stories"] == STORIES
+    assert found.counts["stories"] == SHARES[kind]
     assert found.counts["crashes"]
     assert found.counts["strangers' writes"]
 
@@ -21,7 +24,8 @@ def test_no_story_breaks_a_promise(seed: int, provider: str) -> None:
 @pytest.mark.parametrize("mutation", MUTATIONS, ids=lambda each: each.rule)
 def test_each_mutation_still_fits_the_source(mutation: Mutation) -> None:
     with mutation.applied():
-        assert mutation.provider in PROVIDERS
+        assert mutation.provider in KINDS
+        assert not mutation.story or kept_story(mutation.story)
 
 
 def test_a_broken_promise_is_printed_as_a_short_test_that_fails_too() -> None:

@@ -40,10 +40,8 @@ class DelegationJudge:
             if gone and self.servers and not self._is_strangers:
                 self._broken("No orphan", "the delegation is gone, and its record is not")
         elif kind == "Zone" and spec["domainName"] == CHILD_DOMAIN:
-            self._objects.zone_changed(document, gone=gone)
+            self.zone.object_changed(document, gone=gone)
             self._shown.add(_plain(document.get("status", {}).get("nameServers", ())))
-            if gone:
-                self.zone.object_gone()
         else:
             return kind == "ZoneUnit" and spec["zone"]["domainName"] == CHILD_DOMAIN
         self._may_withdraw |= "deletionTimestamp" in document["metadata"]

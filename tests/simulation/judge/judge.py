@@ -132,16 +132,11 @@ class Judge:
             case "RecordSet":
                 self._claim_changed(self.objects.claim_changed(document), gone=event == "DELETED")
             case "Zone":
-                self.objects.zone_changed(document, gone=event == "DELETED")
-                if event == "DELETED":
-                    self.zone.object_gone()
+                self.zone.object_changed(document, gone=event == "DELETED")
             case "Namespace":
                 self.objects.namespace_changed(document)
             case "ZoneUnit":
-                self._unit_changed(document)
-                if event == "DELETED":
-                    self.ownership.markers.disown(self.ownership.records.values())
-                    self.networks.ledger_gone()
+                self._unit_changed(document, gone=event == "DELETED")
                 self._ledger_changed(document)
             case "ZoneUnitSlice":
                 self._ledger_changed(document)
@@ -177,7 +172,10 @@ class Judge:
         if not owners:
             self.ownership.give_up(claim.key)
 
-    def _unit_changed(self, unit: Document) -> None:
+    def _unit_changed(self, unit: Document, *, gone: bool) -> None:
+        if gone:
+            self.ownership.markers.disown(self.ownership.records.values())
+            self.networks.ledger_gone()
         self._unit, status = unit, unit.get("status", {})
         changes = status.get("provider", {}).get("state", {}).get("pendingRecordSetChanges", ())
         self._unanswered = [_sent_at(each) for each in changes if each["id"] in ("", "partly")]

@@ -6,7 +6,6 @@ from math import inf
 from tests.simulation.judge.objects import PREPARATION, Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import content
 from tests.simulation.judge.writes import Finding, KeyWrite
-from tests.simulation.world.records import Key
 
 
 class Propagation:
@@ -14,7 +13,7 @@ class Propagation:
 
     def __init__(self, objects: Objects) -> None:
         self._objects = objects
-        self._newest: dict[Key, KeyWrite] = {}
+        self._newest: dict[tuple[str, ...], KeyWrite] = {}
         self._stored: set[str] = set()
         self._reported: dict[Claim, object] = {}
 

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from math import inf
 
 from libdnsapi.api.names import SHARED_TAG
-from tests.simulation.judge.objects import COMPARISON, PREPARATION, Objects
+from tests.simulation.judge.objects import COMPARISON, PREPARATION, Document, Objects
 from tests.simulation.world.zone import Write, Zone
 
 
@@ -33,8 +33,9 @@ class ZoneJudge:
             self._broken("Strangers are safe", "a shared zone was deleted")
         self.exists, self.shared_at, self._shown_shared_at = False, inf, inf
 
-    def object_gone(self) -> None:
-        if self.deletes and self.exists and self.shared_at == inf:
+    def object_changed(self, document: Document, *, gone: bool) -> None:
+        self._objects.zone_changed(document, gone=gone)
+        if gone and self.deletes and self.exists and self.shared_at == inf:
             self._broken("No orphan", "the Zone is gone, and its zone at the provider is not")
 
     def tagged(self) -> None:

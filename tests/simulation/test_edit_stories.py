@@ -1,0 +1,38 @@
+"""Stories about a record that changes while its earlier changes are pending."""
+
+from tests.simulation.simulation import Simulation
+from tests.simulation.test_stories import WWW, answers, publish, status
+
+
+def test_a_record_that_returns_to_its_first_content_is_programmed_only_with_the_last_change() -> None:
+    with Simulation("route53") as s:
+        s.time.wait(60)
+        s.provider.propagate_in(20, 2, 90)
+        s.tenants.create("team-a", "www", "A")
+        for series in (2, 1):
+            s.time.wait(4)
+            s.tenants.edit(WWW, series=series)
+        s.time.wait(60)
+        assert (answers(s), status(s).partition(":")[0]) == (["192.0.1.1"], "ProviderChangePending")
+
+
+def test_an_earlier_change_that_ends_later_does_not_pass_for_the_present_content() -> None:
+    with Simulation("route53") as s:
+        publish(s, "www")
+        s.provider.propagate_in(90, 10)
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(5)
+        s.tenants.delete(WWW)
+        s.time.wait(40)
+        assert (s.claims, answers(s)) == ([], [])
+
+
+def test_a_successor_with_equal_content_waits_for_the_change_of_its_predecessor() -> None:
+    with Simulation("route53") as s:
+        s.time.wait(60)
+        s.provider.propagate_in(90)
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(5)
+        s.tenants.replace(WWW, "A", series=1)
+        s.time.wait(60)
+        assert not status(s, f"{WWW}-b").startswith("Programmed")
