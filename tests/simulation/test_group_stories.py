@@ -1,0 +1,79 @@
+"""Stories about routing groups. The judge checks each; the assertions add what a user sees."""
+
+import pytest
+
+from tests.simulation.simulation import Simulation
+from tests.simulation.test_stories import WWW, publish, status
+from tests.simulation.world.records import MISSING_CHECK
+
+BLUE, GREEN = f"{WWW}-blue", f"{WWW}-green"
+
+
+def members(s: Simulation) -> dict[str, tuple[object, ...]]:
+    """Return the TTL and routing of each record set. A simple one has the empty identifier."""
+    return {each.key.member: (each.ttl, *dict(each.routing).values()) for each in s.world.zone.records.values()}
+
+
+def weigh(s: Simulation) -> None:
+    s.tenants.join(BLUE, weight=90)
+    s.tenants.join(GREEN, weight=10)
+    s.time.wait(90)
+
+
+@pytest.mark.parametrize("crash", [("engine", False), ("engine", True), ("write", True), ("core", True)])
+def test_a_name_goes_from_simple_to_weighted_and_back_without_a_gap(crash: tuple[str, bool]) -> None:
+    with Simulation("route53") as s:
+        publish(s, "www")
+        weigh(s)
+        s.machine.kill_at(crash[0], after=crash[1])
+        s.tenants.delete(WWW)
+        s.time.wait(120)
+        assert members(s) == {"blue": (300, 90), "green": (300, 10)}
+        publish(s, "www")
+        s.machine.kill_at(crash[0], after=crash[1])
+        s.tenants.delete(BLUE, GREEN)
+        s.time.wait(120)
+        assert members(s) == {"": (300,)}
+
+
+def test_a_group_changes_its_ttl_and_then_its_policy_and_swaps_roles() -> None:
+    with Simulation("route53") as s:
+        weigh(s)
+        for blue, green in (({}, {}), *[({"failover": a}, {"failover": b}) for a, b in _ROLES]):
+            s.tenants.route(BLUE, ttl=60, **blue)
+            s.time.wait(30)
+            assert status(s, BLUE).startswith("ProviderConflict")
+            s.tenants.route(GREEN, ttl=60, **green)
+            s.time.wait(60)
+        assert members(s) == {"blue": (60, "Secondary"), "green": (60, "Primary")}
+
+
+_ROLES = ("Primary", "Secondary"), ("Secondary", "Primary")
+
+
+def test_a_missing_health_check_delays_no_sibling() -> None:
+    with Simulation("route53") as s:
+        s.tenants.join(BLUE, weight=90, healthCheckID=MISSING_CHECK)
+        s.tenants.join(GREEN, weight=10)
+        s.time.wait(60)
+        assert members(s) == {"green": (300, 10)}
+
+
+def test_another_namespace_cannot_join_a_group() -> None:
+    with Simulation("route53") as s:
+        weigh(s)
+        s.tenants.join("team-b/www-a-red", weight=255)
+        s.time.wait(90)
+        assert set(members(s)) == {"blue", "green"}
+
+
+def test_no_member_joins_a_group_that_a_stranger_began_since_the_last_comparison() -> None:
+    with Simulation("route53") as s:
+        s.time.wait(60)
+        s.stranger.write_member("put", "www", "A", "theirs")
+        s.time.wait(60)
+        weigh(s)
+        assert set(members(s)) == {"theirs"}
+        s.owner.share()
+        s.time.wait(800)
+        assert set(members(s)) == {"theirs", "blue", "green"}

@@ -1,0 +1,64 @@
+"""Stories about a shared hosted zone. The judge checks each; the assertions add what a user sees."""
+
+from tests.simulation.simulation import Simulation
+from tests.simulation.test_group_stories import BLUE, GREEN, members
+from tests.simulation.test_stories import WWW, answers, publish, status
+
+
+def join(s: Simulation) -> None:
+    """Share the zone with the second cluster, as the manual says."""
+    s.owner.share()
+    s.owner.ask_for_comparison()
+    s.green.owner.create_zone()
+    s.time.wait(30)
+
+
+def test_a_second_cluster_adopts_nothing_without_permission() -> None:
+    with Simulation("route53", clusters=2) as s:
+        publish(s, "www")
+        join(s)
+        s.green.tenants.adopt("team-a", "www", "A")
+        s.time.wait(90)
+        assert status(s.green).startswith("ProviderConflict")
+
+
+def test_a_cluster_that_returns_from_an_outage_leaves_the_record_of_its_successor_alone() -> None:
+    with Simulation("route53", clusters=2) as s:
+        publish(s, "www")
+        join(s)
+        s.machine.kill("engine", down_for=700)
+        s.green.owner.allow_adoption(allowed=True)
+        s.green.tenants.adopt("team-a", "www", "A")
+        s.time.wait(90)
+        s.green.tenants.edit(WWW, series=2)
+        s.time.wait(800)
+        assert status(s).startswith("ProviderConflict")
+        s.tenants.delete(WWW)
+        s.time.wait(90)
+        assert (s.claims, answers(s)) == ([], ["192.0.2.1"])
+
+
+def test_a_zone_stays_that_got_its_tag_after_the_last_comparison() -> None:
+    with Simulation("route53", deletes_zones=True) as s:
+        s.time.wait(90)
+        s.owner.share()
+        s.time.wait(10)
+        s.owner.delete_zone()
+        s.time.wait(90)
+        assert s.world.zone.id
+
+
+def test_blue_and_green_shift_their_weights_and_leave_separately() -> None:
+    with Simulation("route53", clusters=2) as s:
+        s.tenants.join(BLUE, weight=100)
+        s.time.wait(90)
+        join(s)
+        s.green.tenants.join(GREEN, series=2, weight=0)
+        s.time.wait(60)
+        s.green.tenants.route(GREEN, weight=100)
+        s.tenants.route(BLUE, weight=0)
+        s.time.wait(60)
+        assert members(s) == {"blue": (300, 0), "green": (300, 100)}
+        s.tenants.delete(BLUE)
+        s.time.wait(60)
+        assert members(s) == {"green": (300, 100)}

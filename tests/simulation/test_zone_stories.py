@@ -1,0 +1,63 @@
+"""Stories about private zones and child Zones. The judge checks each; the assertions add what a user sees."""
+
+import pytest
+
+from tests.simulation.simulation import Simulation
+from tests.simulation.test_stories import answers
+from tests.simulation.world.vpcs import VPCS, WRONG_VPC
+
+A, B, C = VPCS
+crashes = pytest.mark.parametrize(
+    ("route", "after", "skip"),
+    [(route, after, skip) for route in ("engine", "write") for after in (False, True) for skip in (0, 1)],
+)
+
+
+@crashes
+def test_the_only_vpc_is_replaced_and_that_of_a_stranger_stays(route: str, after: bool, skip: int) -> None:
+    with Simulation("route53", vpcs=[A]) as s:
+        s.time.wait(60)
+        s.stranger.associate(C)
+        s.machine.kill_at(route, after=after, skip=skip)
+        s.owner.list_vpcs(B)
+        s.time.wait(90)
+        assert s.world.zone.vpcs == [C, B]
+
+
+def test_a_vpc_stays_while_its_replacement_is_refused() -> None:
+    with Simulation("route53", vpcs=[A, B]) as s:
+        s.time.wait(60)
+        s.owner.list_vpcs(B, WRONG_VPC)
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(10)
+        assert (s.world.zone.vpcs, answers(s)) == ([A, B], ["192.0.1.1"])
+
+
+def delegate(s: Simulation) -> None:
+    s.child.delegate()
+    s.child.create()
+    s.time.wait(90)
+
+
+def test_the_parent_follows_a_recreated_hosted_zone() -> None:
+    with Simulation("route53") as s:
+        delegate(s)
+        before = answers(s, "sub", "NS")
+        s.child.lose_hosted_zone()
+        s.child.recreate_hosted_zone()
+        s.time.wait(90)
+        assert before != answers(s, "sub", "NS") == [*s.world.child.name_servers]
+
+
+def test_a_child_keeps_its_hosted_zone_while_a_paused_parent_delegates_to_it() -> None:
+    with Simulation("route53", deletes_zones=True) as s:
+        delegate(s)
+        s.owner.pause()
+        s.time.wait(15)
+        s.child.delete()
+        s.machine.kill_at("core", after=True)
+        s.time.wait(90)
+        assert s.world.child.id
+        s.owner.resume()
+        s.time.wait(120)
+        assert (s.world.child.id, answers(s, "sub", "NS")) == ("", [])
