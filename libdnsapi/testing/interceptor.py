@@ -9,6 +9,8 @@ from libdnsapi.engine.adapter import (
     Allowance,
     CreatedZone,
     NameChange,
+    Network,
+    NetworkAction,
     Page,
     Priority,
     ProviderZone,
@@ -19,7 +21,7 @@ from libdnsapi.engine.adapter import (
 ResultT = TypeVar("ResultT")
 Hook = Callable[[str], Awaitable[None]]
 """Is told the name of the call, such as submit. A ServiceError that it raises is what the engine gets."""
-WRITES = frozenset({"submit", "create_zone", "delete_zone", "change_tags"})
+WRITES = frozenset({"submit", "create_zone", "delete_zone", "change_tags", "change_network"})
 
 
 async def nothing(_: str) -> None:
@@ -110,6 +112,18 @@ class Interceptor(Service):
     async def create_zone(self, domain: str, token: str) -> CreatedZone:
         """Pass on."""
         return await self._pass("create_zone", lambda: self.inner.create_zone(domain, token))
+
+    async def create_private_zone(self, domain: str, token: str, network: Network) -> CreatedZone:
+        """Pass on."""
+        return await self._pass("create_zone", lambda: self.inner.create_private_zone(domain, token, network))
+
+    async def change_network(self, zone_id: str, action: NetworkAction, network: Network) -> None:
+        """Pass on."""
+        await self._pass("change_network", lambda: self.inner.change_network(zone_id, action, network))
+
+    async def authorizations(self, zone_id: str) -> tuple[Network, ...]:
+        """Pass on."""
+        return await self._pass("authorizations", lambda: self.inner.authorizations(zone_id))
 
     async def delete_zone(self, zone_id: str) -> str:
         """Pass on."""
