@@ -7,7 +7,7 @@ from math import inf
 from tests.simulation.judge.objects import Claim, Objects
 from tests.simulation.judge.ownership import Ownership
 from tests.simulation.judge.writes import Finding, KeyWrite
-from tests.simulation.world.records import MISSING_CHECK, Record, at, beside, misfits
+from tests.simulation.world.records import Record, at, beside, misfits
 
 
 def joins(part: KeyWrite) -> Iterator[Finding]:
@@ -58,9 +58,7 @@ def _all_fit(members: list[Claim], present: list[Record], ours: list[Record]) ->
     """Return True if one batch can give all our members their content."""
     after = [*(each.wanted for each in members), *(each for each in present if each not in ours)]
     can_be_written = all(
-        each.key.member
-        and ("healthCheckID", MISSING_CHECK) not in each.wanted.routing
-        and each.condition("Accepted")["status"] == "True"
+        each.key.member and not each.lacks_health_check and each.condition("Accepted")["status"] == "True"
         for each in members
     )
     is_free = not {each.key for each in members} & {each.key for each in present if each not in ours}

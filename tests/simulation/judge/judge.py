@@ -6,7 +6,7 @@ from datetime import datetime
 from math import inf
 
 from libdnsapi.testing.clock import START
-from tests.simulation.judge import delegation, groups, statuses
+from tests.simulation.judge import delegation, groups, sharing, statuses
 from tests.simulation.judge.networks import NetworkJudge
 from tests.simulation.judge.objects import LONGEST_CALL, Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
@@ -78,6 +78,7 @@ class Judge:
     def read(self, shown: Records, names: Collection[str] | None) -> None:
         in_doubt = any(since <= self.objects.now - IN_DOUBT for since in self._unanswered)
         self.ownership.read(shown, names, in_doubt=in_doubt)
+        sharing.disown_unknown_contents(self.objects, self.ownership)
         self.delegation.parent_read(shown, in_doubt=in_doubt)
         if in_doubt:
             hidden = (record for record in self.ownership.records.values() if shown.get(record.id) != record)
@@ -142,7 +143,8 @@ class Judge:
                 self._ledger_changed(document)
 
     def _count_change(self, kind: str, document: Document) -> None:
-        if kind != "ZoneUnit" or _without_reminder(document) != _without_reminder(self._unit):
+        retries = any(claim.lacks_health_check and not claim.deleting for claim in self.objects.claims.values())
+        if kind != "ZoneUnit" or _lasting(document, retries=retries) != _lasting(self._unit, retries=retries):
             self.last_write = self.objects.now
         self._changed_at.append(self.objects.now)
         if len(self._changed_at) > MOST_CHANGES and self._changed_at.popleft() > self.objects.now - 60:
@@ -156,6 +158,7 @@ class Judge:
             since = max((time for time in self.ownership.written_at[claim.key] if time < asked_at), default=-inf)
             self._found(statuses.false_claims(claim, self.ownership, since))
         self.ownership.claim_changed(claim)
+        sharing.disown_unknown_contents(self.objects, self.ownership)
         if gone:
             self._claim_gone(claim)
 
@@ -200,6 +203,7 @@ class Judge:
             if entry.get("deletionCompleted"):
                 continue
             said = condition(entry, "Programmed")
+            claim.has_digest = "digest" in entry.get("provider", {}).get("state", {})
             if item.get("deletionRequested"):
                 claim.leaves = claim.deleting
                 claim.was_held |= claim.deleting and statuses.is_held(said)
@@ -234,8 +238,10 @@ def _claim_key(entry: Document) -> tuple[str, str]:
     return entry["recordSetNamespace"], entry["recordSetName"]
 
 
-def _without_reminder(unit: Document) -> object:
+def _lasting(unit: Document, *, retries: bool) -> object:
+    """Leave out the time of a reminder, and the intents of calls that try a missing health check again."""
     status = unit.get("status", {})
     state = status.get("provider", {}).get("state", {})
     guard = {**state.get("deletionGuard", {}), "toldAt": None}
+    state = {**state, "pendingRecordSetChanges": None} if retries else state
     return unit.get("spec"), {**status, "provider": {**state, "deletionGuard": guard}}

@@ -7,7 +7,7 @@ from math import inf
 from typing import Any, NamedTuple
 
 from tests.simulation.world.network import Network
-from tests.simulation.world.records import DOMAIN, Key, Record, Routing, routed
+from tests.simulation.world.records import DOMAIN, MISSING_CHECK, Key, Record, Routing, routed
 
 Document = dict[str, Any]
 Content = frozenset[tuple[int, str]]
@@ -55,6 +55,8 @@ class Claim:
     leaves: bool = False
     """The ledger asks for its deletion."""
     was_programmed: bool = False
+    has_digest: bool = False
+    """Its entry in the ledger names the content that it wrote."""
     was_held: bool = False
     tokens: set[str] = field(default_factory=set)
     """The tokens for held deletions that were shown since its deletion."""
@@ -83,6 +85,10 @@ class Claim:
         """The newest generation, without its values."""
         spec = self.document["spec"]
         return Record("", self.key, spec["ttl"], "", _routing(spec))
+
+    @property
+    def lacks_health_check(self) -> bool:
+        return ("healthCheckID", MISSING_CHECK) in self.wanted.routing
 
     def condition(self, type_: str) -> Document:
         return condition(self.document.get("status", {}), type_)

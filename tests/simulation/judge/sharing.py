@@ -1,0 +1,23 @@
+"""What a cluster may lose when its zone becomes shared."""
+
+from math import inf
+
+from tests.simulation.judge.objects import REACTION, Objects
+from tests.simulation.judge.ownership import Ownership, content
+
+
+def disown_unknown_contents(objects: Objects, ownership: Ownership) -> None:
+    """A mark from before the tag has no digest. After a restart, a record with an unsent edit is unknown to us."""
+    zone = ownership.zone
+    if zone.shared_at == inf or objects.network.worked(zone.shared_at - REACTION, objects.now):
+        return
+    for claim in objects.claims.values():
+        ours = ownership.ours_at(claim.key)
+        is_older = not zone.is_shared(ownership.last_written_at.get(claim.key, -inf))
+        if (
+            is_older
+            and claim in ownership.owners[claim.key]
+            and not claim.has_digest
+            and content(ours) != claim.contents[-1]
+        ):
+            ownership.ours -= {record.id for record in ours}
