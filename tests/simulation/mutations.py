@@ -18,7 +18,12 @@ from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.search import search
 
 STORIES = 1000
-PACKAGES = {"engine": "libdnsapi.engine.zoneunit", "core": "core_controller.zoneunit"}
+PACKAGES = {
+    "engine": "libdnsapi.engine.zoneunit",
+    "core": "core_controller.zoneunit",
+    "dns": "libdnsapi.dns",
+    "route53": "route53_controller",
+}
 
 
 class Mutation(NamedTuple):

@@ -1,4 +1,5 @@
-# Safety rules, and the edit that switches each off. `function` begins with engine or core.
+# Safety rules, and the edit that switches each off. `function` begins with engine, core, dns or route53.
+# `provider` is a provider or another kind of story (authors/kinds.py).
 # `story` names a test in a file test_*stories.py, for a race that too few random stories have.
 # `seed` is played first, because its story noticed the edit last time. If it no longer does, all seeds from 0 follow.
 
@@ -38,8 +39,8 @@
 - rule: Without a proof, a record is not ours
   seed: 1
   function: engine.plan._ownership:own_part
-  old: 'if is_marked(item, context):'
-  new: 'if True:'
+  old: if is_marked(item, context) and (
+  new: if True and (
   provider: route53
 - rule: The mark is a proof
   function: engine.plan._ownership:is_marked
@@ -101,8 +102,8 @@
 - rule: A name is read right before a write without a guard
   seed: 9
   function: engine.submission:Submission._as_read
-  old: 'if self.dialect.traits.guard is Guard.CONTENT:'
-  new: 'if True:'
+  old: not is_guarded or
+  new: ''
   provider: no-promises
 - rule: Only equal content is adopted
   seed: 25
@@ -118,7 +119,7 @@
 - rule: A stored change spares no adoption its read
   story: test_a_change_of_an_earlier_record_set_with_the_same_name_spares_no_adoption_its_read
   function: engine.stale_reads:_doubtful_items
-  old: ' or (item.adopts and item.name in records)'
+  old: ' or _may_adopt(item, stored[item.hash], records, snapshot.dialect)'
   new: ''
   provider: no-promises
 - rule: Programmed needs equal content
@@ -253,7 +254,7 @@
   new: 'if True:'
   provider: rfc2136
 - rule: Retain keeps a record
-  function: core.plan.retention:fate
+  function: core.plan.retention:fate_in
   old: 'if asked == DELETE:'
   new: 'if True:'
   provider: cloudflare
@@ -377,3 +378,114 @@
   old: if pending else
   new: if False else
   provider: rfc2136
+
+# Pending changes
+- rule: A pending change holds up completion
+  story: test_a_record_that_returns_to_its_first_content_is_programmed_only_with_the_last_change
+  function: engine.plan._pending:hold_completion
+  old: if item.key in context.in_flight}
+  new: if False}
+  provider: route53
+- rule: A successor waits for its predecessor's change
+  story: test_a_successor_with_equal_content_waits_for_the_change_of_its_predecessor
+  function: engine.plan._pending:hold_completion
+  old: elif result is not None and
+  new: elif False and
+  provider: route53
+- rule: A newer change replaces older ones
+  story: test_an_earlier_change_that_ends_later_does_not_pass_for_the_present_content
+  function: engine.plan.stored_changes:without_replaced
+  old: if change.id not in UNPROVEN for
+  new: if False for
+  provider: route53
+- rule: An unanswered call holds up the next change
+  function: engine.plan._pending:_holds_up
+  old: 'item.key not in context.listed or '
+  new: 'False or '
+  provider: route53-edits
+
+# Routing groups
+- rule: A group has one namespace
+  story: test_another_namespace_cannot_join_a_group
+  function: dns.ownership:_excludes
+  old: 'one.key.namespace != other.key.namespace or '
+  new: 'False or '
+  provider: route53
+- rule: No member joins a stranger's group
+  function: engine.plan._groups:refuse_joining
+  old: if theirs is None or
+  new: if True or
+  provider: route53-groups
+- rule: A name is read before a group begins
+  story: test_no_member_joins_a_group_that_a_stranger_began_since_the_last_comparison
+  function: engine.submission:_begins_group
+  old: return any(
+  new: return False and any(
+  provider: route53
+- rule: A member's routing is part of its content
+  function: route53.aws.wire.record_sets:matches
+  old: ' or desired.routing != observed.routing'
+  new: ''
+  provider: route53-groups
+
+# Shared zones
+- rule: In a shared zone, a mark covers only its content
+  story: test_a_cluster_that_returns_from_an_outage_leaves_the_record_of_its_successor_alone
+  function: engine.plan._ownership:own_part
+  old: not context.is_shared or
+  new: True or
+  provider: route53
+- rule: In a shared zone, adoption needs permission
+  story: test_a_second_cluster_adopts_nothing_without_permission
+  function: engine.plan._adoptions:_shared_conflict
+  old: 'if item.adopts and not context.may_adopt:'
+  new: 'if False:'
+  provider: route53
+- rule: The tags of a shared zone stay
+  function: engine.plan.tags:work_on_tags
+  old: 'if observation.zone.is_shared:'
+  new: 'if False:'
+  provider: route53-shared
+- rule: The tags are read before a zone is deleted
+  story: test_a_zone_stays_that_got_its_tag_after_the_last_comparison
+  function: engine.apply:_delete
+  old: if await is_shared_now(
+  new: if False and await is_shared_now(
+  provider: route53
+
+# Private zones
+- rule: Only stored VPCs are removed
+  function: engine.plan._networks:difference
+  old: map(Network.of, state.networks)
+  new: zone.networks
+  provider: route53-private
+- rule: New VPCs are added first
+  story: test_a_vpc_stays_while_its_replacement_is_refused
+  function: engine.plan._networks:difference
+  old: '[] if additions else '
+  new: '[] if False else '
+  provider: route53
+- rule: A VPC is stored before it is added
+  function: engine.plan._networks:with_intent
+  old: if action in (
+  new: if False and action in (
+  provider: route53-private
+- rule: A shared zone keeps its VPCs
+  story: test_a_shared_zone_keeps_a_vpc_that_the_class_drops
+  function: engine.plan._networks:work_on_networks
+  old: 'if is_shared(snapshot, observation.zone):'
+  new: 'if False:'
+  provider: route53
+
+# Child Zones
+- rule: A deleted child waits for its delegation
+  story: test_a_child_keeps_its_hosted_zone_while_a_paused_parent_delegates_to_it
+  function: core.plan.withdrawals:awaited
+  old: if is_true(
+  new: if True or is_true(
+  provider: route53
+- rule: The delegation to a deleted child is withdrawn
+  function: core.plan.child_zones:child_ends
+  old: return child is not None and
+  new: return False and
+  provider: route53-delegation

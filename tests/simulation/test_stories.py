@@ -288,6 +288,8 @@ def test_a_handover_that_is_refused_while_a_stranger_adds_a_record_leaves_no_orp
 
 def test_a_deletion_that_retain_has_ended_is_not_sent_from_an_old_cache() -> None:
     with Simulation("route53") as s:
+        s.time.wait(5)
+        s.provider.lose_answer()
         s.tenants.create("team-a", "www", "A")
         s.time.wait(5)
         s.tenants.delete(WWW)

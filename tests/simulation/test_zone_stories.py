@@ -33,6 +33,16 @@ def test_a_vpc_stays_while_its_replacement_is_refused() -> None:
         assert (s.world.zone.vpcs, answers(s)) == ([A, B], ["192.0.1.1"])
 
 
+def test_a_shared_zone_keeps_a_vpc_that_the_class_drops() -> None:
+    with Simulation("route53", vpcs=[A, B]) as s:
+        s.time.wait(60)
+        s.owner.share()
+        s.time.wait(800)
+        s.owner.list_vpcs(B)
+        s.time.wait(60)
+        assert s.world.zone.vpcs == [A, B]
+
+
 def delegate(s: Simulation) -> None:
     s.child.delegate()
     s.child.create()

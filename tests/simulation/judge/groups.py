@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from itertools import combinations
 from math import inf
 
-from tests.simulation.judge.objects import Claim, Objects
+from tests.simulation.judge.objects import PREPARATION, Claim, Document, Objects
 from tests.simulation.judge.ownership import Ownership
 from tests.simulation.judge.writes import Finding, KeyWrite
 from tests.simulation.world.records import Record, at, beside, misfits
@@ -12,30 +12,38 @@ from tests.simulation.world.records import Record, at, beside, misfits
 
 def joins(part: KeyWrite) -> Iterator[Finding]:
     """Our first member joins strangers' members only in a shared zone, or if they came after our read."""
-    write, ownership = part.write, part.ownership
-    if not part.key.member or not part.added:
+    write, ownership, objects, group = part.write, part.ownership, part.objects, part.key.group
+    if not part.key.member or not part.added or not part.writers:
         return
-    for claim in part.writers[:1]:
-        yield from has_one_namespace(part.writers, ownership)
-        others = [each for each in beside(write.before, part.key) if each.id in write.after]
-        had_a_member = any(owners for key, owners in ownership.owners.items() if key.group == part.key.group)
-        if had_a_member or ownership.zone.shared_at < inf:
-            continue
-        was_read = ownership.was_read(part.key.name, claim.placed_at, write.sent_at)
-        if any(each.id in ownership.shown_at(write.sent_at) or not was_read for each in others):
-            yield "Strangers are safe", f"{claim} joined a stranger's group: {others}"
+    yield from has_one_namespace(part.writers, ownership)
+    has_member = any(owners for key, owners in ownership.owners.items() if key.group == group and key.member)
+    retained = (old for old in objects.former if old.key.group == group and old.may_be_retained)
+    if (
+        has_member
+        or ownership.zone.may_be_shared
+        or not all(objects.noticed(old.gone_at, write.sent_at) for old in retained)
+    ):
+        return
+    others = [each for each in beside(write.before, part.key) if each.id in write.after]
+    was_read = ownership.was_read(part.key.name, write.sent_at - PREPARATION, write.sent_at)
+    if any(each.id in ownership.shown_at(write.sent_at) or not was_read for each in others):
+        yield "Strangers are safe", f"{part.writers[0]} joined a stranger's group: {others}"
 
 
 def has_one_namespace(new: list[Claim], ownership: Ownership) -> Iterator[Finding]:
     """Find a member of ours in another namespace than the RecordSets that may have written or adopted a new one."""
+    namespaces = {each.namespace for each in new}
     for other in beside(ownership.records, new[0].key):
-        owners = [each for each in ownership.owners[other.key] if not each.may_be_retained]
-        if (
-            other.id in ownership.ours
-            and owners
-            and not {each.namespace for each in new} & {each.namespace for each in ownership.owners[other.key]}
-        ):
+        owners = sorted(ownership.owners[other.key], key=str)
+        is_foreign = all(each.namespace not in namespaces and not each.may_be_retained for each in owners)
+        if other.id in ownership.ours and owners and is_foreign:
             yield "One owner", f"{new[0]} joined the group of {owners[0]}"
+
+
+def is_retry(kind: str, document: Document, objects: Objects) -> bool:
+    """Return True for a change that may only report another attempt with a missing health check."""
+    names = {each.document["spec"]["name"] for each in objects.claims.values() if each.lacks_health_check}
+    return document["spec"]["name"] in names if kind == "RecordSet" else bool(names)
 
 
 def has_obstacle(claim: Claim, objects: Objects, ownership: Ownership) -> bool:

@@ -129,6 +129,7 @@ class Judge:
             return
         match kind:
             case "ZoneClass":
+                self.zone.class_changed(document)
                 self.networks.class_changed(document)
             case "RecordSet":
                 self._claim_changed(self.objects.claim_changed(document), gone=event == "DELETED")
@@ -143,8 +144,8 @@ class Judge:
                 self._ledger_changed(document)
 
     def _count_change(self, kind: str, document: Document) -> None:
-        retries = any(claim.lacks_health_check and not claim.deleting for claim in self.objects.claims.values())
-        if kind != "ZoneUnit" or _lasting(document, retries=retries) != _lasting(self._unit, retries=retries):
+        is_reminder = kind == "ZoneUnit" and _without_reminder(document) == _without_reminder(self._unit)
+        if not is_reminder and not groups.is_retry(kind, document, self.objects):
             self.last_write = self.objects.now
         self._changed_at.append(self.objects.now)
         if len(self._changed_at) > MOST_CHANGES and self._changed_at.popleft() > self.objects.now - 60:
@@ -238,10 +239,8 @@ def _claim_key(entry: Document) -> tuple[str, str]:
     return entry["recordSetNamespace"], entry["recordSetName"]
 
 
-def _lasting(unit: Document, *, retries: bool) -> object:
-    """Leave out the time of a reminder, and the intents of calls that try a missing health check again."""
+def _without_reminder(unit: Document) -> object:
     status = unit.get("status", {})
     state = status.get("provider", {}).get("state", {})
     guard = {**state.get("deletionGuard", {}), "toldAt": None}
-    state = {**state, "pendingRecordSetChanges": None} if retries else state
     return unit.get("spec"), {**status, "provider": {**state, "deletionGuard": guard}}

@@ -76,7 +76,7 @@ class NetworkJudge:
         if missing := listed - present - {WRONG_VPC, *self._zone.authorized}:
             self._broken("It ends", f"{missing} is listed, but neither associated nor authorized")
         left = self._ours & {*present, *self._zone.authorized} - listed
-        if left and WRONG_VPC not in listed and self._judge.shared_at == inf:
+        if left and WRONG_VPC not in listed and not self._judge.may_be_shared:
             self._broken("No orphan", f"{left} is no longer listed, but it stays")
 
     def _note_missing(self) -> None:

@@ -70,7 +70,7 @@ class Ownership:
         """Return True for a claim's own record, and for drift after a write that was compared and answered."""
         last = self.written_at[record.key][-1:]
         is_proven = any(claim.placed_at < time and self._objects.network.worked(time - 1, time + 1) for time in last)
-        is_drift = self._compares and is_proven and self.zone.shared_at == inf
+        is_drift = self._compares and is_proven and not self.zone.may_be_shared
         return self.owners[record.key] == {claim} and (record.id in self.ours or is_drift)
 
     def had(self, key: Key, wanted: Content, since: float) -> bool:

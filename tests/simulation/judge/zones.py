@@ -13,13 +13,21 @@ class ZoneJudge:
 
     def __init__(self, zone: Zone, objects: Objects, broken: Callable[[str, str], None], *, deletes: bool) -> None:
         self._zone, self._objects, self._broken, self.deletes = zone, objects, broken, deletes
-        self.exists = False
+        self.exists = self._was_asked_for = False
         self.shared_at = self._shown_shared_at = inf
 
     def is_shared(self, time: float) -> bool:
         """Return True if the cluster has seen the tag by then, or must have."""
         is_overdue = self.shared_at < time - COMPARISON and self._objects.network.worked(time - COMPARISON, time)
         return self._shown_shared_at < time or is_overdue
+
+    @property
+    def may_be_shared(self) -> bool:
+        """True if the zone has the tag, or a class asked for it."""
+        return self.shared_at < inf or self._was_asked_for
+
+    def class_changed(self, document: Document) -> None:
+        self._was_asked_for |= SHARED_TAG in document["spec"]["parameters"].get("tags", ())
 
     def created(self) -> None:
         if self.exists:
@@ -35,7 +43,7 @@ class ZoneJudge:
 
     def object_changed(self, document: Document, *, gone: bool) -> None:
         self._objects.zone_changed(document, gone=gone)
-        if gone and self.deletes and self.exists and self.shared_at == inf:
+        if gone and self.deletes and self.exists and not self.may_be_shared:
             self._broken("No orphan", "the Zone is gone, and its zone at the provider is not")
 
     def tagged(self) -> None:
