@@ -6,6 +6,7 @@ COMMANDS = {
     "explain": "Say why a name is live or not, and who can act.",
     "records": "List record sets with their full names, owners and states.",
     "zones": "List Zones with their domains, and what needs attention.",
+    "create": "Create a RecordSet from a name, a type and values.",
     "wait": "Wait until RecordSets are live.",
     "plan": "Show what manifests would change in DNS.",
     "import": "Write manifests for the records of an existing zone.",

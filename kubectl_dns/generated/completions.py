@@ -73,6 +73,32 @@ zones|--as|text|User to impersonate.
 zones|--request-timeout|text|How long to wait for one request, such as 30s.
 zones|-h||Show this message and exit.
 zones|--help||Show this message and exit.
+create|0|text|
+create|1|text|
+create|*|text|
+create|--ttl|text|Seconds, or a time such as 1h.
+create|--zone|zone|The Zone. Default: found by the name.
+create|--domain|text|The Zone's domain, if you cannot see the Zone.
+create|--provider|text|The Zone's provider, if you cannot see the Zone, such as route53.
+create|--name|text|Name of the RecordSet. Default: like www.example.com-a.
+create|--dry-run|none,client,server|Save nothing. client only builds the manifest; server also lets the cluster check it.
+create|--wait||Wait until the record is live.
+create|--timeout|text|How long to wait, such as 90s or 3m.
+create|-o|yaml,json,name|Print the RecordSet.
+create|--output|yaml,json,name|Print the RecordSet.
+create|-n|namespace|The namespace. Default: that of the kubeconfig context.
+create|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
+create|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+create|--as-group|text|Group to impersonate; can be given several times.
+create|--kubeconfig|files|Path of the kubeconfig file to use.
+create|--context|text|The kubeconfig context to use.
+create|--cluster|text|The kubeconfig cluster to use.
+create|--user|text|The kubeconfig user to use.
+create|--token|text|Bearer token for authentication to the API server.
+create|--as|text|User to impersonate.
+create|--request-timeout|text|How long to wait for one request, such as 30s.
+create|-h||Show this message and exit.
+create|--help||Show this message and exit.
 wait|*|recordset|
 wait|-l|text|Wait for the RecordSets with these labels.
 wait|--selector|text|Wait for the RecordSets with these labels.

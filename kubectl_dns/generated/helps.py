@@ -18,6 +18,7 @@ Commands:
   explain    Say why a name is live or not, and who can act.
   records    List record sets with their full names, owners and states.
   zones      List Zones with their domains, and what needs attention.
+  create     Create a RecordSet from a name, a type and values.
   wait       Wait until RecordSets are live.
   plan       Show what manifests would change in DNS.
   import     Write manifests for the records of an existing zone.
@@ -118,6 +119,50 @@ Options:
   -o, --output [table|json|yaml|name]
                                   Output format.  [default: table]
   -A, --all-namespaces            Look at all namespaces.
+  -n, --namespace NAMESPACE       The namespace. Default: that of the
+                                  kubeconfig context.
+  --color [auto|always|never]     Colour the answer. Default: on terminals,
+                                  unless NO_COLOR is set.
+  --as-group TEXT                 Group to impersonate; can be given several
+                                  times.
+  --kubeconfig TEXT               Path of the kubeconfig file to use.
+  --context TEXT                  The kubeconfig context to use.
+  --cluster TEXT                  The kubeconfig cluster to use.
+  --user TEXT                     The kubeconfig user to use.
+  --token TEXT                    Bearer token for authentication to the API
+                                  server.
+  --as TEXT                       User to impersonate.
+  --request-timeout TEXT          How long to wait for one request, such as
+                                  30s.
+  -h, --help                      Show this message and exit.
+""",
+    "create": """\
+Usage: kubectl dns create [OPTIONS] NAME TYPE VALUE...
+
+  Create a RecordSet, such as: create www.example.com A 192.0.2.10 192.0.2.11
+
+  Each VALUE is one argument, written as in a zone file: MX '10
+  mail.example.com', TXT 'v=spf1 mx -all'. All names are full names. An
+  existing RecordSet is never changed. Exit status: 0 done, 1 refused or in
+  conflict, 4 timed out.
+
+Options:
+  --ttl TEXT                      Seconds, or a time such as 1h.  [default:
+                                  300]
+  --zone NAMESPACE/ZONE           The Zone. Default: found by the name.
+  --domain TEXT                   The Zone's domain, if you cannot see the
+                                  Zone.
+  --provider TEXT                 The Zone's provider, if you cannot see the
+                                  Zone, such as route53.
+  --name TEXT                     Name of the RecordSet. Default: like
+                                  www.example.com-a.
+  --dry-run [none|client|server]  Save nothing. client only builds the
+                                  manifest; server also lets the cluster check
+                                  it.
+  --wait                          Wait until the record is live.
+  --timeout TEXT                  How long to wait, such as 90s or 3m.
+                                  [default: 5m]
+  -o, --output [yaml|json|name]   Print the RecordSet.
   -n, --namespace NAMESPACE       The namespace. Default: that of the
                                   kubeconfig context.
   --color [auto|always|never]     Colour the answer. Default: on terminals,

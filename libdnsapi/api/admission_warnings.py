@@ -6,6 +6,9 @@ NOT_ACCEPTED_NOW = "This RecordSet will not be accepted now: "
 BELONGS_TO = "belongs to RecordSet "
 """In a reason, the RecordSet that has the name follows this text."""
 
+ZONE_MISSING = "does not exist, so nothing is published until it does."
+"""In a warning, this text follows the Zone that a new RecordSet refers to."""
+
 REFUSALS = (NOT_ACCEPTED_NOW,)
 """The beginnings that any release of the webhook has used. Add a new one here, and never remove an old one."""
 

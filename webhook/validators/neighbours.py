@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from libdnsapi.api.admission_warnings import ZONE_MISSING
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
@@ -23,7 +24,7 @@ def missing_zone(review: Review, record_set: RecordSet, snapshot: Snapshot) -> I
     near = next((zone for zone in snapshot.near_zones if _takes_some(review, zone, snapshot)), None)
     meant = f" Do you mean {near.key}?" if near is not None else ""
     yield (
-        f"Zone {record_set.zone_key} does not exist, so nothing is published until it does.{meant} "
+        f"Zone {record_set.zone_key} {ZONE_MISSING}{meant} "
         "spec.zoneRef cannot be changed: if it is misspelt, delete this RecordSet and create it again."
     )
 

@@ -1,0 +1,94 @@
+"""Chooses the Zone of a new name, from the command line and from what the caller may read."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from kubectl_dns import claims
+from kubectl_dns.claims import Document
+from kubectl_dns.cluster import Cluster
+from kubectl_dns.errors import FORBIDDEN, CommandError, RequestError
+from kubectl_dns.explain.availability import SHOWN, Place, is_in, places, places_of
+from kubectl_dns.imports.target import given_provider
+from libdnsapi.api.dns.references import is_object_name
+
+_ASK = "Ask the Zone's owner, then add: --zone NAMESPACE/ZONE --domain DOMAIN --provider PROVIDER"
+
+
+@dataclass(frozen=True, slots=True)
+class ZoneOptions:
+    """What the command line says about the Zone; "" where it says nothing."""
+
+    namespace: str
+    """That of the new RecordSet."""
+    zone: str = ""
+    domain: str = ""
+    provider: str = ""
+
+    @property
+    def complete(self) -> bool:
+        """True if the cluster need not be asked."""
+        return bool(self.zone and self.domain and self.provider)
+
+
+def known_places(cluster: Cluster, given: ZoneOptions, own: Sequence[Document]) -> list[Place]:
+    """Return the Zones that may be read, and those that have accepted one of the namespace's RecordSets."""
+    zones, _ = claims.widest(cluster, "zones", given.namespace)
+    if "/" in given.zone and (key := _key(given)) not in map(claims.key_of, zones):
+        try:
+            zones.append(cluster.get("zones", key[1], key[0]))
+        except RequestError as error:
+            if error.status != FORBIDDEN:
+                raise
+    return list(places(zones, [one for one in own if claims.has_name(one)]))
+
+
+def choose(name: str, given: ZoneOptions, known: Sequence[Place]) -> Place:
+    """Return the Zone of a name. Raises CommandError if there is none or several, or if the options contradict it."""
+    place = _named(given, known) if given.zone else _closest(name, given, known)
+    if given.domain not in {"", place.domain}:
+        raise CommandError(f"--domain {given.domain}: {place} has the domain {place.domain}")
+    provider = _provider(given.provider) if given.provider else place.provider
+    if provider["name"] != place.provider["name"]:
+        raise CommandError(f"--provider {given.provider}: {place} has the provider {place.provider['name']}")
+    if not is_in(name, place.domain):
+        raise CommandError(f"{name} is not in {place.domain}, the domain of {place}", "Write the full name.")
+    return place._replace(provider=provider)
+
+
+def _closest(name: str, given: ZoneOptions, known: Sequence[Place]) -> Place:
+    fitting = places_of(name, [one for one in known if given.domain in {"", one.domain}])
+    if not fitting:
+        domains = sorted({one.domain for one in known})
+        seen = f"You can see {', '.join(domains[:SHOWN])}{' and others' * (len(domains) > SHOWN)}."
+        raise CommandError(f"{name} is in no Zone that you can see", *([seen] if domains else []), _ASK)
+    return _only(name, fitting)
+
+
+def _named(given: ZoneOptions, known: Sequence[Place]) -> Place:
+    """Return the Zone of --zone. Without a namespace, it is the caller's own Zone, or the only one of that name."""
+    key = _key(given)
+    fitting = [one for one in known if one.zone == key] or [one for one in known if one.zone[1] == given.zone]
+    if fitting:
+        return _only(f"--zone {given.zone}", fitting)
+    if not given.complete:
+        raise CommandError(f"you cannot see a Zone {'/'.join(key)}, so its domain and provider are unknown", _ASK)
+    return Place(given.domain, key, _provider(given.provider))
+
+
+def _only(subject: str, fitting: Sequence[Place]) -> Place:
+    if len(fitting) > 1:
+        choices = (f"  --zone {'/'.join(one.zone)}  ({one.domain}{', private' * one.private})" for one in fitting)
+        raise CommandError(f"{subject} fits {len(fitting)} Zones; choose one:", *choices)
+    return fitting[0]
+
+
+def _key(given: ZoneOptions) -> claims.ZoneKey:
+    key = claims.named(given.zone, given.namespace)
+    if not all(map(is_object_name, key)):
+        raise CommandError(f"--zone {given.zone}: write NAMESPACE/ZONE")
+    return key
+
+
+def _provider(text: str) -> Document:
+    name, version = given_provider(text)
+    return {"name": name, "version": version}

@@ -1,0 +1,128 @@
+"""`kubectl dns create` for a tenant with the chart's roles, with the webhook and core."""
+
+import shlex
+import subprocess
+import sys
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+import yaml
+
+from dnsapi import manifests
+from e2e.controlplane import ControlPlane
+from e2e.kube import Document, Kube
+from e2e.polling import eventually
+from tests.apiserver import ledger_provider
+from tests.apiserver.definitions import install
+from tests.apiserver.manifests import API, changed
+from tests.apiserver.program import condition, needs_kubectl, tell
+from tests.apiserver.pull_requests import OWNER, TEAMS, zone, zone_class
+from tests.apiserver.test_charts import bound, render
+from tests.apiserver.webhooks import admission
+from tests.kubectl_dns.calls import Ended, called
+
+TEAM, OTHER = TEAMS
+GIVEN = f"--zone {OWNER}/route53 --domain route53.example --provider route53"
+
+
+class Tenant:
+    """Somebody with the role `edit` in the teams' namespaces, and no other."""
+
+    def __init__(self, kube: Kube) -> None:
+        self.kube = kube
+
+    def __call__(self, typed: str, namespace: str = TEAM) -> Ended:
+        return called(
+            *shlex.split(typed), "--as=edit", f"--namespace={namespace}", "--kubeconfig", self.kube.kubeconfig
+        )
+
+    def served(self, typed: str, namespace: str = TEAM) -> Ended:
+        """Run a command while the provider works."""
+        with ThreadPoolExecutor(1) as pool:
+            running = pool.submit(self, typed, namespace)
+            eventually(lambda: ledger_provider.step(self.kube, OWNER) or running.done(), what="the command's end")
+            return running.result()
+
+    def stored(self) -> dict[str, Document]:
+        return {one["metadata"]["uid"]: one["spec"] for one in self.kube.list(API, "RecordSet")}
+
+
+@pytest.fixture(scope="module")
+def tenant(control_plane: ControlPlane, kube: Kube, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Tenant]:
+    needs_kubectl()
+    folder = tmp_path_factory.mktemp("create")
+    install(kube, namespaces=(OWNER, *TEAMS))
+    kube.apply_all([one for one in render({}, folder) if one["kind"] == "ClusterRole"])
+    kube.apply_all([changed(bound("edit"), metadata__namespace=team) for team in TEAMS])
+    kube.apply_all([yaml.safe_load(file.read_text()) for file in manifests.providers().values()])
+    tell(kube, kube.apply(zone_class("route53")), conditions=[condition("Accepted", "True", "Accepted")])
+    kube.apply(zone("route53", "@|www|api|app[0-9]"))
+    options = [f"--kubeconfig={control_plane.kubeconfig}", "--health-host=127.0.0.1", "--health-port=0"]
+    command = [sys.executable, "-m", "core_controller", *options, "--no-leader-elect"]
+    with (folder / "core.log").open("wb") as log, subprocess.Popen(command, stderr=log) as core:  # noqa: S603 — ours
+        try:
+            with admission(control_plane, kube, folder):
+                eventually(lambda: ledger_provider.step(kube, OWNER) or is_ready(kube), what="a live Zone")
+                yield Tenant(kube)
+        finally:
+            core.kill()
+
+
+def is_ready(kube: Kube) -> bool:
+    conditions = kube.get(API, "Zone", OWNER, "route53").get("status", {}).get("conditions", ())
+    return [one["status"] for one in conditions] == ["True", "True"]
+
+
+@pytest.fixture(scope="module")
+def first(tenant: Tenant) -> Ended:
+    """The first command of a team."""
+    return tenant.served(f"create www.route53.example A 192.0.2.10 --wait {GIVEN}")
+
+
+def test_a_fresh_tenant_has_a_live_record_after_one_command(first: Ended) -> None:
+    assert first == Ended(
+        0,
+        "recordset.dns.appthrust.io/www.route53.example-a created\n",
+        f"www.route53.example A in Zone {OWNER}/route53 is live.\n",
+    )
+
+
+@pytest.mark.usefixtures("first")
+def test_the_next_record_needs_no_options_and_time_can_run_out(tenant: Tenant) -> None:
+    done = tenant("create api.route53.example TXT 'a b' --wait --timeout 0 -o yaml")
+
+    assert (done.status, yaml.safe_load(done.out)["spec"]["txt"]) == (4, {"values": ["a b"]})
+    assert f"kubectl dns wait api.route53.example-txt --namespace {TEAM}" in done.err
+
+
+@pytest.mark.usefixtures("first")
+@pytest.mark.parametrize(
+    ("typed", "namespace", "status", "told"),
+    [
+        ("app1.route53.example A 192.0.2.1 --dry-run=server", TEAM, 0, "created (server dry run)"),
+        ("www.route53.example A 192.0.2.1", TEAM, 1, "already has this name and type"),
+        ("app1.route53.example A 192.0.2.1 --name www.route53.example-a", TEAM, 1, "already exists"),
+        ("mail.route53.example A 192.0.2.1", TEAM, 1, "error: RecordSet name is not allowed"),
+        ("route53.example CNAME a.example", TEAM, 1, "error: spec."),
+        (f"www.route53.example A 192.0.2.1 {GIVEN}", OTHER, 1, f"belongs to RecordSet {TEAM}/www.route53.example-a"),
+        (f"www.route53.example A 192.0.2.1 {GIVEN} --zone {OWNER}/typo", OTHER, 1, f"{OWNER}/typo does not exist"),
+        (f"app1.route53.example A 192.0.2.1 {GIVEN}", OWNER, 2, 'cannot create resource "recordsets"'),
+    ],
+)
+def test_a_dry_run_or_a_refusal_changes_nothing(
+    tenant: Tenant, typed: str, namespace: str, status: int, told: str
+) -> None:
+    before = tenant.stored()
+
+    done = tenant(f"create {typed}", namespace)
+
+    assert told in done.out + done.err
+    assert (done.status, tenant.stored()) == (status, before)
+
+
+def test_a_wrong_domain_does_not_pass_as_success(tenant: Tenant) -> None:
+    done = tenant.served(f"create app2.wrong.example A 192.0.2.1 {GIVEN} --domain wrong.example --wait", OTHER)
+
+    assert done.status == 1
+    assert "--domain is wrong: the Zone makes this name app2.route53.example" in done.err
