@@ -25,7 +25,7 @@ VERDICT_SECONDS = 5.0
 @click.option("--ttl", default="300", show_default=True, help="Seconds, or a time such as 1h.")
 @click.option("--zone", default="", type=ZONE, metavar="NAMESPACE/ZONE", help="The Zone. Default: found by the name.")
 @click.option("--domain", default="", help="The Zone's domain, if you cannot see the Zone.")
-@click.option("--provider", default="", help="The Zone's provider, if you cannot see the Zone, such as route53.")
+@click.option("--provider", default="", help="The Zone's provider, if you cannot see the Zone.")
 @click.option("--name", "object_name", default="", help="Name of the RecordSet. Default: like www.example.com-a.")
 @click.option(
     "--dry-run",

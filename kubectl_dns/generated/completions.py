@@ -79,7 +79,7 @@ create|*|text|
 create|--ttl|text|Seconds, or a time such as 1h.
 create|--zone|zone|The Zone. Default: found by the name.
 create|--domain|text|The Zone's domain, if you cannot see the Zone.
-create|--provider|text|The Zone's provider, if you cannot see the Zone, such as route53.
+create|--provider|text|The Zone's provider, if you cannot see the Zone.
 create|--name|text|Name of the RecordSet. Default: like www.example.com-a.
 create|--dry-run|none,client,server|Save nothing. client only builds the manifest; server also lets the cluster check it.
 create|--wait||Wait until the record is live.

@@ -153,7 +153,7 @@ Options:
   --domain TEXT                   The Zone's domain, if you cannot see the
                                   Zone.
   --provider TEXT                 The Zone's provider, if you cannot see the
-                                  Zone, such as route53.
+                                  Zone.
   --name TEXT                     Name of the RecordSet. Default: like
                                   www.example.com-a.
   --dry-run [none|client|server]  Save nothing. client only builds the
