@@ -126,8 +126,8 @@ ADVICE: dict[Reason, Advice] = {
     _R.ZONE_NOT_RESOLVED: Advice(
         "The Zone or its namespace does not exist, or the child Zone of `ns.fromZone` has no name servers.",
         (
-            "Check `zoneRef` for a typing mistake. It cannot be edited: delete the RecordSet and create it again. If "
-            "the Zone is created later, the RecordSet follows by itself. For `ns.fromZone`, see that Zone's status."
+            "Check the Zone that the message names; if it is created later, the RecordSet follows by itself. A typing "
+            "mistake in `ns.fromZone` can be edited. One in `zoneRef` needs a new RecordSet."
         ),
     ),
     _R.ZONE_CLASS_NOT_RESOLVED: Advice(
@@ -146,7 +146,8 @@ ADVICE: dict[Reason, Advice] = {
     ),
     _R.PROVIDER_CHANGE_PENDING: Advice(
         "The provider is publishing the change, or the Zone is paused.",
-        "Wait. Route 53 usually needs less than a minute. If the message says paused, remove the annotation.",
+        "Wait. Route 53 usually needs less than a minute. If the message says paused, remove the annotation. If it "
+        "shows a command for another account, send that to its owner.",
     ),
     _R.PROVIDER_CHANGE_DEFERRED: Advice(
         "The change waits: for its turn, for a confirmation of many deletions, for a successor, or in a paused Zone. "
@@ -165,8 +166,8 @@ ADVICE: dict[Reason, Advice] = {
     ),
     _R.EXTERNAL_RESOURCE_MISMATCH: Advice(
         "The record or zone at the provider differs from the object that wants to adopt it.",
-        "Make both equal first, or give a RecordSet's `adoption` the member `whenDifferent: Overwrite`. A hosted zone "
-        "needs a ZoneClass of its own `zoneType`.",
+        "For a record, make both equal first, or add `whenDifferent: Overwrite` to `adoption`. A hosted zone needs a "
+        "ZoneClass of its own `zoneType`; to use another class, create the Zone again.",
     ),
     _R.EXTERNAL_RESOURCE_NOT_MARKED: Advice(
         "A record exists at this name, and no TXT marker proves that it belongs to the owner that is taken over.",
@@ -190,10 +191,10 @@ ADVICE: dict[Reason, Advice] = {
     ),
     _R.PROVIDER_CONFLICT: Advice(
         (
-            "The provider already has a record or zone with this name that dnsapi does not own. dnsapi does not "
-            "overwrite it."
+            "The provider has a record or zone with this name that dnsapi does not own, or a member of the group that "
+            "does not fit this one. dnsapi does not overwrite it."
         ),
-        "Delete it at the provider. If it has the same type, you can also take it over with `spec.adoption`.",
+        "Follow the message. Before you delete or adopt a record, make sure that no other cluster or tool uses it.",
     ),
     _R.PROVIDER_ACCESS_DENIED: Advice(
         "The provider refused the call: a permission is missing, or one of its own rules forbids it.",

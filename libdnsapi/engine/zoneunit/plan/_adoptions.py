@@ -47,16 +47,14 @@ def _shared_conflict(item: Item, observed: RecordSet, context: NameContext, *, s
     An item that had the record set before never overwrites it: that would undo its successor's takeover.
     """
     there = f"{context.dialect.words.subject} has {shown(observed, context.dialect)}"
-    if context.is_shared and is_marked(item, context) and not (same and item.adopts and context.may_adopt):
+    permission = f'the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}: "true", in one cluster at a time'
+    if context.is_shared and is_marked(item, context) and not (same and item.adopts):
         return (
             f"{there}, which this RecordSet did not write. The zone is shared, so it may be another cluster's, and is "
-            "neither restored nor deleted. Undo that edit, delete the record there, or adopt it as it is."
+            f"neither restored nor deleted. If it is a manual edit, undo it. To adopt it as it is, {permission}."
         )
-    if item.adopts and not context.may_adopt:
-        return (
-            f"{there}. The zone is shared, so it may be another cluster's. To adopt it, the Zone needs the annotation "
-            f'{ALLOW_ADOPTION_ANNOTATION}: "true", in one cluster at a time.'
-        )
+    if not context.may_adopt or (context.is_shared and not item.adopts):
+        return f"{there}. The zone is shared, so it may be another cluster's. To adopt it, {permission}."
     return ""
 
 

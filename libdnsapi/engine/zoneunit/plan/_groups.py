@@ -25,7 +25,7 @@ def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect) -> 
     coming = sorted((item for item in live if item.key in draft.creates), key=lambda item: _rank(item, draft, dialect))
     while refused := _first_misfit(coming, draft, dialect):
         item, other = refused
-        message = _misfit_message(draft.creates[item.key], other, dialect, exists=other in draft.seen)
+        message = _misfit_message(draft.creates[item.key], other, live, draft, dialect)
         coming = [each for each in coming if each.key != item.key]
         draft.keep(item)
         draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
@@ -44,17 +44,20 @@ def _first_misfit(coming: Iterable[Item], draft: NameDraft, dialect: Dialect) ->
     return None
 
 
-def _misfit_message(desired: RecordSet, other: RecordSet, dialect: Dialect, *, exists: bool) -> str:
-    there = f"{dialect.words.subject} has" if exists else "Another RecordSet asks for"
+def _misfit_message(
+    desired: RecordSet, other: RecordSet, live: Iterable[Item], draft: NameDraft, dialect: Dialect
+) -> str:
+    there = f"{dialect.words.subject} has" if other in draft.seen else "Another RecordSet asks for"
     if other.key.type != desired.key.type:
         return (
             f"{there} {shown(other, dialect)} at this name, which excludes a record set of type {desired.key.type}. "
             "Delete that record, or choose another name or type."
         )
-    return (
-        f"{there} {shown(other, dialect)} at this name, and {clash(desired, other, dialect)}. "
-        "This one is sent as soon as all members fit together."
-    )
+    if any(item.set_key == other.key.set_key for item in live):
+        advice = "Edit that member too; then one batch changes both."
+    else:
+        advice = "No RecordSet of this Zone asks for that member, so it cannot change with this one. Make this one fit."
+    return f"{there} {shown(other, dialect)} at this name, and {clash(desired, other, dialect)}. {advice}"
 
 
 def refuse_joining(items: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
@@ -66,7 +69,8 @@ def refuse_joining(items: Sequence[Item], draft: NameDraft, context: NameContext
             continue
         message = (
             f"{context.dialect.words.subject} has {shown(theirs, context.dialect)}, which no RecordSet of this Zone "
-            "owns, and a new member would take traffic from it. Adopt a member first, or mark the zone as shared."
+            "owns, and a new member would take traffic from it. Adopt a member first, or mark the zone as shared "
+            "and ask for a comparison."
         )
         for item in (item for item in new if item.type == type_):
             draft.keep(item)

@@ -196,3 +196,14 @@ async def test_simple_and_member_do_not_replace_a_strangers_other_kind(theirs: J
     stranger_puts(world, theirs)
     assert not await publish(world, {**ours, "adoption": {"enabled": True, "whenDifferent": "Overwrite"}})
     assert set(world.all_programmed().values()) == {CONFLICT}
+
+
+async def test_a_member_that_does_not_fit_learns_whether_the_other_one_can_follow() -> None:
+    world = World(parameters={"tags": {SHARED_TAG: "true"}})
+    await publish(world, member("blue"), member("green"))
+    await publish(world, member("blue", ttl=60, generation=2), member("green"))
+    assert "Edit that member too" in world.message("blue")
+    stranger_puts(world, member("theirs"))
+    await world.annotate(reconcile_request="1")
+    await publish(world, member("blue", ttl=60, generation=2), leaving(member("green")))
+    assert "Make this one fit" in world.message("blue")

@@ -51,6 +51,7 @@ async def test_different_names_work_and_the_first_creation_wins_a_name() -> None
     await publish(blue, a("www"), a("blue"))
     await publish(green, a("www", "192.0.2.2"), a("green"))
     assert green.all_programmed() == {"www": CONFLICT, "green": PROGRAMMED}
+    assert "may be another cluster's" in green.message("www")
     await publish(blue, leaving(a("www")), a("blue"))
     await compare(green)
     assert (green.programmed("www"), green.values(WWW)) == (PROGRAMMED, ("192.0.2.2",))
