@@ -7,6 +7,7 @@ objects be deleted, and nothing at the provider is touched.
 import asyncio
 import os
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
@@ -16,7 +17,7 @@ from pydantic import JsonValue
 from core_controller.provider_finalizers import (
     served_kinds,
 )
-from core_controller.release_survey import Held, Remainder, survey
+from core_controller.release_survey import Held, Namespaces, Remainder, survey
 from libdnsapi.api.printable import printable
 from libdnsapi.runtime.client import KubernetesClient
 from libdnsapi.runtime.connection import connect
@@ -24,7 +25,7 @@ from libdnsapi.runtime.errors import DnsapiError, NotFoundError, describe
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.runtime.options import called_as
-from libdnsapi.runtime.transport import Transport
+from libdnsapi.runtime.transport import Credentials, Endpoint, Transport
 
 FIELD_MANAGER = "dnsapi-release"
 
@@ -44,9 +45,23 @@ async def release(client: Kubernetes, blocked: Sequence[Held]) -> int:
     return released
 
 
+@dataclass(frozen=True, slots=True)
+class _KubectlProxy:
+    """The way to the API server through `kubectl proxy`, which adds the credentials."""
+
+    endpoint: Endpoint
+
+    async def authorization(self) -> str:
+        return ""
+
+    async def renew(self) -> None:
+        """Leave it to kubectl."""
+
+
 @click.command
-@click.option("--namespace", default="", help="The namespace to release.")
-@click.option("--all-namespaces/--no-all-namespaces", help="Release every namespace.")
+@click.option("-n", "--namespace", multiple=True, help="A namespace to release; can be given several times.")
+@click.option("-A", "--all-namespaces/--no-all-namespaces", help="Release every namespace.")
+@click.option("--dry-run", is_flag=True, help="Only list the objects that would be released.")
 @click.option("--yes/--no-yes", help="Do not ask before releasing.")
 @click.option(
     "--kubeconfig",
@@ -55,16 +70,20 @@ async def release(client: Kubernetes, blocked: Sequence[Held]) -> int:
     show_envvar=True,
     help="Path of a kubeconfig file. Default: the one that kubectl uses.",
 )
-def command(*, namespace: str, all_namespaces: bool, yes: bool, kubeconfig: str) -> None:
-    """Remove the finalizers of dnsapi from all its objects in a namespace, when no controller runs.
+@click.option("--unix-socket", default="", hidden=True, help="The socket of a `kubectl proxy`, from `kubectl dns`.")
+def command(
+    *, namespace: tuple[str, ...], all_namespaces: bool, dry_run: bool, yes: bool, kubeconfig: str, unix_socket: str
+) -> None:
+    """Remove the finalizers of dnsapi from all its objects in some namespaces, when no controller runs.
 
     Nothing at the DNS provider is touched: zones and records stay there, and nobody owns them any more.
     """
-    if bool(namespace) == all_namespaces:
+    namespaces = tuple(sorted({one for given in namespace for one in given.split(",") if one}))
+    if bool(namespaces) == all_namespaces:
         raise click.BadParameter("give either --namespace or --all-namespaces")
     try:
         path = kubeconfig or usual_kubeconfig(Path.home(), os.environ)
-        status = asyncio.run(_run(namespace, path, ask=not yes))
+        status = asyncio.run(_run(namespaces, path, unix_socket, ask=not yes, dry_run=dry_run))
     except DnsapiError as error:
         click.secho(f"error: {printable(describe(error))}", fg=None if os.environ.get("NO_COLOR") else "red", err=True)
         status = 1
@@ -79,17 +98,27 @@ def usual_kubeconfig(home: Path, environment: Mapping[str, str]) -> str:
     return str(path) if "KUBERNETES_SERVICE_HOST" not in environment and path.is_file() else ""
 
 
-async def _run(namespace: str, kubeconfig: str, *, ask: bool) -> int:
+async def _connected(kubeconfig: str, unix_socket: str) -> Credentials:
+    if unix_socket:
+        return _KubectlProxy(Endpoint("http://localhost", unix_socket=unix_socket))
     connection = await connect(kubeconfig)
     click.echo(f"Cluster: {connection.endpoint.url}")
+    return connection
+
+
+async def _run(namespaces: Namespaces, kubeconfig: str, unix_socket: str, *, ask: bool, dry_run: bool) -> int:
+    connection = await _connected(kubeconfig, unix_socket)
     client = KubernetesClient(connection, field_manager=FIELD_MANAGER)
     transport = Transport(connection, user_agent=FIELD_MANAGER, metrics=Metrics())
     try:
-        found = await survey(client, namespace, partial(served_kinds, transport))
+        found = await survey(client, namespaces, partial(served_kinds, transport))
         click.echo(table_of(found.left))
         for line in (*(f"warning: {one}" for one in found.warnings), *(f"error: {one}" for one in found.unread)):
             click.echo(printable(line), err=True)
-        if found.blocked:
+        if found.blocked and dry_run:
+            click.echo("\n".join(printable(f"{one.resource.kind} {one.key}") for one in found.blocked))
+            click.echo(f"Would release these {len(found.blocked)} objects. Nothing was changed.")
+        elif found.blocked:
             if ask and not click.confirm(f"Remove our finalizers from {len(found.blocked)} objects?"):
                 return 2
             click.echo(f"Released {await release(client, found.blocked)} objects.")

@@ -39,6 +39,8 @@ The identities follow.
 UNREADABLE = "cannot be read"
 """What is told in place of the domain of a ledger object that does not fit its model: look at it by hand."""
 
+Namespaces = tuple[str, ...]
+"""Distinct names. Without any, all namespaces are meant."""
 T = TypeVar("T", bound=KubernetesObject)
 
 
@@ -75,10 +77,10 @@ class Survey:
     """One message for each identity kind that could not be listed. Its objects keep their finalizers."""
 
 
-def remainders(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], namespace: str) -> list[Remainder]:
-    """Return what a namespace (empty: all) leaves at the providers: zones with public data, and how many record sets.
+def remainders(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], namespaces: Namespaces) -> list[Remainder]:
+    """Return what namespaces leave at the providers: zones with public data, and how many record sets.
 
-    A unit of another namespace is in it with the record sets that this one's claims have there.
+    A unit of another namespace is in it with the record sets that their claims have there.
     """
     found = []
     for unit in sorted(units, key=lambda unit: unit.key):
@@ -88,9 +90,9 @@ def remainders(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], names
         state = (unit.status.provider.state if unit.status.provider is not None else None) or {}
         if not data and (zone_id := state.get("hostedZoneID")):  # not every provider publishes data
             data = {"zoneID": zone_id}
-        own = namespace in ("", unit.key.namespace)
+        own = not namespaces or unit.key.namespace in namespaces
         programmed = [status for piece in pieces for status in piece if _is_programmed(status)]
-        count = sum(own or status.record_set_namespace == namespace for status in programmed)
+        count = sum(own or status.record_set_namespace in namespaces for status in programmed)
         if own or count:
             found.append(Remainder(unit.key, unit.spec.zone.domain_name, data, count))
     return found
@@ -100,8 +102,15 @@ def _is_programmed(status: RecordSetItemStatus) -> bool:
     return status.provider is not None and bool(status.provider.state) and not status.deletion_completed
 
 
-async def listed(client: Kubernetes, resource: ResourceType, namespace: str, *, metadata_only: bool) -> list[RawObject]:
-    """Return all objects of a kind in a namespace (empty: in all); none where the kind is not installed."""
+async def listed(
+    client: Kubernetes, resource: ResourceType, namespaces: Namespaces, *, metadata_only: bool
+) -> list[RawObject]:
+    """Return all objects of a kind in these namespaces; none where the kind is not installed."""
+    lists = [await _pages(client, resource, one, metadata_only=metadata_only) for one in namespaces or ("",)]
+    return [one for found in lists for one in found]
+
+
+async def _pages(client: Kubernetes, resource: ResourceType, namespace: str, *, metadata_only: bool) -> list[RawObject]:
     found: list[RawObject] = []
     token = ""
     while True:
@@ -128,19 +137,19 @@ def parsed(model: type[T], found: Iterable[RawObject]) -> tuple[list[T], list[Ob
     return objects, unreadable
 
 
-async def survey(client: Kubernetes, namespace: str, discover: Discovery) -> Survey:
-    """Return what has our finalizers in a namespace, in the order of release, and what stays at the providers."""
+async def survey(client: Kubernetes, namespaces: Namespaces, discover: Discovery) -> Survey:
+    """Return what has our finalizers in these namespaces, in the order of release, and what stays at the providers."""
     found = Survey()
-    objects = [one for resource in RELEASED for one in await _with_finalizers(client, resource, namespace)]
+    objects = [one for resource in RELEASED for one in await _with_finalizers(client, resource, namespaces)]
     try:
-        units, slices = await _ledgers(client, "")
-    except ForbiddenError:  # who may see one namespace alone is told of that one
-        units, slices = await _ledgers(client, namespace)
-    classes = await listed(client, ZONE_CLASSES, namespace, metadata_only=False)
+        units, slices = await _ledgers(client, ())
+    except ForbiddenError:  # without the right to list all, show what these namespaces have
+        units, slices = await _ledgers(client, namespaces)
+    classes = await listed(client, ZONE_CLASSES, namespaces, metadata_only=False)
     known = known_providers(await _providers(client, found), (*units, *classes))
     for resource in await _identity_kinds(known, discover, found):
         try:
-            objects += await _with_finalizers(client, resource, namespace)
+            objects += await _with_finalizers(client, resource, namespaces)
         except ForbiddenError:
             found.unread.append(f"you may not list {resource.plural}.{resource.group}, so they keep their finalizers")
     ours = CORE_FINALIZERS | known.finalizers
@@ -157,14 +166,18 @@ async def survey(client: Kubernetes, namespace: str, discover: Discovery) -> Sur
     )
     zones, no_units = parsed(ZoneUnit, units)
     pieces, no_slices = parsed(ZoneUnitSlice, slices)
-    unread = [Remainder(key, UNREADABLE, {}, 0) for key in (*no_units, *no_slices) if namespace in ("", key.namespace)]
-    found.left.extend((*remainders(zones, pieces, namespace), *unread))
+    unread = [
+        Remainder(key, UNREADABLE, {}, 0)
+        for key in (*no_units, *no_slices)
+        if not namespaces or key.namespace in namespaces
+    ]
+    found.left.extend((*remainders(zones, pieces, namespaces), *unread))
     return found
 
 
-async def _with_finalizers(client: Kubernetes, resource: ResourceType, namespace: str) -> list[Held]:
+async def _with_finalizers(client: Kubernetes, resource: ResourceType, namespaces: Namespaces) -> list[Held]:
     """Return the objects that have any finalizer, by key. All their finalizers count as `others` for now."""
-    objects, _ = parsed(PartialObject, await listed(client, resource, namespace, metadata_only=True))
+    objects, _ = parsed(PartialObject, await listed(client, resource, namespaces, metadata_only=True))
     return [
         Held(resource, one.key, one.metadata.resource_version, tuple(one.metadata.finalizers))
         for one in sorted(objects, key=lambda one: one.key)
@@ -174,7 +187,7 @@ async def _with_finalizers(client: Kubernetes, resource: ResourceType, namespace
 
 async def _providers(client: Kubernetes, found: Survey) -> list[RawObject]:
     try:
-        return await listed(client, PROVIDERS, "", metadata_only=False)
+        return await listed(client, PROVIDERS, (), metadata_only=False)
     except ForbiddenError:
         found.warnings.append(
             "you may not list Providers, so outside ones are known only from ZoneClasses and ZoneUnits"
@@ -192,6 +205,6 @@ async def _identity_kinds(known: KnownProviders, discover: Discovery, found: Sur
     return resources
 
 
-async def _ledgers(client: Kubernetes, namespace: str) -> tuple[list[RawObject], list[RawObject]]:
-    units = await listed(client, ZONE_UNITS, namespace, metadata_only=False)
-    return units, await listed(client, ZONE_UNIT_SLICES, namespace, metadata_only=False)
+async def _ledgers(client: Kubernetes, namespaces: Namespaces) -> tuple[list[RawObject], list[RawObject]]:
+    units = await listed(client, ZONE_UNITS, namespaces, metadata_only=False)
+    return units, await listed(client, ZONE_UNIT_SLICES, namespaces, metadata_only=False)

@@ -18,6 +18,9 @@ from kubectl_dns.proxy import proxy
 Document = dict[str, Any]
 DNS = "dns.appthrust.io/v1alpha1"
 PAGE = 1000
+ANSWER_SECONDS = 60
+SIGN_IN_SECONDS = 600
+"""The time for a command's first request. kubectl signs in during it, which may need a person."""
 _WARNING = re.compile(r'299 \S+ "((?:[^"\\]|\\.)*)"')
 
 
@@ -32,10 +35,10 @@ class ClusterAnswer:
 class Cluster:
     """One connection to the API server; not to be shared between threads."""
 
-    def __init__(self, path: Path) -> None:
-        """Connect at the first request."""
+    def __init__(self, path: Path, first_timeout: float = ANSWER_SECONDS) -> None:
+        """Connect at the first request, which may take `first_timeout` seconds."""
         self.path = path
-        self._connection = _UnixConnection(path)
+        self._connection = _UnixConnection(path, first_timeout)
 
     def get(self, resource: str, name: str, namespace: str = "", group: str = DNS) -> Document:
         """Return one object; raises RequestError, with status 404 where it does not exist."""
@@ -94,6 +97,7 @@ class Cluster:
         try:
             self._connection.request(method, path, None if body is None else orjson.dumps(body), headers)
             response = self._connection.getresponse()
+            self._connection.limit(ANSWER_SECONDS)
             return response, response.read()
         except (OSError, HTTPException) as error:
             self._connection.close()
@@ -108,7 +112,7 @@ class Cluster:
 def connect(flags: Sequence[str]) -> Iterator[Cluster]:
     """Connect as kubectl does with these flags."""
     with proxy(flags) as path:
-        cluster = Cluster(path)
+        cluster = Cluster(path, SIGN_IN_SECONDS)
         try:
             yield cluster
         finally:
@@ -122,9 +126,14 @@ def collection(resource: str, namespace: str, group: str = DNS) -> str:
 
 
 class _UnixConnection(HTTPConnection):
-    def __init__(self, path: Path) -> None:
-        super().__init__("localhost", timeout=60)
+    def __init__(self, path: Path, timeout: float) -> None:
+        super().__init__("localhost", timeout=timeout)
         self._path = path
+
+    def limit(self, seconds: float) -> None:
+        self.timeout = seconds
+        if self.sock is not None:
+            self.sock.settimeout(seconds)
 
     def connect(self) -> None:
         self.sock = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
@@ -133,6 +142,9 @@ class _UnixConnection(HTTPConnection):
 
 
 def _answer(response: HTTPResponse, content: bytes) -> ClusterAnswer:
+    if 300 <= response.status < 400:  # noqa: PLR2004 — HTTP: redirects
+        hint = "Your credentials are sent only to the server in your kubeconfig. Check its URL, or sign in again."
+        raise CommandError("the server answered with a redirect", hint)
     warnings = tuple(
         re.sub(r"\\(.)", r"\1", text) for text in _WARNING.findall(", ".join(response.headers.get_all("Warning", [])))
     )

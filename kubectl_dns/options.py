@@ -121,7 +121,8 @@ def namespace_of(connection: ConnectionOptions, *, everywhere: bool = False) -> 
     if connection.namespace:
         return connection.namespace
 
-    command = ["kubectl", "config", "view", "--minify", "-o", "jsonpath={..namespace}", *connection.flags]
+    command = ["kubectl", "config", "view", "--minify", "-o=jsonpath={.contexts[].context.namespace}"]
+    command += connection.flags
     try:
         found = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603 — the user's kubectl
     except OSError as error:

@@ -1,13 +1,14 @@
 """The way to the cluster: a child `kubectl proxy` on a Unix socket that only this user can open.
 
-So every kubeconfig works that works with kubectl, sign-in plugins included, and what they print is seen. A small shell
-watches over kubectl: it ends it when this process ends, however that happens.
+So every kubeconfig works that works with kubectl. kubectl keeps our terminal, because sign-in plugins ask questions
+there. A small shell watches over kubectl: it ends it when this process ends, however that happens.
 """
 
 import contextlib
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
@@ -15,17 +16,25 @@ from pathlib import Path
 from kubectl_dns.errors import CommandError
 
 WATCH = """\
-"$@" </dev/null &
-exec >&-
+end() {
+  set -- "$1" $(cat /proc/"$1"/task/*/children || pgrep -P "$1")
+  kill "$1"
+  shift
+  for child; do end "$child"; done
+}
 read -r _
-trap "" TERM
-kill 0
-rm -rf "$DNS_PROXY_FOLDER"
+end "$1"
+rm -rf "$2"
 """
-"""The shell closes its own standard output. When the pipe ends, kubectl has ended.
+"""Waits until its input is closed. Then it ends a process with its descendants, and removes a folder.
 
-It ends its process group: kubectl, and a sign-in program that kubectl may be waiting for.
+kubectl may be a wrapper script, or wait for a sign-in plugin. It has no process group of its own that could be ended,
+because only the foreground group may read from the terminal.
 """
+READY = b"Starting to serve on "
+SOCKET_PATH_LIMIT = 103
+"""In bytes, on macOS. Linux takes 107."""
+_PREFIX, _SOCKET = "kubectl-dns-", "api"
 
 
 @contextlib.contextmanager
@@ -33,28 +42,49 @@ def proxy(flags: Sequence[str]) -> Iterator[Path]:
     """Run `kubectl proxy` with kubectl's connection flags; give the path of its socket."""
     if shutil.which("kubectl") is None:
         raise CommandError("kubectl is needed to reach the cluster, and it is not on the PATH")
+    socket = _folder() / _SOCKET
+    # Without --append-server-path, requests and their token go to the root of the server's host.
+    command = ["kubectl", "proxy", f"--unix-socket={socket}", "--append-server-path", *flags]
+    terminal = None if os.isatty(0) else subprocess.DEVNULL  # piped input is for the command
+    with (
+        subprocess.Popen(command, stdin=terminal, stdout=subprocess.PIPE) as kubectl,  # noqa: S603 — the user's own
+        subprocess.Popen(  # noqa: S603 — our script
+            ["/bin/sh", "-c", WATCH, "sh", str(kubectl.pid), str(socket.parent)],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
+            start_new_session=True,
+        ),
+    ):
+        assert kubectl.stdout is not None  # noqa: S101 — it is a pipe
+        _await_start(kubectl.stdout.fileno())
+        yield socket
+
+
+def _folder() -> Path:
+    """Create a private folder whose path is short enough for a socket."""
     try:
-        folder = Path(tempfile.mkdtemp(prefix="kubectl-dns-"))
+        folder = Path(tempfile.mkdtemp(prefix=_PREFIX))
     except OSError as error:
         raise CommandError(
             "no folder for temporary files can be written", "In a container, mount one at /tmp."
         ) from error
-    socket = folder / "api"
-    command = ["kubectl", "proxy", f"--unix-socket={socket}", *flags]
-    child = subprocess.Popen(  # noqa: S603 — the user's own kubectl
-        ["/bin/sh", "-c", WATCH, "sh", *command],
-        stdin=subprocess.PIPE,
-        stdout=subprocess.PIPE,
-        env={**os.environ, "DNS_PROXY_FOLDER": str(folder)},
-        start_new_session=True,
-    )
-    assert child.stdin is not None  # noqa: S101 — both are pipes
-    assert child.stdout is not None  # noqa: S101
+    if len(os.fsencode(folder / _SOCKET)) <= SOCKET_PATH_LIMIT:
+        return folder
+    folder.rmdir()
     try:
-        if not child.stdout.readline():
-            raise CommandError("kubectl could not connect to the cluster")
-        yield socket
-    finally:
-        child.stdin.close()
-        child.stdout.close()
-        child.wait()
+        return Path(tempfile.mkdtemp(prefix=_PREFIX, dir="/tmp"))
+    except OSError as error:
+        message = f"the path {folder.parent} is too long for a socket, and /tmp cannot be written"
+        raise CommandError(message, "Set TMPDIR to a folder with a shorter path.") from error
+
+
+def _await_start(output: int) -> None:
+    """Wait until kubectl listens. Show what it prints before, such as a question for a user name."""
+    while chunk := os.read(output, 65536):
+        before, ready, _ = chunk.partition(READY)
+        sys.stderr.write(before.decode(errors="replace"))
+        sys.stderr.flush()
+        if ready:
+            return
+    raise CommandError("kubectl could not connect to the cluster")

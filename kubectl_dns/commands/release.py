@@ -1,17 +1,68 @@
-"""`kubectl dns release`: the operator's command of core, for the day when no controller runs any more."""
+"""`kubectl dns release`: runs the operator's command of core, over kubectl's connection."""
 
 import os
+import shutil
+import subprocess
 import sys
+from collections.abc import Sequence
 
 import click
 
+from kubectl_dns import output
+from kubectl_dns.cluster import connect
+from kubectl_dns.errors import CommandError
+from kubectl_dns.options import FILE, NAMESPACE
+from kubectl_dns.program import KUBECTL
 
-@click.command(context_settings={"ignore_unknown_options": True})
-@click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
-def command(arguments: tuple[str, ...]) -> None:
+
+@click.command
+@click.option(
+    "-n", "--namespace", type=NAMESPACE, multiple=True, help="A namespace to release; can be given several times."
+)
+@click.option("-A", "--all-namespaces/--no-all-namespaces", help="Release every namespace.")
+@click.option("--dry-run", is_flag=True, help="Only list the objects that would be released.")
+@click.option("--yes/--no-yes", help="Do not ask before releasing.")
+@click.option("--as-group", multiple=True, help="Group to impersonate; can be given several times.")
+def command(
+    *,
+    namespace: tuple[str, ...],
+    all_namespaces: bool,
+    dry_run: bool,
+    yes: bool,
+    as_group: tuple[str, ...],
+    **kubectl: str | None,
+) -> int:
     """Remove finalizers when no controller runs any more. Records stay at the provider.
 
-    This is the command `dnsapi-core release`, whose --help lists its options.
+    You need the right to patch all kinds of dnsapi, ZoneUnits too. The role dnsapi-platform does not have it.
     """
+    if any(namespace) == all_namespaces:
+        raise CommandError("give either --namespace or --all-namespaces")
+    switches = {"--all-namespaces": all_namespaces, "--dry-run": dry_run, "--yes": yes}
+    arguments = [*(f"--namespace={one}" for one in namespace), *(name for name, on in switches.items() if on)]
+    flags = [f"--{name.replace('_', '-')}={value}" for name, value in kubectl.items() if value]
+    flags += [f"--as-group={group}" for group in as_group]
+    is_list = os.pathsep in (kubectl["kubeconfig"] or "")
+    if (is_list or shutil.which("kubectl") is None) and all(one.startswith("--kubeconfig=") for one in flags):
+        return _core([*arguments, *flags])  # core reads plain kubeconfigs itself, and a list of them
+    with connect(flags) as cluster:
+        output.line(f"Cluster: {_server(flags)}")
+        cluster.request("GET", "/apis")  # signs in, which can take longer than core waits
+        return _core([*arguments, f"--unix-socket={cluster.path}"])
+
+
+command.params += [
+    click.Option([name], help=text, metavar="TEXT", type=FILE if name == "--kubeconfig" else str)
+    for name, text in KUBECTL
+]
+
+
+def _server(flags: Sequence[str]) -> str:
+    view = ["kubectl", "config", "view", "--minify", "-o=jsonpath={.clusters[].cluster.server}", *flags]
+    found = subprocess.run(view, capture_output=True, text=True, check=False)  # noqa: S603 — the user's kubectl
+    return found.stdout.strip() or "kubectl's default"
+
+
+def _core(arguments: Sequence[str]) -> int:
     sys.stdout.flush()
-    os.execv(sys.executable, [sys.executable, "-m", "core_controller", "release", *arguments])  # noqa: S606 — ours
+    return subprocess.run([sys.executable, "-m", "core_controller", "release", *arguments], check=False).returncode  # noqa: S603 — ours

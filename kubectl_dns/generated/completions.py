@@ -351,7 +351,22 @@ move|--as|text|User to impersonate.
 move|--request-timeout|text|How long to wait for one request, such as 30s.
 move|-h||Show this message and exit.
 move|--help||Show this message and exit.
-release|*|text|
+release|-n|namespace|A namespace to release; can be given several times.
+release|--namespace|namespace|A namespace to release; can be given several times.
+release|-A||Release every namespace.
+release|--all-namespaces||Release every namespace.
+release|--no-all-namespaces||Release every namespace.
+release|--dry-run||Only list the objects that would be released.
+release|--yes||Do not ask before releasing.
+release|--no-yes||Do not ask before releasing.
+release|--as-group|text|Group to impersonate; can be given several times.
+release|--kubeconfig|files|Path of the kubeconfig file to use.
+release|--context|text|The kubeconfig context to use.
+release|--cluster|text|The kubeconfig cluster to use.
+release|--user|text|The kubeconfig user to use.
+release|--token|text|Bearer token for authentication to the API server.
+release|--as|text|User to impersonate.
+release|--request-timeout|text|How long to wait for one request, such as 30s.
 release|-h||Show this message and exit.
 release|--help||Show this message and exit.
 """

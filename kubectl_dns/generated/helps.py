@@ -655,14 +655,33 @@ Options:
   -h, --help                   Show this message and exit.
 """,
     "release": """\
-Usage: kubectl dns release [OPTIONS] [ARGUMENTS]...
+Usage: kubectl dns release [OPTIONS]
 
   Remove finalizers when no controller runs any more. Records stay at the
   provider.
 
-  This is the command `dnsapi-core release`, whose --help lists its options.
+  You need the right to patch all kinds of dnsapi, ZoneUnits too. The role
+  dnsapi-platform does not have it.
 
 Options:
-  -h, --help  Show this message and exit.
+  -n, --namespace NAMESPACE       A namespace to release; can be given several
+                                  times.
+  -A, --all-namespaces / --no-all-namespaces
+                                  Release every namespace.
+  --dry-run                       Only list the objects that would be
+                                  released.
+  --yes / --no-yes                Do not ask before releasing.
+  --as-group TEXT                 Group to impersonate; can be given several
+                                  times.
+  --kubeconfig TEXT               Path of the kubeconfig file to use.
+  --context TEXT                  The kubeconfig context to use.
+  --cluster TEXT                  The kubeconfig cluster to use.
+  --user TEXT                     The kubeconfig user to use.
+  --token TEXT                    Bearer token for authentication to the API
+                                  server.
+  --as TEXT                       User to impersonate.
+  --request-timeout TEXT          How long to wait for one request, such as
+                                  30s.
+  -h, --help                      Show this message and exit.
 """,
 }

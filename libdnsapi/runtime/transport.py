@@ -38,6 +38,8 @@ class Endpoint:
     tls: ssl.SSLContext | None = None
     server_name: str | None = None
     proxy: str | None = None
+    unix_socket: str | None = None
+    """A path to connect to instead of the URL's host."""
 
 
 class Credentials(Protocol):
@@ -82,10 +84,9 @@ class Transport:
         self._metrics = metrics
         self._limit = limit
         self._user_agent = user_agent
-        connector = aiohttp.TCPConnector(
-            limit=CONNECTIONS, ssl=endpoint.tls if endpoint.tls is not None else True, socket_factory=_open_socket
+        self._session = aiohttp.ClientSession(
+            connector=_connector(endpoint), trust_env=False, read_bufsize=LONGEST_LINE
         )
-        self._session = aiohttp.ClientSession(connector=connector, trust_env=False, read_bufsize=LONGEST_LINE)
 
     async def close(self) -> None:
         """Close the session and its connections."""
@@ -207,6 +208,13 @@ def _cause(error: Exception) -> str:
             return os.strerror(number).lower()
         case _:
             return type(error).__name__
+
+
+def _connector(endpoint: Endpoint) -> aiohttp.BaseConnector:
+    if endpoint.unix_socket is not None:
+        return aiohttp.UnixConnector(endpoint.unix_socket, limit=CONNECTIONS)
+    tls = endpoint.tls if endpoint.tls is not None else True
+    return aiohttp.TCPConnector(limit=CONNECTIONS, ssl=tls, socket_factory=_open_socket)
 
 
 def _open_socket(address: aiohttp.AddrInfoType) -> socket.socket:

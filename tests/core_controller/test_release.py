@@ -88,7 +88,7 @@ def finalizers(api: FakeKubernetes, namespace: str) -> set[str]:
 
 async def surveyed(api: FakeKubernetes, namespace: str) -> tuple[list[Held], list[Remainder]]:
     """Return the objects to release and what stays, in a cluster without other API groups."""
-    found = await survey(api, namespace, AsyncMock(return_value=[]))
+    found = await survey(api, (namespace,) if namespace else (), AsyncMock(return_value=[]))
     return found.blocked, found.left
 
 
@@ -184,7 +184,9 @@ async def test_a_ledger_that_cannot_be_read_is_named_and_holds_up_nothing(api: F
     assert Remainder(ObjectKey("team", "torn"), "cannot be read", {}, 0) in left
 
 
-@pytest.mark.parametrize("arguments", [[], ["--namespace", "team", "--all-namespaces"]])
+@pytest.mark.parametrize(
+    "arguments", [[], ["--namespace="], ["--namespace=,"], ["--namespace", "team", "--all-namespaces"]]
+)
 def test_a_namespace_or_all_of_them_must_be_named(arguments: list[str], capsys: pytest.CaptureFixture[str]) -> None:
     assert release.main(arguments) == 2
     assert "either --namespace or --all-namespaces" in capsys.readouterr().err
@@ -212,6 +214,35 @@ def test_finalizers_are_removed_only_after_a_yes(
 
     assert release.main(["--namespace", "team", *flags]) == status
     assert (finalizers(connected, "team") == {FOREIGN}) is (status == 0)
+
+
+@pytest.mark.parametrize(
+    "flags", [["--namespace=team", "-n", "beside", "-n", "team"], ["--namespace=team,beside"], ["-A"]]
+)
+def test_every_namespace_that_is_named_is_released(
+    connected: FakeKubernetes, flags: list[str], capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert release.main([*flags, "--yes"]) == 0
+    assert finalizers(connected, "team") == finalizers(connected, "beside") == {FOREIGN}
+    assert capsys.readouterr().out.endswith("Released 12 objects.\n")
+
+
+async def test_the_claims_of_all_named_namespaces_come_before_any_ledger(api: FakeKubernetes) -> None:
+    found = await survey(api, ("beside", "team"), AsyncMock(return_value=[]))
+
+    assert [one.resource for one in found.blocked] == [resource for resource, _, _ in HELD for _ in range(2)]
+    assert [one.record_sets for one in found.left] == [0, 2]
+
+
+def test_a_dry_run_lists_the_objects_and_writes_nothing(
+    connected: FakeKubernetes, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert release.main(["--namespace=team", "--dry-run", "--yes"]) == 0
+    assert connected.writes() == {}
+    assert capsys.readouterr().out.splitlines()[-7:] == [
+        *(f"{resource.kind} team/{name}" for resource, name, _ in HELD),
+        "Would release these 6 objects. Nothing was changed.",
+    ]
 
 
 def test_an_interrupt_ends_it_with_130(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -271,7 +302,7 @@ def with_outside_provider(api: FakeKubernetes) -> None:
 async def test_only_the_kind_that_a_provider_declares_is_released_in_its_group(api: FakeKubernetes) -> None:
     with_outside_provider(api)
 
-    found = await survey(api, "team", AsyncMock(return_value=[OTHERS, ACCOUNTS]))
+    found = await survey(api, ("team",), AsyncMock(return_value=[OTHERS, ACCOUNTS]))
 
     assert [each.resource for each in found.blocked[len(HELD) :]] == [ACCOUNTS]
 
@@ -279,7 +310,7 @@ async def test_only_the_kind_that_a_provider_declares_is_released_in_its_group(a
 async def test_a_group_that_does_not_answer_is_named_and_the_rest_is_found(api: FakeKubernetes) -> None:
     with_outside_provider(api)
 
-    found = await survey(api, "team", AsyncMock(side_effect=UnavailableError(503, "Unavailable", "no")))
+    found = await survey(api, ("team",), AsyncMock(side_effect=UnavailableError(503, "Unavailable", "no")))
 
     assert len(found.blocked) == len(HELD)
     assert ["accounts.example.com" in message for message in found.unread] == [True]
@@ -290,7 +321,7 @@ async def test_a_provider_name_that_is_no_group_is_not_looked_up(api: FakeKubern
     api.seed(ZONE_CLASSES, {"metadata": {"namespace": "team", "name": "odd"}, "spec": {"provider": provider}})
     discover = AsyncMock()
 
-    found = await survey(api, "team", discover)
+    found = await survey(api, ("team",), discover)
 
     assert (len(found.blocked), discover.call_count) == (len(HELD), 0)
 
@@ -300,4 +331,4 @@ def test_a_provider_that_publishes_no_data_is_shown_by_its_zones_id() -> None:
     metadata = {"namespace": "team", "name": "example-com"}
     unit = ZoneUnit.model_validate({"metadata": metadata, "spec": SPECS[ZONE_UNITS], "status": status})
 
-    assert [one.data for one in remainders([unit], [], "")] == [{"zoneID": "files.example"}]
+    assert [one.data for one in remainders([unit], [], ())] == [{"zoneID": "files.example"}]
