@@ -59,11 +59,17 @@ def lacks_zone_id(zone: Document) -> bool:
     return (provider in _ZONE_IDS or provider not in _BUILT_IN) and "adoption" not in of_zone(zone)["spec"]
 
 
-def _manifest(stored: Document, adoption: Document | None) -> Document:
-    """Return what an author writes: no status, and nothing that the server adds."""
+def written_metadata(stored: Document) -> Document:
+    """Return the metadata that an author writes: namespace, name, labels and lasting annotations."""
     metadata = {name: stored["metadata"][name] for name in ("namespace", "name")}
     for name in KEPT:
         kept = {key: value for key, value in (stored["metadata"].get(name) or {}).items() if key not in PASSING}
         metadata |= {name: kept} if kept else {}
+    return metadata
+
+
+def _manifest(stored: Document, adoption: Document | None) -> Document:
+    """Return what an author writes: no status, and nothing that the server adds."""
+    metadata = written_metadata(stored)
     spec = dict(sorted((stored["spec"] | ({"adoption": adoption} if adoption else {})).items()))
     return {"apiVersion": stored["apiVersion"], "kind": stored["kind"], "metadata": metadata, "spec": spec}

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from kubectl_dns import claims, members
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster
+from kubectl_dns.exports.manifests import written_metadata
 from libdnsapi.api.names import API_VERSION
 
 ADOPTION = {"enabled": True}
@@ -26,9 +27,11 @@ class Move:
 
     @property
     def copy(self) -> Document:
-        """The new RecordSet, which takes over the record of the old one."""
-        labels = (self.before["metadata"].get("labels") if self.before else None) or {}
-        metadata = {"namespace": self.new[0], "name": self.new[1], "labels": labels}
+        """The new RecordSet, which takes over the record, the labels and the annotations of the old one."""
+        metadata = (written_metadata(self.before) if self.before else {}) | {
+            "namespace": self.new[0],
+            "name": self.new[1],
+        }
         return {"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": metadata, "spec": self.spec}
 
     @property

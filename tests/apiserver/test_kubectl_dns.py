@@ -15,6 +15,7 @@ from libdnsapi.api._providers import BUILT_IN
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import RECORD_SET, ZONE, changed
 from tests.apiserver.program import Program, condition, needs_kubectl, tell, tenant
+from tests.apiserver.test_charts import render
 
 pytestmark = pytest.mark.apiserver
 OWNER, TEAM = "dns-listed", "team-listed"
@@ -316,6 +317,29 @@ def test_a_record_moves_to_another_namespace_once_the_zone_permits_it(dns: Progr
     assert old["metadata"]["deletionTimestamp"]
     assert finished.status == 0, finished.err
     assert "adoption" not in kube.get(api, "RecordSet", OWNER, "moved")["spec"]
+
+
+def test_the_platform_role_is_enough_to_move_a_record_to_a_team(dns: Program, kube: Kube, tmp_path: Path) -> None:
+    api, rbac = ZONE["apiVersion"], "rbac.authorization.k8s.io"
+    (role,) = (one for one in render({}, tmp_path) if one["metadata"]["name"] == "dnsapi-platform")
+    binding = {"apiVersion": role["apiVersion"], "kind": "ClusterRoleBinding", "metadata": {"name": "owners"}}
+    reference = {"kind": "ClusterRole", "name": "dnsapi-platform", "apiGroup": rbac}
+    kube.apply_all([role, binding | {"roleRef": reference, "subjects": [{"kind": "User", "name": "olga"}]}])
+    selector = {"matchLabels": {"kubernetes.io/metadata.name": TEAM}}
+    rule = {"namespaces": {"selector": selector}, "records": [{"name": {"pattern": "www"}, "types": ["A"]}]}
+    kube.apply(changed(ZONE, metadata__namespace=OWNER, metadata__name="giver", spec__allowedRecordSets=[rule]))
+    claim = changed(RECORD_SET, metadata__name="given", metadata__namespace=OWNER, spec__zoneRef={"name": "giver"})
+    tell(kube, kube.apply(changed(claim, metadata__annotations={"a": "b"})), conditions=[ACCEPTED, PROGRAMMED])
+    move = ("move", f"{OWNER}/given", "--to", TEAM, "--as=olga", "--timeout=0s")
+    waiting = dns(*move)
+    assert waiting.status == 4, waiting.err
+    tell(kube, kube.get(api, "RecordSet", TEAM, "given"), conditions=[ACCEPTED, PROGRAMMED])
+    done = dns(*move)
+    moved = kube.get(api, "RecordSet", TEAM, "given")
+    kube.delete(api, "RecordSet", TEAM, "given")
+    kube.delete(api, "Zone", OWNER, "giver")
+
+    assert (done.status, moved["metadata"]["annotations"]) == (0, {"a": "b"}), done.err
 
 
 def test_the_steps_of_a_move_are_shown_and_do_the_same(dns: Program, kube: Kube, tmp_path: Path) -> None:

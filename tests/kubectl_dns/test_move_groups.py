@@ -64,6 +64,7 @@ def test_the_script_deletes_all_members_before_it_waits(monkeypatch: pytest.Monk
     [
         ([BLUE, GREEN], [], "To move it together with green, add --group."),
         ([BLUE, changed(GREEN, status__conditions=LIVE[:1])], ["--group"], "RecordSet team-a/green is not live"),
+        ([changed(BLUE, metadata__labels={"app.kubernetes.io/managed-by": "dnsapi-sources"})], [], "made by a source"),
         ([BLUE, SHARED_CLASS], [], f"{ADOPTION}=true"),
         (
             [changed(DELEGATION, metadata__name="blue", spec__ns__fromZone={"name": "c"})],
@@ -102,3 +103,15 @@ def test_a_moved_delegation_follows_the_same_child(monkeypatch: pytest.MonkeyPat
     assert move(name="delegation").status == 0
     moved = cluster.objects["recordsets", "dns", "delegation"]
     assert moved["spec"]["ns"] == {"fromZone": {"namespace": "team-a", "name": "child"}}
+
+
+@pytest.mark.parametrize("kept", [{"note": "a: b"}, {"dns.appthrust.io/deletion-policy": "Retain"}])
+def test_labels_and_annotations_move_along_and_none_is_added(
+    kept: dict[str, str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    annotations = kept | {"kubectl.kubernetes.io/last-applied-configuration": "{}"}
+    cluster = cluster_with(monkeypatch, changed(BLUE, metadata__labels={"a": "b"}, metadata__annotations=annotations))
+
+    assert move().status == 0
+    moved = cluster.objects["recordsets", "dns", "blue"]["metadata"]
+    assert (moved["labels"], moved["annotations"]) == ({"a": "b"}, kept)

@@ -43,6 +43,10 @@ rules:
 - apiGroups: [externaldns.k8s.io]
   resources: [dnsproviders, clusterdnsproviders]
   verbs: {{ include "dnsapi.writeVerbs" . }}
+# `kubectl dns move` and `plan` compare a namespace's labels with the rules of a Zone.
+- apiGroups: [""]
+  resources: [namespaces]
+  verbs: [get]
 # To see why: ledgers can be read, and are written by the controllers alone.
 - apiGroups: [dns.appthrust.io]
   resources: [zones, recordsets, zoneclasses, providers, zoneunits, zoneunitslices]
