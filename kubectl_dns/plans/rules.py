@@ -12,9 +12,11 @@ from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule, ZoneSpec
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.selectors import LabelSelector
+from libdnsapi.dns._full_names import FIELD, meant_name, with_meant_name
 from libdnsapi.dns.advice import content_advice, name_advice
-from libdnsapi.dns.names import fqdn_problem, is_subdomain
+from libdnsapi.dns.names import fqdn_problem, is_subdomain, record_name_problem
 from libdnsapi.dns.policy import policy_refusal
+from libdnsapi.dns.problems import Problem
 
 UNSEEN = "The cluster cannot check it against its Zone, and you may not read the Zone or the namespace's labels."
 
@@ -28,6 +30,9 @@ def judged(changes: Sequence[PlannedChange], around: Surroundings) -> list[Plann
             if one.key[0] == kind and one.after is not None and one.verdict is PlanVerdict.ACCEPTED:
                 with suppress(ValueError):  # a later release has stored what these models cannot read
                     result[number] = judge(one, one.after, references, around)
+            elif one.key[0] == kind == "RecordSet" and one.is_refused:
+                with suppress(ValueError):  # it may be refused for its form
+                    result[number] = _respelt(one, references)
     return result
 
 
@@ -66,6 +71,18 @@ def _record_set(change: PlannedChange, spec: Document, references: References, a
     return _in_zone(change, content, ZoneSpec.model_validate(found.spec), around)
 
 
+def _respelt(change: PlannedChange, references: References) -> PlannedChange:
+    """Return a refused change. If its name is a misspelt full name in a known Zone, recommend the relative name."""
+    content = RecordSetSpec.model_validate(change.after)
+    wrong = record_name_problem(content.name, content.type)
+    if wrong is None or change.place is None:
+        return change
+    zone = ZoneSpec.model_validate(references.find(("Zone", *change.place[0]), change).spec)
+    problem = Problem(FIELD, wrong)
+    (better,) = with_meant_name([problem], content, zone.domain_name)
+    return replace(change, notes=tuple(str(better) if note == str(problem) else note for note in change.notes))
+
+
 def _explained(
     change: PlannedChange, reasons: Sequence[str], references: References, around: Surroundings
 ) -> PlannedChange:
@@ -90,6 +107,9 @@ def _in_zone(change: PlannedChange, content: RecordSetSpec, zone: ZoneSpec, arou
         return change
     labels, rules = around.labels(namespace), zone.allowed_record_sets or ()
     if refusal := policy_refusal(_at_best(rules, labels), labels.known, content.name, content.type):
+        meant = meant_name(content, zone.domain_name)
+        if meant is not None and not policy_refusal(_at_best(rules, labels), labels.known, meant, content.type):
+            return change.refused(f"{refusal}.").noted(*name_advice(content, zone.domain_name))
         return change.refused(f"{refusal}. The owner of Zone {key} can add a rule for it to spec.allowedRecordSets.")
     certain = [rule for rule in rules if _is_decided(rule, labels)]
     return _unseen(change, around) if policy_refusal(certain, labels.known, content.name, content.type) else change

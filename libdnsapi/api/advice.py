@@ -56,7 +56,8 @@ ADVICE: dict[Reason, Advice] = {
             "being deleted: the Zone does not allow it to keep its record (`deletion-policy: Retain`)."
         ),
         (
-            "Ask the Zone's owner for a rule. An already published record stays. If the RecordSet is being deleted, "
+            "Check that `spec.name` does not include the Zone's domain. "
+            "Otherwise ask the Zone's owner for a rule. A published record stays. If the RecordSet is being deleted, "
             "remove the annotation or ask for `allow-retain`."
         ),
     ),

@@ -37,6 +37,7 @@ _MISPLACED = {
     APEX: '"@" stands alone, for the zone apex',
 }
 """Characters with a meaning, and the message if they appear inside a name."""
+_FINAL_DOT = "must not end with a dot"
 _LABEL = re.compile(r"[a-z0-9_](?:[a-z0-9_-]*[a-z0-9_])?")
 
 
@@ -77,7 +78,12 @@ def record_name_problem(name: str, type_: RecordType) -> str | None:
     for sign, problem in _MISPLACED.items():
         if sign in relative:
             return problem
-    return _dns_name_problem(relative, underscores=True, classless=type_ in _CLASSLESS_TYPES)
+    found = _dns_name_problem(relative, underscores=True, classless=type_ in _CLASSLESS_TYPES)
+    if found and found.startswith(_FINAL_DOT) and "." in name.rstrip("."):  # probably a full name
+        return (
+            f"{_FINAL_DOT}, and is relative to the Zone: leave out the Zone's domain, or write @ for the domain itself"
+        )
+    return found
 
 
 def fqdn(record_name: str, domain: str) -> str:
@@ -141,7 +147,7 @@ def _spelling_problem(text: str, *, underscores: bool) -> str | None:
     if not text.isascii():
         wrong, otherwise = "must be ASCII", ": write it in Punycode (xn--...)"
     elif text.endswith("."):
-        wrong, otherwise = "must not end with a dot", ""
+        wrong, otherwise = _FINAL_DOT, ""
     elif text != text.lower():
         wrong, otherwise = "must be lower case", ""
     else:

@@ -183,3 +183,17 @@ def test_a_deletion_that_keeps_its_record_says_so(tmp_path: Path) -> None:
 )
 def test_each_problem_in_a_refusal_of_the_server_gets_a_line(message: str, reasons: list[str]) -> None:
     assert replies.reasons(message) == reasons
+
+
+@pytest.mark.parametrize(
+    ("name", "said", "needs_rule"),
+    [
+        ("www.example.com", "for www.example.com write www\n", False),
+        ("www.example.com.", "must not end with a dot, and is relative to the Zone: write www\n", False),
+        ("api.example.com", "for api.example.com write api\n", True),
+    ],
+)
+def test_a_full_name_is_answered_with_the_relative_one(tmp_path: Path, name: str, said: str, needs_rule: bool) -> None:
+    done = planned(tmp_path, [shared("www"), changed(TENANT, spec__name=name)])
+
+    assert (done.status, said in done.out, "can add a rule" in done.out) == (1, True, needs_rule)

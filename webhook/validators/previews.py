@@ -1,12 +1,14 @@
 """Warnings about the effects of a request. They never refuse it."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from libdnsapi.api.admission_warnings import BELONGS_TO, NOT_ACCEPTED_NOW
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.contract.record_sets import ZonePairRules
+from libdnsapi.dns._full_names import explained_refusal, meant_name
 from libdnsapi.dns.advice import name_advice, shared_set_advice
 from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.ownership import conflict, group_advice
@@ -68,12 +70,21 @@ def preview_record_set(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     )
     refusal = zone_refusal(snapshot.zone, known, snapshot)
     if refusal:
-        way_out = f"The owner of Zone {snapshot.zone.key} can add a rule for it to spec.allowedRecordSets."
-        return AdmissionAnswer(warnings=(f"{NOT_ACCEPTED_NOW}{refusal}. {way_out}",))
+        return AdmissionAnswer(
+            warnings=(NOT_ACCEPTED_NOW + _with_way_out(refusal, spec, known, snapshot.zone, snapshot),)
+        )
     warnings = [f"{NOT_ACCEPTED_NOW}{reason}" for reason in _refusals(record_set, known, snapshot.zone, snapshot)]
     hints = name_advice(record_set.spec, snapshot.zone.spec.domain_name)
     around = () if warnings else surroundings(review, known, snapshot.zone, snapshot)
     return AdmissionAnswer(warnings=(*warnings, *hints, *around))
+
+
+def _with_way_out(refusal: str, spec: RecordSetSpec, known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> str:
+    """Return a policy's refusal with what helps: the relative name, a new rule, or both."""
+    told, meant = explained_refusal(refusal, spec, zone.spec.domain_name), meant_name(spec, zone.spec.domain_name)
+    if meant is not None and _allows(zone, replace(known, name=meant), snapshot):
+        return f"{told}."
+    return f"{told}. The owner of Zone {zone.key} can add a rule for it to spec.allowedRecordSets."
 
 
 def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> list[str]:

@@ -1,6 +1,6 @@
 """Rules for the spec and status of RecordSets."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from libdnsapi.api.cloudflare._advice import proxy_advice
 from libdnsapi.api.dns._adoption import is_preview
@@ -10,6 +10,7 @@ from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 from libdnsapi.api.reasons import RECORD_SET_REASONS
 from libdnsapi.contract.record_sets import own_problems
 from libdnsapi.contract.targets import Target
+from libdnsapi.dns._full_names import admits_namespace, with_meant_name
 from libdnsapi.dns.advice import content_advice
 from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.problems import Problem, all_at
@@ -37,12 +38,23 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         *_preview_problems(review, spec),
         *reference_problems("spec.zoneRef", spec.zone_ref),
         *declared.problems,
-        *own_problems(record_set, declared.version, snapshot.deadline),
+        *_in_zone(tuple(own_problems(record_set, declared.version, snapshot.deadline)), review, record_set, snapshot),
         *_new_value_problems(review, spec),
         *_length_problems(review, record_set, snapshot),
         *payload.payload_problems(declared.version, Target.RECORD_SET, review.object, snapshot.deadline),
     )
     return AdmissionAnswer(problems, (*declared.warnings, *content_advice(spec), *_proxy_advice(spec)))
+
+
+def _in_zone(
+    problems: tuple[Problem, ...], review: Review, record_set: RecordSet, snapshot: Snapshot
+) -> Iterable[Problem]:
+    """Return the problems, with the relative name for a full one if the Zone admits the namespace."""
+    spec, zone = record_set.spec, snapshot.zone
+    known = KnownRecordSet(review.key, record_set.zone_key, spec.name, spec.type)
+    if not problems or zone is None or not admits_namespace(zone_refusal(zone, known, snapshot)):
+        return problems
+    return with_meant_name(problems, spec, zone.spec.domain_name)
 
 
 def _preview_problems(review: Review, spec: RecordSetSpec) -> Iterator[Problem]:

@@ -30,6 +30,7 @@ from libdnsapi.contract.record_sets import (
 )
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import VersionContract
+from libdnsapi.dns._full_names import explained_refusal, with_meant_name
 from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.policy import zone_refusal
 
@@ -158,7 +159,9 @@ def _zone_allows(check: RecordCheck) -> Verdict | None:
     if check.facts.namespace_labels is None and namespace != zone.metadata.namespace:
         return unknown_labels(namespace)
     finding = _policy_refusal(zone, check.facts)
-    return refused(Reason.NOT_ALLOWED_BY_ZONE, finding) if finding else None
+    if not finding:
+        return None
+    return refused(Reason.NOT_ALLOWED_BY_ZONE, explained_refusal(finding, check.claim.spec, zone.spec.domain_name))
 
 
 def _version_is_usable(check: RecordCheck) -> Verdict | None:
@@ -176,8 +179,10 @@ def _set_identifier_is_supported(check: RecordCheck) -> Verdict | None:
 
 
 def _name_is_canonical(check: RecordCheck) -> Verdict | None:
-    problem = name_problem(check.claim)
-    return denied((problem,)) if problem is not None else None
+    problem, zone = name_problem(check.claim), check.snapshot.zone
+    if problem is None:
+        return None
+    return denied(tuple(with_meant_name((problem,), check.claim.spec, zone.spec.domain_name)) if zone else (problem,))
 
 
 def _payload_is_converted(check: RecordCheck) -> Verdict | None:

@@ -14,7 +14,9 @@ from tests.core_controller.zoneunit.objects import (
     PROVIDER,
     ZONE,
     Body,
+    allow,
     cname,
+    namespace,
     platform,
     provider,
     record_set,
@@ -171,6 +173,19 @@ async def test_two_spellings_of_one_name_never_have_two_owners(served: World) ->
     assert items(served) == {"www": "live"}
     assert "must be lower case: write www" in message(served, ObjectKey("platform", "loud"))
     assert "must not end with a dot" in message(served, ObjectKey("platform", "dotted"))
+
+
+async def test_a_full_name_gets_the_hint_if_the_zone_admits_the_namespace(world: World) -> None:
+    world.put(*platform(), zone(allowedRecordSets=[allow("www")]), namespace("team", dns="yes"), namespace("other"))
+    for space in ("platform", "team", "other"):
+        world.put(renamed(record_set("www.example.com.", space), "dotted"))
+    world.put(*(renamed(record_set("www.example.com", space), "full") for space in ("team", "other")))
+    await world.settle()
+    assert items(world) == {}
+    assert "is relative to the Zone: write www" in message(world, ObjectKey("platform", "dotted"))
+    for name, written in {"full": "www.example.com", "dotted": "www.example.com."}.items():
+        assert f"is relative to the Zone; for {written} write www" in message(world, ObjectKey("team", name))
+        assert "relative" not in message(world, ObjectKey("other", name))
 
 
 PROVIDER_ROWS = [

@@ -9,12 +9,15 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.policy import NAME_NOT_ALLOWED, NAMESPACE_NOT_ALLOWED, TYPE_NOT_ALLOWED
 from tests.webhook.objects import allowed_rule, condition, creation, deletion, record_set, update, zone
-from webhook.validators import previews
+from webhook.validators import previews, recordset
 from webhook.validators.snapshot import KnownRecordSet, Snapshot
 
 ZONE = ObjectKey("app", "example-com")
 LABELS = {"tenant": {"dns": "yes"}, "app": {}, "stranger": {}}
 REFUSED = "This RecordSet will not be accepted now: "
+RELATIVE = "spec.name is relative to the Zone"
+DOTTED = "must not end with a dot, and is relative to the Zone"
+LEAVE_OUT = "leave out the Zone's domain, or write @ for the domain itself"
 WAY_OUT = " The owner of Zone app/example-com can add a rule for it to spec.allowedRecordSets."
 
 
@@ -209,3 +212,36 @@ def test_names_fit_up_to_253_characters(length: int, warned: bool) -> None:
     claim = _claim("app", spec__name=name)
     answer = previews.preview_record_set(creation(claim), _seen(policy_zone=zone(spec__domainName=domain)))
     assert bool(answer.warnings) is warned
+
+
+@pytest.mark.parametrize(
+    ("namespace", "name", "told"),
+    [
+        ("tenant", "www.example.com", f"{NAME_NOT_ALLOWED}. {RELATIVE}; for www.example.com write www."),
+        ("tenant", "example.com", f"{NAME_NOT_ALLOWED}. {RELATIVE}; for example.com write @.{WAY_OUT}"),
+        ("tenant", "www.example.net", f"{NAME_NOT_ALLOWED}.{WAY_OUT}"),
+        ("stranger", "www.example.com", f"{NAMESPACE_NOT_ALLOWED}.{WAY_OUT}"),
+    ],
+)
+def test_a_refused_full_name_gets_the_hint_if_the_zone_admits_the_namespace(
+    namespace: str, name: str, told: str
+) -> None:
+    answer = previews.preview_record_set(creation(_claim(namespace, spec__name=name)), _seen(policy_zone=zone()))
+    assert answer.warnings == (REFUSED + told,)
+
+
+@pytest.mark.parametrize(
+    ("namespace", "name", "told"),
+    [
+        ("tenant", "www.example.com.", f"{DOTTED}: write www"),
+        ("app", "*.a.Example.com.", f"{DOTTED}: write *.a"),
+        ("app", "example.com.", f"{DOTTED}: write @"),
+        ("tenant", "WWW.example.com", "must be lower case, and is relative to the Zone: write www"),
+        ("tenant", "www.", "must not end with a dot: write www"),
+        ("tenant", "www.example.net.", f"{DOTTED}: {LEAVE_OUT}"),
+        ("stranger", "www.example.com.", f"{DOTTED}: {LEAVE_OUT}"),
+    ],
+)
+def test_the_error_for_a_misspelt_name_never_recommends_a_full_one(namespace: str, name: str, told: str) -> None:
+    answer = recordset.validate_spec(creation(_claim(namespace, spec__name=name)), _seen(policy_zone=zone()))
+    assert [one.message for one in answer.problems if one.path == "spec.name"] == [told]

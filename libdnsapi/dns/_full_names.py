@@ -1,0 +1,42 @@
+"""Messages for a full name in `spec.name`, where a name relative to the Zone belongs.
+
+They confirm the Zone's domain, so they are only for namespaces that the Zone admits.
+"""
+
+import re
+from collections.abc import Iterable, Iterator
+
+from libdnsapi.api.dns.recordset import RecordSetSpec
+from libdnsapi.dns.names import APEX, _canonical, is_subdomain, record_name_problem
+from libdnsapi.dns.policy import NAMESPACE_NOT_ALLOWED
+from libdnsapi.dns.problems import Problem
+
+FIELD = "spec.name"
+
+
+def meant_name(spec: RecordSetSpec, domain: str) -> str | None:
+    """Return the valid relative name for a full name in any spelling. None for other names."""
+    name = _canonical(spec.name)
+    if not is_subdomain(name, domain):
+        return None
+    relative = APEX if name == domain else name.removesuffix(f".{domain}")
+    return None if record_name_problem(relative, spec.type) else relative
+
+
+def admits_namespace(refusal: str | None) -> bool:
+    """Return True if the answer of a Zone's policy shows that it allows the namespace some name."""
+    return refusal != NAMESPACE_NOT_ALLOWED
+
+
+def explained_refusal(refusal: str, spec: RecordSetSpec, domain: str) -> str:
+    """Return a policy's refusal, followed by the hint if it applies. Like the refusal, it has no full stop."""
+    meant = meant_name(spec, domain) if admits_namespace(refusal) else None
+    return refusal if meant is None else f"{refusal}. {FIELD} is relative to the Zone; for {spec.name} write {meant}"
+
+
+def with_meant_name(problems: Iterable[Problem], spec: RecordSetSpec, domain: str) -> Iterator[Problem]:
+    """Yield the problems. If a full name is also misspelt, recommend the relative name, not another full one."""
+    for one in problems:
+        meant = meant_name(spec, domain) if one.path == FIELD else None
+        wrong = re.split(r"[:,]", one.message)[0]
+        yield one if meant is None else Problem(FIELD, f"{wrong}, and is relative to the Zone: write {meant}")
