@@ -28,6 +28,9 @@ class ClaimedRecord:
     """The options with a member's policy and health check."""
     from_zone: tuple[str, str] | None = None
     """The child Zone whose name servers it publishes."""
+    problem: str = ""
+    """The reason why it needs a person, if it does."""
+    deleted: bool = False
 
     @property
     def title(self) -> str:
@@ -71,6 +74,7 @@ class ClaimedRecord:
             "state": self.summary.state.value,
             "reason": self.summary.reason,
             "message": self.summary.message,
+            "problem": self.problem or None,
         }
 
 

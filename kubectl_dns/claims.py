@@ -3,12 +3,11 @@
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
-from kubectl_dns import members
+from kubectl_dns import members, problems
 from kubectl_dns.claimed_record import FROM_ZONE, ClaimedRecord, as_reference
 from kubectl_dns.errors import FORBIDDEN, RequestError
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RECORDSET_FINALIZER
-from libdnsapi.api.states import CONDITIONS, summarise
 from libdnsapi.dns import _quoting, _rdata
 
 if TYPE_CHECKING:
@@ -21,18 +20,23 @@ ALIAS = "ALIAS "
 _WRITER = _rdata.writer(string=_quoting.display, strings=_quoting.display)
 
 
-def records(found: Iterable[Document], domains: Mapping[ZoneKey, str]) -> list[ClaimedRecord]:
+def records(
+    found: Iterable[Document], domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Document] | None = None
+) -> list[ClaimedRecord]:
     """Return RecordSets as records, sorted by name from the right, as zones are read."""
-    listed = [record(one, domains) for one in found]
+    listed = [record(one, domains, zones) for one in found]
     return sorted(listed, key=lambda one: (one.name.split(".")[::-1], one.type, one.set_identifier, one.owner))
 
 
-def record(claim: Document, domains: Mapping[ZoneKey, str]) -> ClaimedRecord:
-    """Return a RecordSet as a record."""
+def record(
+    claim: Document, domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Document] | None = None
+) -> ClaimedRecord:
+    """Return a RecordSet as a record. `zones` tell which deletions are held."""
     spec, metadata, zone = claim["spec"], claim["metadata"], zone_of(claim)
     status, child = claim.get("status") or {}, child_of(spec, metadata["namespace"])
     name = status.get("fqdn") or _full(spec.get("name", ""), domains.get(zone), zone)
     resolved = tuple(status.get("nameServers") or ()) if child else ()
+    summary = problems.summary_of(claim, zones.get(zone) if zones else None)
     return ClaimedRecord(
         name=name,
         type=spec.get("type", ""),
@@ -40,10 +44,12 @@ def record(claim: Document, domains: Mapping[ZoneKey, str]) -> ClaimedRecord:
         values=resolved or values(spec, metadata["namespace"]),
         zone=zone,
         owner=(metadata["namespace"], metadata["name"]),
-        summary=summarise(claim, CONDITIONS["RecordSet"]),
+        summary=summary,
         set_identifier=members.identifier(spec),
         routing=members.routing(spec),
         from_zone=child,
+        problem=problems.problem(claim, summary),
+        deleted=bool(metadata.get("deletionTimestamp")),
     )
 
 
@@ -138,6 +144,14 @@ def readable(cluster: "Cluster", resource: str, namespaces: Sequence[str]) -> li
             if error.status != FORBIDDEN:
                 raise
     return found
+
+
+def zones_of(cluster: "Cluster", listed: Iterable[Document]) -> dict[ZoneKey, Document]:
+    """Return the Zones of these RecordSets, as far as they may be read."""
+    keys = set(map(zone_of, listed))
+    everywhere = readable(cluster, "zones", [""]) if keys else []
+    found = everywhere or filter(None, (readable_zone(cluster, key) for key in keys))
+    return {key_of(one): one for one in found}
 
 
 def readable_zone(cluster: "Cluster", key: ZoneKey) -> Document | None:

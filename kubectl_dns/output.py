@@ -1,6 +1,7 @@
 """What commands print: aligned columns or one JSON object on standard output, all else on standard error."""
 
 import json
+import shutil
 import sys
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
@@ -29,17 +30,27 @@ class Sign(str):
 
 
 def table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> None:
-    """Print columns as kubectl does; no trailing blanks."""
+    """Print columns as kubectl does; no trailing blanks. Columns that a terminal has no room for go below their row."""
     lines = [tuple(head), *(tuple(map(_shown, row)) for row in rows)]
-    widths = [max(len(line[column]) for line in lines) for column in range(len(head))]
-    coloured = _in_colour()
-    text = "\n".join(
-        (" " * GAP)
-        .join(_cell(cell, width, coloured=coloured) for cell, width in zip(line, widths, strict=True))
-        .rstrip()
-        for line in lines
-    )
-    click.echo(text)
+    widths = {column: max(len(line[column]) for line in lines) for column in range(len(head))}
+    below = _too_wide(lines[-1], widths, shutil.get_terminal_size().columns) if sys.stdout.isatty() else []
+    kept = {column: width for column, width in widths.items() if column not in below}
+    coloured, text = _in_colour(), list[str]()
+    for number, line in enumerate(lines):
+        cells = (_cell(line[column], width, coloured=coloured) for column, width in kept.items())
+        text.append((" " * GAP).join(cells).rstrip())
+        text += [f"  {head[column].lower()}: {line[column]}" for column in below if number and line[column]]
+    click.echo("\n".join(text))
+
+
+def _too_wide(row: Sequence[str], widths: Mapping[int, int], room: int) -> list[int]:
+    """Return the widest columns, as many as must go. The first column and the state stay."""
+    movable = sorted((one for one in widths if one and not isinstance(row[one], Sign)), key=widths.__getitem__)
+    needed, moved = sum(widths.values()) + GAP * (len(widths) - 1), list[int]()
+    while needed > room and movable:
+        moved.append(movable.pop())
+        needed -= widths[moved[-1]] + GAP
+    return sorted(moved)
 
 
 def document(kind: str, fields: Mapping[str, Any]) -> None:

@@ -20,7 +20,8 @@ KINDS = {"zones": ("zone", "zones", "dnszone"), "recordsets": ("recordset", "rec
 
 def zone(cluster: Cluster, text: str, connection: ConnectionOptions) -> ZoneKey:
     """Return the Zone of a name or domain. A domain is looked for in all namespaces, unless one is given."""
-    return find_zone(cluster, text, namespace_of(connection), within=connection.namespace)
+    namespace = "" if "/" in without_kind("zones", text) else namespace_of(connection)
+    return find_zone(cluster, text, namespace, within=connection.namespace)
 
 
 def find_zone(
@@ -77,9 +78,8 @@ def record_sets(
 def records_in(cluster: Cluster, namespace: str) -> list[ClaimedRecord]:
     """Return the RecordSets of a namespace, none if they may not be listed."""
     listed = claims.readable(cluster, "recordsets", [namespace])
-    unnamed = {claims.zone_of(one) for one in listed if "fqdn" not in (one.get("status") or {})}
-    zones = filter(None, (claims.readable_zone(cluster, key) for key in unnamed))
-    return claims.records(listed, claims.domains(zones, listed))
+    zones = claims.zones_of(cluster, (one for one in listed if "fqdn" not in (one.get("status") or {})))
+    return claims.records(listed, claims.domains(zones.values(), listed))
 
 
 def without_kind(resource: str, text: str) -> str:
@@ -104,10 +104,11 @@ def _key(text: str, namespace: str) -> ZoneKey:
 
 
 def _existing(cluster: Cluster, resource: str, text: str, namespace: str) -> ZoneKey | None:
-    """Return the object that has this very name. A namespace can be called like a kind, and then comes first."""
+    """Return the object that has this very name. A namespace such as `zone` or `rset` comes before the kind."""
     rest = without_kind(resource, text)
     own = _key(rest, namespace)
-    for key in [claims.named(text, namespace), own] if rest != text and "/" not in rest else [own]:
+    is_namespace = rest != text and "/" not in rest and not text.startswith(("recordset/", "recordsets/"))
+    for key in [claims.named(text, namespace), own] if is_namespace else [own]:
         try:
             if key[0] and cluster.find(resource, key):
                 return key

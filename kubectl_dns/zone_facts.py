@@ -1,8 +1,9 @@
-"""What the status of a Zone says about its visibility and its name servers."""
+"""What the status of a Zone says about its visibility, its name servers and what it holds back."""
 
 from collections.abc import Mapping
 from typing import Any
 
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, PAUSED_ANNOTATION
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
 PUBLIC, PRIVATE = "Public", "Private"
@@ -24,6 +25,21 @@ def visibility(zone: Zone) -> str:
 def name_servers(zone: Zone | None) -> tuple[str, ...]:
     """Return the name servers that anybody can ask about a Zone. A private Zone has none."""
     return () if zone is None or is_private(zone) else tuple((zone.get("status") or {}).get("nameServers") or ())
+
+
+def is_paused(zone: Zone) -> bool:
+    """Return True if a Zone is paused, or is about to be."""
+    return bool((zone.get("status") or {}).get("paused")) or _annotation(zone, PAUSED_ANNOTATION) == "true"
+
+
+def held_deletions(zone: Zone) -> int:
+    """Return how many deletions wait for a confirmation."""
+    held = (zone.get("status") or {}).get("heldDeletions")
+    return int(held["count"]) if held and held.get("token") != _annotation(zone, CONFIRM_DELETIONS_ANNOTATION) else 0
+
+
+def _annotation(zone: Zone, name: str) -> str:
+    return str((zone["metadata"].get("annotations") or {}).get(name, ""))
 
 
 def title(zone: Zone) -> str:

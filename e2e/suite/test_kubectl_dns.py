@@ -201,3 +201,24 @@ def test_a_group_is_planned_explained_and_moved_whole_without_a_change_at_route_
     assert [(one["setIdentifier"], one["live"]) for one in told["records"]] == [("blue", True), ("green", True)]
     assert moved.returncode == 0, moved.stderr
     assert written == []
+
+
+def test_a_comparison_says_what_differed_and_corrects_it_only_after_a_pause(
+    cluster: Cluster, zone: Document, team: str, domain: str
+) -> None:
+    www = claim(zone, team, "www")
+    cluster.apply(www)
+    cluster.programmed(www)
+    edited = RecordDocument(name=f"www.{domain}.", type="A", ttl=300, values=("203.0.113.5",))
+    edit = RecordEdits(hosted_zone_id=cluster.hosted_zone_id(zone), put=(edited,))
+    cluster.emulator.edit(edit)
+    restored = dns("reconcile", domain)
+    cluster.programmed(www)
+    dns("pause", domain)
+    cluster.emulator.edit(edit)
+    paused = dns("reconcile", domain)
+    dns("resume", domain)
+
+    assert "dnsapi writes it again" in restored.stdout
+    assert (f"{team}/www" in paused.stdout, "nothing is corrected" in paused.stderr) == (True, True)
+    assert dns("wait", f"www.{domain}", "--namespace", team).returncode == 0

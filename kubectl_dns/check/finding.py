@@ -1,8 +1,11 @@
 """One line in the answer of `kubectl dns check`."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.explain.explanation import ExplanationResult
+
+SHOWN = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -15,3 +18,8 @@ class Finding:
     page: str = ""
     hint: str = ""
     """A command that shows more."""
+
+
+def some(texts: Sequence[str]) -> str:
+    """Join the first texts, and count the others."""
+    return ", ".join(texts[:SHOWN]) + (f" and {len(texts) - SHOWN} more" if len(texts) > SHOWN else "")

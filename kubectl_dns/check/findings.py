@@ -1,11 +1,12 @@
 """What `kubectl dns check` finds in an installation. A finding names the page that helps."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
-from kubectl_dns import claims, zone_facts
+from kubectl_dns import claims, output, problems, zone_facts
 from kubectl_dns.check import leaders, providers
-from kubectl_dns.check.finding import Finding
+from kubectl_dns.check.finding import Finding, some
+from kubectl_dns.claims import Document
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, RequestError
 from kubectl_dns.explain.explanation import ExplanationResult
@@ -14,6 +15,7 @@ from libdnsapi.api.states import CONDITIONS, State, summarise
 
 KINDS = {"providers", "recordsets", "zoneclasses", "zones", "zoneunits", "zoneunitslices"}
 INVALID = 422
+ALL_ZONES = "kubectl dns zones --all-namespaces"
 
 
 def findings(cluster: Cluster, namespace: str) -> Iterator[Finding]:
@@ -26,8 +28,8 @@ def findings(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     installed = providers.installed(cluster)
     yield from leaders.findings(cluster, namespace, installed)
     yield providers.accounts(cluster, installed)
-    yield _zones(cluster)
-    yield _claims(cluster, namespace)
+    yield zones(cluster)
+    yield records(cluster, namespace)
 
 
 def _api(cluster: Cluster) -> Finding:
@@ -69,7 +71,8 @@ def _webhook(cluster: Cluster, namespace: str) -> Finding:
     )
 
 
-def _zones(cluster: Cluster) -> Finding:
+def zones(cluster: Cluster) -> Finding:
+    """Return the finding for all Zones. One that the provider denies access to is a failure."""
     try:
         found = cluster.list("zones")
     except RequestError as error:
@@ -77,23 +80,42 @@ def _zones(cluster: Cluster) -> Finding:
             raise
         return Finding("zones", ExplanationResult.UNKNOWN, "you may not list zones, or they are not installed")
     wrong = [one for one in found if summarise(one, CONDITIONS["Zone"]).state is not State.LIVE]
+    if not wrong and (held := _held(found)):
+        return held
     if not wrong:
         private = sum(map(zone_facts.is_private, found))
         message = f"{len(found)} of {len(found)} are ready" + (f", {private} of them private" if private else "")
         return Finding("zones", ExplanationResult.OK, message)
-    name, summary = "/".join(claims.key_of(wrong[0])), summarise(wrong[0], CONDITIONS["Zone"])
-    message = f"{len(wrong)} of {len(found)} are not ready: {name} {summary.reason}".rstrip()
-    return Finding("zones", ExplanationResult.WAIT, message, "runbooks/DnsapiZoneNotProgrammed.md")
+    reasons = {"/".join(claims.key_of(one)): summarise(one, CONDITIONS["Zone"]).reason for one in wrong}
+    named = sorted(reasons, key=lambda name: reasons[name] not in problems.NO_ACCESS)
+    message = f"{len(wrong)} of {len(found)} are not ready: {some([f'{one} {reasons[one]}'.rstrip() for one in named])}"
+    result = ExplanationResult.FAIL if reasons[named[0]] in problems.NO_ACCESS else ExplanationResult.WAIT
+    message += f"; {held.message}" if (held := _held(found)) else ""
+    return Finding("zones", result, message, "runbooks/DnsapiZoneNotProgrammed.md", ALL_ZONES)
 
 
-def _claims(cluster: Cluster, namespace: str) -> Finding:
+def _held(found: Sequence[Document]) -> Finding | None:
+    """Return a warning about Zones whose changes wait for a person."""
+    said = []
+    for zone in found:
+        name = "/".join(claims.key_of(zone))
+        if count := zone_facts.held_deletions(zone):
+            said.append(f"{name} holds {output.count(count, 'deletion')}")
+        if zone_facts.is_paused(zone):
+            said.append(f"{name} is paused")
+    return Finding("zones", ExplanationResult.WAIT, some(said), hint=ALL_ZONES) if said else None
+
+
+def records(cluster: Cluster, namespace: str) -> Finding:
+    """Return the finding for all RecordSets. It counts the same problems as `records --problems`."""
     found, whole = claims.widest(cluster, "recordsets", namespace)
-    states = Counter(summarise(one).state for one in found)
+    listed = claims.records(found, {}, claims.zones_of(cluster, found))
+    states, needing = Counter(one.summary.state for one in listed), sum(bool(one.problem) for one in listed)
     where = "" if whole else f" of {namespace}"
     wrong = [f"{states[state]} {state}" for state in State if states[state] and state is not State.LIVE]
-    if not wrong:
+    if not wrong and not needing:
         return Finding("records", ExplanationResult.OK, f"{len(found)} RecordSets{where} are live")
-    message = f"of {len(found)} RecordSets{where}: {', '.join(wrong)}"
-    return Finding(
-        "records", ExplanationResult.WAIT, message, "how-to/kubectl-dns.md", "kubectl dns records --problems"
-    )
+    person = f"{output.count(needing, 'needs', 'need')} a person" if needing else "none needs a person"
+    message = f"of {len(found)} RecordSets{where}: {'; '.join(filter(None, (', '.join(wrong), person)))}"
+    hint = f"kubectl dns records --problems {'--all-namespaces' if whole else f'--namespace {namespace}'}"
+    return Finding("records", ExplanationResult.WAIT, message, "how-to/kubectl-dns.md", hint if needing else "")

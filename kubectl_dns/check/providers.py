@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from urllib.parse import quote
 
-from kubectl_dns.check.finding import Finding
+from kubectl_dns.check.finding import Finding, some
 from kubectl_dns.claims import Document
 from kubectl_dns.cluster import Cluster, conditions
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, RequestError
@@ -66,10 +66,14 @@ def accounts(cluster: Cluster, providers: Sequence[InstalledProvider]) -> Findin
                 unread.append(f"the kind {kind} is not installed")
     wrong = [(one, provider) for one, provider in found if _summary(one).state is not State.LIVE]
     if wrong:
+        wrong.sort(key=lambda one: _summary(one[0]).state.passes)
+        named = some([f"{_name(one)} {_summary(one).reason}".rstrip() for one, _ in wrong])
+        message = "; ".join((f"{len(wrong)} of {len(found)} are not ready: {named}", *unread))
         first, provider = wrong[0]
-        name = f"{first['metadata']['namespace']}/{first['metadata']['name']}"
-        message = f"{len(wrong)} of {len(found)} are not ready: {name} {_summary(first).reason}".rstrip()
-        return Finding("accounts", ExplanationResult.WAIT, "; ".join((message, *unread)), provider.page("Denied"))
+        result = ExplanationResult.WAIT if _summary(first).state.passes else ExplanationResult.FAIL
+        where = f" --namespace {namespace}" if (namespace := first["metadata"].get("namespace")) else ""
+        hint = f"kubectl describe {first['kind'].lower()} {first['metadata']['name']}{where}"
+        return Finding("accounts", result, message, provider.page("Denied"), hint)
     ready = [f"{len(found)} of {len(found)} are ready"] if found or not unread else []
     result = ExplanationResult.UNKNOWN if unread else ExplanationResult.OK
     return Finding("accounts", result, "; ".join((*ready, *unread)))
@@ -82,6 +86,10 @@ def _identities(cluster: Cluster, group: str, kind: str) -> list[Document]:
             if resource["kind"] == kind and "/" not in resource["name"]:
                 return cluster.list(resource["name"], group=version["groupVersion"])
     raise RequestError(f"{group} has no kind {kind}", NOT_FOUND)
+
+
+def _name(identity: Document) -> str:
+    return "/".join(filter(None, (identity["metadata"].get("namespace"), identity["metadata"]["name"])))
 
 
 def _summary(identity: Document) -> Summary:

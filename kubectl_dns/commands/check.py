@@ -6,7 +6,7 @@ from dataclasses import asdict
 
 import click
 
-from kubectl_dns import output
+from kubectl_dns import manual, output
 from kubectl_dns.check import findings, pods, requirements
 from kubectl_dns.check.finding import Finding
 from kubectl_dns.cluster import Cluster
@@ -28,7 +28,10 @@ SIGNS = {"ok": "ok", "wait": "warn", "fail": "FAIL", "info": "info", "unknown": 
 @output_option("text", "json", "yaml")
 @connected
 def command(connection: ConnectionOptions, *, wait: str, pre: bool, ask: bool, strict: bool, shape: str) -> int:
-    """Check the installation: API, webhook, controllers, accounts, Zones and records. Nothing is written."""
+    """Check the installation: API, webhook, controllers, accounts, Zones and records. Nothing is written.
+
+    Exit status: 0 nothing failed, 1 a check failed. Credentials that do not work are a failure.
+    """
     namespace, until = namespace_of(connection), time.monotonic() + seconds("--wait", wait)
     with connection.open() as cluster:
         while True:
@@ -46,7 +49,7 @@ def command(connection: ConnectionOptions, *, wait: str, pre: bool, ask: bool, s
             if one.hint:
                 output.line(f"{'':{width + 6}}try {one.hint}")
             if one.page:
-                output.line(f"{'':{width + 6}}see docs/{one.page}")
+                output.line(f"{'':{width + 6}}see {manual.page(one.page)}")
     failed, warned = (sum(one.result == result for one in found) for result in ("fail", "wait"))
     output.say(f"{output.count(warned, 'warning')}, {failed or 'nothing'} failed.")
     return ExitCode.NO if failed or (strict and warned) else ExitCode.DONE

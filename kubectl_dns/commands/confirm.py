@@ -4,12 +4,12 @@ import sys
 
 import click
 
-from kubectl_dns import claims, output
+from kubectl_dns import claims, output, typed_names
 from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.options import output as output_option
-from kubectl_dns.zone_actions import annotate, key_of, named_zone
+from kubectl_dns.zone_actions import annotate
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 
 SHOWN = 20
@@ -30,9 +30,9 @@ def command(  # noqa: PLR0913 — one argument an option
 
     In a script, use --yes --held TOKEN. The token is only valid for the deletions that --dry-run has shown.
     """
-    key = key_of(zone, connection)
     with connection.open() as cluster:
-        found = named_zone(cluster, key)
+        key = typed_names.zone(cluster, zone, connection)
+        found = cluster.get("zones", key[1], key[0])
         deletions = (found.get("status") or {}).get("heldDeletions")
         if not deletions:
             if shape == "json":
@@ -49,6 +49,8 @@ def command(  # noqa: PLR0913 — one argument an option
         listed, _ = claims.widest(cluster, "recordsets", key[0])
         going = [one for one in listed if one["metadata"].get("deletionTimestamp") and claims.zone_of(one) == key]
         records = claims.records(going, claims.domains([found]))
+        if zone not in {key[1], "/".join(key)}:
+            output.say(f"{zone} is Zone {'/'.join(key)}.")
         _show(deletions, records, "/".join(key), shape, everything=everything)
         if (found["status"].get("markers") or {}).get("removing"):
             output.say("The held deletions include the TXT markers of ExternalDNS that this Zone is asked to remove.")

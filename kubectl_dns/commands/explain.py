@@ -7,23 +7,20 @@ from typing import TYPE_CHECKING
 
 import click
 
-from kubectl_dns import claims, output, zone_facts
+from kubectl_dns import claims, output, typed_names, zone_facts
 from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, CommandError, ExitCode, RequestError
-from kubectl_dns.explain import availability, relations, report
+from kubectl_dns.explain import answers, availability, relations, report
 from kubectl_dns.explain.explanation import Explanation, Step, steps
 from kubectl_dns.explain.groups import Group, Pair, groups
-from kubectl_dns.imports.found import canonical
 from kubectl_dns.options import FULL_NAME, ZONE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.options import output as output_option
-from kubectl_dns.zone_actions import named_zone
 
 if TYPE_CHECKING:
     from kubectl_dns.dns_queries import DnsAnswer
 
-PREFIX = "recordset/"
 Explained = tuple[Explanation, Sequence["DnsAnswer"]]
 
 
@@ -47,7 +44,8 @@ def command(  # noqa: PLR0913 — one argument an option
 ) -> int:
     """Say why NAME is live or not, and who can act.
 
-    NAME is a full name such as www.example.com, an IP address for its reverse name, or recordset/OBJECT.
+    NAME is a full name such as www.example.com, an IP address for its reverse name, or a RecordSet: rset/OBJECT or
+    NAMESPACE/OBJECT.
 
     Each Zone, type and set identifier of the name is explained by itself. Exit status: 0 all are live, 1 one is not
     live, 2 unknown.
@@ -55,10 +53,10 @@ def command(  # noqa: PLR0913 — one argument an option
     namespace = namespace_of(connection)
     with connection.open() as cluster:
         listed, whole = claims.widest(cluster, "recordsets", namespace)
-        chosen = claims.named(zone, namespace) if zone else None
+        chosen = typed_names.find_zone(cluster, zone, namespace, listed=listed) if zone else None
         zones = _zones(cluster, namespace, chosen)
         domains = claims.domains(zones.values(), listed)
-        records = [claims.record(one, domains) for one in listed]
+        records = [claims.record(one, domains, zones) for one in listed]
         pairs = [pair for pair in zip(listed, records, strict=True) if chosen in (None, pair[1].zone)]
         (wanted, own), kind = _wanted(name, namespace, pairs), (type_ or "").upper()
         found = [
@@ -83,7 +81,7 @@ def _zones(cluster: Cluster, namespace: str, chosen: ZoneKey | None) -> dict[Zon
     """Return the Zones that may be read. Raises if the chosen one does not exist."""
     found = claims.readable(cluster, "zones", [""]) or claims.readable(cluster, "zones", [namespace])
     try:
-        found += [named_zone(cluster, chosen)] if chosen else []
+        found += [cluster.get("zones", chosen[1], chosen[0])] if chosen else []
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
@@ -94,13 +92,18 @@ def _wanted(name: str, namespace: str, pairs: Sequence[Pair]) -> tuple[str, Zone
     """Return the full name that is asked for, and the Zone if a RecordSet is named."""
     with suppress(ValueError):
         return ipaddress.ip_address(name).reverse_pointer, None
-    if not name.startswith(PREFIX):
-        try:
-            return canonical(name), None
-        except ValueError as error:
-            raise CommandError(f"{name} is no domain name") from error
-    owner = claims.named(name.removeprefix(PREFIX), namespace)
+    rest = typed_names.without_kind("recordsets", name)
+    owner = claims.named(rest, namespace)
     found = next((record for _, record in pairs if record.owner == owner), None)
+    if rest == name:
+        wanted = typed_names.dns_name(name)
+        # A name with dots is a DNS name first, even with a slash (RFC 2317).
+        if found is None:
+            is_object = "/" in name and "." not in name
+        else:
+            is_object = "." not in name or ("/" in name and not any(_is(one, wanted) for _, one in pairs))
+        if not is_object:
+            return wanted, None
     if found is None:
         raise CommandError(f"there is no RecordSet {'/'.join(owner)} that you may read")
     return found.name, found.zone
@@ -129,7 +132,9 @@ def _explain(
     shared = [*asked, *relations.covering(group.first, zones, records)]
     visibility = zone_facts.visibility(zone) if zone else ""
     for record, first in zip(owners, own, strict=True):
-        yield Explanation(record, [*first, *shared], group.waiting_for(record), visibility), heard
+        answered = any(answers.is_right([record], one.values) for one in heard)
+        paused = zone is not None and zone_facts.is_paused(zone)
+        yield Explanation(record, [*first, *shared], group.waiting_for(record), visibility, answered, paused), heard
 
 
 def _print(explained: Sequence[Explained], name: str, offers: Sequence[str], shape: str) -> None:

@@ -5,14 +5,13 @@ from collections.abc import Iterator, Sequence
 
 import click
 
-from kubectl_dns import claims, output, sharing, zone_facts
+from kubectl_dns import claims, output, sharing, typed_names, zone_facts
 from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.claims import Document
 from kubectl_dns.exports import files, manifests, selection
 from kubectl_dns.exports.files import Entry, ExportedZone
 from kubectl_dns.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.options import output as output_option
-from kubectl_dns.zone_actions import key_of, named_zone
 from libdnsapi.api.states import State
 
 Remark = tuple[str, Entry, str]
@@ -34,9 +33,9 @@ def command(connection: ConnectionOptions, zone: str, shape: str) -> None:
     octoDNS cannot load, such as one with a routing policy, becomes a comment for `import`. Standard error names these,
     all that are left out, and those that are not Live.
     """
-    key = key_of(zone, connection)
     with connection.open() as cluster:
-        found = named_zone(cluster, key)
+        key = typed_names.zone(cluster, zone, connection)
+        found = cluster.get("zones", key[1], key[0])
         listed, whole = claims.widest(cluster, "recordsets", key[0])
         is_shared = sharing.is_shared(cluster, found)
     export(found, [one for one in listed if claims.zone_of(one) == key], shape)

@@ -112,7 +112,7 @@ def _show_kept(zones: Sequence[ZoneRemoval]) -> None:
 
 
 def _title(marker: Document) -> str:
-    return marker["name"] + (f" ({marker['setIdentifier']})" if marker.get("setIdentifier") else "")
+    return str(marker["name"]) + (f" ({marker['setIdentifier']})" if marker.get("setIdentifier") else "")
 
 
 def _json(found: Comparison, zones: Sequence[ZoneRemoval], *, dry_run: bool) -> Document:

@@ -1,19 +1,24 @@
 """`kubectl dns reconcile`: compare a Zone with its provider now, and wait for the result."""
 
 import time
+from collections import Counter
 from datetime import UTC, datetime
 
 import click
 
-from kubectl_dns import output
-from kubectl_dns.claims import Document
+from kubectl_dns import claims, drift, output, sharing, typed_names, zone_facts
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import ExitCode
 from kubectl_dns.options import ZONE, ConnectionOptions, connected, seconds
-from kubectl_dns.zone_actions import annotate, key_of, named_zone
+from kubectl_dns.zone_actions import annotate
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
 PAUSE_SECONDS = 1.0
+SETTLE_SECONDS = 2.0
+"""Events and the statuses of RecordSets are written a moment after the status of the Zone."""
+SHOWN = 50
 
 
 @click.command
@@ -22,26 +27,75 @@ PAUSE_SECONDS = 1.0
 @click.option("--timeout", default="5m", show_default=True, help="How long to wait, such as 90s or 3m.")
 @connected
 def command(connection: ConnectionOptions, *, zone: str, waits: bool, timeout: str) -> int:
-    """Compare a Zone and all its records with the provider now, and correct differences.
+    """Compare a Zone and all its records with the provider now, and list what differed.
 
+    Differences are corrected, unless the Zone is paused. In a shared zone, other content is never overwritten.
     Exit status: 0 compared, 1 the Zone cannot be compared, 4 timed out.
     """
-    key, until = key_of(zone, connection), time.monotonic() + seconds("--timeout", timeout)
-    request, called = datetime.now(UTC).isoformat(), f"Zone {zone}"
+    until, request = time.monotonic() + seconds("--timeout", timeout), datetime.now(UTC).isoformat()
     with connection.open() as cluster:
-        before = named_zone(cluster, key)
+        key = typed_names.zone(cluster, zone, connection)
+        before, called = cluster.get("zones", key[1], key[0]), f"Zone {'/'.join(key)}"
+        namespaces = {claims.key_of(one)[0] for one in _record_sets(cluster, key)[0]} if waits else set()
+        known = drift.reported(cluster, namespaces)[0] if waits else Counter[ZoneKey]()
         annotate(cluster, "zones", key, {RECONCILE_REQUEST_ANNOTATION: request})
         if not waits:
-            output.say(f"{called} is being compared. Differences are corrected and reported as Events.")
+            output.say(f"{called} is being compared. {_limits(cluster, before) or 'Events report differences.'}")
             return ExitCode.DONE
         while (code := verdict(before, now := cluster.get("zones", key[1], key[0]), request)) is None:
             if time.monotonic() > until:
                 output.say(f"Timed out; {called} may still be compared. {_state(now)}")
                 return ExitCode.TIMEOUT
             time.sleep(PAUSE_SECONDS)
-    done = "was compared. Differences are corrected and reported as Events."
-    output.say(f"{called} {done if code is ExitCode.DONE else 'cannot be compared.'} {_state(now)}".rstrip())
+        if code is not ExitCode.DONE:
+            output.say(f"{called} cannot be compared. {_state(now)}")
+            return code
+        counts, all_events = _settled(cluster, namespaces, known, until)
+        _report(cluster, now, set(counts - known))
+    if not all_events:
+        output.say("You may not read all Events, so records that were restored may be missing here.")
     return code
+
+
+def _record_sets(cluster: Cluster, key: ZoneKey) -> tuple[list[Document], bool]:
+    listed, whole = claims.widest(cluster, "recordsets", key[0], exact=False)
+    return [one for one in listed if claims.zone_of(one) == key], whole
+
+
+def _settled(
+    cluster: Cluster, namespaces: set[str], counts: Counter[ZoneKey], until: float
+) -> tuple[Counter[ZoneKey], bool]:
+    """Return the reported drift once no more Events arrive."""
+    while True:
+        time.sleep(SETTLE_SECONDS)
+        earlier, (counts, whole) = counts, drift.reported(cluster, namespaces)
+        if not any(key[0] in namespaces for key in counts - earlier) or time.monotonic() > until:
+            return counts, whole
+
+
+def _report(cluster: Cluster, zone: Document, drifted: set[ZoneKey]) -> None:
+    key = claims.key_of(zone)
+    listed, whole = _record_sets(cluster, key)
+    rows = [(one.name, one.title, "/".join(one.owner), text) for one, text in drift.differences(zone, listed, drifted)]
+    if rows:
+        output.table(("NAME", "TYPE", "OWNER", "RESULT"), rows[:SHOWN])
+    found = f"{output.count(len(rows), 'record set')} differed" if rows else "No difference was reported"
+    cut = f"; the first {SHOWN} are listed" if len(rows) > SHOWN else ""
+    said = (f"Zone {'/'.join(key)} was compared. {found}{cut}.", _limits(cluster, zone), _state(zone))
+    output.say(" ".join(filter(None, said)))
+    if not whole:
+        output.say(f"You may not list RecordSets in all namespaces, so only those of {key[0]} are listed.")
+
+
+def _limits(cluster: Cluster, zone: Document) -> str:
+    """Return why differences are not corrected in this Zone, if they are not."""
+    if zone_facts.is_paused(zone):
+        return f"It is paused, so nothing is corrected. To resume: kubectl dns resume {'/'.join(claims.key_of(zone))}"
+    if claims.is_preview(zone):
+        return "It is a preview, so nothing is corrected."
+    if sharing.is_shared(cluster, zone):
+        return "It is shared: missing records are restored, but other content is not overwritten."
+    return ""
 
 
 def verdict(before: Document, now: Document, request: str) -> ExitCode | None:

@@ -2,9 +2,9 @@
 
 import click
 
-from kubectl_dns import output
+from kubectl_dns import output, typed_names
 from kubectl_dns.options import ZONE, ConnectionOptions, connected
-from kubectl_dns.zone_actions import annotate, choices, key_of
+from kubectl_dns.zone_actions import annotate
 from libdnsapi.api.names import PAUSED_ANNOTATION
 
 
@@ -13,7 +13,7 @@ from libdnsapi.api.names import PAUSED_ANNOTATION
 @connected
 def command(connection: ConnectionOptions, zone: str) -> None:
     """Resume a Zone: waiting changes are sent to the provider."""
-    key = key_of(zone, connection)
-    with connection.open() as cluster, choices(cluster, key):
+    with connection.open() as cluster:
+        key = typed_names.zone(cluster, zone, connection)
         annotate(cluster, "zones", key, {PAUSED_ANNOTATION: None})
     output.say(f"Zone {'/'.join(key)} is resumed. Waiting changes are sent to the provider.")

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 import click
 
-from kubectl_dns import claims, output, zone_facts
+from kubectl_dns import awaited, claims, output, zone_facts
 from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster
@@ -48,6 +48,8 @@ def command(  # noqa: PLR0913 — one argument an option
 ) -> int:
     """Wait until RecordSets are live, or gone.
 
+    RECORDSET is NAME, NAMESPACE/NAME or rset/NAME. A full DNS name means all RecordSets of the namespace that have it.
+
     `programmed`: the provider has them. `resolvable`: the Zone's name servers answer so, too, for a group with
     any member. A private Zone has none, so only --name-server is asked. Exit status: 0 done, 1 waiting does not help,
     4 timed out.
@@ -56,13 +58,19 @@ def command(  # noqa: PLR0913 — one argument an option
         raise CommandError("name the RecordSets, or give either --selector or --filename")
     namespace, begun = namespace_of(connection), time.monotonic()
     until = begun + seconds("--timeout", timeout)
-    keys = _of_files(files, namespace) if files else [_key(name, namespace) for name in names]
+    keys = _of_files(files, namespace) if files else []
     with connection.open() as cluster:
+        meant: dict[str, list[ZoneKey]] = {}
+        first = True
         while True:
+            keys = awaited.of_names(cluster, names, namespace, goal, meant) if names else keys
             found = _found(cluster, namespace, keys, selector)
             states = {key: _state(one, goal, cluster, servers) for key, one in found.items()}
             code = verdict(list(states.values()), goal)
             if code is None and time.monotonic() < until:
+                if first and goal != "gone" and (absent := [key for key, one in found.items() if one is None]):
+                    output.say(f"Waiting for what does not exist yet: {', '.join(map('/'.join, absent))}")
+                first = False
                 time.sleep(PAUSE_SECONDS)
                 continue
             if shape == "json":
@@ -79,11 +87,6 @@ def verdict(states: Sequence[tuple[State | None, str]], goal: str) -> ExitCode |
     if any(state in FINAL for state, _ in states):
         return ExitCode.NO
     return ExitCode.DONE if states and all(state is State.LIVE for state, _ in states) else None
-
-
-def _key(name: str, namespace: str) -> ZoneKey:
-    """Read NAME, recordset/NAME or NAMESPACE/NAME."""
-    return claims.named(name.removeprefix("recordsets/").removeprefix("recordset/"), namespace)
 
 
 def _of_files(files: Sequence[str], namespace: str) -> list[ZoneKey]:

@@ -5,16 +5,13 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
-from kubectl_dns import zone_facts
+from kubectl_dns import problems, zone_facts
 from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.claims import Document
-from libdnsapi.api.advice import ACTORS, ADVICE
+from libdnsapi.api.advice import ACTORS, ADVICE, ZONE_OWNER
 from libdnsapi.api.condition_types import ConditionType
-from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import CONDITIONS, State, state_of_condition, summarise
-
-HIDING = {WarningReason.HIDDEN_BY_DELEGATION, WarningReason.BELONGS_TO_OTHER_ZONE}
-"""Warnings of record sets that resolvers never see."""
 
 
 class ExplanationResult(StrEnum):
@@ -61,6 +58,9 @@ class Explanation:
     others: Sequence[ClaimedRecord] = ()
     visibility: str = ""
     """That of its Zone, "" if it is not known."""
+    answered: bool = False
+    """True if a name server answers with its values."""
+    paused: bool = False
 
     @property
     def stopped(self) -> Step | None:
@@ -68,13 +68,36 @@ class Explanation:
         return next((step for step in self.steps if step.stops), None)
 
     @property
+    def blocked(self) -> bool:
+        """True if nothing is known to be wrong in DNS, but changes do not reach the provider until somebody acts."""
+        stops = [step for step in self.steps if step.stops]
+        if not stops or self.record.deleted or any(step.id not in {"zone", "policy", "provider"} for step in stops):
+            return False
+        return problems.needs_somebody(stops[0].reason) if self.answered else stops[0].reason in problems.NO_ACCESS
+
+    @property
     def actions(self) -> list[Action]:
         """Who can act, and how: for the step that stops it."""
         stopped = self.stopped
+        if stopped is not None and stopped.id == "answer":
+            return [Action(ZONE_OWNER, self._after_an_edit)]
         if stopped is None or stopped.reason not in set(Reason):
             return []
         reason = Reason(stopped.reason)
         return [Action(ACTORS[reason], ADVICE[reason].action)]
+
+    @property
+    def _after_an_edit(self) -> str:
+        """The advice if the status is fine and the answer is not."""
+        zone = "/".join(self.record.zone)
+        if self.paused:
+            then = f"The Zone is paused, so nothing is restored until: kubectl dns resume {zone}"
+        else:
+            then = f"To compare with the provider now: kubectl dns reconcile {zone}"
+        return (
+            "Somebody may have changed the record at the provider, or this name server lags. "
+            f"To keep such a change, put it into RecordSet {'/'.join(self.record.owner)} first. {then}"
+        )
 
 
 def steps(claim: Document, record: ClaimedRecord, zone: Document | None) -> Iterator[Step]:
@@ -86,13 +109,13 @@ def steps(claim: Document, record: ClaimedRecord, zone: Document | None) -> Iter
     status = claim.get("status") or {}
     found = {one["type"]: one for one in status.get("conditions") or ()}
     if claim["metadata"].get("deletionTimestamp"):
-        yield _deletion(zone)
+        yield _deletion(record, zone)
         found = {type_: one for type_, one in found.items() if one.get("observedGeneration", 0) >= generation}
     for type_, name in ((ConditionType.ACCEPTED, "policy"), (ConditionType.PROGRAMMED, "provider")):
         if type_ in found or not claim["metadata"].get("deletionTimestamp"):
             yield _condition(name, type_, found.get(type_), generation)
     for warning in status.get("warnings") or ():
-        hidden = warning["reason"] in HIDING
+        hidden = warning["reason"] in problems.HIDING
         yield Step(
             "hidden" if hidden else "warning",
             ExplanationResult.FAIL if hidden else ExplanationResult.INFO,
@@ -100,11 +123,12 @@ def steps(claim: Document, record: ClaimedRecord, zone: Document | None) -> Iter
         )
 
 
-def _deletion(zone: Document | None) -> Step:
+def _deletion(record: ClaimedRecord, zone: Document | None) -> Step:
     deletions = ((zone or {}).get("status") or {}).get("heldDeletions")
     if not deletions:
         return Step("deletion", ExplanationResult.WAIT, "the RecordSet is being deleted")
-    message = f"{deletions['count']} deletions in this Zone are held until its owner confirms them: kubectl dns confirm"
+    message = f"{deletions['count']} deletions in this Zone are held until its owner confirms them"
+    message += f": kubectl dns confirm {'/'.join(record.zone)}"
     return Step("deletion", ExplanationResult.WAIT, message, Reason.PROVIDER_CHANGE_DEFERRED)
 
 

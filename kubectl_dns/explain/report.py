@@ -22,6 +22,7 @@ def as_json(one: Explanation, heard: Sequence["DnsAnswer"]) -> Document:
         **one.record.as_json(),
         "visibility": one.visibility or None,
         "live": stopped is None,
+        "blocked": one.blocked,
         "stoppedAt": stopped and stopped.id,
         "steps": [asdict(step) for step in one.steps],
         "answers": [asdict(answer) for answer in heard],
@@ -36,7 +37,9 @@ def show(one: Explanation, *, with_zone: bool) -> None:
     record, stopped = one.record, one.stopped
     word = "" if record.summary.state is State.LIVE else f" ({record.summary.state})"
     state = "is live" if stopped is None else f"is not live{word}"
-    if record.summary.state is State.LEAVING:
+    if one.blocked:
+        state = f"{'answers' if one.answered else 'may still answer'}, but changes are blocked"
+    if record.deleted:
         state = "is being deleted, and may still answer"
     where = " ".join(filter(None, [" in", one.visibility.lower(), "Zone", "/".join(record.zone)])) if with_zone else ""
     output.line(f"{record.name} {record.title}{where} {state}. RecordSet {'/'.join(record.owner)} asks for it.")

@@ -30,14 +30,14 @@ explain|--request-timeout|text|How long to wait for one request, such as 30s.
 explain|-h||Show this message and exit.
 explain|--help||Show this message and exit.
 records|0|name|
-records|--zone|zone|Only records of this Zone.
+records|--zone|zone|Only records of this Zone, by name or domain.
 records|--type|text|Only records of this type, such as CNAME.
 records|--state|Live,Pending,Held,Refused,Conflict,Failed,Leaving|Only this state.
 records|--owner|recordset|Only the RecordSet of this name.
 records|--points-to|text|Only records with this address, network (192.0.2.0/24) or host name.
 records|-l|text|Only RecordSets with these labels.
 records|--selector|text|Only RecordSets with these labels.
-records|--problems||Only records that are neither Live, Pending nor Leaving.
+records|--problems||Only records that need a person, with the reason.
 records|-o|table,wide,json,yaml,name|Output format.
 records|--output|table,wide,json,yaml,name|Output format.
 records|-A||Look at all namespaces.

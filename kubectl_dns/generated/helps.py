@@ -40,7 +40,7 @@ Usage: kubectl dns explain [OPTIONS] NAME [TYPE]
   Say why NAME is live or not, and who can act.
 
   NAME is a full name such as www.example.com, an IP address for its reverse
-  name, or recordset/OBJECT.
+  name, or a RecordSet: rset/OBJECT or NAMESPACE/OBJECT.
 
   Each Zone, type and set identifier of the name is explained by itself. Exit
   status: 0 all are live, 1 one is not live, 2 unknown.
@@ -75,9 +75,11 @@ Usage: kubectl dns records [OPTIONS] [PATTERN]
   List record sets with their full names.
 
   PATTERN is a full name, with * for any part of it: '*.shop.example.com'.
+  rset/NAME is one RecordSet.
 
 Options:
-  --zone [NAMESPACE/]NAME         Only records of this Zone.
+  --zone [NAMESPACE/]NAME         Only records of this Zone, by name or
+                                  domain.
   --type TEXT                     Only records of this type, such as CNAME.
   --state [live|pending|held|refused|conflict|failed|leaving]
                                   Only this state.
@@ -85,8 +87,8 @@ Options:
   --points-to VALUE               Only records with this address, network
                                   (192.0.2.0/24) or host name.
   -l, --selector TEXT             Only RecordSets with these labels.
-  --problems                      Only records that are neither Live, Pending
-                                  nor Leaving.
+  --problems                      Only records that need a person, with the
+                                  reason.
   -o, --output [table|wide|json|yaml|name]
                                   Output format.  [default: table]
   -A, --all-namespaces            Look at all namespaces.
@@ -184,6 +186,9 @@ Options:
 Usage: kubectl dns wait [OPTIONS] RECORDSET...
 
   Wait until RecordSets are live, or gone.
+
+  RECORDSET is NAME, NAMESPACE/NAME or rset/NAME. A full DNS name means all
+  RecordSets of the namespace that have it.
 
   `programmed`: the provider has them. `resolvable`: the Zone's name servers
   answer so, too, for a group with any member. A private Zone has none, so
@@ -495,6 +500,9 @@ Usage: kubectl dns check [OPTIONS]
   Check the installation: API, webhook, controllers, accounts, Zones and
   records. Nothing is written.
 
+  Exit status: 0 nothing failed, 1 a check failed. Credentials that do not
+  work are a failure.
+
 Options:
   --wait TIME                    Repeat until nothing fails, for up to this
                                  time, such as 5m.
@@ -554,10 +562,12 @@ Options:
     "reconcile": """\
 Usage: kubectl dns reconcile [OPTIONS] [NAMESPACE/]ZONE
 
-  Compare a Zone and all its records with the provider now, and correct
-  differences.
+  Compare a Zone and all its records with the provider now, and list what
+  differed.
 
-  Exit status: 0 compared, 1 the Zone cannot be compared, 4 timed out.
+  Differences are corrected, unless the Zone is paused. In a shared zone,
+  other content is never overwritten. Exit status: 0 compared, 1 the Zone
+  cannot be compared, 4 timed out.
 
 Options:
   --wait / --no-wait           Wait for the result.  [default: wait]

@@ -4,7 +4,7 @@ import shlex
 import textwrap
 from collections.abc import Iterable, Iterator, Sequence
 
-from kubectl_dns import yaml_output
+from kubectl_dns import manual, yaml_output
 from kubectl_dns.cluster import Document
 from kubectl_dns.migration.draft import Draft, Step
 from kubectl_dns.migration.notes import Fate
@@ -80,7 +80,8 @@ def _steps(drafts: Sequence[Draft]) -> Iterator[Step]:
     yield Step("Stop ExternalDNS, also in Helm or GitOps, and wait until its pod is gone:", stops)
     patch = """kubectl patch clusterdnsprovider %s --type merge --patch '{"spec":{"preview":null}}'"""
     yield Step(
-        "Switch. docs/how-to/migrate.md says how to finish or go back:", tuple(patch % one.name for one in drafts)
+        f"Switch. To finish or go back, see {manual.page('how-to/migrate.md')}:",
+        tuple(patch % one.name for one in drafts),
     )
 
 

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
+from kubectl_dns import manual
 from kubectl_dns.check.leaders import CORE, leader
 from kubectl_dns.check.pods import COMPONENT, SELECTOR, VERSION
 from kubectl_dns.cluster import DNS, Cluster, Document
@@ -49,7 +50,9 @@ def look(cluster: Cluster) -> Target:
     groups = {one["name"] for one in cluster.request("GET", "/apis").document["groups"]}
     if DNS.partition("/")[0] not in groups:
         return Target(
-            unchecked=[f"dnsapi is not installed (docs/how-to/install.md), so this was not checked: {UNSEEN}"]
+            unchecked=[
+                f"dnsapi is not installed (see {manual.page('how-to/install.md')}), so this was not checked: {UNSEEN}"
+            ]
         )
     found = Target(is_installed=True)
 
@@ -70,7 +73,9 @@ def look(cluster: Cluster) -> Target:
         message = (
             "the upgrade of dnsapi has not finished, and older parts would ignore the preview and publish too much"
         )
-        raise CommandError(message, *old, "Finish the upgrade: docs/how-to/upgrade.md", code=ExitCode.NO)
+        raise CommandError(
+            message, *old, f"Finish the upgrade: see {manual.page('how-to/upgrade.md')}.", code=ExitCode.NO
+        )
     homes = [*found.pods, *(one for one in leases if text(one, "metadata.name") == CORE)]
     found.namespace = next((text(one, "metadata.namespace") for one in homes), "")
     found.zones = listed("zones")

@@ -9,6 +9,7 @@ from urllib.parse import quote
 
 import orjson
 
+from kubectl_dns import manual
 from kubectl_dns.admission import answers
 from kubectl_dns.claims import Document
 from kubectl_dns.cluster import Cluster, ClusterAnswer, collection
@@ -24,7 +25,7 @@ ATTEMPTS = 5
 TRY = "dryRun=All&fieldValidation=Strict"
 UNANSWERED = (
     "While the webhook does not answer, nothing can be planned or applied.",
-    "See docs/runbooks/DnsapiWebhookAbsent.md",
+    f"See {manual.page('runbooks/DnsapiWebhookAbsent.md')}.",
 )
 _INVALID = {HTTPStatus.BAD_REQUEST, HTTPStatus.UNPROCESSABLE_ENTITY}
 

@@ -136,7 +136,7 @@ def test_check_looks_at_the_identities_of_the_provider(dns: Program, kube: Kube)
     tell(kube, stored(kube, FOLDER), conditions=[condition("Ready", "True", "Ready")])
     mended = checked(dns)["accounts"]
 
-    assert (broken["result"], broken["page"]) == ("warn", "troubleshooting.md")
+    assert (broken["result"], broken["page"]) == ("fail", "troubleshooting.md")
     assert broken["message"] == "1 of 1 are not ready: zonefiles/public ProviderAccessDenied"
     assert (mended["result"], mended["message"]) == ("ok", "1 of 1 are ready")
 

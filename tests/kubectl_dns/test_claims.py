@@ -4,8 +4,8 @@ import pytest
 
 from kubectl_dns import claims
 from kubectl_dns.claims import Document
-from kubectl_dns.commands.records import points_to
 from kubectl_dns.errors import CommandError
+from kubectl_dns.record_filters import points_to
 
 
 def record_set(name: str = "www", namespace: str = "team-a", fqdn: str | None = None, **spec: object) -> Document:

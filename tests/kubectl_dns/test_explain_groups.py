@@ -199,7 +199,7 @@ def test_records_can_be_told_apart(
 
 def test_a_private_zone_is_shown_and_needs_no_delegation(monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = MemoryCluster(monkeypatch, PUBLIC, PRIVATE)
-    (delegation,), ready = delegations.findings(cluster), findings._zones(cluster)
+    (delegation,), ready = delegations.findings(cluster), findings.zones(cluster)
     cluster.objects["zones", "dns", "new"] = zone("new", conditions=[])
     listed = json.loads(called("zones", "-A", "--dns", "-ojson").out)["items"]
 

@@ -103,3 +103,17 @@ def test_a_reader_that_has_seen_enough_is_no_failure(tmp_path: Path) -> None:
     done = subprocess.run(["/bin/bash", "-c", command], capture_output=True, text=True, check=True)  # noqa: S603 — our own
 
     assert (done.stdout, done.stderr) == ("---\n0\n", "")
+
+
+@pytest.mark.parametrize(("terminal", "columns", "lines"), [(True, 70, 3), (True, 120, 2), (False, 70, 2)])
+def test_a_column_goes_below_its_row_only_on_a_narrow_terminal(
+    terminal: bool, columns: int, lines: int, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setenv("COLUMNS", str(columns))
+    monkeypatch.setattr("sys.stdout.isatty", lambda: terminal)
+    row = ("www.example.com", "CNAME", "a-long-name-of-a-load-balancer.example.net", "team-a/www", output.Sign("Live"))
+    output.table(("NAME", "TYPE", "VALUE", "OWNER", "STATE"), [row])
+    printed = capsys.readouterr().out.splitlines()
+
+    assert (len(printed), "Live" in printed[1], row[2] in printed[-1]) == (lines, True, True)
+    assert not terminal or max(map(len, printed)) <= columns

@@ -6,6 +6,7 @@ from kubectl_dns import typed_names
 from kubectl_dns.errors import CommandError
 from kubectl_dns.options import ConnectionOptions
 from tests.apiserver.manifests import changed
+from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import PRIVATE, PUBLIC, MemoryCluster, claim, member, zone
 
 ELSEWHERE = changed(zone("shop", "xn--bcher-kva.example"), metadata__namespace="shop")
@@ -82,3 +83,43 @@ def test_a_name_of_several_objects_gives_the_choice(monkeypatch: pytest.MonkeyPa
 def test_what_is_no_name_is_refused(typed: str, monkeypatch: pytest.MonkeyPatch) -> None:
     with pytest.raises(CommandError, match="is not a name"):
         typed_names.find_zone(MemoryCluster(monkeypatch, PUBLIC), typed, "dns")
+
+
+@pytest.mark.parametrize(
+    ("typed", "shown"),
+    [
+        *((f"wait {one}", "team-a/web: Live") for one in ("rset/web", "www.example.com", "WWW.example.com.")),
+        *((f"explain --no-dns {one}", "A is live") for one in ("rset/web", "web", "team-a/web", "WWW.example.com.")),
+        ("explain --no-dns www.example.com --zone example.com", "A is live"),
+        *((f"records --zone {one}", "team-a/web") for one in ("example.com", "Example.com.", "zone/dns/public")),
+        *((f"records --owner {one}", "team-a/web") for one in ("rset/web", "www.example.com.")),
+        ("records rset/web", "team-a/web"),
+        ("records --zone public", "Do you mean --zone dns/public?"),
+        *((f"{one} dns/example.com.", "Zone dns/public") for one in ("pause", "resume", "confirm")),
+        ("export zone/dns/public", "1 RecordSet of example.com"),
+    ],
+)
+def test_commands_take_names_as_people_type_them(typed: str, shown: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    MemoryCluster(monkeypatch, PUBLIC, claim("web"))
+    done = called(*typed.split(), "-n", "team-a")
+
+    assert (done.status, shown in done.out + done.err) == (0, True)
+
+
+@pytest.mark.parametrize(
+    ("typed", "status", "waited"),
+    [
+        ("www.example.com", 4, ["team-a/old", "team-a/blue"]),
+        ("www.example.com --for gone", 4, ["team-a/old"]),
+        ("www.example.com. --for gone", 4, ["team-a/old", "team-a/blue"]),
+        ("api.example.com --for gone", 0, ["team-a/api.example.com"]),
+    ],
+)
+def test_waiting_for_a_name_that_may_be_a_deleted_object_leaves_out_those_that_stay(
+    typed: str, status: int, waited: list[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    old = claim("old", metadata__deletionTimestamp="2026-01-01T00:00:00Z")
+    MemoryCluster(monkeypatch, PUBLIC, old, member("blue"), claim("api", status__fqdn="api.example.com"))
+    done = called("wait", *typed.split(), "-n", "team-a", "--timeout=0s")
+
+    assert (done.status, [line.partition(":")[0] for line in done.out.splitlines()]) == (status, waited)
