@@ -6,7 +6,6 @@ TITLES = {
     "how-to/migrate.md": "Migrate",
     "how-to/upgrade.md": "Upgrade",
     "how-to/zones.md": "Zones",
-    "providers/route53.md": "Route 53",
     "troubleshooting.md": "Troubleshooting",
 }
 """The titles in the manual's navigation."""

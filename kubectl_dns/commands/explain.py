@@ -12,7 +12,7 @@ from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, CommandError, ExitCode, RequestError
-from kubectl_dns.explain import answers, availability, relations, report
+from kubectl_dns.explain import availability, relations, report
 from kubectl_dns.explain.explanation import Explanation, Step, steps
 from kubectl_dns.explain.groups import Group, Pair, groups
 from kubectl_dns.options import FULL_NAME, ZONE, ConnectionOptions, connected, namespace_of
@@ -132,9 +132,15 @@ def _explain(
     shared = [*asked, *relations.covering(group.first, zones, records)]
     visibility = zone_facts.visibility(zone) if zone else ""
     for record, first in zip(owners, own, strict=True):
-        answered = any(answers.is_right([record], one.values) for one in heard)
+        answered = bool(heard) and _is_answered(record, heard)
         paused = zone is not None and zone_facts.is_paused(zone)
         yield Explanation(record, [*first, *shared], group.waiting_for(record), visibility, answered, paused), heard
+
+
+def _is_answered(record: ClaimedRecord, heard: Sequence["DnsAnswer"]) -> bool:
+    from kubectl_dns.explain.answers import is_right  # noqa: PLC0415 — slow imports that --no-dns does not need
+
+    return any(is_right([record], one.values) for one in heard)
 
 
 def _print(explained: Sequence[Explained], name: str, offers: Sequence[str], shape: str) -> None:

@@ -30,7 +30,7 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
         zones = cluster.list("zones", namespace)
         found, _ = claims.widest(cluster, "recordsets", namespace, exact=False)
     by_zone: dict[ZoneKey, list[ClaimedRecord]] = {}
-    for one in claims.records(found, claims.domains(zones)):
+    for one in claims.records(found, claims.domains(zones), {claims.key_of(zone): zone for zone in zones}):
         by_zone.setdefault(one.zone, []).append(one)
     zones.sort(key=lambda one: str(one["spec"]["domainName"]))
     delegated = _delegated([one for one in zones if not zone_facts.is_private(one)]) if ask else {}

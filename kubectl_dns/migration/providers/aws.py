@@ -4,7 +4,6 @@ import json
 import re
 from collections.abc import Mapping
 
-from kubectl_dns import manual
 from kubectl_dns.migration import zone_types
 from kubectl_dns.migration.draft import Draft, Step
 from kubectl_dns.migration.flags import Given
@@ -117,7 +116,7 @@ def _trust(draft: Draft, own: str) -> Step:
         words = f"The role {own} must also trust dnsapi's service account. Add it to the condition on `sub`:"
         return Step(words, (f"system:serviceaccount:{draft.release_namespace}:dnsapi-route53",))
     account = f"the service account {draft.release_namespace}/dnsapi-route53"
-    words = f"Give {account} the role that ExternalDNS runs with, as {manual.page('providers/route53.md')} shows."
+    words = f"Give {account} the role that ExternalDNS runs with, as the manual's page on Route 53 shows."
     if draft.one("aws-assume-role"):
         words += " If it gets another role, the assumed role must trust that one, which needs sts:AssumeRole."
     return Step(words)
