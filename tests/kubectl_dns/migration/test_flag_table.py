@@ -16,7 +16,7 @@ from kubectl_dns.migration.table.rows import Takes
 from kubectl_dns.migration.translation import PROVIDERS
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
-from tests.docs.test_iam import granted
+from tests.docs.test_iam import PERMISSIONS, granted
 from tests.kubectl_dns.migration.installations import AWS, BASES, SAMPLES, Translated, deployment, translated, variables
 
 SOURCES = [f"--source={name}" for name in SOURCE_NAMES]
@@ -97,4 +97,6 @@ def test_the_missing_actions_complete_the_policy_of_external_dns_for_adopted_zon
     unused = {"CreateHostedZone", "DeleteHostedZone"}
     missing = {one.removeprefix("route53:"): part for part, actions in MISSING_ACTIONS.items() for one in actions}
 
-    assert missing == {name: one.rpartition(":")[2] for name, one in granted().items() if name not in theirs | unused}
+    assert missing == {
+        name: one.rpartition(":")[2] for name, one in granted(PERMISSIONS).items() if name not in theirs | unused
+    }
