@@ -12,9 +12,12 @@ from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.options import FILE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.options import output as output_option
+from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State
 
 PAUSE_SECONDS = 1.0
+GROUP_SECONDS = 10.0
+"""The edits of a group arrive one by one. For this long, a member that does not fit the others is not final."""
 States = dict[ZoneKey, tuple[State | None, str]]
 """Each RecordSet with its state, None where it does not exist, and a message."""
 FINAL = {State.REFUSED, State.CONFLICT, State.FAILED}
@@ -66,7 +69,9 @@ def command(  # noqa: PLR0913 — one argument an option
             keys = awaited.of_names(cluster, names, namespace, goal, meant) if names else keys
             found = _found(cluster, namespace, keys, selector)
             states = {key: _state(one, goal, cluster, servers) for key, one in found.items()}
-            code = verdict(list(states.values()), goal)
+            is_early = time.monotonic() < min(begun + GROUP_SECONDS, until)
+            unsettled = {key for key, one in found.items() if is_early and _may_soon_fit(one)}
+            code = verdict([(State.PENDING, "") if key in unsettled else states[key] for key in states], goal)
             if code is None and time.monotonic() < until:
                 if first and goal != "gone" and (absent := [key for key, one in found.items() if one is None]):
                     output.say(f"Waiting for what does not exist yet: {', '.join(map('/'.join, absent))}")
@@ -87,6 +92,11 @@ def verdict(states: Sequence[tuple[State | None, str]], goal: str) -> ExitCode |
     if any(state in FINAL for state, _ in states):
         return ExitCode.NO
     return ExitCode.DONE if states and all(state is State.LIVE for state, _ in states) else None
+
+
+def _may_soon_fit(one: Document | None) -> bool:
+    record = one and claims.record(one, {})
+    return bool(record and record.set_identifier and record.summary.reason == Reason.PROVIDER_CONFLICT)
 
 
 def _of_files(files: Sequence[str], namespace: str) -> list[ZoneKey]:

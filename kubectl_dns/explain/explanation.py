@@ -147,9 +147,13 @@ def _zone(record: ClaimedRecord, zone: Document | None) -> Step:
     if summary.state is State.LIVE:
         return Step("zone", ExplanationResult.OK, f"{zone['spec']['domainName']}, {name}")
     result = ExplanationResult.WAIT if summary.state.passes or summary.state is State.HELD else ExplanationResult.FAIL
+    if zone_facts.is_private(zone) and record.summary.state is State.LIVE and summary.reason in _ABOUT_NETWORKS:
+        result = ExplanationResult.INFO
     return Step("zone", result, f"{name} is {summary.state}: {summary.message or 'not decided yet'}", summary.reason)
 
 
+_ABOUT_NETWORKS = {Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CONFLICT, Reason.PROVIDER_INVALID_REQUEST}
+"""What a private Zone says about a network that is not associated. Its records are live in the others."""
 _GOOD = {
     ConditionType.ACCEPTED: "the Zone accepts it",
     ConditionType.PROGRAMMED: "the provider has it as asked",

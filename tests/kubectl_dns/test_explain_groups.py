@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Iterator
+from types import SimpleNamespace
 
 import dns.resolver
 import pytest
@@ -9,6 +10,7 @@ import pytest
 from kubectl_dns import claims, dns_queries
 from kubectl_dns.check import delegations, findings
 from kubectl_dns.claims import Document
+from kubectl_dns.commands import wait
 from kubectl_dns.explain.explanation import ExplanationResult as Result
 from tests.apiserver.manifests import ABSENT, changed
 from tests.apiserver.program import condition
@@ -210,3 +212,32 @@ def test_a_private_zone_is_shown_and_needs_no_delegation(monkeypatch: pytest.Mon
     ]
     assert delegation.message.startswith("the parent zones delegate to 0 of 1 public Zones")
     assert ready.message == "2 of 2 are ready, 1 of them private"
+
+
+def test_a_private_record_is_live_while_another_account_has_not_associated_its_vpc(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    waiting = [condition("Accepted", "True", "Accepted"), condition("Programmed", "False", "ProviderChangePending")]
+    MemoryCluster(monkeypatch, changed(PRIVATE, status__conditions=waiting), INNER)
+    status, (record,) = explained("recordset/inner", "--no-dns")
+
+    assert status == 0
+    assert steps(record)["zone"].startswith("info: private Zone dns/inside is Pending")
+
+
+@pytest.mark.parametrize(("fits_after", "status"), [(3, 0), (20, 1)])
+def test_waiting_gives_the_other_members_some_seconds_to_follow_an_edit(
+    fits_after: int, status: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    misfit = [condition("Accepted", "True", "Accepted"), condition("Programmed", "False", "ProviderConflict")]
+    MemoryCluster(monkeypatch, PUBLIC, changed(BLUE, status__conditions=misfit))
+    pauses: list[float] = []
+
+    def found(*_: object) -> dict[tuple[str, str], Document]:
+        return {("team-a", "blue"): BLUE if sum(pauses) >= fits_after else changed(BLUE, status__conditions=misfit)}
+
+    monkeypatch.setattr(wait, "time", SimpleNamespace(monotonic=lambda: sum(pauses), sleep=pauses.append))
+    monkeypatch.setattr(wait, "_found", found)
+
+    assert called("wait", "-l", "app=shop", "-n", "team-a").status == status
+    assert sum(pauses) == min(fits_after, wait.GROUP_SECONDS)
