@@ -137,7 +137,12 @@ SOURCES: dict[str, Advice] = {
         "Remove `preview` from the pipeline and from its manifest.",
     ),
     "AmbiguousZone": Advice(
-        f"Several Zones of the pipeline have the same domain. {_KEPT}", "Select one in the pipeline's `spec.zones`."
+        f"Several Zones of the pipeline have the same domain, and may have the same visibility. {_KEPT}",
+        "Select one with the pipeline's `spec.zones` or `spec.zoneIDFilter`.",
+    ),
+    "ZoneVisibilityUnknown": Advice(
+        f"A Zone for the name does not say yet whether it is public or private. {_KEPT}",
+        "Wait until the Zone has its hosted zone; see its status.",
     ),
     "RoutingPolicyNotSupported": Advice(
         f"`set-identifier` is not supported. {_KEPT}", "Remove it to publish one record."

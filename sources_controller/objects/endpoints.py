@@ -170,6 +170,11 @@ class SourceEvaluation:
     metadata: SourceMetadata | None = None
 
 
+def interchangeable(type_: RecordType) -> tuple[RecordType, ...]:
+    """Return the types under which an object may have published what it now asks for as this type."""
+    return TARGET_TYPES if type_ in TARGET_TYPES else (type_,)
+
+
 def read_options(annotations: Annotations) -> tuple[EndpointOptions, tuple[SourceFinding, ...]]:
     """Return the options that annotations give, and what is wrong with them."""
     findings = [*annotations.disagreements(), *annotations.unsupported(), *annotations.meaningless()]

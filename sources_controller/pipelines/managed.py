@@ -21,6 +21,7 @@ from libdnsapi.dns.names import is_subdomain
 from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
 from sources_controller.pipelines.model import PROVIDERS, Pipeline, PipelineObject
+from sources_controller.pipelines.visibility import PRIVATE_CLASS_SUFFIX, Visibility, managed_visibility
 
 _NAME_LENGTH = 200
 
@@ -79,11 +80,11 @@ def found_zones(source: PipelineObject, identity: Identity | None) -> list[Found
 
 
 def without_lost(zones: Iterable[Zone], found: Iterable[FoundZone]) -> list[Zone]:
-    """Leave out the Zones that are not found at the provider any more, if another zone of the same domain is found."""
+    """Leave out the Zones that are not found at the provider any more, if one of their domain and visibility is."""
     known, adoptions = list(zones), [one.adoption for one in found]
     there = {zone.key for zone in known if zone.spec.adoption in adoptions}
-    domains = {zone.spec.domain_name for zone in known if zone.key in there}
-    return [zone for zone in known if zone.key in there or zone.spec.domain_name not in domains]
+    served = {(zone.spec.domain_name, managed_visibility(zone)) for zone in known if zone.key in there}
+    return [one for one in known if one.key in there or (one.spec.domain_name, managed_visibility(one)) not in served]
 
 
 def managed_objects(
@@ -95,23 +96,25 @@ def managed_objects(
     """
     labels = {MANAGED_BY_LABEL: MANAGED_BY, PIPELINE_LABEL: pipeline.label}
     name, account = managed_name(source, pipeline), ACCOUNT_TYPES[source.spec.type]
-    made = [
-        ManagedObject(account.identities.resource, ObjectKey(home, name), labels, account.identity(source.spec)),
-        ManagedObject(ZONE_CLASSES, ObjectKey(home, name), labels, _zone_class(source.spec.type, name)),
+    classes = {Visibility.PUBLIC: (name, account.parameters)}
+    if Visibility.PRIVATE in pipeline.visibilities and account.private_parameters is not None:
+        classes[Visibility.PRIVATE] = name + PRIVATE_CLASS_SUFFIX, account.private_parameters
+    made = [ManagedObject(account.identities.resource, ObjectKey(home, name), labels, account.identity(source.spec))]
+    made += [
+        ManagedObject(ZONE_CLASSES, ObjectKey(home, own), labels, _zone_class(source.spec.type, name, parameters))
+        for own, parameters in classes.values()
     ]
     for zone in sorted((zone for zone in found if is_wanted(pipeline, zone.domain)), key=lambda zone: zone.id):
         key = ObjectKey(home, f"{zone.domain[:_NAME_LENGTH].rstrip('.-')}-{hashed(pipeline.label + zone.id)[:8]}")
         first: JsonObject = {PREVIEW_ANNOTATION: "true"} if pipeline.preview else {}
-        spec, annotations = _zone(source, name, zone), _zone_annotations(source)
+        spec, annotations = _zone(source, classes[zone.visibility][0], zone), _zone_annotations(source)
         made.append(ManagedObject(ZONES, key, labels, spec, annotations=annotations, first_annotations=first))
     return made + _kept(source, labels, set(zones) - {one.key for one in made})
 
 
 def _kept(source: PipelineObject, labels: dict[str, str], zones: Iterable[ObjectKey]) -> list[ManagedObject]:
-    """Return the Zones that are not found any more: who may publish there follows the pipeline too."""
-    if not isinstance(source, ClusterDNSProvider):
-        return []
-    spec: JsonObject = {"allowedRecordSets": _admission(source)}
+    """Return the Zones that are not found any more: who may publish and take over there follows the pipeline too."""
+    spec: JsonObject = {"allowedRecordSets": _admission(source)} if isinstance(source, ClusterDNSProvider) else {}
     return [
         ManagedObject(ZONES, key, labels, spec, is_kept=True, annotations=_zone_annotations(source))
         for key in sorted(zones)
@@ -121,20 +124,20 @@ def _kept(source: PipelineObject, labels: dict[str, str], zones: Iterable[Object
 def _zone_annotations(source: PipelineObject) -> JsonObject:
     """Return the permission to take over while the pipeline needs it, and the end of a preview.
 
-    A preview never pauses a Zone that exists already.
+    In a zone that clusters share, the Zone's own namespace needs the permission too. A preview never pauses a Zone that
+    exists already.
     """
-    needs_permission = source.spec.take_over is not None and isinstance(source, ClusterDNSProvider)
-    annotations: JsonObject = {ALLOW_ADOPTION_ANNOTATION: "true" if needs_permission else None}
+    annotations: JsonObject = {ALLOW_ADOPTION_ANNOTATION: "true" if source.spec.take_over is not None else None}
     return annotations if source.spec.preview else {**annotations, PREVIEW_ANNOTATION: None}
 
 
-def _zone_class(type_: str, name: str) -> JsonObject:
+def _zone_class(type_: str, identity: str, parameters: JsonObject) -> JsonObject:
     """Return a class that only adopts, and keeps what it has adopted."""
     return {
         "provider": {"name": PROVIDERS[type_], "version": VERSION},
         "controllerName": PIPELINE_PROVIDERS[type_].controller_name,
-        "identityRef": {"name": name},
-        "parameters": ACCOUNT_TYPES[type_].parameters,
+        "identityRef": {"name": identity},
+        "parameters": parameters,
         "allowedZones": {"namespaces": {"from": "Same"}},
     }
 

@@ -29,6 +29,12 @@ from sources_controller.objects.metadata import SourceMetadata
 from sources_controller.pipelines.object_filter import RunningSources
 from sources_controller.pipelines.regex_filter import RegexFilter
 from sources_controller.pipelines.selection import PipelineSelection, selection_of
+from sources_controller.pipelines.visibility import (
+    Visibility,
+    managed_visibility,
+    reported_visibility,
+    wanted_visibilities,
+)
 from sources_controller.pipelines.zone_ids import ZoneIDFilter
 
 PipelineObject = DNSProvider | ClusterDNSProvider
@@ -46,6 +52,8 @@ class TargetZone:
     domain: str
     provider: ProviderRef
     hosted_zone_id: str = ""
+    visibility: Visibility | None = Visibility.PUBLIC
+    """None while it is not known."""
 
     @property
     def is_route53(self) -> bool:
@@ -90,6 +98,7 @@ class Pipeline:
     zone_ids: ZoneIDFilter = field(default_factory=ZoneIDFilter)
     problem: str | None = None
     is_starting: bool = False
+    visibilities: tuple[Visibility, ...] = tuple(Visibility)
 
     @property
     def kind(self) -> str:
@@ -126,15 +135,26 @@ class Pipeline:
         return not type_.has_rdata or type_ in self.rdata_types
 
     def leads_into(self, zone: TargetZone, name: str) -> bool:
-        """Whether a name lies in this Zone, and in none of the pipeline's Zones below it."""
-        return [one.key for one in self.zones_of(name)] == [zone.key]
+        """Whether a name lies in this Zone, and in none of the pipeline's Zones of the same visibility below it."""
+        return (zone,) in self.longest_zones(name).values()
 
     def zones_of(self, name: str) -> tuple[TargetZone, ...]:
-        """Return its Zones of the longest domain that a name lies in; several are one domain's."""
+        """Return the Zones that may get a name."""
+        return tuple(dict.fromkeys(zone for zones in self.longest_zones(name).values() for zone in zones))
+
+    def longest_zones(self, name: str) -> dict[Visibility, tuple[TargetZone, ...]]:
+        """Return for each visibility the Zones of the longest domain that a name lies in, if there are any."""
+        found = {}
+        for visibility in self.visibilities:
+            if fitting := self.zones_around(name, visibility):
+                longest = max(len(zone.domain) for zone in fitting)
+                found[visibility] = tuple(zone for zone in fitting if len(zone.domain) == longest)
+        return found
+
+    def zones_around(self, name: str, visibility: Visibility) -> list[TargetZone]:
+        """Return the Zones that a name lies in, and that have this visibility or may turn out to have it."""
         bare = name.removeprefix(WILDCARD)
-        fitting = [zone for zone in self.zones if is_subdomain(bare, zone.domain)]
-        longest = max((len(zone.domain) for zone in fitting), default=0)
-        return tuple(zone for zone in fitting if len(zone.domain) == longest)
+        return [one for one in self.zones if one.visibility in (visibility, None) and is_subdomain(bare, one.domain)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -176,10 +196,12 @@ def pipeline_of(
     problem = next(map(str, pipeline_filter_problems(spec, source.metadata.namespace)), None)
     ids = ZoneIDFilter(spec.zone_id_filter or ())
     taken = (zone for zone in _sorted(zones) if _takes(source, zone, namespaces, home))
+    targets = (_target(source, zone) for zone in taken if ids.admits(zone.spec.adoption, _provider_data(zone)))
+    visibilities = wanted_visibilities(spec)
     return Pipeline(
         key=source.key,
         owner_id=spec.owner_id(source.key),
-        zones=tuple(_target(zone) for zone in taken if ids.admits(zone.spec.adoption, _provider_data(zone))),
+        zones=tuple(zone for zone in targets if zone.visibility in (*visibilities, None)),
         include=tuple(map(_suffix, (filters.include if filters is not None else None) or ())),
         exclude=tuple(map(_suffix, (filters.exclude if filters is not None else None) or ())),
         policy=spec.policy or "sync",
@@ -195,6 +217,7 @@ def pipeline_of(
         regex=RegexFilter(filters.regex_include, filters.regex_exclude) if filters is not None else RegexFilter(),
         zone_ids=ids,
         problem=problem,
+        visibilities=visibilities,
     )
 
 
@@ -229,9 +252,10 @@ def _provider_data(zone: Zone) -> JsonObject | None:
     return zone.status.provider.data if zone.status.provider is not None else None
 
 
-def _target(zone: Zone) -> TargetZone:
-    data = _provider_data(zone)
-    return TargetZone(zone.key, zone.spec.domain_name, zone.spec.provider, str((data or {}).get("hostedZoneID") or ""))
+def _target(source: PipelineObject, zone: Zone) -> TargetZone:
+    hosted_zone_id = str((_provider_data(zone) or {}).get("hostedZoneID") or "")
+    visibility = managed_visibility(zone) if source.spec.is_managed else reported_visibility(zone)
+    return TargetZone(zone.key, zone.spec.domain_name, zone.spec.provider, hosted_zone_id, visibility)
 
 
 def _sorted(zones: Iterable[Zone]) -> list[Zone]:

@@ -5,9 +5,11 @@ from collections.abc import Callable
 from datetime import timedelta
 
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.runtime import rest
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import AlreadyExistsError, ForbiddenError, InvalidError, NotFoundError
@@ -57,6 +59,8 @@ class PipelineReconciler:
         self._metrics = metrics
         self._clock = clock
         self._home = home
+        self._permitted: dict[ObjectKey, set[ObjectKey]] = {}
+        """For each pipeline that takes over, the Zones that it gave the permission."""
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Rebuild the table, or bring one pipeline's objects and status up to date."""
@@ -64,6 +68,8 @@ class PipelineReconciler:
             self._rebuild()
             return Result()
         source = self._stores.get(key)
+        if source is None or source.metadata.deleting or source.spec.take_over is None:
+            await self._end_take_over(key)
         if source is None or source.metadata.deleting:
             return Result()
         pipeline = self._tables.pipeline(source)
@@ -129,7 +135,17 @@ class PipelineReconciler:
                     return f"{shown} exists and was not made for this pipeline; it is left alone"
             except (ForbiddenError, InvalidError, NotFoundError) as error:
                 return f"{shown} cannot be made: {error.message}"
+            if wanted.annotations.get(ALLOW_ADOPTION_ANNOTATION):
+                self._permitted.setdefault(source.key, set()).add(wanted.key)
         return None
+
+    async def _end_take_over(self, pipeline: ObjectKey) -> None:
+        """Take the permission back, also from the Zones of a pipeline that is gone or no longer manages them."""
+        patch: JsonObject = {"metadata": {"annotations": {ALLOW_ADOPTION_ANNOTATION: None}}}
+        for zone in sorted(self._permitted.get(pipeline, ())):
+            with contextlib.suppress(NotFoundError):
+                await self._client.merge_patch(ZONES, zone, patch)
+        self._permitted.pop(pipeline, None)
 
     async def _ensure(self, wanted: ManagedObject) -> bool:
         """Create an object, or bring its spec up to date; say False of one that others made, which is left alone.

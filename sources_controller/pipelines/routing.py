@@ -14,6 +14,8 @@ from libdnsapi.api.meta import ObjectKey
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceEndpoint
 from sources_controller.pipelines.model import Pipeline, PipelineTable, TargetZone
+from sources_controller.pipelines.visibility import Visibility
+from sources_controller.pipelines.zone_choice import choose_zones
 
 AMBIGUOUS = "AmbiguousPipeline"
 UNROUTED = "NoPipeline"
@@ -35,7 +37,7 @@ class Routing:
     `held` says that what its object has published under the name is to be left as it is; `kept` that it is not to be
     withdrawn, for a pipeline that the object names cannot take it. `unselected` are the pipelines that would have the
     name, and select nothing of the endpoint. `unlisted` says that a pipeline does not publish the type; what it has
-    published of that type stays.
+    published of that type stays. The `frozen` Zones may be meant too, but get nothing now; what they have stays.
     """
 
     placements: tuple[ZonePlacement, ...] = ()
@@ -44,6 +46,7 @@ class Routing:
     findings: tuple[SourceFinding, ...] = ()
     unselected: tuple[Pipeline, ...] = ()
     unlisted: bool = False
+    frozen: tuple[TargetZone, ...] = ()
 
 
 def route(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
@@ -129,7 +132,7 @@ def _may_cover(pipeline: Pipeline) -> bool:
 
 def _are_separate(pipelines: list[Pipeline], name: str) -> bool:
     """Whether each pipeline says which objects it reads, and no two would publish a name into one Zone."""
-    zones = [zone.key for one in pipelines for zone in one.zones_of(name)]
+    zones = [zone.key for one in pipelines for zone in choose_zones(one, name).chosen]
     return all(one.selection.objects.fields for one in pipelines) and len(zones) == len(set(zones))
 
 
@@ -146,21 +149,20 @@ def _unlisted(endpoint: SourceEndpoint, pipeline: str) -> Routing:
 
 def _placed(endpoint: SourceEndpoint, pipeline: Pipeline) -> Routing:
     name = endpoint.name
-    zones = pipeline.zones_of(name)
+    choice = choose_zones(pipeline, name)
     shown = f"{pipeline.kind} {pipeline.key.name}"
     if not pipeline.publishes(endpoint.type):
         return _unlisted(endpoint, shown)
-    if not zones:
-        note = f"{name}: {shown} has no Zone for it"
+    if not choice.chosen and not choice.undecided:
+        only = "" if pipeline.visibilities != (Visibility.PRIVATE,) else "private "
+        note = f"{name}: {shown} has no {only}Zone for it"
         # Patient, because a pipeline and its Zone are often applied together.
         finding = SourceFinding(
             "ZoneNotFound", note, pipelines=pipeline.full_name, quiet=pipeline.is_starting, patient=True
         )
         return Routing(kept=True, findings=(finding,))
-    if len(zones) > 1:
-        note = f"{name}: {shown} has {len(zones)} Zones for {zones[0].domain}, so nothing new is published"
-        return Routing(held=True, findings=(SourceFinding("AmbiguousZone", note, pipelines=_listed([pipeline])),))
-    return Routing((ZonePlacement(pipeline, zones[0]),))
+    placements = tuple(ZonePlacement(pipeline, zone) for zone in choice.chosen)
+    return Routing(placements, held=not placements, findings=choice.findings, frozen=choice.undecided)
 
 
 def _listed(pipelines: list[Pipeline]) -> str:
@@ -179,4 +181,5 @@ def _joined(routes: list[Routing]) -> Routing:
         tuple(finding for one in routes for finding in one.findings),
         tuple(pipeline for one in routes for pipeline in one.unselected),
         any(one.unlisted for one in routes),
+        tuple(zone for one in routes for zone in one.frozen),
     )

@@ -15,6 +15,7 @@ from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.managed import spec_problem
 from sources_controller.pipelines.model import Pipeline, PipelineObject
 from sources_controller.pipelines.status_notes import left_out, without_records
+from sources_controller.pipelines.visibility import ZONE_TYPE
 from sources_controller.records.outcomes import PASSING
 
 PROVIDER_INITIALIZED = "ProviderInitialized"
@@ -31,7 +32,7 @@ class PipelineState:
 
     `older_owner` is an older pipeline with its owner id; `refusal` says what the controller may not make for it;
     `zones` are the objects of its Zones; `idle` says which member of its spec selects nothing; `private` are the
-    zones at the provider that match its filters and that it cannot serve.
+    private zones at the provider that match its filters and that it leaves out by default.
     """
 
     source: PipelineObject
@@ -128,6 +129,8 @@ def _zone_verdict(state: PipelineState) -> Verdict:
         hint = "no zone has been found under domainFilter yet"
     else:
         hint = "no Zone matches spec.zones, or none of them may be used by this object and type"
+    if zone_type := (state.source.spec.config or {}).get(ZONE_TYPE):
+        hint += f"; spec.config.{ZONE_TYPE} is {zone_type}"
     if state.pipeline.zone_ids.entries:
         hint += "; only zones whose id is in spec.zoneIDFilter count"
     if state.source.spec.is_managed and state.pipeline.regex.include is not None:

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.model import Pipeline
+from sources_controller.pipelines.visibility import ZONE_TYPE
 
 ZONES_SHOWN = 5
 
@@ -15,7 +16,13 @@ def left_out(pipeline: Pipeline, private: Sequence[FoundZone]) -> Iterator[str]:
     if private:
         shown = ", ".join(f"{zone.domain} ({zone.id})" for zone in private[:ZONES_SHOWN])
         more = f" and {len(private) - ZONES_SHOWN} more" if len(private) > ZONES_SHOWN else ""
-        yield f"private hosted zones are not supported, so these match and get no updates: {shown}{more}"
+        yield (
+            f"these private hosted zones match and get no updates: {shown}{more}; set spec.config.{ZONE_TYPE} to any to"
+            " publish there too, or to public to hide this note"
+        )
+    is_selective = len(pipeline.visibilities) == 1
+    if unknown := [str(zone.key) for zone in pipeline.zones if zone.visibility is None and is_selective]:
+        yield f"these Zones do not say yet whether they are public or private: {', '.join(unknown[:ZONES_SHOWN])}"
 
 
 def without_records(pipeline: Pipeline) -> Iterator[str]:

@@ -107,7 +107,8 @@ class PipelineTables:
         found = found_zones(source, identity)
         own = {zone.key for zone in made.zones if admits_domain(source, made, zone.domain)}
         left = {zone.key for zone in without_lost((zone for zone in zones if zone.key in own), found)}
-        lacking = {zone.domain for zone in matching_zones(source, made, found)} - {zone.domain for zone in made.zones}
+        lacking = {(zone.domain, zone.visibility) for zone in matching_zones(source, made, found)}
+        lacking -= {(zone.domain, zone.visibility) for zone in made.zones}
         can_start = made.problem is None and spec_problem(source) is None and source.key not in self.refused
         return replace(
             made,

@@ -28,7 +28,7 @@ def matching_zones(source: PipelineObject, pipeline: Pipeline, found: Iterable[F
 
 
 def private_zones(source: PipelineObject, pipeline: Pipeline, identity: Identity | None) -> list[FoundZone]:
-    """Return the zones that pass all filters of a managed pipeline, and that it cannot serve."""
+    """Return the private zones that pass all filters of a managed pipeline, and that it leaves out by default."""
     if identity is None:
         return []
     return matching_zones(source, pipeline, ACCOUNT_TYPES[source.spec.type].private_zones(source.spec, identity))

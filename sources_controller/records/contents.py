@@ -20,7 +20,7 @@ from libdnsapi.dns.records._new_values import new_value_problems
 from libdnsapi.dns.validations import RecordSetValidation
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.cloudflare import with_options
-from sources_controller.objects.endpoints import TARGET_TYPES, EndpointOptions, SourceEndpoint, SourceKey
+from sources_controller.objects.endpoints import EndpointOptions, SourceEndpoint, SourceKey, interchangeable
 from sources_controller.objects.underscores import owner_problem, target_problems
 from sources_controller.pipelines.model import Pipeline
 from sources_controller.pipelines.routing import ZonePlacement
@@ -69,8 +69,7 @@ class Merged:
         """Note that objects ask for a record set that cannot be made; what they have instead of it is to be kept."""
         refused = tuple(sources)
         self.tell(refused, reason, note)
-        types = TARGET_TYPES if type_ in TARGET_TYPES else (type_,)
-        self.refused |= {(source, one) for source in refused for one in types}
+        self.refused |= {(source, one) for source in refused for one in interchangeable(type_)}
 
 
 def merge(

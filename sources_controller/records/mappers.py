@@ -134,7 +134,7 @@ class PublicationMappers:
     def zone_changed(self, change: Change[Zone]) -> None:
         """Make the table anew; where only conditions changed, look at the pipelines that use the Zone."""
         old, new = change.old, change.new
-        if old is None or new is None or not same_but_status(old, new) or old.status.provider != new.status.provider:
+        if old is None or new is None or not same_but_status(old, new) or _facts(old) != _facts(new):
             self._pipelines.add(TABLE)
         for key in self._tables.users(change.key):
             self._pipelines.add_after(key, STATUS_DELAY)
@@ -146,6 +146,11 @@ class PublicationMappers:
             if pipeline.label == label:
                 self._pipelines.add(TABLE)
                 self._pipelines.add(key)
+
+
+def _facts(zone: Zone) -> tuple[object, ...]:
+    """Return all that the table reads of a Zone's status."""
+    return zone.status.provider, zone.status.visibility
 
 
 def same_but_status(old: KubernetesObject, new: KubernetesObject) -> bool:

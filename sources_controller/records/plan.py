@@ -276,6 +276,8 @@ def _excludes(pinned: RecordSet, wanted: DesiredRecordSet) -> bool:
 def _lasting(record_set: RecordSet, wanted: Desired, pipeline: ObjectKey | None) -> set[str]:
     """Return the objects that ask for something instead, of this type or of this pipeline, and cannot get it."""
     kept = {str(source) for source, type_ in wanted.kept if type_ is record_set.spec.type}
+    place = record_set.spec.type, record_set.zone_key
+    kept |= {str(source) for source, type_, zone in wanted.frozen if (type_, zone) == place}
     return kept | {str(source) for source, placed in wanted.placed.items() if pipeline not in placed}
 
 

@@ -25,7 +25,7 @@ from libdnsapi.api.externaldns.names import (
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.names import APEX
 from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import SourceEndpoint, SourceKey
+from sources_controller.objects.endpoints import SourceEndpoint, SourceKey, interchangeable
 from sources_controller.pipelines.model import Pipeline, PipelineTable, TargetZone
 from sources_controller.pipelines.routing import Routing, ZonePlacement, route
 from sources_controller.pipelines.unselected import unselected
@@ -89,7 +89,7 @@ class Desired:
     which type are not to be withdrawn, because what the objects ask for instead cannot be published. `placed` are the
     pipelines that take the name of an object of which others that it names cannot: it is kept in all but these.
     `given` says which objects get the name in which pipelines, `withheld` what objects ask for and do not get: of one
-    pipeline, or None where it is so of all.
+    pipeline, or None where it is so of all. `frozen` is like `kept`, for one Zone only.
     """
 
     record_sets: list[DesiredRecordSet] = field(default_factory=list)
@@ -99,6 +99,7 @@ class Desired:
     placed: dict[SourceKey, frozenset[ObjectKey]] = field(default_factory=dict)
     given: set[tuple[SourceKey, ObjectKey]] = field(default_factory=set)
     withheld: list[tuple[SourceEndpoint, ObjectKey | None]] = field(default_factory=list)
+    frozen: set[tuple[SourceKey, RecordType, ObjectKey]] = field(default_factory=set)
 
 
 def desired(
@@ -145,6 +146,8 @@ def _note(result: Desired, endpoint: SourceEndpoint, found: Routing) -> None:
     result.findings += [(endpoint.source, finding) for finding in found.findings]
     if found.unlisted:
         result.kept.add((endpoint.source, endpoint.type))
+    types = interchangeable(endpoint.type)
+    result.frozen |= {(endpoint.source, type_, zone.key) for zone in found.frozen for type_ in types}
     if found.kept:
         result.placed[endpoint.source] = frozenset(placement.pipeline.key for placement in found.placements)
     result.withheld += [(unselected(endpoint, one), one.key) for one in found.unselected]

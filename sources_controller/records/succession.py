@@ -67,7 +67,7 @@ class Succession:
         """Return the successors in another Zone of the same pipeline, or else of one that the object moved to."""
         own = [one for one in self.wanted if one.pipeline.key == pipeline_key(old)]
         if own:
-            return [] if any(one.zone == old.zone_key for one in own) else own
+            return [] if any(one.zone == old.zone_key for one in own) else _of_same_visibility(old, own)
         return [one for one in self.wanted if one.zone != old.zone_key and self._moved_to(one, old)]
 
     def _moved_to(self, one: DesiredRecordSet, old: RecordSet) -> bool:
@@ -83,6 +83,12 @@ class Succession:
     def _guards_a_record(self, old: RecordSet) -> bool:
         """Whether deleting a RecordSet can remove a record: its own, or that of a deleted one which waits for it."""
         return any(has_record(one) for one in self.existing.values() if one is old or one.metadata.deleting)
+
+
+def _of_same_visibility(old: RecordSet, wanted: list[DesiredRecordSet]) -> list[DesiredRecordSet]:
+    """Return those of one pipeline's RecordSets that answer the same clients as the old one; all if none does."""
+    visibility = {zone.key: zone.visibility for zone in wanted[0].pipeline.zones}
+    return [one for one in wanted if visibility.get(one.zone) == visibility.get(old.zone_key)] or wanted
 
 
 def progress(record_set: RecordSet) -> tuple[object, ...]:

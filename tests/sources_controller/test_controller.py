@@ -205,6 +205,7 @@ async def test_a_name_that_moves_to_a_nearer_zone_goes_from_the_old_one_once_it_
     await world.start()
     assert world.records() == {"apps/a.sub A": ["192.0.2.1"]}
     world.zone("sub.example.com")
+    world.report_public("example-com", "sub-example-com")
     refs = {"refs": [{"namespace": "dns", "name": "example-com"}, {"namespace": "dns", "name": "sub-example-com"}]}
     world.cluster_provider("main", "", zones=refs)
     await world.settle(20)

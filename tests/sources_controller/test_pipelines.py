@@ -141,6 +141,7 @@ async def test_names_that_go_nowhere_are_counted_with_their_contenders(
 async def test_an_ambiguous_zone_of_one_named_pipeline_holds_up_no_other(world: World) -> None:
     named = {"cluster-provider": "main,twins"}
     world.zone("example.com", "twin")
+    world.report_public("example-com", "twin")
     refs = [{"namespace": "dns", "name": name} for name in ("example-com", "twin")]
     world.put(
         CLUSTER_DNS_PROVIDERS, {"metadata": {"name": "twins"}, "spec": {"type": "dns-api", "zones": {"refs": refs}}}

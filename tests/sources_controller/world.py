@@ -128,6 +128,12 @@ class World:
             },
         )
 
+    def report_public(self, *zones: str) -> None:
+        """Give Zones the status of a public hosted zone."""
+        for name in zones:
+            status = {"provider": {"data": {"hostedZoneID": "Z1"}}}
+            self.put(ZONES, {"metadata": {"name": name, "namespace": "dns"}, "status": status})
+
     def cluster_provider(self, name: str, zone: str, **spec: object) -> None:
         body = {"type": "dns-api", "zones": {"refs": [{"namespace": "dns", "name": zone}]}, **spec}
         self.put(CLUSTER_DNS_PROVIDERS, {"metadata": {"name": name}, "spec": body})

@@ -7,6 +7,7 @@ from typing import Generic, NamedTuple
 from libdnsapi.api.dns.identity import IdentityKind, IdentityT
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
+from sources_controller.pipelines.visibility import Visibility
 
 ONLY_ADOPTS: JsonObject = {"zoneCreationPolicy": "Deny", "zoneDeletionPolicy": "Retain"}
 """The parameters of a class that creates and deletes no zones."""
@@ -18,6 +19,7 @@ class FoundZone(NamedTuple):
     id: str
     domain: str
     adoption: JsonObject | None = None
+    visibility: Visibility = Visibility.PUBLIC
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,7 +36,9 @@ class AccountType(Generic[IdentityT]):
     matches_zone_names: Callable[[PipelineSpec], bool] = lambda _: True
     """Says whether the name of a zone must match the regular expressions of the domain filter, as in ExternalDNS."""
     private_zones: Callable[[PipelineSpec, IdentityT], Iterable[FoundZone]] = lambda _spec, _identity: ()
-    """Returns the zones that ExternalDNS would serve and that dnsapi cannot."""
+    """Returns the private zones that ExternalDNS would serve, and that the pipeline leaves out by default."""
+    private_parameters: JsonObject | None = None
+    """The parameters of the class for private zones; None if the provider has none."""
 
 
 def discovery(spec: PipelineSpec) -> JsonObject:

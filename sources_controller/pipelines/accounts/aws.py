@@ -6,6 +6,7 @@ from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITY_KIND, DiscoveredHostedZone, Route53Identity
 from sources_controller.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery
+from sources_controller.pipelines.visibility import ZONE_TYPE, Visibility, wanted_visibilities
 
 REGIONS = {
     "aws": "us-east-1",
@@ -46,22 +47,32 @@ def _identity(spec: PipelineSpec) -> JsonObject:
         "region": region(config),
         "credentials": {"runtime": {}} if secret is None else {"secretRef": {"name": secret.name}},
         "assumeRoleChain": [role] if "aws-assume-role" in config else None,
-        "zoneDiscovery": discovery(spec),
+        "zoneDiscovery": _discovery(spec),
     }
 
 
-def _zones(_: PipelineSpec, identity: Route53Identity) -> list[FoundZone]:
-    return [_found(zone) for zone in identity.status.hosted_zones or ()]
+def _discovery(spec: PipelineSpec) -> JsonObject:
+    wanted = wanted_visibilities(spec)
+    if Visibility.PRIVATE not in wanted:
+        return discovery(spec)
+    return {**discovery(spec), "zoneTypes": [one.capitalize() for one in wanted]}
+
+
+def _zones(spec: PipelineSpec, identity: Route53Identity) -> list[FoundZone]:
+    """Return the zones of the wanted types. After an edit of the pipeline, the status still lists others."""
+    wanted = wanted_visibilities(spec)
+    return [found for zone in identity.status.hosted_zones or () if (found := _found(zone)).visibility in wanted]
 
 
 def _private_zones(spec: PipelineSpec, identity: Route53Identity) -> list[FoundZone]:
-    if (spec.config or {}).get("aws-zone-type") == "public":
+    if ZONE_TYPE in (spec.config or {}):
         return []
     return [_found(zone) for zone in identity.status.private_hosted_zones or ()]
 
 
 def _found(zone: DiscoveredHostedZone) -> FoundZone:
-    return FoundZone(zone.id, zone.name, {"hostedZoneId": zone.id.removeprefix("/hostedzone/")})
+    visibility = Visibility.PRIVATE if zone.private else Visibility.PUBLIC
+    return FoundZone(zone.id, zone.name, {"hostedZoneId": zone.id.removeprefix("/hostedzone/")}, visibility)
 
 
 def _problem(config: dict[str, str]) -> str | None:
@@ -73,4 +84,12 @@ def _problem(config: dict[str, str]) -> str | None:
     return None
 
 
-ACCOUNT = AccountType(ROUTE53_IDENTITY_KIND, _identity, _zones, _problem, ONLY_ADOPTS, private_zones=_private_zones)
+ACCOUNT = AccountType(
+    ROUTE53_IDENTITY_KIND,
+    _identity,
+    _zones,
+    _problem,
+    ONLY_ADOPTS,
+    private_zones=_private_zones,
+    private_parameters={**ONLY_ADOPTS, "zoneType": "Private"},
+)

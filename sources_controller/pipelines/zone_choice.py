@@ -1,0 +1,43 @@
+"""Which of a pipeline's Zones get a name: the one with the longest domain, once for each visibility. Pure."""
+
+from dataclasses import dataclass
+
+from sources_controller.objects.annotations import SourceFinding
+from sources_controller.pipelines.model import Pipeline, TargetZone
+
+
+@dataclass(frozen=True, slots=True)
+class ZoneChoice:
+    """The `chosen` Zones get the name. The `undecided` ones get nothing new, and keep what they have."""
+
+    chosen: tuple[TargetZone, ...]
+    undecided: tuple[TargetZone, ...] = ()
+    findings: tuple[SourceFinding, ...] = ()
+
+
+def choose_zones(pipeline: Pipeline, name: str) -> ZoneChoice:
+    """Choose the Zones for a name. A Zone whose visibility is not known gets it only if it would in any case."""
+    longest = pipeline.longest_zones(name)
+    single = [zones[0] for zones in longest.values() if len(zones) == 1]
+    chosen = tuple(dict.fromkeys(one for one in single if one.visibility is not None or single.count(one) > 1))
+    unclear = {key: zones for key, zones in longest.items() if len(zones) > 1 or zones[0].visibility is None}
+    if not unclear:
+        return ZoneChoice(chosen)
+    undecided = (zone for key in unclear for zone in pipeline.zones_around(name, key) if zone not in chosen)
+    worst = max((zones for zones in unclear.values() if zones[0] not in chosen), key=len, default=None)
+    return ZoneChoice(chosen, tuple(dict.fromkeys(undecided)), (_finding(pipeline, name, worst),) if worst else ())
+
+
+def _finding(pipeline: Pipeline, name: str, zones: tuple[TargetZone, ...]) -> SourceFinding:
+    """Say why none of these Zones gets a name. Zones are often created together, so a missing status gets some time."""
+    unknown = next((zone for zone in zones if zone.visibility is None), None)
+    waits = f"Zone {unknown.key} does not say yet whether it is public or private; see its status" if unknown else ""
+    if len(zones) == 1:
+        note = f"{name}: {waits}. Published records stay as they are"
+        return SourceFinding("ZoneVisibilityUnknown", note, warning=False, pipelines=pipeline.full_name, patient=True)
+    counted = f"{len(zones)} Zones" if unknown else f"{len(zones)} {zones[0].visibility} Zones"
+    note = (
+        f"{name}: {pipeline.kind} {pipeline.key.name} has {counted} for {zones[0].domain}, so nothing new is published"
+        f" there. {waits or 'Select one with spec.zones or spec.zoneIDFilter'}"
+    )
+    return SourceFinding("AmbiguousZone", note, pipelines=pipeline.full_name, patient=unknown is not None)
