@@ -145,7 +145,19 @@ SOURCES: dict[str, Advice] = {
         "Wait until the Zone has its hosted zone; see its status.",
     ),
     "RoutingPolicyNotSupported": Advice(
-        f"`set-identifier` is not supported. {_KEPT}", "Remove it to publish one record."
+        f"The object has a set identifier, but the pipeline has not opted in, or the Zone is not at Route 53. {_KEPT}",
+        'Set `aws-routing-policies: "true"` in the pipeline\'s `config`, or remove the routing annotations.',
+    ),
+    "InvalidRoutingPolicy": Advice(
+        f"The routing annotations or properties are wrong or incomplete. {_KEPT}", "Correct what the message names."
+    ),
+    "RoutingPolicyConflict": Advice(
+        "Objects of one name ask for record sets that exclude each other, or for different policies of one member.",
+        "Give all objects of the name a set identifier, or none, and the same kind of target.",
+    ),
+    "KeptByPolicy": Advice(
+        "The set identifier changed, and the pipeline's policy never deletes the old RecordSet.",
+        "Delete the RecordSet that the message names.",
     ),
     "RecordTypeNotSupported": Advice(
         "The record type is unknown, or the pipeline does not list it in spec.rdataTypes.",

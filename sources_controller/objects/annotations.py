@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from sources_controller.objects.routing_wish import ANNOTATION, SETTINGS
 
 CONTROLLER = "dns-controller"
 UNSUPPORTED = "AnnotationNotSupported"
@@ -32,6 +33,7 @@ KNOWN = frozenset(
         "target",
         "target-from",
         "ttl",
+        *(ANNOTATION + name for name in SETTINGS),
     }
 )
 """What is read under either prefix, on one kind or another."""
@@ -91,6 +93,10 @@ class Annotations:
     def written(self, name: str) -> str | None:
         """Return a value as it is written, a blank one too; None where there is none under any prefix."""
         return next((self._annotations[p + name] for p in ANNOTATION_PREFIXES if p + name in self._annotations), None)
+
+    def even_blank(self, name: str) -> str | None:
+        """Return a value as `get` does, but a blank one where no other is written."""
+        return self.get(name) or self.written(name)
 
     def items(self, name: str) -> tuple[str, ...]:
         """Return the comma-separated items of a value, trimmed, each once, in their order."""

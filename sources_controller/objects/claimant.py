@@ -24,7 +24,6 @@ from sources_controller.objects.endpoints import (
     endpoints_of,
     legal_hostnames,
     read_options,
-    refusal,
 )
 from sources_controller.objects.go_fields import with_go_fields
 from sources_controller.objects.metadata import SourceMetadata
@@ -97,11 +96,8 @@ class Claimant:
 
     @property
     def dismissed(self) -> SourceEvaluation | None:
-        """The evaluation of an object that is not for us or asks for a routing policy; None for all others."""
-        if not self.annotations.is_for_us:
-            return SourceEvaluation(self.key)
-        refused = refusal(self.annotations)
-        return SourceEvaluation(self.key, hold=refused) if refused is not None else None
+        """The evaluation of an object that is not for us; None for all others."""
+        return None if self.annotations.is_for_us else SourceEvaluation(self.key)
 
     def evaluation(
         self,

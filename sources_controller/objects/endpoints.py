@@ -13,6 +13,7 @@ from sources_controller.objects.annotations import Annotations, SourceFinding, t
 from sources_controller.objects.cloudflare import NOTHING, CloudflareWish
 from sources_controller.objects.hostnames import canonical, hostname_problem
 from sources_controller.objects.metadata import SourceMetadata
+from sources_controller.objects.routing_wish import ANNOTATION, SIMPLE, RoutingWish
 from sources_controller.objects.underscores import narrow_problem
 
 ALIAS_TYPES = (RecordType.A, RecordType.AAAA)
@@ -76,6 +77,7 @@ class EndpointOptions:
     alias_hosted_zone_id: str | None = None
     evaluate_target_health: bool | None = None
     cloudflare: CloudflareWish = NOTHING
+    routing: RoutingWish = field(default=SIMPLE, kw_only=True)
     wish: Wish = field(default_factory=Wish)
     asked: bool = False
     metadata: SourceMetadata = field(default_factory=SourceMetadata)
@@ -193,6 +195,7 @@ def read_options(annotations: Annotations) -> tuple[EndpointOptions, tuple[Sourc
         alias_hosted_zone_id=annotations.get("alias-hosted-zone-id") or annotations.get("aws-target-hosted-zone"),
         evaluate_target_health=annotations.flag("aws-evaluate-target-health"),
         cloudflare=CloudflareWish.read(annotations.get),
+        routing=RoutingWish.read(annotations.get("set-identifier") or "", ANNOTATION, annotations.even_blank),
         wish=Wish(annotations.items("provider"), annotations.items("cluster-provider")),
         asked=annotations.ask_for_dns,
     )
@@ -204,17 +207,6 @@ def alias_wish(text: str | None) -> tuple[bool | None, frozenset[RecordType]]:
     asked = (text or "").strip().lower()
     types = frozenset(type_ for type_ in ALIAS_TYPES if type_.lower() == asked)
     return True if types else yes_or_no(asked), types
-
-
-def refusal(annotations: Annotations) -> SourceHold | None:
-    """Return the hold of an object that asks for a routing policy."""
-    if annotations.get("set-identifier") is None:
-        return None
-    return SourceHold(
-        "RoutingPolicyNotSupported",
-        "routing policies are not supported; published records stay as they are. Remove the annotation set-identifier"
-        " to publish one record",
-    )
 
 
 def legal_hostnames(names: Iterable[str]) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:

@@ -42,6 +42,7 @@ Policy = Literal["sync", "upsert-only", "create-only"]
 Labels = Mapping[str, str]
 PROVIDERS = {type_: row.group for type_, row in PIPELINE_PROVIDERS.items()}
 """Whose Zones a pipeline of a type uses; all others use any."""
+ROUTING_POLICIES = "aws-routing-policies"
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,6 +100,7 @@ class Pipeline:
     problem: str | None = None
     is_starting: bool = False
     visibilities: tuple[Visibility, ...] = tuple(Visibility)
+    routing_policies: bool = False
 
     @property
     def kind(self) -> str:
@@ -218,6 +220,7 @@ def pipeline_of(
         zone_ids=ids,
         problem=problem,
         visibilities=visibilities,
+        routing_policies=config.get(ROUTING_POLICIES) == "true",
     )
 
 

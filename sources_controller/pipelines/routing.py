@@ -14,6 +14,7 @@ from libdnsapi.api.meta import ObjectKey
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceEndpoint
 from sources_controller.pipelines.model import Pipeline, PipelineTable, TargetZone
+from sources_controller.pipelines.routing_policies import ignored_settings, policy_refusal
 from sources_controller.pipelines.visibility import Visibility
 from sources_controller.pipelines.zone_choice import choose_zones
 
@@ -37,7 +38,8 @@ class Routing:
     `held` says that what its object has published under the name is to be left as it is; `kept` that it is not to be
     withdrawn, for a pipeline that the object names cannot take it. `unselected` are the pipelines that would have the
     name, and select nothing of the endpoint. `unlisted` says that a pipeline does not publish the type; what it has
-    published of that type stays. The `frozen` Zones may be meant too, but get nothing now; what they have stays.
+    published of that type stays. The `frozen` Zones may be meant too, but get nothing now. What they have stays;
+    without any placement, so does what the object has elsewhere.
     """
 
     placements: tuple[ZonePlacement, ...] = ()
@@ -161,8 +163,13 @@ def _placed(endpoint: SourceEndpoint, pipeline: Pipeline) -> Routing:
             "ZoneNotFound", note, pipelines=pipeline.full_name, quiet=pipeline.is_starting, patient=True
         )
         return Routing(kept=True, findings=(finding,))
-    placements = tuple(ZonePlacement(pipeline, zone) for zone in choice.chosen)
-    return Routing(placements, held=not placements, findings=choice.findings, frozen=choice.undecided)
+    refused = {zone: found for zone in choice.chosen if (found := policy_refusal(endpoint, pipeline, zone))}
+    return Routing(
+        tuple(ZonePlacement(pipeline, zone) for zone in choice.chosen if zone not in refused),
+        held=not choice.chosen,
+        findings=(*choice.findings, *refused.values(), *ignored_settings(endpoint, pipeline)),
+        frozen=(*choice.undecided, *refused),
+    )
 
 
 def _listed(pipelines: list[Pipeline]) -> str:

@@ -25,7 +25,7 @@ from sources_controller.objects.underscores import owner_problem, target_problem
 from sources_controller.pipelines.model import Pipeline
 from sources_controller.pipelines.routing import ZonePlacement
 from sources_controller.records.precedence import precedence
-from sources_controller.records.published import leaves_alias_behind
+from sources_controller.records.published import SetKey, leaves_alias_behind
 from sources_controller.records.texts import body_of
 
 _LATEST = datetime.max.replace(tzinfo=UTC)
@@ -49,6 +49,12 @@ class Content:
     contributors: tuple[SourceKey, ...]
     follows_alias: bool = False
     """True for an AAAA alias that no object asks for, and that was taken over with its A alias."""
+    identifier: str = ""
+
+    @property
+    def key(self) -> SetKey:
+        """Its type and set identifier."""
+        return SetKey(self.type, self.identifier)
 
 
 @dataclass(slots=True)
@@ -75,9 +81,9 @@ class Merged:
 def merge(
     name: str, placement: ZonePlacement, endpoints: Iterable[SourceEndpoint], live: Iterable[RecordSet] = ()
 ) -> Merged:
-    """Return the record sets of a relative name; all endpoints are of that name and go to this placement.
+    """Return the record sets of a relative name; all endpoints have that name and one set identifier.
 
-    `live` are those that stand there now.
+    They go to this placement. `live` are the RecordSets that stand there now.
     """
     merged = Merged(live=tuple(live))
     by_type: dict[RecordType, list[SourceEndpoint]] = {}
@@ -85,7 +91,7 @@ def merge(
     unable = frozenset(one for one in asked if one.type is RecordType.CNAME and not _can_stand(name, placement, one))
     leading, findings = precedence(fqdn(name, placement.zone.domain), asked, merged.live, unable)
     merged.findings += findings
-    for endpoint in sorted(leading, key=_age):
+    for endpoint in sorted(leading, key=age):
         by_type.setdefault(endpoint.type, []).append(endpoint)
     hosts = _leading_elsewhere(merged, fqdn(name, placement.zone.domain), by_type.pop(RecordType.CNAME, []))
     for type_, same in by_type.items():
@@ -355,5 +361,6 @@ def _ttl(endpoints: list[SourceEndpoint], pipeline: Pipeline) -> int:
     return min((one.options.ttl for one in endpoints if one.options.ttl is not None), default=pipeline.ttl)
 
 
-def _age(endpoint: SourceEndpoint) -> tuple[datetime, str]:
+def age(endpoint: SourceEndpoint) -> tuple[datetime, str]:
+    """Return the sort key that puts the endpoints of older objects first."""
     return endpoint.created or _LATEST, str(endpoint.source)

@@ -1,7 +1,7 @@
 """The object names of our RecordSets. Pure.
 
 A name is made of the host name, the type and a hash of owner id, Zone and Provider. So two writers collide instead of
-doubling, and another Zone or owner is another object.
+doubling, and another Zone or owner is another object. A set identifier enters both parts, if there is one.
 
 A deleted RecordSet keeps its name while its successor cannot be published. If it is wanted again in that time, deleting
 the successor first would remove the record. So it comes back under a spare name, and keeps that.
@@ -17,9 +17,11 @@ from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, ProviderRef
 from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, OWNER_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
-from sources_controller.records.published import competes, has_record, is_live
+from sources_controller.records.published import SetKey, competes, has_record, is_live
 
 _NOT_IN_NAMES = re.compile(r"[^a-z0-9.-]+")
+_NOT_IN_WORDS = re.compile(r"[^a-z0-9]+")
+_WORD_LENGTH = 24
 _VARIANTS = ("", "|2", "|3", "|4")
 """The usual name and the spare ones. They differ in the hash, so that nobody gives a copy such a name by accident."""
 
@@ -33,12 +35,18 @@ class RecordIdentity:
     owner: str
     zone: ObjectKey
     provider: ProviderRef
+    identifier: str = ""
 
     def names(self) -> list[str]:
         """Return the usual name, then the spare ones: readable first, then the hash that makes each unique."""
         identity = f"{self.owner}|{self.zone}|{self.provider}|{self.hostname}|{self.type}"
         readable = _NOT_IN_NAMES.sub("", self.hostname.replace("*", "any").replace("_", "")).strip(".-") or "record"
-        suffixes = (f"-{self.type.value.lower()}-{hashed(identity + variant)}" for variant in _VARIANTS)
+        words = [self.type.value.lower()]
+        if self.identifier:
+            # Hashed first, so that no identifier can end like a spare name.
+            identity += f"|member {hashed(self.identifier)}"
+            words += filter(None, _NOT_IN_WORDS.split(self.identifier.lower()[:_WORD_LENGTH]))
+        suffixes = (f"-{'-'.join(words)}-{hashed(identity + variant)}" for variant in _VARIANTS)
         return [readable[: OBJECT_NAME_MAX_LENGTH - len(suffix)].rstrip(".-") + suffix for suffix in suffixes]
 
 
@@ -50,7 +58,8 @@ def object_name(identity: RecordIdentity, existing: Iterable[RecordSet]) -> str:
     if own := [name for name in names if name in staying]:
         return max(own, key=lambda name: is_live(staying[name]))
     is_waiting = any(has_record(found[name]) for name in names if name in found)
-    if is_waiting and any(competes(one, identity.zone, identity.type) for one in staying.values()):
+    # Without the identifier: a member may also wait for a successor that has another one.
+    if is_waiting and any(competes(one, identity.zone, SetKey(identity.type)) for one in staying.values()):
         return next((name for name in names if name not in found), names[0])
     return names[0]
 
@@ -59,5 +68,5 @@ def has_own_name(record_set: RecordSet) -> bool:
     """Whether a RecordSet has a name that we give; a copy has another."""
     annotations, spec = record_set.metadata.annotations, record_set.spec
     hostname, owner = annotations.get(HOSTNAME_ANNOTATION, ""), annotations.get(OWNER_ANNOTATION, "")
-    identity = RecordIdentity(hostname, spec.type, owner, record_set.zone_key, spec.provider)
+    identity = RecordIdentity(hostname, spec.type, owner, record_set.zone_key, spec.provider, spec.set_identifier or "")
     return record_set.metadata.name in identity.names()

@@ -4,6 +4,7 @@ from libdnsapi.api.conditions import Condition, ConditionType, changed, find_con
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 from sources_controller.objects.annotations import SourceFinding
+from sources_controller.records.published import set_key
 
 PASSING = frozenset({Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED, Reason.RECONCILING})
 """Reasons of Programmed=False that need nobody's help."""
@@ -17,10 +18,12 @@ def outcome_findings(old: RecordSet, new: RecordSet) -> list[SourceFinding]:
         before = find_condition(old.status.conditions, type_)
         if now is None or not _is_news(before, now):
             continue
-        shown = f"RecordSet {new.metadata.name} ({new.spec.type} {new.spec.name})"
+        shown = f"RecordSet {new.metadata.name} ({set_key(new).at(new.spec.name)})"
         if now.is_false:
             warning, patient = now.reason not in PASSING | PREVIEW_REASONS, now.reason == Reason.RECORD_SET_CONFLICT
             note = f"{shown} is not {type_}: {now.message}"
+            if now.reason == Reason.RECORD_SET_CONFLICT and new.spec.set_identifier:
+                note = f"{note.removesuffix('.')}. All members of a name must come from objects of one namespace"
             findings.append(SourceFinding(now.reason, note, warning=warning, patient=patient))
         elif now.is_true and type_ is ConditionType.PROGRAMMED:
             findings.append(SourceFinding("RecordSetProgrammed", f"{shown} is live", warning=False))

@@ -28,7 +28,7 @@ from sources_controller.pipelines.model import Pipeline, PipelineTable
 from sources_controller.records.additions import with_additions
 from sources_controller.records.object_names import has_own_name
 from sources_controller.records.patches import replacing
-from sources_controller.records.published import contributors_of, pipeline_key
+from sources_controller.records.published import contributors_of, pipeline_key, set_key
 from sources_controller.records.recordsets import Desired, DesiredRecordSet, HostKey
 from sources_controller.records.succession import Succession
 from sources_controller.records.withholding import Held, held_by, unpublished, why_gone
@@ -96,6 +96,7 @@ class Delete:
     hostname: str = ""
     why: str = ""
     successors: tuple[ObjectKey, ...] = ()
+    identifier: str = ""
 
 
 Action = Create | Update | Orphan | Delete
@@ -149,7 +150,7 @@ def _plan_unwanted(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired, stay
             case Orphan():
                 plan.actions.append(action)
             case None:
-                pass
+                plan.findings += succession.kept_by_policy(old)
     plan.findings += succession.findings(snapshot.host.hostname, waiting)
 
 
@@ -186,7 +187,7 @@ def _waiting(
     """Tell objects that wait for a held one what they wait for; all of them are of one namespace."""
     keepers = sorted({one for record_set in in_the_way for one in contributors_of(record_set) if one in kept})
     note = (
-        f"{wanted.spec['type']} {wanted.spec['name']} waits for {', '.join(keepers[:HELD_SHOWN])}, whose record of this"
+        f"{wanted.shown} waits for {', '.join(keepers[:HELD_SHOWN])}, whose record of this"
         " name must stay for now; see the events there"
     )
     waits = (source for source in wanted.contributors if str(source) not in keepers)
@@ -257,6 +258,7 @@ def _unwanted(
         record_set.spec.type,
         snapshot.host.hostname,
         why_gone(record_set, wanted),
+        identifier=set_key(record_set).identifier,
     )
 
 
@@ -268,9 +270,8 @@ def _is_as_made(record_set: RecordSet) -> bool:
 
 
 def _excludes(pinned: RecordSet, wanted: DesiredRecordSet) -> bool:
-    """Whether a RecordSet that stays excludes a new one: a CNAME cannot have others beside it."""
-    is_cname = wanted.spec["type"] == RecordType.CNAME
-    return pinned.zone_key == wanted.zone and (pinned.spec.type is RecordType.CNAME) is not is_cname
+    """Whether a RecordSet that stays excludes a new one."""
+    return pinned.zone_key == wanted.zone and set_key(pinned).excludes(wanted.set_key)
 
 
 def _lasting(record_set: RecordSet, wanted: Desired, pipeline: ObjectKey | None) -> set[str]:

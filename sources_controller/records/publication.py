@@ -20,7 +20,7 @@ from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.pipelines.model import Pipeline
 from sources_controller.records.plan import Action, Create, Delete, HostPlan, Orphan, Update
-from sources_controller.records.published import is_ours
+from sources_controller.records.published import SetKey, is_ours
 from sources_controller.records.recordsets import DesiredRecordSet
 
 Refusals = list[tuple[SourceKey, SourceFinding]]
@@ -56,7 +56,7 @@ class Publication:
             return []
         except (ForbiddenError, InvalidError, TooLargeError) as error:
             if isinstance(action, Create | Update):
-                note = f"the API refused {action.desired.spec['type']} {action.desired.spec['name']}: {error.message}"
+                note = f"the API refused {action.desired.shown}: {error.message}"
                 return _for_all(action.desired, "RecordSetRefused", note)
             raise
 
@@ -84,7 +84,7 @@ class Publication:
         self._count(desired.pipeline, "create")
         shown = f"{desired.pipeline.kind} {desired.pipeline.key.name}"
         verb = "previews" if desired.pipeline.preview else "publishes"
-        note = f"{shown} {verb} {desired.spec['type']} {desired.spec['name']} in Zone {desired.zone}"
+        note = f"{shown} {verb} {desired.shown} in Zone {desired.zone}"
         for source in desired.contributors:
             self._events.emit(source, SourceFinding("RecordSetCreated", note, warning=False), "Publish")
         return []
@@ -137,7 +137,7 @@ class Publication:
             self._record_sets.forget(action.key)
         self._count(action.pipeline, "delete")
         for contributor in action.contributors:
-            note = f"Removed {action.hostname} ({action.type}): {action.why}"
+            note = f"Removed {action.hostname} ({SetKey(action.type, action.identifier)}): {action.why}"
             finding = SourceFinding("RecordSetDeleted", note, warning=False)
             self._events.emit(SourceKey.parse(contributor), finding, "Publish")
 

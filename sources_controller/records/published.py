@@ -1,5 +1,7 @@
 """Reads our RecordSets: their objects, pipeline, values and state. Pure."""
 
+from typing import NamedTuple
+
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
@@ -13,7 +15,32 @@ from libdnsapi.api.externaldns.names import (
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.dns._record_set_key import RecordSetKey
 from sources_controller.objects.endpoints import SourceKey
+
+
+class SetKey(NamedTuple):
+    """What tells the record sets of one name apart. A simple record set has the empty identifier."""
+
+    type: RecordType
+    identifier: str = ""
+
+    def __str__(self) -> str:
+        """Return it for messages."""
+        return f"{self.type} member {self.identifier!r}" if self.identifier else str(self.type)
+
+    def at(self, name: str) -> str:
+        """Return it with a record name, for messages."""
+        return f"{self.type} {name} (member {self.identifier!r})" if self.identifier else f"{self.type} {name}"
+
+    def excludes(self, other: "SetKey") -> bool:
+        """Whether two different record sets cannot stand together: a CNAME and another type, or simple and member."""
+        return self != other and RecordSetKey(*self).conflicts_with(RecordSetKey(*other))
+
+
+def set_key(record_set: RecordSet) -> SetKey:
+    """Return the type and set identifier of a RecordSet."""
+    return SetKey(record_set.spec.type, record_set.spec.set_identifier or "")
 
 
 def is_ours(record_set: RecordSet) -> bool:
@@ -37,10 +64,10 @@ def leaves_alias_behind(record_set: RecordSet) -> bool:
     return any(one.reason == WarningReason.ALIAS_LEFT_BEHIND for one in record_set.status.warnings or ())
 
 
-def competes(record_set: RecordSet, zone: ObjectKey, type_: RecordType) -> bool:
-    """Whether a RecordSet cannot be published beside another of its name: they have one type, or one is a CNAME."""
-    own = record_set.spec.type
-    return record_set.zone_key == zone and (own is type_ or RecordType.CNAME in (own, type_))
+def competes(record_set: RecordSet, zone: ObjectKey, key: SetKey) -> bool:
+    """Whether a RecordSet cannot be published beside another of its name."""
+    own = set_key(record_set)
+    return record_set.zone_key == zone and (own == key or own.excludes(key))
 
 
 def contributors_of(record_set: RecordSet) -> tuple[str, ...]:

@@ -29,10 +29,11 @@ from sources_controller.objects.endpoints import SourceEndpoint, SourceKey, inte
 from sources_controller.pipelines.model import Pipeline, PipelineTable, TargetZone
 from sources_controller.pipelines.routing import Routing, ZonePlacement, route
 from sources_controller.pipelines.unselected import unselected
-from sources_controller.records.contents import Content, merge
+from sources_controller.records.contents import Content
+from sources_controller.records.members import merge_members
 from sources_controller.records.object_names import RecordIdentity, object_name
 from sources_controller.records.precedence import rejoined
-from sources_controller.records.published import pipeline_key, settings_annotation
+from sources_controller.records.published import SetKey, pipeline_key, settings_annotation
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,6 +70,16 @@ class DesiredRecordSet:
     def type(self) -> RecordType:
         """The record type."""
         return RecordType(str(self.spec["type"]))
+
+    @property
+    def set_key(self) -> SetKey:
+        """The type and set identifier."""
+        return SetKey(self.type, str(self.spec.get("setIdentifier", "")))
+
+    @property
+    def shown(self) -> str:
+        """What messages call it."""
+        return self.set_key.at(str(self.spec["name"]))
 
     def body(self) -> JsonObject:
         """Return the object to create."""
@@ -133,7 +144,7 @@ def desired(
             result.given.add((endpoint.source, placement.pipeline.key))
     for placement, same in groups.values():
         relative = relative_name(host.hostname, placement.zone.domain)
-        merged = merge(relative, placement, rejoined(same), _live(placement, existing))
+        merged = merge_members(relative, placement, rejoined(same), _live(placement, existing))
         result.findings += merged.findings
         result.kept |= merged.refused
         contents = _of_selected_types(result, placement.pipeline, same, merged.contents)
@@ -148,6 +159,8 @@ def _note(result: Desired, endpoint: SourceEndpoint, found: Routing) -> None:
         result.kept.add((endpoint.source, endpoint.type))
     types = interchangeable(endpoint.type)
     result.frozen |= {(endpoint.source, type_, zone.key) for zone in found.frozen for type_ in types}
+    if found.frozen and not found.placements:
+        result.kept |= {(endpoint.source, type_) for type_ in types}
     if found.kept:
         result.placed[endpoint.source] = frozenset(placement.pipeline.key for placement in found.placements)
     result.withheld += [(unselected(endpoint, one), one.key) for one in found.unselected]
@@ -207,12 +220,15 @@ def _record_set(
         "provider": {"name": zone.provider.name, "version": zone.provider.version},
         "type": content.type.value,
         "name": relative_name(host.hostname, zone.domain),
+        **({"setIdentifier": content.identifier} if content.identifier else {}),
         **content.fields,
     }
     if (adoption := _adoption(pipeline, zone)) is not None:
         spec["adoption"] = adoption
     contributors = ",".join(map(str, content.contributors))
-    identity = RecordIdentity(host.hostname, content.type, pipeline.owner_id, zone.key, zone.provider)
+    identity = RecordIdentity(
+        host.hostname, content.type, pipeline.owner_id, zone.key, zone.provider, content.identifier
+    )
     return DesiredRecordSet(
         key=ObjectKey(host.namespace, object_name(identity, existing)),
         pipeline=pipeline,

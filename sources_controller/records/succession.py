@@ -4,6 +4,9 @@ In its own Zone a successor cannot be published beside the old record. So the ol
 found nothing against the successor but that conflict; from then on core keeps the record until it can be replaced. A
 successor in another Zone must be live. RecordSets of other namespaces are never successors: anybody could make one, and
 keep a name pointing to an address that its owner has given up.
+
+A member whose object changed its set identifier stays until the new member is live. If the provider cannot have both,
+such as two primaries, it is deleted when the new one waits there; the provider then swaps them in one change.
 """
 
 from collections.abc import Mapping, Sequence
@@ -12,13 +15,17 @@ from dataclasses import dataclass
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import Reason
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.records.outcomes import PASSING
-from sources_controller.records.published import comes_from, competes, has_record, is_live, pipeline_key
+from sources_controller.records.published import comes_from, competes, has_record, is_live, pipeline_key, set_key
 from sources_controller.records.recordsets import DesiredRecordSet
+
+_SHARED_POLICIES = ("weight", "multiValueAnswer")
+_EXCLUSIVE_POLICIES = ("failover", "latencyRegion", "geolocation")
+"""A group has at most one member for each value of these options."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +38,7 @@ class Succession:
 
     def successors(self, old: RecordSet) -> list[DesiredRecordSet]:
         """Return the RecordSets that replace one that is no longer wanted."""
-        return self._in_its_zone(old) + self._in_other_zones(old)
+        return self._in_its_zone(old) + self._renamed(old) + self._in_other_zones(old)
 
     def may_go(self, old: RecordSet) -> bool:
         """Whether the successors of a RecordSet are far enough for its deletion."""
@@ -42,6 +49,8 @@ class Succession:
         needed = [one for one in near if one.type is RecordType.A] or near
         if self._guards_a_record(old) and not all(_is_admitted(self.existing.get(one.key)) for one in needed):
             return False
+        if not all(self._can_replace(one, old) for one in self._renamed(old)):
+            return False
         far = [self.existing.get(one.key) for one in self._in_other_zones(old)]
         return all(one is not None and is_live(one) for one in far)
 
@@ -51,17 +60,46 @@ class Succession:
         replaced += [(old, self._in_its_zone(old)) for old in self.existing.values() if old.metadata.deleting]
         findings = []
         for one in self.wanted:
-            types = sorted({old.spec.type for old, successors in replaced if one in successors and has_record(old)})
+            types = sorted({str(set_key(old)) for old, successors in replaced if one in successors and has_record(old)})
             if types and (cause := _obstacle(self.existing.get(one.key))) is not None:
                 note = (
-                    f"{one.type} {hostname} is not published, so the old {' and '.join(types)} record stays."
+                    f"{one.set_key.at(hostname)} is not published, so the old {' and '.join(types)} record stays."
                     f" RecordSet {one.key.name}: {cause.message}"
                 )
                 findings += [(source, SourceFinding(cause.reason, note, patient=True)) for source in one.contributors]
         return findings
 
+    def kept_by_policy(self, old: RecordSet) -> list[tuple[SourceKey, SourceFinding]]:
+        """Tell objects that changed their set identifier that the pipeline's policy keeps the old RecordSet."""
+        findings = []
+        for one in () if old.metadata.deleting else self._in_its_zone(old) + self._renamed(old):
+            pipeline, is_changed = one.pipeline, one.set_key.identifier != set_key(old).identifier
+            if is_changed and pipeline.policy != "sync" and pipeline.key == pipeline_key(old):
+                note = (
+                    f"{set_key(old).at(old.spec.name)} stays published: the policy {pipeline.policy} deletes nothing."
+                    f" Delete RecordSet {old.key.name} to let {one.set_key} replace it"
+                )
+                findings += [(source, SourceFinding("KeptByPolicy", note)) for source in one.contributors]
+        return findings
+
     def _in_its_zone(self, old: RecordSet) -> list[DesiredRecordSet]:
-        return [one for one in self.wanted if one.key != old.key and competes(old, one.zone, one.type)]
+        return [one for one in self.wanted if one.key != old.key and competes(old, one.zone, one.set_key)]
+
+    def _renamed(self, old: RecordSet) -> list[DesiredRecordSet]:
+        """Return the members that an old member's objects ask for instead; those that need its place, if any do."""
+        own = set_key(old)
+        group = (one for one in self.wanted if own.identifier and (one.zone, one.type) == (old.zone_key, own.type))
+        later = [
+            one for one in group if one.set_key.identifier not in ("", own.identifier) and self._moved_to(one, old)
+        ]
+        return [one for one in later if _needs_place_of(one, old)] or later
+
+    def _can_replace(self, one: DesiredRecordSet, old: RecordSet) -> bool:
+        found = self.existing.get(one.key)
+        if found is not None and is_live(found):
+            return True
+        cause = _obstacle(found)
+        return cause is not None and cause.reason == Reason.PROVIDER_CONFLICT and _needs_place_of(one, old)
 
     def _in_other_zones(self, old: RecordSet) -> list[DesiredRecordSet]:
         """Return the successors in another Zone of the same pipeline, or else of one that the object moved to."""
@@ -83,6 +121,20 @@ class Succession:
     def _guards_a_record(self, old: RecordSet) -> bool:
         """Whether deleting a RecordSet can remove a record: its own, or that of a deleted one which waits for it."""
         return any(has_record(one) for one in self.existing.values() if one is old or one.metadata.deleting)
+
+
+def _needs_place_of(one: DesiredRecordSet, old: RecordSet) -> bool:
+    """Whether two members do not fit into one group."""
+    (policy, place), (old_policy, old_place) = _policy(one.spec), _policy(old.spec.to_json())
+    return policy != old_policy or (place == old_place and (place is not None or one.spec.get("ttl") != old.spec.ttl))
+
+
+def _policy(spec: JsonObject) -> tuple[str | None, object]:
+    """Return the option with a member's policy, and its value if no other member may have that."""
+    found = spec.get("options")
+    options = found if isinstance(found, dict) else {}
+    policy = next((name for name in (*_SHARED_POLICIES, *_EXCLUSIVE_POLICIES) if name in options), None)
+    return policy, options[policy] if policy in _EXCLUSIVE_POLICIES else None
 
 
 def _of_same_visibility(old: RecordSet, wanted: list[DesiredRecordSet]) -> list[DesiredRecordSet]:

@@ -7,7 +7,7 @@ from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import NOT_SELECTED, SourceEndpoint, SourceKey, WithheldCause
 from sources_controller.pipelines.model import PipelineTable
 from sources_controller.pipelines.routing import route
-from sources_controller.records.published import comes_from, pipeline_key, targets_of
+from sources_controller.records.published import comes_from, pipeline_key, set_key, targets_of
 from sources_controller.records.recordsets import Desired
 
 Held = tuple[SourceKey, WithheldCause]
@@ -40,7 +40,8 @@ def why_gone(record_set: RecordSet, wanted: Desired) -> str:
     lost = (one.withheld for one, _ in wanted.withheld if comes_from(record_set, one.source))
     if (cause := next(filter(None, lost), None)) is not None:
         return cause.ended or cause.note
-    others = sorted(str(one.spec["type"]) for one in wanted.record_sets)
+    own = set_key(record_set)
+    others = sorted({str(one.set_key) for one in wanted.record_sets if not own.identifier or own.excludes(one.set_key)})
     return f"{' and '.join(others)} takes its place" if others else "no object asks for it any more"
 
 

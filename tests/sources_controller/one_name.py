@@ -15,8 +15,8 @@ ROUNDS = 5
 class OneName:
     """Judges and publishes RecordSets. A deleted one keeps its record while its successor cannot be published.
 
-    `refused` are the types, Zones and namespaces that a Zone's policy refuses, `blocked` those that conflict with
-    somebody else's record at the provider. `gaps` counts the rounds after which the name had lost all its records.
+    `refused` are the types, identifiers, Zones and namespaces that a Zone's policy refuses, `blocked` those that
+    conflict with somebody else's record at the provider. `gaps` counts the rounds that left the name without records.
     """
 
     world: World
@@ -27,7 +27,7 @@ class OneName:
 
     @property
     def answers(self) -> dict[str, list[str]]:
-        """The published values by type."""
+        """The published values by type, followed by the set identifier if there is one."""
         return dict(self._published.values())
 
     def record_sets(self) -> list[RecordSet]:
@@ -59,24 +59,30 @@ class OneName:
             self._say(key, Accepted="NotAllowedByZone")
         elif not all(other.metadata.deleting and other.key.namespace == key.namespace for other in owners):
             self._say(key, Accepted="RecordSetConflict")
-        elif _is_among(one, self.blocked):
+        elif _is_among(one, self.blocked) or any(_same_role(one, other) for other in self._serving(one)):
             self._say(key, Accepted="Accepted", Programmed="ProviderConflict")
         else:
-            for other in owners:
+            for other in (*owners, *(old for old in self.record_sets() if _same_role(one, old))):
                 self._published.pop(other.key, None)
-            self._published[key] = one.spec.type.value, values_of(one.spec.to_json())
+            self._published[key] = (
+                f"{one.spec.type} {one.spec.set_identifier or ''}".strip(),
+                values_of(one.spec.to_json()),
+            )
             self._say(key, Accepted="Accepted", Programmed="Programmed")
 
     def _waits(self, one: RecordSet) -> bool:
-        near = (other for other in self._rivals(one) if other.key.namespace == one.key.namespace)
+        near = [other for other in self._rivals(one) if other.key.namespace == one.key.namespace]
+        near += [other for other in self.record_sets() if _same_role(one, other)]
         has_successor = any(not other.metadata.deleting and not _is_among(other, self.refused) for other in near)
         return one.key in self._published and has_successor
 
     def _rivals(self, one: RecordSet) -> list[RecordSet]:
         others = (other for other in self.record_sets() if other.key != one.key and other.zone_key == one.zone_key)
-        return [
-            other for other in others if other.spec.type is one.spec.type or "CNAME" in (other.spec.type, one.spec.type)
-        ]
+        return [other for other in others if _conflict(one, other)]
+
+    def _serving(self, one: RecordSet) -> list[RecordSet]:
+        others = (other for other in self.record_sets() if other.key != one.key and not other.metadata.deleting)
+        return [other for other in others if other.key in self._published]
 
     def _say(self, key: ObjectKey, **reasons: str) -> None:
         found: Document | None = self.world.api.read(RECORD_SETS, key)
@@ -87,8 +93,20 @@ class OneName:
             self.world.api.seed(RECORD_SETS, {**found, "status": status})
 
 
+def _conflict(one: RecordSet, other: RecordSet) -> bool:
+    if one.spec.type is not other.spec.type:
+        return "CNAME" in (one.spec.type, other.spec.type)
+    identifiers = {one.spec.set_identifier, other.spec.set_identifier}
+    return None in identifiers or len(identifiers) == 1 or one.key.namespace != other.key.namespace
+
+
+def _same_role(one: RecordSet, other: RecordSet) -> bool:
+    role, other_role = ((each.spec.options or {}).get("failover") for each in (one, other))
+    return one.key != other.key and role is not None and role == other_role
+
+
 def _is_among(one: RecordSet, some: set[str]) -> bool:
-    return bool(some & {one.spec.type.value, one.zone_key.name, one.key.namespace})
+    return bool(some & {one.spec.type.value, one.zone_key.name, one.key.namespace, one.spec.set_identifier})
 
 
 def _condition(type_: str, reason: str) -> Document:

@@ -89,11 +89,13 @@ def test_a_load_balancer_is_known_to_be_dualstack_by_its_own_annotation(
 
 @pytest.mark.spec("SRC-EP-035")
 def test_an_annotation_without_effect_is_told() -> None:
-    given = dict.fromkeys((GA + "ttl", ALPHA + "cloudflare-region-key", ALPHA + "aws-weight", "example.net/x"), "60")
+    given = dict.fromkeys(
+        (GA + "ttl", ALPHA + "cloudflare-region-key", ALPHA + "aws-geoproximity-bias", "example.net/x"), "60"
+    )
     _, findings = read_options(Annotations(given))
 
     assert [finding.reason for finding in findings] == ["AnnotationNotSupported"]
-    assert findings[0].note.endswith(f": {ALPHA}aws-weight, {ALPHA}cloudflare-region-key")
+    assert findings[0].note.endswith(f": {ALPHA}aws-geoproximity-bias, {ALPHA}cloudflare-region-key")
 
 
 TARGETS = [

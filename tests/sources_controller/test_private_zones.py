@@ -169,7 +169,7 @@ def config(zone_type: str | None) -> Document:
         ("private", {"zoneIDFilter": ["ZTWO"]}, [OUTSIDE, INSIDE, SECOND], ["Private"], {"ZTWO"}),
     ],
 )
-async def test_a_managed_pipeline_discovers_and_uses_only_the_types_that_it_asks_for(  # noqa: PLR0913, PLR0917 — a table
+async def test_a_managed_pipeline_discovers_and_uses_only_the_types_that_it_asks_for(
     world: World,
     zone_type: str | None,
     spec: Document,

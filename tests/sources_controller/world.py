@@ -191,7 +191,7 @@ def published_values(evaluation: SourceEvaluation) -> dict[str, tuple[str, ...]]
 
 
 def values_of(spec: Document) -> list[str]:
-    if "options" in spec:
+    if "alias" in spec.get("options", {}):
         return [f"alias {spec['options']['alias']['dnsName']}"]
     body = spec.get("rdata") or spec[spec["type"].lower()]
     return [body["target"]] if "target" in body else list(next(iter(body.values())))

@@ -62,6 +62,7 @@ REASONS = {
         "sources_controller/objects/annotations.py",
         "sources_controller/objects/endpoints.py",
         "sources_controller/pipelines/model.py",
+        "sources_controller/pipelines/routing_policies.py",
         "sources_controller/pipelines/visibility.py",
         "sources_controller/records/contents.py",
     ),

@@ -32,7 +32,7 @@ class EndpointEntry(WireModel):
     record_ttl: int = Field(default=0, alias="recordTTL")
     """Seconds; 0: the pipeline's default."""
     set_identifier: str = ""
-    """A routing policy's set; refused with an event."""
+    """Tells apart the members of a routing policy; empty for a simple record set."""
     provider_specific: tuple[ProviderSpecific, ...] = ()
     """Properties of one provider."""
 

@@ -22,6 +22,7 @@ from sources_controller.objects.endpoints import (
     unpublished,
 )
 from sources_controller.objects.hostnames import canonical
+from sources_controller.objects.routing_wish import PROPERTY, SETTINGS, RoutingWish
 
 ADDRESS_TYPES = frozenset({"", "A", "AAAA", "CNAME"})
 TYPES = frozenset(RecordType)
@@ -33,7 +34,15 @@ OPTIONS = {
     CLOUDFLARE + PROXIED: PROXIED,
 }
 """Properties that say what annotations of these names say."""
-PROPERTIES = frozenset({*OPTIONS, "aws/target-hosted-zone", CLOUDFLARE + COMMENT, CLOUDFLARE + TAGS})
+PROPERTIES = frozenset(
+    {
+        *OPTIONS,
+        "aws/target-hosted-zone",
+        CLOUDFLARE + COMMENT,
+        CLOUDFLARE + TAGS,
+        *(PROPERTY + name for name in SETTINGS),
+    }
+)
 """The supported names in providerSpecific."""
 
 
@@ -117,9 +126,6 @@ def _fits(endpoint: SourceEndpoint, entry: EndpointEntry) -> bool:
 
 def _refusal(entry: EndpointEntry) -> SourceFinding | None:
     shown = entry.dns_name[:80]
-    if entry.set_identifier:
-        note = f"{shown}: routing policies (setIdentifier) are not supported"
-        return SourceFinding("RoutingPolicyNotSupported", note)
     if entry.record_type not in ADDRESS_TYPES and entry.record_type not in TYPES:
         return SourceFinding(
             "RecordTypeNotSupported", f"{shown}: record type {entry.record_type[:16]} is not supported"
@@ -175,6 +181,7 @@ def _options(entry: EndpointEntry, options: EndpointOptions) -> EndpointOptions:
         alias_hosted_zone_id=properties.get("aws/target-hosted-zone", "").strip() or options.alias_hosted_zone_id,
         evaluate_target_health=health if health is not None else options.evaluate_target_health,
         cloudflare=CloudflareWish.read(lambda name: properties.get(CLOUDFLARE + name)).over(options.cloudflare),
+        routing=RoutingWish.read(entry.set_identifier, PROPERTY, properties.get).over(options.routing),
         asked=True,
     )
 

@@ -226,13 +226,10 @@ def test_an_object_of_another_controller_is_left_alone() -> None:
     assert published_values(evaluate(annotations={"controller": "dns-controller"})) == {"a.example.com": (ADDRESS,)}
 
 
-@pytest.mark.spec("SRC-EP-015")
-def test_a_set_identifier_is_refused() -> None:
+def test_a_set_identifier_is_left_to_the_pipelines() -> None:
     found = evaluate(annotations={"set-identifier": "x"})
 
-    assert found.endpoints == ()
-    assert found.hold is not None
-    assert (found.hold.reason, found.hold.quiet, found.hold.expires) == ("RoutingPolicyNotSupported", False, False)
+    assert ([one.options.routing.identifier for one in found.endpoints], found.hold) == (["x"], None)
 
 
 def test_the_key_of_a_gateway_is_its_namespace_and_name() -> None:

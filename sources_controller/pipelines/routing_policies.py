@@ -1,0 +1,48 @@
+"""Whether a pipeline publishes an endpoint with routing settings into a Zone. Pure.
+
+Earlier releases published no object with a set identifier, and ignored the other settings. An upgrade must change
+neither, so a pipeline has to opt in.
+"""
+
+from sources_controller.objects.annotations import UNSUPPORTED, SourceFinding
+from sources_controller.objects.endpoints import SourceEndpoint
+from sources_controller.objects.routing_wish import ANNOTATION, RoutingWishError
+from sources_controller.pipelines.model import ROUTING_POLICIES, Pipeline, TargetZone
+
+_NOT_SUPPORTED = "RoutingPolicyNotSupported"
+_HELD = "Published records stay as they are"
+
+
+def policy_refusal(endpoint: SourceEndpoint, pipeline: Pipeline, zone: TargetZone) -> SourceFinding | None:
+    """Say why a Zone gets nothing of an endpoint. A faulty member is never published as a simple record."""
+    wish = endpoint.options.routing
+    if not wish.identifier and not (pipeline.routing_policies and wish.written):
+        return None
+    if wish.identifier and not zone.is_route53:
+        reason, cause = _NOT_SUPPORTED, f"{wish.identifier_name} works only at Route 53, and not in Zone {zone.key}"
+    elif not pipeline.routing_policies:
+        reason, cause = _NOT_SUPPORTED, f"{wish.identifier_name} needs {_opt_in(pipeline)}"
+    else:
+        try:
+            wish.options()
+        except RoutingWishError as error:
+            reason, cause = "InvalidRoutingPolicy", str(error)
+        else:
+            return None
+    return SourceFinding(reason, f"{endpoint.name}: {cause}. {_HELD}", pipelines=pipeline.full_name)
+
+
+def ignored_settings(endpoint: SourceEndpoint, pipeline: Pipeline) -> tuple[SourceFinding, ...]:
+    """Name the routing settings of an endpoint that is published as a simple record."""
+    wish = endpoint.options.routing
+    if wish.identifier or pipeline.routing_policies or not wish.settings or not wish.written:
+        return ()
+    note = (
+        f"{endpoint.name}: ignored: {', '.join(wish.written)}. A routing policy needs {wish.identifier_name}, and"
+        f" {_opt_in(pipeline)}"
+    )
+    return (SourceFinding(UNSUPPORTED if wish.prefix == ANNOTATION else "PropertyNotSupported", note),)
+
+
+def _opt_in(pipeline: Pipeline) -> str:
+    return f'{ROUTING_POLICIES}: "true" in spec.config of {pipeline.kind} {pipeline.key.name}'
