@@ -117,6 +117,7 @@ class Assembly:
         self._discovery = KindDiscovery(self._definitions, self._sources.watches, self._references.use)
         self._waiting = WaitingHosts(self.complete, self._host_queue.add, manager.clock)
         self._withheld = Grace[HostKey, Held](manager.clock, settings.gateway_address_grace)
+        self._frozen: dict[HostKey, set[SourceKey]] = {}
         self._events = SourceEvents(manager.recorder, self._reference, self._metrics)
         self._remarks = Remarks(self._events, self._tables.table, settings.objects()[1])
 
@@ -193,6 +194,7 @@ class Assembly:
             publication=publication,
             events=self._events,
             grace=self._withheld,
+            frozen=self._frozen,
             naming=settings.naming,
         )
         pipelines = PipelineReconciler(
@@ -220,6 +222,7 @@ class Assembly:
         return {
             *filter(self._publishes, self.evaluations.held),
             *(source for _, (source, _), _ in self._withheld.running()),
+            *(source for sources in list(self._frozen.values()) for source in sources),
         }
 
     def _publishes(self, source: SourceKey) -> bool:

@@ -28,7 +28,7 @@ from sources_controller.pipelines.model import Pipeline, PipelineTable
 from sources_controller.records.additions import with_additions
 from sources_controller.records.object_names import has_own_name
 from sources_controller.records.patches import replacing
-from sources_controller.records.published import contributors_of, pipeline_key, set_key
+from sources_controller.records.published import comes_from, contributors_of, pipeline_key, set_key
 from sources_controller.records.recordsets import Desired, DesiredRecordSet, HostKey
 from sources_controller.records.succession import Succession
 from sources_controller.records.withholding import Held, held_by, unpublished, why_gone
@@ -104,17 +104,24 @@ Action = Create | Update | Orphan | Delete
 
 @dataclass(slots=True)
 class HostPlan:
-    """Actions in their order, and findings; `held` are the objects for which records stay for the grace time."""
+    """Actions in their order, and findings; `held` are the objects for which records stay for the grace time.
+
+    The records of `frozen` objects stay until their Zone is clear, or their routing policy can be published.
+    """
 
     actions: list[Action] = field(default_factory=list)
     findings: list[tuple[SourceKey, SourceFinding]] = field(default_factory=list)
     held: set[Held] = field(default_factory=set)
+    frozen: set[SourceKey] = field(default_factory=set)
 
 
 def plan_desired(snapshot: HostSnapshot, wanted: Desired) -> HostPlan:
     """Decide how the published RecordSets of a name become the wanted ones."""
     plan = HostPlan(findings=wanted.findings)
     plan.findings += unpublished(snapshot.host.hostname, wanted, snapshot.existing, snapshot.table)
+    plan.frozen = {
+        source for source, _, _ in wanted.frozen if any(comes_from(one, source) for one in snapshot.existing)
+    }
     kept = snapshot.unseen | {str(source) for source in wanted.held}
     existing = {record_set.key: record_set for record_set in snapshot.existing}
     ages = {**snapshot.ages, **{str(one.source): one.created for one in snapshot.endpoints if one.created is not None}}

@@ -44,11 +44,12 @@ class HostReconciler:
         publication: Publication,
         events: SourceEvents,
         grace: Grace[HostKey, Held],
+        frozen: dict[HostKey, set[SourceKey]],
         naming: str = "",
     ) -> None:
         """Keep the parts; `complete` says whether all sources are read and evaluated, `wait` waits until they are.
 
-        `naming` is the hash of the settings that decide about names.
+        `naming` is the hash of the settings that decide about names. `frozen` gets the objects whose records stay.
         """
         self._adapters = adapters
         self._evaluations = evaluations
@@ -59,6 +60,7 @@ class HostReconciler:
         self._publication = publication
         self._events = events
         self._grace = grace
+        self._frozen = frozen
         self._naming = naming
         self._told: dict[HostKey, frozenset[SourceKey]] = {}
 
@@ -72,6 +74,9 @@ class HostReconciler:
             plan = plan_host(replace(snapshot, lapsed=lapsed))
         waits = {holding: end for holding, end in ends.items() if not end.is_over}
         plan.findings += [self._kept(key, holding, end) for holding, end in waits.items()]
+        self._frozen.pop(key, None)
+        if plan.frozen:
+            self._frozen[key] = plan.frozen
         refused = await self._publication.carry_out(plan)
         self._tell(key, plan, refused)
         if refused:
