@@ -90,7 +90,7 @@ async def test_every_kind_of_source_publishes_members() -> None:
         (test_istio.ISTIO_GATEWAYS, test_istio.istio_gateway("istio.example.com", target=ONE)),
         (test_istio.VIRTUAL_SERVICES, test_istio.virtual_service("istio.example.com", target=ONE)),
         (test_traefik.HTTP, test_traefik.route("Host(`traefik.example.com`)", target=ONE)),
-        (test_openshift.ROUTES, test_openshift.route(test_openshift.router(), host="openshift.example.com")),
+        (test_openshift.ROUTES, test_openshift.route(test_openshift.router(host="openshift.example.com"))),
     ]
     world = World(source=list(KINDS))
     world.install(GATEWAYS, *(kind for kind, _ in objects[2:]))
