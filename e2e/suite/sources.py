@@ -59,8 +59,8 @@ def balanced(*addresses: str) -> Document:
     return {"loadBalancer": {"ingress": [{"ip" if _is_ip(one) else "hostname": one} for one in addresses]}}
 
 
-def hosted_zone(endpoint: str, domain: str, key: str = DUMMY_CREDENTIALS["AWS_ACCESS_KEY_ID"]) -> str:
-    """Create a hosted zone as somebody with an access key did long ago; return its id."""
+def hosted_zone(endpoint: str, domain: str, key: str = DUMMY_CREDENTIALS["AWS_ACCESS_KEY_ID"], vpc: str = "") -> str:
+    """Create a hosted zone as somebody with an access key did long ago, with a VPC a private one; return its id."""
     client = botocore.session.Session().create_client(
         "route53",
         region_name="us-east-1",
@@ -68,7 +68,8 @@ def hosted_zone(endpoint: str, domain: str, key: str = DUMMY_CREDENTIALS["AWS_AC
         aws_access_key_id=key,
         aws_secret_access_key=DUMMY_CREDENTIALS["AWS_SECRET_ACCESS_KEY"],
     )
-    answer = client.create_hosted_zone(Name=domain, CallerReference=uuid4().hex)
+    private = {"VPC": {"VPCRegion": "us-east-1", "VPCId": vpc}} if vpc else {}
+    answer = client.create_hosted_zone(Name=domain, CallerReference=uuid4().hex, **private)
     client.close()
     return str(answer["HostedZone"]["Id"]).rpartition("/")[2]
 

@@ -12,7 +12,7 @@ from e2e.polling import eventually
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources import EXTERNAL_DNS, GATEWAY, Implementer, document, hosted_zone
-from e2e.suite.sources_examples import withdraw_managed
+from e2e.suite.sources_examples import Applied, withdraw_managed
 
 pytest_plugins = ("e2e.suite.sources_process",)
 pytestmark = pytest.mark.usefixtures("sources")
@@ -123,6 +123,40 @@ def test_one_object_takes_over_a_zone_without_a_change_at_aws(
     )
     cluster.programmed({**record, "apiVersion": DNS, "kind": "RecordSet"})
     assert [one for one in cluster.emulator.log(before) if one.hosted_zone_id == zone_id] == []
+
+
+def test_a_managed_pipeline_publishes_into_the_types_of_hosted_zones_that_it_asks_for(
+    cluster: Cluster, applied: Applied, team: str, domain: str, twins: tuple[str, str]
+) -> None:
+    def published() -> list[bool]:
+        return [any(one.name == f"www.{domain}." for one in cluster.emulator.records(zone)) for zone in twins]
+
+    def pipeline(zone_type: str) -> Document:
+        spec = {
+            "type": "aws",
+            "config": {"aws-account-id": cluster.account_id, "aws-zone-type": zone_type},
+            "domainFilter": {"include": [domain]},
+            "allowedNamespaces": {"selector": {"matchLabels": {"kubernetes.io/metadata.name": team}}},
+            "allowedRecords": {},
+        }
+        return {"apiVersion": EXTERNAL_DNS, "kind": "ClusterDNSProvider", "metadata": {"name": team}, "spec": spec}
+
+    asked = {"hostname": f"www.{domain}", "target": "10.0.0.1"}
+    applied.apply(pipeline("private"), document("v1", "Service", team, "svc", {"ports": [{"port": 80}]}, **asked))
+    assert eventually(published, any, what="a record") == [False, True]
+
+    cluster.apply(pipeline("any"))
+    eventually(published, all, what="the record in both hosted zones")
+
+
+@pytest.fixture
+def twins(cluster: Cluster, applied: Applied, domain: str) -> Iterator[tuple[str, str]]:
+    """Yield the ids of a public and a private hosted zone of one domain that were there before us."""
+    made = hosted_zone(cluster.emulator.http, domain), hosted_zone(cluster.emulator.http, domain, vpc="vpc-0c0ffee0")
+    yield made
+    applied.withdraw()
+    for zone_id in made:
+        cluster.emulator.delete_zone(zone_id)
 
 
 def _await(cluster: Cluster, zone: Document, wanted: dict[tuple[str, str], tuple[str, ...]]) -> None:

@@ -10,7 +10,7 @@ from e2e.kube import Document
 from e2e.polling import eventually
 from e2e.suite.cluster import Cluster
 from e2e.suite.provider import REQUEST, last_batch
-from e2e.suite.sources import Implementer, document
+from e2e.suite.sources import EXTERNAL_DNS, Implementer, document
 from e2e.suite.sources_examples import Applied, Records, await_records, published
 
 pytest_plugins = ("e2e.suite.sources_process",)
@@ -66,6 +66,44 @@ def test_an_alias_stays_until_its_cname_can_be_created_or_the_change_is_undone(
     batches = [batch.changes for batch in cluster.emulator.log(since) if batch.hosted_zone_id == zone_id]
     sent = [[(one.action, one.record_set.name, one.record_set.type) for one in batch] for batch in batches]
     assert sent == [[("DELETE", f"{a}.", "A"), ("CREATE", f"{a}.", "CNAME")]]
+
+
+def test_an_object_gets_changes_and_loses_its_set_identifier_without_a_gap(
+    cluster: Cluster, applied: Applied, zone: Document, team: str, domain: str
+) -> None:
+    zone_id, host = cluster.hosted_zone_id(zone), f"a.{domain}"
+    config = {"spec": {"config": {"aws-routing-policies": "true"}}}
+    cluster.kube.merge_patch(EXTERNAL_DNS, "DNSProvider", team, "main", config)
+    applied.apply(_ingress(team, host), implementer=Implementer(cluster.kube, (BALANCER,)))
+    await_records(cluster, {domain: {(host, "A"): ALIAS}})
+    since = last_batch(cluster)
+
+    for annotations in (
+        {"set_identifier": "blue", "aws_weight": "9"},
+        {"set_identifier": "green", "aws_weight": "9"},
+        {"set_identifier": "first", "aws_failover": "PRIMARY"},
+        {},
+    ):
+        cluster.apply(_ingress(team, host, **annotations))
+        _await_only_member(cluster, team, annotations.get("set_identifier"))
+
+    batches = [batch.changes for batch in cluster.emulator.log(since) if batch.hosted_zone_id == zone_id]
+    assert [[(one.action, one.record_set.set_identifier) for one in batch] for batch in batches] == [
+        [("DELETE", ""), ("CREATE", "blue")],
+        [("CREATE", "green")],
+        [("DELETE", "blue")],
+        [("DELETE", "green"), ("CREATE", "first")],
+        [("DELETE", "first"), ("CREATE", "")],
+    ]
+
+
+def _await_only_member(cluster: Cluster, team: str, identifier: str | None) -> None:
+    (found,) = eventually(
+        lambda: cluster.kube.list(DNS, "RecordSet", team),
+        lambda found: [one["spec"].get("setIdentifier") for one in found] == [identifier],
+        what=f"one RecordSet, with the set identifier {identifier}",
+    )
+    cluster.programmed({**found, "apiVersion": DNS, "kind": "RecordSet"})
 
 
 def _ingress(team: str, host: str, **annotations: str) -> Document:
