@@ -71,6 +71,7 @@ def test_an_alias_stays_until_its_cname_can_be_created_or_the_change_is_undone(
 def test_an_object_gets_changes_and_loses_its_set_identifier_without_a_gap(
     cluster: Cluster, applied: Applied, zone: Document, team: str, domain: str
 ) -> None:
+    """Two weighted members stand together for a moment; all other changes are one batch."""
     zone_id, host = cluster.hosted_zone_id(zone), f"a.{domain}"
     config = {"spec": {"config": {"aws-routing-policies": "true"}}}
     cluster.kube.merge_patch(EXTERNAL_DNS, "DNSProvider", team, "main", config)

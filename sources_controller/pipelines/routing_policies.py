@@ -18,18 +18,18 @@ def policy_refusal(endpoint: SourceEndpoint, pipeline: Pipeline, zone: TargetZon
     wish = endpoint.options.routing
     if not wish.identifier and not (pipeline.routing_policies and wish.written):
         return None
+    name, whose = endpoint.name, pipeline.full_name
     if wish.identifier and not zone.is_route53:
-        reason, cause = _NOT_SUPPORTED, f"{wish.identifier_name} works only at Route 53, and not in Zone {zone.key}"
-    elif not pipeline.routing_policies:
-        reason, cause = _NOT_SUPPORTED, f"{wish.identifier_name} needs {_opt_in(pipeline)}"
-    else:
-        try:
-            wish.options()
-        except RoutingWishError as error:
-            reason, cause = "InvalidRoutingPolicy", str(error)
-        else:
-            return None
-    return SourceFinding(reason, f"{endpoint.name}: {cause}. {_HELD}", pipelines=pipeline.full_name)
+        note = f"{name}: {wish.identifier_name} works only at Route 53, and not in Zone {zone.key}. {_HELD}"
+        return SourceFinding(_NOT_SUPPORTED, note, pipelines=whose)
+    if not pipeline.routing_policies:
+        note = f"{name}: {wish.identifier_name} needs {_opt_in(pipeline)}. {_HELD}"
+        return SourceFinding(_NOT_SUPPORTED, note, pipelines=whose)
+    try:
+        wish.options()
+    except RoutingWishError as error:
+        return SourceFinding("InvalidRoutingPolicy", f"{name}: {error}. {_HELD}", pipelines=whose)
+    return None
 
 
 def ignored_settings(endpoint: SourceEndpoint, pipeline: Pipeline) -> tuple[SourceFinding, ...]:
