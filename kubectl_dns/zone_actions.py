@@ -2,16 +2,10 @@
 
 from collections.abc import Mapping
 
-from kubectl_dns.claims import ZoneKey, named
+from kubectl_dns.claims import ZoneKey
 from kubectl_dns.cluster import Cluster, collection
-from kubectl_dns.options import ConnectionOptions, namespace_of
 
 MERGE = "application/merge-patch+json"
-
-
-def key_of(text: str, connection: ConnectionOptions) -> ZoneKey:
-    """Return namespace and name from [NAMESPACE/]NAME."""
-    return named(text, "" if "/" in text else namespace_of(connection))
 
 
 def annotate(cluster: Cluster, resource: str, key: ZoneKey, annotations: Mapping[str, str | None]) -> None:

@@ -5,14 +5,14 @@ from collections.abc import Sequence
 
 import click
 
-from kubectl_dns import claims, output, sharing
+from kubectl_dns import claims, output, sharing, typed_names
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster, collection
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.moves import permission
 from kubectl_dns.moves.selection import Move, with_siblings
-from kubectl_dns.options import NAMESPACE, RECORD_SET, ConnectionOptions, connected, seconds
-from kubectl_dns.zone_actions import annotate, key_of, patch
+from kubectl_dns.options import NAMESPACE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
+from kubectl_dns.zone_actions import annotate, patch
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, DELETION_POLICY_ANNOTATION
 from libdnsapi.api.states import State, summarise
 
@@ -35,11 +35,14 @@ def command(
 
     If the command is interrupted, run it again: it continues where it stopped.
     """
-    old, patience = key_of(recordset, connection), seconds("--timeout", timeout)
-    new = (target, old[1])
-    if old == new:
+    text, patience = typed_names.without_kind("recordsets", recordset), seconds("--timeout", timeout)
+    old = claims.named(text, "" if "/" in text else namespace_of(connection))
+    if old[0] == target:
         raise CommandError(f"RecordSet {'/'.join(old)} is in that namespace already")
     with connection.open() as cluster:
+        if "." in text and cluster.find("recordsets", (target, old[1])) is None:  # else an earlier run is resumed
+            old = typed_names.record_set(cluster, recordset, old[0])
+        new = (target, old[1])
         moves = _moves(cluster, old, new, whole=whole)
         if not moves:
             output.say(f"RecordSet {'/'.join(new)} is there already, and there is none to move.")

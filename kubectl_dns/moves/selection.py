@@ -6,6 +6,7 @@ from kubectl_dns import claims, members
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.exports.manifests import written_metadata
+from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, SOURCES_GROUP
 from libdnsapi.api.names import API_VERSION
 
 ADOPTION = {"enabled": True}
@@ -28,7 +29,7 @@ class Move:
     @property
     def copy(self) -> Document:
         """The new RecordSet, which takes over the record, the labels and the annotations of the old one."""
-        metadata = (written_metadata(self.before) if self.before else {}) | {
+        metadata = (_without_source(written_metadata(self.before)) if self.before else {}) | {
             "namespace": self.new[0],
             "name": self.new[1],
         }
@@ -38,6 +39,18 @@ class Move:
     def is_done(self) -> bool:
         """True if only the new RecordSet exists, and it needs its adoption no more."""
         return self.before is None and self.after is not None and "adoption" not in self.after["spec"]
+
+
+def _without_source(metadata: Document) -> Document:
+    """Drop what a deleted pipeline left on its RecordSet, so that no new pipeline takes the copy for its own."""
+
+    def is_kept(key: str, value: str) -> bool:
+        return not key.startswith(f"{SOURCES_GROUP}/") and (key, value) != (MANAGED_BY_LABEL, MANAGED_BY)
+
+    maps = (name for name in ("labels", "annotations") if name in metadata)
+    return metadata | {
+        name: {key: value for key, value in metadata[name].items() if is_kept(key, value)} for name in maps
+    }
 
 
 def wanted(claim: Document) -> Document:

@@ -115,3 +115,19 @@ def test_labels_and_annotations_move_along_and_none_is_added(
     assert move().status == 0
     moved = cluster.objects["recordsets", "dns", "blue"]["metadata"]
     assert (moved["labels"], moved["annotations"]) == ({"a": "b"}, kept)
+
+
+@pytest.mark.parametrize("name", ["rset/blue", "team-a/blue", "WWW.example.com."])
+def test_a_record_set_is_named_as_people_type_it(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = cluster_with(monkeypatch, BLUE)
+
+    assert called("move", name, "-n", "team-a", "--to", "dns").status == 0
+    assert ("recordsets", "dns", "blue") in cluster.objects
+
+
+def test_what_a_deleted_pipeline_left_moves_without_its_labels(monkeypatch: pytest.MonkeyPatch) -> None:
+    labels = {"app.kubernetes.io/managed-by": "dnsapi-sources", "sources.dns.appthrust.io/orphaned": "true", "a": "b"}
+    cluster = cluster_with(monkeypatch, changed(BLUE, metadata__labels=labels))
+
+    assert move().status == 0
+    assert cluster.objects["recordsets", "dns", "blue"]["metadata"]["labels"] == {"a": "b"}
