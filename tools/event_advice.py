@@ -159,6 +159,10 @@ SOURCES: dict[str, Advice] = {
         "The set identifier changed, and the pipeline's policy never deletes the old RecordSet.",
         "Delete the RecordSet that the message names.",
     ),
+    "LeftInFormerZone": Advice(
+        "The pipeline no longer uses the Zone of one of the object's RecordSets. That record stays, without updates.",
+        "Delete the RecordSet that the message names.",
+    ),
     "RecordTypeNotSupported": Advice(
         "The record type is unknown, or the pipeline does not list it in spec.rdataTypes.",
         "Correct or remove the entry, or ask the pipeline's owner to list the type.",

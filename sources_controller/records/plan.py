@@ -157,7 +157,7 @@ def _plan_unwanted(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired, stay
             case Orphan():
                 plan.actions.append(action)
             case None:
-                plan.findings += succession.kept_by_policy(old)
+                plan.findings += succession.kept_by_policy(old) + succession.left_behind(old)
     plan.findings += succession.findings(snapshot.host.hostname, waiting)
 
 

@@ -82,6 +82,17 @@ class Succession:
                 findings += [(source, SourceFinding("KeptByPolicy", note)) for source in one.contributors]
         return findings
 
+    def left_behind(self, old: RecordSet) -> list[tuple[SourceKey, SourceFinding]]:
+        """Tell objects that a RecordSet of theirs stays in a Zone which their pipeline has stopped using."""
+        own = (one for one in self.wanted if one.pipeline.key == pipeline_key(old) and not old.metadata.deleting)
+        moved = (one for one in own if old.zone_key not in {zone.key for zone in one.pipeline.zones})
+        sources = {source for one in moved for source in one.contributors if comes_from(old, source)}
+        note = (
+            f"RecordSet {old.key.name} stays published in Zone {old.zone_key} and gets no more updates, because the"
+            " pipeline no longer uses that Zone. Delete the RecordSet to remove the record"
+        )
+        return [(source, SourceFinding("LeftInFormerZone", note, patient=True)) for source in sorted(sources, key=str)]
+
     def _in_its_zone(self, old: RecordSet) -> list[DesiredRecordSet]:
         return [one for one in self.wanted if one.key != old.key and competes(old, one.zone, one.set_key)]
 

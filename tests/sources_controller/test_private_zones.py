@@ -232,3 +232,13 @@ async def test_a_managed_zone_allows_adoption_only_while_its_pipeline_takes_over
     await world.settle()
 
     assert allows() == [False]
+
+
+async def test_an_object_learns_that_its_record_stays_in_the_public_zone_that_the_pipeline_left(world: World) -> None:
+    put_zone(world, "private-parent")
+    await selecting(world, None, "public-parent")
+
+    world.cluster_provider("main", "", zones={"refs": [{"namespace": "dns", "name": "private-parent"}]})
+    await world.settle(11)
+
+    assert (used(world), warnings(world)) == ({"public-parent", "private-parent"}, ["LeftInFormerZone"])
