@@ -1,17 +1,34 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """A real ExternalDNS writes the zone, dnsapi takes it over, and ExternalDNS gets it back."""
 
+from collections.abc import Iterator
+from dataclasses import replace
+
+import botocore.session
 import pytest
 
+from e2e.claims import verdict
 from e2e.interop.external_dns import run_once
+from e2e.polling import eventually
+from e2e.stack.layout import DUMMY_CREDENTIALS
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources_examples import Applied
 from e2e.switch.installation import Installation
 from e2e.switch.providers import PROVIDERS
 from e2e.switch.queries import same_answers
 from e2e.switch.reader import Reader
-from e2e.switch.steps import PROGRAMMED, await_verdicts, leave, preview, previews, ttl_corrections, written_records
+from e2e.switch.steps import (
+    PROGRAMMED,
+    await_verdicts,
+    leave,
+    preview,
+    previews,
+    record_sets,
+    ttl_corrections,
+    written_records,
+)
 from e2e.switch.workloads import publish, publish_usual
+from e2e.switch.zones import Route53Zone
 
 pytest_plugins = ("e2e.suite.sources_process", "e2e.switch.fixtures")
 pytestmark = pytest.mark.usefixtures("sources")
@@ -49,3 +66,57 @@ def test_external_dns_finds_its_records_as_it_left_them(
     run_once(installation, kubeconfig, SOURCE)
     assert zone.records()["www", "A"].value == "192.0.2.99"
     assert ("www", "AAAA") not in zone.records()
+
+
+@pytest.fixture
+def private(cluster: Cluster, domain: str) -> Iterator[Route53Zone]:
+    """Yield a private hosted zone of the test's domain."""
+    client = botocore.session.Session().create_client(
+        "route53",
+        region_name="us-east-1",
+        endpoint_url=cluster.emulator.http,
+        aws_access_key_id=DUMMY_CREDENTIALS["AWS_ACCESS_KEY_ID"],
+        aws_secret_access_key=DUMMY_CREDENTIALS["AWS_SECRET_ACCESS_KEY"],
+    )
+    vpc = {"VPCRegion": "us-east-1", "VPCId": "vpc-0a1b2c3d"}
+    created = client.create_hosted_zone(Name=domain, CallerReference=domain, VPC=vpc)["HostedZone"]
+    client.close()
+    yield Route53Zone(domain, cluster.emulator, created["Id"].rpartition("/")[2])
+    cluster.emulator.delete_zone(created["Id"])
+
+
+def members(zone: Route53Zone) -> dict[tuple[str, str], int | None]:
+    """Return the weights by type and set identifier."""
+    return {(one.type, one.set_identifier): one.weight for one in zone.emulator.records(zone.id) if one.set_identifier}
+
+
+def test_weighted_members_in_a_public_and_a_private_zone_are_taken_over_beside_those_of_another_owner(
+    private: Route53Zone, applied: Applied, team: str, installation: Installation, reader: Reader
+) -> None:
+    cluster, host, zones = applied.cluster, f"shop.{private.domain}", (installation.zone, private)
+    theirs = publish(applied, team, host, "192.0.2.3", set_identifier="theirs", aws_weight="1")
+    run_once(replace(installation, owner="green"), cluster.kube.kubeconfig, SOURCE)
+    cluster.delete(theirs)
+    publish(applied, team, host, "192.0.2.1", set_identifier="stable", aws_weight="90")
+    publish(applied, team, host, "192.0.2.2", set_identifier="canary", aws_weight="10")
+    run_once(installation, cluster.kube.kubeconfig, SOURCE)
+    weights = {"theirs": 1, "stable": 90, "canary": 10}
+    written = {(type_, identifier): weight for type_ in ("A", "TXT") for identifier, weight in weights.items()}
+    assert [members(zone) for zone in zones] == [written, written]
+    since = [zone.writes() for zone in zones]
+
+    def conditions() -> list[str]:
+        return [verdict(one, "Programmed") for one in record_sets(cluster)]
+
+    cluster.apply(*installation.manifests(SOURCE))
+    preview(cluster, reader, {("shop", "A"): "False/WouldAdopt"})
+    assert "4 taken over as it is." in reader.follow("Read the preview")
+    reader.follow("Switch")
+    eventually(conditions, ([PROGRAMMED] * 4).__eq__, what="two members in each Zone")
+    assert [written_records(zone, before) for zone, before in zip(zones, since, strict=True)] == [set(), set()]
+    assert "All records are already up to date" in run_once(installation, cluster.kube.kubeconfig, SOURCE)
+
+    reader.follow("Finish")
+    publish(applied, team, host, "192.0.2.2", set_identifier="canary", aws_weight="50")
+    left = {("A", "theirs"): 1, ("TXT", "theirs"): 1, ("A", "stable"): 90, ("A", "canary"): 50}
+    eventually(lambda: [members(zone) for zone in zones], [left, left].__eq__, what="the new weight, one marker")

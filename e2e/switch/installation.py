@@ -35,11 +35,12 @@ class Installation:
     wildcard: str = "any"
     proxied: bool = False
     credentials: Mapping[str, str] = field(default_factory=dict)
+    owner: str = OWNER
 
     def arguments(self, *more: str) -> list[str]:
         """Return the command line."""
-        common = [f"--domain-filter={self.zone.domain}", f"--txt-owner-id={OWNER}", "--policy=sync", "--registry=txt"]
-        return [*common, *self.flags, *more]
+        common = [f"--domain-filter={self.zone.domain}", f"--txt-owner-id={self.owner}"]
+        return [*common, "--policy=sync", "--registry=txt", *self.flags, *more]
 
     def manifests(self, *more: str, name: str = NAME) -> list[Document]:
         """Return the Secret and the Deployment."""

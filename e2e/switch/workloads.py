@@ -12,7 +12,8 @@ def publish(applied: Applied, namespace: str, host: str, *targets: str, **annota
     """Apply an Ingress whose load balancer has these targets, and return it."""
     # ExternalDNS reads one prefix, which depends on its version.
     given = {one + key.replace("_", "-"): value for key, value in annotations.items() for one in ANNOTATION_PREFIXES}
-    metadata = {"namespace": namespace, "name": host.partition(".")[0].replace("*", "wildcard"), "annotations": given}
+    name = annotations.get("set_identifier") or host.partition(".")[0].replace("*", "wildcard")
+    metadata = {"namespace": namespace, "name": name, "annotations": given}
     spec = {"rules": [{"host": host}]}
     ingress = {"apiVersion": "networking.k8s.io/v1", "kind": "Ingress", "metadata": metadata, "spec": spec}
     applied.apply(ingress, implementer=Implementer(applied.cluster.kube, targets))
