@@ -8,7 +8,7 @@ from kubectl_dns.migration.providers.aws import IRSA
 from kubectl_dns.migration.reading.shapes import at, mapping, texts
 from kubectl_dns.migration.table.lookup import VARIABLES
 from kubectl_dns.migration.zone_types import types_of
-from kubectl_dns.migration.zones import ACCOUNT, ANYWAY, domains_of, is_below, label_of, use
+from kubectl_dns.migration.zones import ACCOUNT, ANYWAY, domains_of, finds_parents, is_below, label_of, reach_of, use
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.externaldns.rfc2136 import zones_of
@@ -50,6 +50,8 @@ def _overlap(one: Draft, other: Draft) -> bool:
         return False
     if zones_of(one.spec.get("config", {})):
         return not set(domains_of(one)).isdisjoint(domains_of(other))
+    if finds_parents(one) and finds_parents(other) and not set(reach_of(one)).isdisjoint(reach_of(other)):
+        return True
     return any(_finds(first, domain) for first, second in ((one, other), (other, one)) for domain in domains_of(second))
 
 
@@ -68,6 +70,8 @@ def _covers(first: Draft, second: Draft) -> bool:
     if domains_of(second) == [""] and "zoneIDFilter" not in second.spec and _credentials(first) != _credentials(second):
         return False  # only its credentials decide which zones it has
     is_plain = "zoneIDFilter" not in first.spec and filters.keys() <= {"include"}
+    if finds_parents(second) and not finds_parents(first):
+        return is_plain and all(is_below(domain, domains_of(first)) for domain in reach_of(second))
     return is_same or (is_plain and all(is_below(domain, domains_of(first)) for domain in domains_of(second)))
 
 
@@ -78,7 +82,13 @@ def _credentials(draft: Draft) -> object:
     return variables, secrets, draft.one("aws-assume-role"), found.annotations.get(IRSA)
 
 
-def narrowness(draft: Draft) -> tuple[bool, int, int, int]:
+def narrowness(draft: Draft) -> tuple[bool, int, int, int, bool]:
     """Return a key that sorts the pipeline first whose Zones others can use."""
     domains = domains_of(draft)
-    return "zoneIDFilter" in draft.spec, min(map(len, domains)), -len(domains), -len(types_of(draft))
+    return (
+        "zoneIDFilter" in draft.spec,
+        min(map(len, domains)),
+        -len(domains),
+        -len(types_of(draft)),
+        not finds_parents(draft),
+    )

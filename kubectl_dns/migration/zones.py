@@ -8,6 +8,7 @@ from kubectl_dns.errors import CommandError
 from kubectl_dns.migration import zone_types
 from kubectl_dns.migration.draft import Draft, Step
 from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.providers.aws import MATCH_PARENT
 from kubectl_dns.migration.reading.shapes import at, mapping, text, texts
 from kubectl_dns.migration.table.lookup import FLAGS, VARIABLES
 from kubectl_dns.migration.target import Target
@@ -21,7 +22,7 @@ from libdnsapi.dns.names import is_subdomain
 from libdnsapi.dns.patterns import matches_anywhere
 
 ACCOUNT = ("aws-account-id", "rfc2136-host", "rfc2136-port")
-_OF_IDENTITY = (*ACCOUNT, "aws-assume-role", "aws-assume-role-external-id", "aws-region")
+_OF_IDENTITY = (*ACCOUNT, "aws-assume-role", "aws-assume-role-external-id", "aws-region", MATCH_PARENT)
 _OF_SERVER = ("rfc2136-tsig-keyname", "rfc2136-tsig-secret", "rfc2136-tsig-secret-alg", "rfc2136-zone")
 ANYWAY = "If it is another zone of the same name, add --create-zones"
 
@@ -91,6 +92,16 @@ def domains_of(draft: Draft) -> list[str]:
     return zones_of(draft.spec.get("config", {})) or texts(draft.spec, "domainFilter.include") or [""]
 
 
+def finds_parents(draft: Draft) -> bool:
+    """Return True if a managed pipeline also has the zones above its domains."""
+    return MATCH_PARENT in draft.spec.get("config", {})
+
+
+def reach_of(draft: Draft) -> list[str]:
+    """Return `domains_of`, but as far up as a parent zone can be. A top-level domain is taken to be nobody's zone."""
+    return [".".join(one.split(".")[-2:]) if finds_parents(draft) else one for one in domains_of(draft)]
+
+
 def is_below(domain: str, others: Sequence[str]) -> bool:
     """Return True if a domain is at or below one of the others."""
     return any(not other or is_subdomain(domain, other) for other in others)
@@ -105,6 +116,10 @@ def _would_find(draft: Draft, zone: Document) -> bool:
     ids, known = texts(draft.spec, "zoneIDFilter"), str((at(zone, "spec.adoption"), at(zone, "status.provider.data")))
     if ids:
         return any(f"{one.rpartition('/')[2]}'" in known for one in ids)
+    if finds_parents(draft) and (
+        "include" not in filters or any(is_subdomain(one, domain) for one in filters["include"])
+    ):
+        return not is_below(domain, filters.get("exclude", ()))
     if "regexExclude" in filters and matches_anywhere(filters["regexExclude"], domain):
         return False
     is_listed = is_below(domain, domains_of(draft)) and not is_below(domain, filters.get("exclude", ()))

@@ -8,7 +8,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, ClusterDNSProvider
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES, ZoneDiscovery
 from libdnsapi.testing.faults import Fault, refused
 from sources_controller.pipelines.model import hashed, pipeline_of
 from sources_controller.pipelines.regex_filter import RegexFilter
@@ -63,6 +63,7 @@ def test_a_zone_passes_by_the_end_of_its_id(entry: str, document: JsonObject | N
     [
         ({"type": "aws"}, False),
         ({"type": "aws", "zoneIDFilter": ["Z1"]}, False),
+        ({"type": "aws", "config": {"aws-zone-match-parent": "true"}}, True),
         ({"type": "cloudflare"}, False),
         ({"type": "cloudflare", "zoneIDFilter": ["abc"]}, True),
         ({"type": "rfc2136"}, True),
@@ -122,6 +123,20 @@ async def test_a_managed_pipeline_uses_the_zones_that_match_and_names_the_privat
     assert len([key for key in world.api.keys(ZONES) if key.namespace == "infra"]) == zones
     assert names(world) == published
     assert ("get no updates: example.com (ZINSIDE)" in ready(world)["message"]) is names_private
+
+
+@pytest.mark.parametrize(("setting", "published"), [("true", {"staging"}), ("false", set())])
+async def test_a_zone_above_the_domains_is_used_only_on_request(
+    world: World, setting: str, published: set[str]
+) -> None:
+    config = {**SPEC["config"], "aws-zone-match-parent": setting}
+    await started(world, config=config, domainFilter={"include": ["staging.example.com"]})
+    (key,) = world.api.keys(ROUTE53_IDENTITIES)
+    discovery = ZoneDiscovery.model_validate(world.api.read(ROUTE53_IDENTITIES, key)["spec"]["zoneDiscovery"])
+    await listed(world, [zone for zone in PUBLIC if discovery.includes(zone["name"])])
+
+    assert names(world) == published
+    assert len([key for key in world.api.keys(ZONES) if key.namespace == "infra"]) == len(published)
 
 
 @pytest.mark.parametrize("spec", [{"zoneIDFilter": ["ZORG"]}, {"domainFilter": {"regexExclude": r"^example\.com$"}}])

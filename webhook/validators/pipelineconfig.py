@@ -29,6 +29,7 @@ _SHAPES: Mapping[str, tuple[str, str]] = {
     "aws-prefer-cname": ("true|false", 'must be "true" or "false"'),
     "aws-region": (REGION_PATTERN, "must be an AWS region such as eu-central-1"),
     "aws-routing-policies": ("true|false", 'must be "true" or "false"'),
+    "aws-zone-match-parent": ("true|false", 'must be "true" or "false"'),
     "aws-zone-type": ("public|private|any", "must be public, private or any"),
     "cloudflare-account-id": (ID_PATTERN, ACCOUNT_ID_WORDS),
     "cloudflare-proxied": ("true|false", 'must be "true" or "false"'),
@@ -78,8 +79,9 @@ def idle_settings(spec: PipelineSpec) -> Iterator[str]:
     for key in _OF_IDENTITY:
         if key in (spec.config or {}):
             yield f"{PATH}.{key} has no effect beside spec.zones: those Zones have an identity of their own"
-    if "rfc2136-zone" in (spec.config or {}):
-        yield f"{PATH}.rfc2136-zone has no effect: spec.zones says which Zones are used"
+    for key in ("aws-zone-match-parent", "rfc2136-zone"):
+        if key in (spec.config or {}):
+            yield f"{PATH}.{key} has no effect: spec.zones says which Zones are used"
     if spec.credentials_ref is not None:
         yield "spec.credentialsRef has no effect beside spec.zones: those Zones have an identity of their own"
 

@@ -555,13 +555,14 @@ spec:
               rule: self.type != 'rfc2136' || !has(self.zoneIDFilter)
             - fieldPath: .config
               message: known settings are aws-account-id, aws-assume-role, aws-assume-role-external-id, aws-evaluate-target-health,
-                aws-prefer-cname, aws-region, aws-routing-policies, aws-zone-type, cloudflare-account-id, cloudflare-proxied,
-                cloudflare-record-comment, rfc2136-host, rfc2136-port, rfc2136-tsig-keyname, rfc2136-tsig-secret-alg,
-                rfc2136-zone
+                aws-prefer-cname, aws-region, aws-routing-policies, aws-zone-match-parent, aws-zone-type, cloudflare-account-id,
+                cloudflare-proxied, cloudflare-record-comment, rfc2136-host, rfc2136-port, rfc2136-tsig-keyname,
+                rfc2136-tsig-secret-alg, rfc2136-zone
               rule: '!has(self.config) || self.config.all(k, k in [''aws-account-id'', ''aws-assume-role'', ''aws-assume-role-external-id'',
                 ''aws-evaluate-target-health'', ''aws-prefer-cname'', ''aws-region'', ''aws-routing-policies'',
-                ''aws-zone-type'', ''cloudflare-account-id'', ''cloudflare-proxied'', ''cloudflare-record-comment'',
-                ''rfc2136-host'', ''rfc2136-port'', ''rfc2136-tsig-keyname'', ''rfc2136-tsig-secret-alg'', ''rfc2136-zone''])'
+                ''aws-zone-match-parent'', ''aws-zone-type'', ''cloudflare-account-id'', ''cloudflare-proxied'',
+                ''cloudflare-record-comment'', ''rfc2136-host'', ''rfc2136-port'', ''rfc2136-tsig-keyname'', ''rfc2136-tsig-secret-alg'',
+                ''rfc2136-zone''])'
             - fieldPath: .config
               message: aws-zone-type must be public, private or any
               rule: '!has(self.config) || !(''aws-zone-type'' in self.config) || self.config[''aws-zone-type'']

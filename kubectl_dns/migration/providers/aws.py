@@ -5,6 +5,7 @@ import re
 from collections.abc import Mapping
 
 from kubectl_dns.migration import zone_types
+from kubectl_dns.migration.domains import listed
 from kubectl_dns.migration.draft import Draft, Step
 from kubectl_dns.migration.flags import Given
 from kubectl_dns.migration.installation import unresolved
@@ -21,6 +22,7 @@ MISSING_ACTIONS = {
 }
 """By resource: what dnsapi calls, and the policy in ExternalDNS's documentation does not allow."""
 IRSA, KUBE2IAM = "eks.amazonaws.com/role-arn", "iam.amazonaws.com/role"
+MATCH_PARENT = "aws-zone-match-parent"
 _KEYS = {
     "aws_access_key_id": ("AWS_ACCESS_KEY_ID", "AWS_ACCESS_KEY"),
     "aws_secret_access_key": ("AWS_SECRET_ACCESS_KEY", "AWS_SECRET_KEY"),
@@ -36,8 +38,24 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
         draft.put(f"spec.config.{flag}", draft.one(flag))
     draft.put("spec.config.aws-routing-policies", "true")
     zone_types.translate(draft)
+    _parents(draft)
     if not draft.request.zones and not draft.has(Fate.REFUSED):
         _identity(draft)
+
+
+def _parents(draft: Draft) -> None:
+    """ExternalDNS uses no zone above a domain that begins with a dot, which the pipeline has only as an expression."""
+    if not draft.one(MATCH_PARENT):
+        return
+    is_listed = not (draft.one("regex-domain-filter") or draft.one("regex-domain-exclusion"))
+    dotted = {one.startswith(".") for one in listed(draft, "domain-filter")} if is_listed else set()
+    if dotted == {True}:
+        draft.revise(MATCH_PARENT, Fate.NOT_NEEDED, "no effect on domains that begin with a dot")
+        return
+    draft.put(f"spec.config.{MATCH_PARENT}", "true")
+    if True in dotted and not draft.many("zone-id-filter"):
+        words = "dnsapi also uses the hosted zones above the domains that begin with a dot. Add --set zone-id-filter=ID"
+        draft.revise(MATCH_PARENT, Fate.WIDER, words)
 
 
 def _identity(draft: Draft) -> None:

@@ -25,13 +25,7 @@ AWS = (
         MANY,
         "aws",
     ),
-    Row(
-        "aws-zone-match-parent",
-        _UNSUPPORTED,
-        "a pipeline finds only hosted zones at or below its domains. For one above, create a Zone and add --zone",
-        NOTHING,
-        "aws",
-    ),
+    coded("aws-zone-match-parent", "spec.config", NOTHING, "aws"),
     Row(
         "aws-profile", _UNSUPPORTED, "a pipeline has one account and reads no profiles; write one for each", MANY, "aws"
     ),

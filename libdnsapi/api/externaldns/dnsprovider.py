@@ -34,6 +34,7 @@ CONFIG_KEYS = (
     "aws-prefer-cname",
     "aws-region",
     "aws-routing-policies",
+    "aws-zone-match-parent",
     "aws-zone-type",
     "cloudflare-account-id",
     "cloudflare-proxied",

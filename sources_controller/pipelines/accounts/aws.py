@@ -53,9 +53,15 @@ def _identity(spec: PipelineSpec) -> JsonObject:
 
 def _discovery(spec: PipelineSpec) -> JsonObject:
     wanted = wanted_visibilities(spec)
+    found: JsonObject = {"enabled": True} if _matches_parents(spec) else discovery(spec)
     if Visibility.PRIVATE not in wanted:
-        return discovery(spec)
-    return {**discovery(spec), "zoneTypes": [one.capitalize() for one in wanted]}
+        return found
+    return {**found, "zoneTypes": [one.capitalize() for one in wanted]}
+
+
+def _matches_parents(spec: PipelineSpec) -> bool:
+    """Return True if zones above the domains count. All are listed then, because discovery only looks below."""
+    return (spec.config or {}).get("aws-zone-match-parent") == "true"
 
 
 def _zones(spec: PipelineSpec, identity: Route53Identity) -> list[FoundZone]:
@@ -90,6 +96,7 @@ ACCOUNT = AccountType(
     _zones,
     _problem,
     ONLY_ADOPTS,
+    matches_zone_names=lambda spec: not _matches_parents(spec),
     private_zones=_private_zones,
     private_parameters={**ONLY_ADOPTS, "zoneType": "Private"},
 )

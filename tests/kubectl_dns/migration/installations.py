@@ -84,7 +84,7 @@ EVERYTHING = (
     *("--target-net-filter=10.1.2.3/8", "--exclude-target-net=fd00::/8", "--fqdn-template={{.Name}}.example.com"),
     *("--combine-fqdn-annotation", "--ignore-hostname-annotation", "--openshift-router-name=default"),
     *("--traefik-enable-legacy", "--traefik-disable-new", "--no-aws-evaluate-target-health", "--aws-prefer-cname"),
-    *("--aws-zone-type=public", "--aws-assume-role-external-id=id", "--cloudflare-proxied"),
+    *("--aws-zone-type=public", "--aws-zone-match-parent", "--aws-assume-role-external-id=id", "--cloudflare-proxied"),
     *("--cloudflare-record-comment=by: us", "--rfc2136-tsig-secret-alg=hmac-sha512"),
 )
 SAMPLES = {

@@ -68,6 +68,25 @@ def test_a_deployment_for_both_types_does_not_lose_its_private_zones_to_a_public
     assert (done.status, len(done.pipelines)) == (1, 1)
 
 
+@pytest.mark.parametrize(
+    ("one", "other", "selects"),
+    [
+        ("^a.example.com", "^b.example.org", [False, False]),
+        ("^a.example.com", "b.example.com", [False, False]),
+        ("^a.example.com", "^b.example.com", [False]),
+        ("^a.example.com", "example.com", [False, True]),
+        ("a.example.com", "^a.example.com", [False, True]),
+    ],
+)
+def test_deployments_never_get_two_zones_for_one_parent(one: str, other: str, selects: list[bool]) -> None:
+    def flags(domain: str) -> list[str]:
+        return [*AWS, f"--domain-filter={domain.lstrip('^')}", *["--aws-zone-match-parent"] * domain.startswith("^")]
+
+    done = translated(deployment(*flags(one), name="a"), deployment(*flags(other), name="b"))
+
+    assert ["zones" in pipeline["spec"] for pipeline in done.pipelines] == selects
+
+
 def test_a_deployment_that_shares_only_some_zones_is_left_for_later() -> None:
     both = (*AWS, "--domain-filter=a.example")
     done = translated(*(deployment(*both, f"--domain-filter={name}.example", name=name) for name in "bc"))

@@ -114,3 +114,19 @@ def test_existing_zones_count_only_if_external_dns_served_their_type(
 
     assert draft.has(Fate.REFUSED) == (fate is Fate.REFUSED)
     assert fate is None or any(one.fate is fate and words in one.text for one in draft.notes)
+
+
+@pytest.mark.parametrize(
+    ("flags", "is_found"),
+    [
+        ("--domain-filter=k8s.example.com", False),
+        ("--domain-filter=k8s.example.com --aws-zone-match-parent", True),
+        ("--domain-filter=k8s.example.org --aws-zone-match-parent", False),
+        ("--regex-domain-filter=^k8s --aws-zone-match-parent", True),
+    ],
+)
+def test_an_existing_zone_above_the_domains_counts_if_parents_match(flags: str, *, is_found: bool) -> None:
+    found = in_files([deployment(*AWS, *flags.split())], None, Request())
+    (draft,) = drafted(found, Request(), target.Target(is_installed=True, zones=[zone("public")]))
+
+    assert any("Add --zone dns/public" in one.text for one in draft.notes) == is_found

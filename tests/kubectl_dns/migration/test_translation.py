@@ -21,6 +21,7 @@ from tests.kubectl_dns.migration.installations import (
 
 SECRET = "hunter2hunter2"  # noqa: S105 — what must not be printed
 AS_EXTERNAL_DNS = {"aws-routing-policies": "true", "aws-zone-type": "any"}
+PARENTS = (*AWS, "--aws-zone-match-parent")
 GATEWAYS = (*AWS, "--source=gateway-httproute")
 
 
@@ -73,6 +74,9 @@ def test_the_pipeline_is_a_preview_with_the_defaults_of_external_dns_and_admits_
         ((*GATEWAYS, "--gateway-name=a", "--gateway-label-filter=b=c"), "gateways", None),
         ((*AWS, "--aws-zone-type=private"), "config.aws-zone-type", "private"),
         ((*AWS, "--aws-zone-type=public"), "config.aws-zone-type", "public"),
+        ((*PARENTS, "--domain-filter=k8s.a.example"), "config.aws-zone-match-parent", "true"),
+        ((*PARENTS, "--domain-filter=.a.example"), "config.aws-zone-match-parent", None),
+        ((*PARENTS, "--domain-filter=.a.example", "--regex-domain-filter=b$"), "config.aws-zone-match-parent", "true"),
         ((*AWS, "--aws-zone-type="), "config.aws-zone-type", "any"),
         ((*CLOUDFLARE, "--aws-zone-type=private", "--aws-zone-tags=a=b"), "config", None),
     ],
@@ -125,6 +129,12 @@ def test_a_dropped_restriction_is_a_warning_in_the_manifest_at_the_end_and_in_th
     assert (done.status, done.spec["preview"]) == (1, True)
     assert "# WARNING" in done.out
     assert "WARNING: external-dns could publish more" in done.report[-150:]
+
+
+def test_parents_of_a_domain_with_a_dot_are_a_warning() -> None:
+    done = translated(deployment(*PARENTS, "--domain-filter=.a.example", "--domain-filter=b.example"))
+
+    assert (done.status, "# WARNING" in done.out) == (1, True)
 
 
 def test_a_restriction_that_the_user_drops_is_no_warning() -> None:

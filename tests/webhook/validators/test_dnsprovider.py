@@ -182,6 +182,7 @@ def test_a_domain_filter_holds_domain_names(filters: JsonObject, told: str) -> N
             {"cloudflare-record-comment": "two\nlines"},
             ["spec.config.cloudflare-record-comment: must be one line of 1 to 500 characters"],
         ),
+        ({"aws-zone-match-parent": "yes"}, ['spec.config.aws-zone-match-parent: must be "true" or "false"']),
         ({"aws-prefer-cname": "yes"}, ['spec.config.aws-prefer-cname: must be "true" or "false"']),
         ({"aws-evaluate-target-health": ""}, ['spec.config.aws-evaluate-target-health: must be "true" or "false"']),
         ({"aws-zone-type": "private", "aws-routing-policies": "true"}, []),
