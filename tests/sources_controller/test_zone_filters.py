@@ -130,7 +130,9 @@ async def test_a_zone_above_the_domains_is_used_only_on_request(
     world: World, setting: str, published: set[str]
 ) -> None:
     config = {**SPEC["config"], "aws-zone-match-parent": setting}
-    await started(world, config=config, domainFilter={"include": ["staging.example.com"]})
+    await started(world, domainFilter={"include": ["staging.example.com"]})
+    pipeline(world, config=config, domainFilter={"include": ["staging.example.com"]})
+    await world.settle()
     (key,) = world.api.keys(ROUTE53_IDENTITIES)
     discovery = ZoneDiscovery.model_validate(world.api.read(ROUTE53_IDENTITIES, key)["spec"]["zoneDiscovery"])
     await listed(world, [zone for zone in PUBLIC if discovery.includes(zone["name"])])
