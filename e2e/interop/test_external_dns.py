@@ -93,6 +93,7 @@ def members(zone: Route53Zone) -> dict[tuple[str, str], int | None]:
 def test_weighted_members_in_a_public_and_a_private_zone_are_taken_over_beside_those_of_another_owner(
     private: Route53Zone, applied: Applied, team: str, installation: Installation, reader: Reader
 ) -> None:
+    assert isinstance(installation.zone, Route53Zone)
     cluster, host, zones = applied.cluster, f"shop.{private.domain}", (installation.zone, private)
     theirs = publish(applied, team, host, "192.0.2.3", set_identifier="theirs", aws_weight="1")
     run_once(replace(installation, owner="green"), cluster.kube.kubeconfig, SOURCE)

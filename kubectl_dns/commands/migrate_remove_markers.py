@@ -92,7 +92,7 @@ def _announce(found: Comparison, zones: Sequence[ZoneRemoval], shape: str) -> No
         return
     if unmanaged := found.counts[Result.UNMANAGED]:
         output.say(f"Nobody manages {output.count(unmanaged, 'marked record')}. No record is deleted, only markers:")
-        for row, cells in zip(found.rows, report.identities(found.rows)[1], strict=True):
+        for row, cells in zip(found.rows, report.identities(found)[1], strict=True):
             if row.result is Result.UNMANAGED:
                 (output.say if shape == "json" else output.line)(f"  {'  '.join(filter(None, cells))}")
         if found.unlisted:

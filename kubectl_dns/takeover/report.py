@@ -9,6 +9,7 @@ from kubectl_dns.cluster import conditions
 from kubectl_dns.errors import ExitCode
 from kubectl_dns.program import called
 from kubectl_dns.takeover.comparison import Comparison
+from kubectl_dns.takeover.pipelines import status
 from kubectl_dns.takeover.results import CHANGING, WORDS, Result, Row
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 
@@ -42,7 +43,7 @@ def as_json(found: Comparison) -> Document:
 def show(found: Comparison, flags: Sequence[str]) -> None:
     """Print the table on standard output, and all else on standard error. `flags` are those of the connection."""
     if found.rows:
-        headings, cells = identities(found.rows)
+        headings, cells = identities(found)
         said = ((*first, WORDS[row.result], _detail(row)) for first, row in zip(cells, found.rows, strict=True))
         output.table((*headings, "RESULT", "DETAIL"), said)
     counts = found.counts
@@ -58,13 +59,15 @@ def show(found: Comparison, flags: Sequence[str]) -> None:
         output.say(line)
 
 
-def identities(rows: Sequence[Row]) -> tuple[list[str], list[list[str]]]:
+def identities(found: Comparison) -> tuple[list[str], list[list[str]]]:
     """Return the headings and cells that tell rows apart. Set identifier and Zone appear only if they are needed."""
+    rows = found.rows
+    private = {key for key, zone in found.zones.items() if status(zone).get("visibility") == "Private"}
     columns: dict[str, Callable[[Row], str]] = {"NAME": lambda row: row.name, "TYPE": lambda row: row.type}
     if any(row.set_identifier for row in rows):
         columns["IDENTIFIER"] = lambda row: row.set_identifier
     if len({(row.name, row.zone) for row in rows}) > len({row.name for row in rows}):
-        columns["ZONE"] = lambda row: "/".join(row.zone)
+        columns["ZONE"] = lambda row: "/".join(row.zone) + " (private)" * (row.zone in private)
     return list(columns), [[cell(row) for cell in columns.values()] for row in rows]
 
 

@@ -390,10 +390,10 @@ def test_a_name_in_a_public_and_a_private_zone_has_a_row_for_each(world: World) 
     world.record_sets[-1]["spec"]["zoneRef"]["name"] = "inside"
     ended = migrate("status")
 
-    assert [line.split()[:4] for line in ended.out.splitlines()] == [
-        ["NAME", "TYPE", "ZONE", "RESULT"],
-        ["www.example.com", "A", "dns/inside", "created"],
-        ["www.example.com", "A", "dns/z", "taken"],
+    assert [" ".join(line.split()) for line in ended.out.splitlines()] == [
+        "NAME TYPE ZONE RESULT DETAIL",
+        "www.example.com A dns/inside (private) created why",
+        "www.example.com A dns/z taken over as it is",
     ]
     assert ended.status == 3
 
