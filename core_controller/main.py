@@ -3,6 +3,8 @@
 from collections.abc import Sequence
 
 from core_controller.conversions import PatientConversions
+from core_controller.grants.reconciler import GrantReconciler
+from core_controller.grants.watches import WantedGrants
 from core_controller.other_cores import warn_of_other_cores
 from core_controller.payloads import Payloads
 from core_controller.settings import CoreSettings
@@ -20,6 +22,7 @@ from core_controller.zoneunit.reconciler import CoreReconciler, DirtyNames
 from core_controller.zoneunit.status_backfill import Renewal
 from core_controller.zoneunit.statuses import ClaimStatuses
 from core_controller.zoneunit.unwritable import UnwritableClaims
+from libdnsapi.api.dns._zonegrant import ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -39,6 +42,7 @@ SOURCES_NAME = "dnsapi-sources"
 CONTROLLER = "zoneunit"
 STATUS_CONTROLLER = "recordset-status"
 COLLECTOR = "recordset-collector"
+GRANT_CONTROLLER = "zonegrant"
 LEDGERS_A_PAGE = 10
 """A page of ledger objects is a megabyte or more, and its memory is not given back at once."""
 PARSED_LEDGERS = 8
@@ -90,6 +94,18 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     own = settings.lease_of(manager.name)
     manager.runnable("other-cores", lambda: warn_of_other_cores(manager.client, NAME, own, manager.clock), leading=True)
     manager.runnable("renewal", Renewal(caches, gatherer, applier, manager.clock).run, leading=True)
+    if settings.zone_grants_owner:
+        add_grants(manager, caches, settings.zone_grants_owner)
+
+
+def add_grants(manager: Manager, caches: CoreCaches, owner: str) -> None:
+    """Add the controller of ZoneGrants. If their CRD is missing, records do not wait for it."""
+    queue = manager.queue(GRANT_CONTROLLER)
+    wanted, stored = WantedGrants(queue.add), manager.informer(ZONE_GRANTS, ZoneGrant, optional=True).store
+    caches.zones.add_listener(wanted.zone)
+    caches.namespaces.add_listener(wanted.namespace)
+    stored.add_listener(lambda change: queue.add(change.key))
+    manager.controller(GRANT_CONTROLLER, GrantReconciler(manager.client, wanted, stored, owner), queue)
 
 
 def zoneunit_caches(manager: Manager) -> CoreCaches:

@@ -32,6 +32,8 @@ class CoreSettings(RuntimeSettings, SourcesSettings):
     """Largest size of one ledger object, in bytes."""
     conversion_addresses: dict[str, str] = Field(default_factory=dict)
     """Addresses of conversion Services (namespace/name: host:port) where cluster DNS is out of reach."""
+    zone_grants_owner: str = ""
+    """Keep ZoneGrants, with this ClusterRole as their owner: they are deleted with it. Empty: keep none."""
 
     @property
     def limits(self) -> LedgerLimits:

@@ -52,7 +52,7 @@ def definition(kind: Kind) -> JsonObject:
                 "plural": resource.plural,
                 "singular": resource.kind.lower(),
                 "shortNames": list(kind.short_names),
-                "categories": list(kind.categories),
+                **({"categories": list(kind.categories)} if kind.categories else {}),
             },
             "versions": [version],
         },

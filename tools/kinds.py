@@ -7,6 +7,7 @@ with priority 1 are shown by `kubectl get -o wide` only.
 
 from dataclasses import dataclass, field
 
+from libdnsapi.api.dns._zonegrant import ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -44,10 +45,14 @@ class Kind:
     ledger: bool = False
     tenants: bool = False
     """Whether those who may only view a namespace may read it."""
+    optional: bool = False
+    """True if no role of the chart may read it by default."""
 
     @property
     def categories(self) -> tuple[str, ...]:
         """Return what `kubectl get` may ask for instead of kinds: it fails where one of them may not be read."""
+        if self.optional:
+            return ()
         return ("dns", "dns-all") if self.tenants else ("dns-all",)
 
 
@@ -212,6 +217,19 @@ KINDS = (
         ledger=True,
     ),
     Kind(ZONE_UNIT_SLICES, ZoneUnitSlice, ("zus",), (Column("Unit", ".spec.zoneUnitRef.name"), AGE), ledger=True),
+    Kind(
+        ZONE_GRANTS,
+        ZoneGrant,
+        ("zgrant",),
+        (
+            Column("Domain", ".spec.domainName"),
+            Column("Visibility", ".spec.visibility"),
+            Column("Provider", ".spec.provider.name"),
+            AGE,
+        ),
+        has_status=False,
+        optional=True,
+    ),
     *map(identity_kind, PACKAGES),
     Kind(DNS_PROVIDERS, DNSProvider, ("edp",), PIPELINE_COLUMNS, tenants=True),
     Kind(CLUSTER_DNS_PROVIDERS, ClusterDNSProvider, ("cedp",), PIPELINE_COLUMNS),

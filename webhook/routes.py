@@ -10,6 +10,7 @@ from importlib import import_module
 from importlib.util import find_spec
 
 from libdnsapi.api._providers import BUILT_IN, ProviderRow
+from libdnsapi.api.dns._zonegrant import ZONE_GRANTS
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -30,6 +31,7 @@ from webhook.validators import (
     recordset,
     zone,
     zoneclass,
+    zonegrant,
     zoneunit,
     zoneunitslice,
 )
@@ -150,6 +152,7 @@ ENTRIES = (
         delete=zoneunitslice.validate_delete,
         ledger=True,
     ),
+    AdmissionEntry(resource=ZONE_GRANTS, create=zonegrant.validate_spec, update=zonegrant.validate_spec),
     *map(identity_entry, BUILT_IN),
     AdmissionEntry(
         resource=DNS_PROVIDERS,

@@ -12,6 +12,7 @@ import yaml
 from e2e.claims import DNS
 from e2e.emulators.route53.edits import RecordDocument, RecordEdits, RecordKey
 from e2e.kube import Document
+from e2e.polling import eventually
 from e2e.suite import manifests
 from e2e.suite.cluster import WITHIN, Cluster
 
@@ -222,3 +223,24 @@ def test_a_comparison_says_what_differed_and_corrects_it_only_after_a_pause(
     assert "dnsapi writes it again" in restored.stdout
     assert (f"{team}/www" in paused.stdout, "nothing is corrected" in paused.stderr) == (True, True)
     assert dns("wait", f"www.{domain}", "--namespace", team).returncode == 0
+
+
+def test_a_team_sees_what_it_may_use_until_the_rule_goes(
+    cluster: Cluster, zone: Document, team: str, domain: str
+) -> None:
+    def patterns() -> list[str]:
+        grants = json.loads(dns("zones", "--namespace", team, "--output=json").stdout)["grants"]
+        return [entry["name"]["pattern"] for one in grants if one["domainName"] == domain for entry in one["records"]]
+
+    eventually(patterns, what="a grant")
+    zone["spec"]["allowedRecordSets"][0]["records"] = [{"name": {"pattern": "first"}, "types": ["A"]}]
+    cluster.apply(zone)
+    eventually(patterns, lambda found: found == ["first"], what="the new rule")
+
+    done = dns("create", f"first.{domain}", "A", "192.0.2.10", "--wait", "--namespace", team)
+
+    assert done.returncode == 0, done.stderr
+    assert (f"first.{domain}.", "A") in cluster.records(zone)
+    zone["spec"]["allowedRecordSets"] = []
+    cluster.apply(zone)
+    eventually(patterns, lambda found: not found, what="the end of the grant")

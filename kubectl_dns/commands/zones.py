@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 import click
 
-from kubectl_dns import claims, output, zone_facts
+from kubectl_dns import claims, grants, output, zone_facts
 from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.options import ConnectionOptions, all_namespaces, connected, namespace_of
@@ -16,6 +16,7 @@ from libdnsapi.api.states import CONDITIONS, State, summarise
 _TOLD = {WarningReason.DELETIONS_HELD, WarningReason.PAUSED}
 """Warnings that fields of their own say better."""
 HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "STATE", "RECORDS", "LIVE", "OTHER", "NOTICE")
+GRANT_HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "NAMES", "TYPES")
 
 
 @click.command
@@ -24,11 +25,15 @@ HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "STATE", "RECORDS", "LIVE", "OTHER", "NO
 @all_namespaces
 @connected
 def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, shape: str) -> None:
-    """List Zones with their domains, how many of their records are live, and what needs attention."""
+    """List Zones with their domains, how many of their records are live, and what needs attention.
+
+    If the installation keeps ZoneGrants, it also lists the names and types that other Zones allow the namespace.
+    """
     namespace = namespace_of(connection, everywhere=all_namespaces)
     with connection.open() as cluster:
         zones = cluster.list("zones", namespace)
         found, _ = claims.widest(cluster, "recordsets", namespace, exact=False)
+        granted = grants.granted(cluster, namespace) if namespace else []
     by_zone: dict[ZoneKey, list[ClaimedRecord]] = {}
     for one in claims.records(found, claims.domains(zones), {claims.key_of(zone): zone for zone in zones}):
         by_zone.setdefault(one.zone, []).append(one)
@@ -36,14 +41,34 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
     delegated = _delegated([one for one in zones if not zone_facts.is_private(one)]) if ask else {}
     listed = [_zone(one, by_zone.get(claims.key_of(one), []), delegated.get(claims.key_of(one))) for one in zones]
     if shape == "json":
-        output.document("ZoneList", {"items": listed, "namespaces": [namespace or "*"]})
+        output.document("ZoneList", {"items": listed, "grants": granted, "namespaces": [namespace or "*"]})
         return
     if shape == "name":
         for zone in listed:
             output.line(f"{zone['namespace']}/{zone['name']}")
+        for grant in granted:
+            output.line("/".join(grants.zone_of(grant)))
     else:
-        output.table(HEAD, map(_row, listed))
+        _tables(listed, granted)
     output.say(f"{output.count(len(listed), 'Zone')} in {namespace or 'all namespaces'}.")
+    if granted:
+        output.say(
+            f"It may use {output.count(len(granted), 'Zone')} of other namespaces. NAMES are regular expressions."
+        )
+
+
+def _tables(zones: Sequence[Document], granted: Sequence[Document]) -> None:
+    if zones or not granted:
+        output.table(HEAD, map(_row, zones))
+    if zones and granted:
+        output.line()
+    if granted:
+        output.table(GRANT_HEAD, (_grant_row(grant, entry) for grant in granted for entry in grant["records"]))
+
+
+def _grant_row(grant: Document, entry: Document) -> tuple[str, ...]:
+    zone, visibility = "/".join(grants.zone_of(grant)), grant.get("visibility", "")
+    return grant["domainName"], zone, visibility, entry["name"]["pattern"], ",".join(entry["types"])
 
 
 def _delegated(zones: Sequence[Document]) -> dict[ZoneKey, bool | None]:

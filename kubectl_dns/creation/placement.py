@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from kubectl_dns import claims
+from kubectl_dns import claims, grants, zone_facts
 from kubectl_dns.claims import Document
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, CommandError, RequestError
@@ -31,7 +31,7 @@ class ZoneOptions:
 
 
 def known_places(cluster: Cluster, given: ZoneOptions, own: Sequence[Document]) -> list[Place]:
-    """Return the Zones that may be read, and those that have accepted one of the namespace's RecordSets."""
+    """Return the Zones that may be read, that give the namespace a grant, or that have accepted a RecordSet of it."""
     zones, _ = claims.widest(cluster, "zones", given.namespace)
     if "/" in given.zone and (key := _key(given)) not in map(claims.key_of, zones):
         try:
@@ -39,7 +39,14 @@ def known_places(cluster: Cluster, given: ZoneOptions, own: Sequence[Document]) 
         except RequestError as error:
             if error.status != FORBIDDEN:
                 raise
-    return list(places(zones, [one for one in own if claims.has_name(one)]))
+    used = places((), [one for one in own if claims.has_name(one)])
+    granted = map(_granted, grants.granted(cluster, given.namespace))
+    return list({one.zone: one for one in (*used, *granted, *places(zones, ()))}.values())  # the later knows more
+
+
+def _granted(grant: Document) -> Place:
+    private = grant.get("visibility") == zone_facts.PRIVATE
+    return Place(grant["domainName"], grants.zone_of(grant), grant["provider"], private)
 
 
 def choose(name: str, given: ZoneOptions, known: Sequence[Place]) -> Place:

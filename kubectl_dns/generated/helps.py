@@ -115,6 +115,9 @@ Usage: kubectl dns zones [OPTIONS]
   List Zones with their domains, how many of their records are live, and what
   needs attention.
 
+  If the installation keeps ZoneGrants, it also lists the names and types that
+  other Zones allow the namespace.
+
 Options:
   --dns                           Ask whether the parent zones delegate to the
                                   public ones.

@@ -7,7 +7,7 @@ because users must not learn what a Zone allows to others.
 from collections.abc import Iterable, Mapping
 
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.dns.zone import AllowedRecordSetsRule, Zone
+from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Zone
 from libdnsapi.dns.names import UNDERSCORE_TYPES
 from libdnsapi.dns.patterns import matches_fully
 
@@ -28,7 +28,7 @@ def policy_refusal(
     `labels` are the labels of that namespace. If they are None, they are unknown and match no selector. `name` is
     relative to the zone. Do not call this for the Zone's own namespace, which needs no rule.
     """
-    records = [entry for rule in rules if _selects(rule, labels) for entry in rule.records]
+    records = allowed_records(rules, labels)
     if not records:
         return NAMESPACE_NOT_ALLOWED
     named = [entry for entry in records if matches_fully(entry.name.pattern, name)]
@@ -37,6 +37,11 @@ def policy_refusal(
     if not any(type_.value in entry.types for entry in named):
         return TYPE_NOT_ALLOWED
     return UNDERSCORE_NOT_ALLOWED if is_reserved(name, type_) else None
+
+
+def allowed_records(rules: Iterable[AllowedRecordSetsRule], labels: Mapping[str, str] | None) -> list[AllowedRecords]:
+    """Return the entries of the rules that apply to a namespace with these labels."""
+    return [entry for rule in rules if _selects(rule, labels) for entry in rule.records]
 
 
 def is_reserved(name: str, type_: RecordType) -> bool:

@@ -5,6 +5,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import pytest
 import yaml
@@ -19,10 +20,12 @@ from tests.apiserver.manifests import API, changed
 from tests.apiserver.program import condition, needs_kubectl, tell
 from tests.apiserver.pull_requests import OWNER, TEAMS, zone, zone_class
 from tests.apiserver.test_charts import bound, render
-from tests.apiserver.webhooks import admission
+from tests.apiserver.webhooks import admission, refusal
 from tests.kubectl_dns.calls import Ended, called
 
 TEAM, OTHER = TEAMS
+GRANTS = {"core": {"zoneGrants": {"enabled": True}}}
+NAMES = "@|www|api|app[0-9]"
 GIVEN = f"--zone {OWNER}/route53 --domain route53.example --provider route53"
 
 
@@ -53,13 +56,14 @@ def tenant(control_plane: ControlPlane, kube: Kube, tmp_path_factory: pytest.Tem
     needs_kubectl()
     folder = tmp_path_factory.mktemp("create")
     install(kube, namespaces=(OWNER, *TEAMS))
-    kube.apply_all([one for one in render({}, folder) if one["kind"] == "ClusterRole"])
+    kube.apply_all(roles({}, folder))
     kube.apply_all([changed(bound("edit"), metadata__namespace=team) for team in TEAMS])
     kube.apply_all([yaml.safe_load(file.read_text()) for file in manifests.providers().values()])
     tell(kube, kube.apply(zone_class("route53")), conditions=[condition("Accepted", "True", "Accepted")])
-    kube.apply(zone("route53", "@|www|api|app[0-9]"))
+    kube.apply(zone("route53", NAMES))
     options = [f"--kubeconfig={control_plane.kubeconfig}", "--health-host=127.0.0.1", "--health-port=0"]
     command = [sys.executable, "-m", "core_controller", *options, "--no-leader-elect"]
+    command.append("--zone-grants-owner=dnsapi-core-zonegrants")  # it writes none until that role exists
     with (folder / "core.log").open("wb") as log, subprocess.Popen(command, stderr=log) as core:  # noqa: S603 — ours
         try:
             with admission(control_plane, kube, folder):
@@ -67,6 +71,10 @@ def tenant(control_plane: ControlPlane, kube: Kube, tmp_path_factory: pytest.Tem
                 yield Tenant(kube)
         finally:
             core.kill()
+
+
+def roles(values: Document, folder: Path) -> list[Document]:
+    return [one for one in render(values, folder) if one["kind"] == "ClusterRole"]
 
 
 def is_ready(kube: Kube) -> bool:
@@ -126,3 +134,27 @@ def test_a_wrong_domain_does_not_pass_as_success(tenant: Tenant) -> None:
 
     assert done.status == 1
     assert "--domain is wrong: the Zone makes this name app2.route53.example" in done.err
+
+
+def test_with_grants_a_fresh_tenant_sees_its_own_rules_and_needs_no_options(tenant: Tenant, tmp_path: Path) -> None:
+    kube, fresh = tenant.kube, "create-fresh"
+    kube.apply_all(roles(GRANTS, tmp_path))
+    kube.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": fresh, "labels": {"team": "fresh"}}})
+    kube.apply(changed(bound("edit"), metadata__namespace=fresh))
+    wider = zone("route53", NAMES)
+    rule = {"namespaces": {"selector": {"matchLabels": {"team": "fresh"}}}}
+    wider["spec"]["allowedRecordSets"].append(rule | {"records": [{"name": {"pattern": "fresh"}, "types": ["A"]}]})
+    kube.apply(wider)
+
+    listed = eventually(lambda: tenant("zones", fresh), lambda done: "route53" in done.out, what="a grant")
+    done = tenant.served("create fresh.route53.example A 192.0.2.1 --wait", fresh)
+    grant = kube.get(API, "ZoneGrant", fresh, f"{OWNER}.route53")
+
+    assert [line.split() for line in listed.out.splitlines()] == [
+        ["DOMAIN", "ZONE", "VISIBILITY", "NAMES", "TYPES"],
+        ["route53.example", f"{OWNER}/route53", "Public", "fresh", "A"],
+    ]
+    assert (done.status, done.err) == (0, f"fresh.route53.example A in Zone {OWNER}/route53 is live.\n")
+    assert "written by the controllers alone" in refusal(
+        kube, changed(grant, metadata={"namespace": fresh, "name": "x"})
+    )

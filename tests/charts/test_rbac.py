@@ -238,7 +238,19 @@ def test_the_category_dns_holds_what_a_viewer_may_read(render: Render) -> None:
     shown = {(kind.resource.group, kind.resource.plural) for kind in KINDS if "dns" in kind.categories}
 
     assert shown == readable
-    assert all("dns-all" in kind.categories for kind in KINDS)
+    assert [kind.resource.kind for kind in KINDS if "dns-all" not in kind.categories] == ["ZoneGrant"]
+
+
+def test_zone_grants_add_rights_only_where_they_are_enabled(render: Render) -> None:
+    off, on = render(), render({"core": {"zoneGrants": {"enabled": True}}})
+
+    assert set().union(*rights(on).values()) - set().union(*rights(off).values()) == {
+        (DNS, "zonegrants", "create delete list update watch"),
+        ("rbac.authorization.k8s.io", "clusterroles/=dnsapi-core-zonegrants", "get"),
+    }
+    assert aggregated(on, "view") - aggregated(off, "view") == {(DNS, "zonegrants", READ)}
+    assert aggregated(on, "edit") == aggregated(off, "edit")
+    assert "zonegrants" not in str([*of_kind(off, "ClusterRole"), *of_kind(off, "Deployment")]).replace("-", "")
 
 
 def test_admins_write_zones_where_the_platform_says_so(render: Render) -> None:

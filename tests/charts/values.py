@@ -61,6 +61,7 @@ VALUES: dict[str, dict[str, Any]] = {
             "priorityClassName": "high",
             "topologySpreadConstraints": [],
             "podDisruptionBudget": {"enabled": False},
+            "zoneGrants": {"enabled": True},
             "settings": {"inlineRecordSets": 50},
         },
         "route53": {

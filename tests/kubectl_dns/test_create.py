@@ -5,6 +5,7 @@ import shlex
 import pytest
 import yaml
 
+from kubectl_dns import grants
 from kubectl_dns.cluster import Document
 from kubectl_dns.explain.availability import SAMPLES
 from libdnsapi.dns import _quoting, _rdata
@@ -176,3 +177,20 @@ def test_a_name_can_be_created_in_the_public_and_in_the_private_zone(monkeypatch
     done = create("www.example.com A 10.0.0.1 --zone dns/inside --dry-run=server")
 
     assert done.out == "recordset.dns.appthrust.io/www.example.com-a-inside created (server dry run)\n"
+
+
+def test_grants_tell_a_public_from_a_private_zone(monkeypatch: pytest.MonkeyPatch) -> None:
+    shared = {"domainName": "example.com", "provider": PUBLIC["spec"]["provider"]}
+    specs = [
+        shared | {"zoneRef": {"namespace": "dns", "name": one.lower()}, "visibility": one}
+        for one in ("Public", "Private")
+    ]
+    MemoryCluster(monkeypatch, claim("www", "private"))
+    monkeypatch.setattr(grants, "granted", lambda *_: specs)
+
+    done = create("api.example.com A 192.0.2.1")
+
+    assert done.err.splitlines()[1:] == [
+        "  --zone dns/public  (example.com)",
+        "  --zone dns/private  (example.com, private)",
+    ]

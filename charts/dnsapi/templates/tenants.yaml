@@ -23,6 +23,13 @@ rules:
   resources: [zones]
   verbs: {{ include "dnsapi.writeVerbs" . }}
 {{- end }}
+{{- define "dnsapi.zoneGrantRules" -}}
+{{- if ((.Values.core).zoneGrants).enabled }}
+- apiGroups: [dns.appthrust.io]
+  resources: [zonegrants]
+  verbs: [get, list, watch]
+{{- end }}
+{{- end }}
 {{- define "dnsapi.viewRules" -}}
 - apiGroups: [dns.appthrust.io]
   resources: [zones, recordsets, zoneclasses]
@@ -30,6 +37,7 @@ rules:
 - apiGroups: [externaldns.k8s.io]
   resources: [dnsproviders]
   verbs: [get, list, watch]
+{{- include "dnsapi.zoneGrantRules" . }}
 {{- end }}
 {{- define "dnsapi.platformRules" -}}
 - apiGroups: [dns.appthrust.io]
@@ -59,6 +67,7 @@ rules:
 - apiGroups: [externaldns.k8s.io]
   resources: [dnsproviders, clusterdnsproviders]
   verbs: [get, list, watch]
+{{- include "dnsapi.zoneGrantRules" . }}
 {{- end }}
 {{- if .Values.rbac.aggregateToDefaultRoles }}
 {{ include "dnsapi.role" (dict "root" . "name" "tenant-view" "aggregateTo" (list "view") "rules" (include "dnsapi.viewRules" .)) }}

@@ -65,6 +65,11 @@ extraVolumeMounts: []
 # Additional command line arguments.
 extraArgs: []
 
+zoneGrants:
+  # Show application teams which Zones, names and types their namespace may use. Core keeps a read-only ZoneGrant for
+  # each Zone in each namespace that it admits. `kubectl dns zones` and `create` read them.
+  enabled: false
+
 # Settings of the controller. Each is the command line flag with the same name. null: the controller's default.
 settings:
   # Least important level that is logged: debug, info, warning or error.

@@ -33,3 +33,17 @@
 {{ include "dnsapi.grant" (dict "root" . "scope" "Cluster" "rules" (include "core.rules" .)) }}
 ---
 {{ include "dnsapi.grant" (dict "root" . "suffix" "-leader" "rules" (include "dnsapi.leaseRules" .)) }}
+{{- define "core.zoneGrantRules" -}}
+- apiGroups: [dns.appthrust.io]
+  resources: [zonegrants]
+  verbs: [list, watch, create, update, delete]
+# This role owns the ZoneGrants, so that Kubernetes deletes them with it. Core reads its uid.
+- apiGroups: [rbac.authorization.k8s.io]
+  resources: [clusterroles]
+  resourceNames: [{{ include "dnsapi.fullname" . }}-zonegrants]
+  verbs: [get]
+{{- end }}
+{{- if .Values.zoneGrants.enabled }}
+---
+{{ include "dnsapi.grant" (dict "root" . "scope" "Cluster" "suffix" "-zonegrants" "rules" (include "core.zoneGrantRules" .)) }}
+{{- end }}

@@ -305,6 +305,40 @@ webhooks:
       - "v1"
     matchPolicy: "Equivalent"
     timeoutSeconds: {{ .Values.timeoutSeconds }}
+  - name: "zonegrant.validate.dns.appthrust.io"
+    clientConfig:
+      service:
+        namespace: {{ .Release.Namespace }}
+        name: {{ include "dnsapi.fullname" . }}
+        path: "/validate-dns-appthrust-io-v1alpha1-zonegrant"
+        port: 443
+      {{- with (include "webhook.caBundle" .) }}
+      caBundle: {{ . }}
+      {{- end }}
+    rules:
+      - apiGroups:
+          - "dns.appthrust.io"
+        apiVersions:
+          - "v1alpha1"
+        operations:
+          - "CREATE"
+          - "UPDATE"
+        resources:
+          - "zonegrants"
+        scope: "Namespaced"
+    matchConditions:
+      - name: "not-by-our-controllers"
+        expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
+      - name: "not-being-deleted"
+        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
+      - name: "spec-or-status-changes"
+        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec))"
+    failurePolicy: "Fail"
+    sideEffects: "None"
+    admissionReviewVersions:
+      - "v1"
+    matchPolicy: "Equivalent"
+    timeoutSeconds: {{ .Values.timeoutSeconds }}
   - name: "route53identity.validate.route53.dns.appthrust.io"
     clientConfig:
       service:

@@ -1,0 +1,20 @@
+"""What Zones of other namespaces allow a namespace, from its ZoneGrants."""
+
+from kubectl_dns.cluster import Cluster, Document
+from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, RequestError
+
+
+def granted(cluster: Cluster, namespace: str) -> list[Document]:
+    """Return the specs by domain. There are none if the installation keeps no grants, or is older than they are."""
+    try:
+        found = cluster.list("zonegrants", namespace)
+    except RequestError as error:
+        if error.status not in {FORBIDDEN, NOT_FOUND}:
+            raise
+        return []
+    return sorted((one["spec"] for one in found), key=lambda spec: str(spec["domainName"]))
+
+
+def zone_of(grant: Document) -> tuple[str, str]:
+    """Return namespace and name of a grant's Zone."""
+    return grant["zoneRef"]["namespace"], grant["zoneRef"]["name"]
