@@ -53,7 +53,8 @@ def chart_values() -> Document:
         "image": {"registry": "docker.io/library", "tag": images.TAG},
         "networkPolicy": {"egress": {"enabled": True, "extra": backends.EGRESS}},
     }
-    enabled, own = {"enabled": True, "image": {"pullPolicy": "Never"}}, backends.values()
+    enabled = {"enabled": True, "image": {"pullPolicy": "Never"}}
+    own = backends.values() | {"core": {"zoneGrants": {"enabled": True}}}
     return {"global": shared} | {component: enabled | own.get(component, {}) for component in DEPLOYED}
 
 

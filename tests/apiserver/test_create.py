@@ -20,8 +20,9 @@ from tests.apiserver.manifests import API, changed
 from tests.apiserver.program import condition, needs_kubectl, tell
 from tests.apiserver.pull_requests import OWNER, TEAMS, zone, zone_class
 from tests.apiserver.test_charts import bound, render
-from tests.apiserver.webhooks import admission, refusal
+from tests.apiserver.webhooks import admission
 from tests.kubectl_dns.calls import Ended, called
+from tests.webhook.objects import zone_grant
 
 TEAM, OTHER = TEAMS
 GRANTS = {"core": {"zoneGrants": {"enabled": True}}}
@@ -148,13 +149,26 @@ def test_with_grants_a_fresh_tenant_sees_its_own_rules_and_needs_no_options(tena
 
     listed = eventually(lambda: tenant("zones", fresh), lambda done: "route53" in done.out, what="a grant")
     done = tenant.served("create fresh.route53.example A 192.0.2.1 --wait", fresh)
-    grant = kube.get(API, "ZoneGrant", fresh, f"{OWNER}.route53")
 
     assert [line.split() for line in listed.out.splitlines()] == [
         ["DOMAIN", "ZONE", "VISIBILITY", "NAMES", "TYPES"],
         ["route53.example", f"{OWNER}/route53", "Public", "fresh", "A"],
     ]
     assert (done.status, done.err) == (0, f"fresh.route53.example A in Zone {OWNER}/route53 is live.\n")
-    assert "written by the controllers alone" in refusal(
-        kube, changed(grant, metadata={"namespace": fresh, "name": "x"})
-    )
+
+
+def test_a_grant_cannot_be_written_even_with_the_right_to(tenant: Tenant) -> None:
+    metadata = {"namespace": TEAM, "name": "writer"}
+    rules = [{"apiGroups": ["dns.appthrust.io"], "resources": ["zonegrants"], "verbs": ["create"]}]
+    binding = changed(bound("writer"), metadata=metadata, roleRef__kind="Role")
+    role = {"apiVersion": binding["apiVersion"], "kind": "Role", "metadata": metadata, "rules": rules}
+    tenant.kube.apply_all([role, binding])
+    command = ["kubectl", "create", "-f-", "--validate=false", "--as=writer", f"--kubeconfig={tenant.kube.kubeconfig}"]
+    grant = yaml.safe_dump(zone_grant(metadata__namespace=TEAM))
+
+    def refusal() -> str:
+        return subprocess.run(command, input=grant, capture_output=True, text=True, check=False).stderr  # noqa: S603 — ours
+
+    told = eventually(refusal, lambda text: "cannot create resource" not in text, what="the right")
+
+    assert "zonegrants are written by the controllers alone" in told

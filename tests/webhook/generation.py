@@ -8,6 +8,7 @@ from typing import cast
 from pydantic import JsonValue
 
 from libdnsapi.api.cloudflare.identity import CloudflareIdentity
+from libdnsapi.api.dns._zonegrant import ZoneGrant
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
@@ -28,6 +29,7 @@ MODELS: Mapping[str, type[KubernetesObject]] = {
         RecordSet,
         ZoneUnit,
         ZoneUnitSlice,
+        ZoneGrant,
         Route53Identity,
         CloudflareIdentity,
         Rfc2136Identity,

@@ -20,6 +20,7 @@ BUILDERS: dict[str, Callable[[], JsonObject]] = {
     "RecordSet": objects.record_set,
     "ZoneUnit": objects.zone_unit,
     "ZoneUnitSlice": objects.zone_unit_slice,
+    "ZoneGrant": objects.zone_grant,
     "Route53Identity": objects.identity,
     "CloudflareIdentity": objects.cloudflare_identity,
     "Rfc2136Identity": objects.rfc2136_identity,

@@ -187,6 +187,17 @@ def zone_unit_slice(**changes: JsonValue) -> JsonObject:
     return changed(_object("ZoneUnitSlice", "example-com-0", spec), **changes)
 
 
+def zone_grant(**changes: JsonValue) -> JsonObject:
+    """Return a valid ZoneGrant."""
+    spec: JsonObject = {
+        "zoneRef": {"namespace": "dns", "name": "example-com"},
+        "domainName": "example.com",
+        "provider": {"name": "route53.dns.appthrust.io", "version": "v1alpha1"},
+        "records": [{"name": {"pattern": "www"}, "types": ["A"]}],
+    }
+    return changed(_object("ZoneGrant", "dns.example-com", spec), **changes)
+
+
 def identity(**changes: JsonValue) -> JsonObject:
     """Return a valid Route53Identity."""
     spec: JsonObject = {"accountID": "111122223333", "region": "eu-central-1", "credentials": {"runtime": {}}}

@@ -73,8 +73,6 @@ class ClusterLookup:
                 found = self._delegations(review.key) if entry.resource == ZONE_UNITS else ()
                 owner = await self._owner(entry, review)
                 return Snapshot(owner=owner, namespace_leaving=self._leaving(review), delegations=found)
-            case "ZoneGrant", _:
-                return Snapshot()
             case "ZoneUnitSlice", _:
                 return self._slice(review)
             case "RecordSet", Operation.CREATE:

@@ -43,7 +43,7 @@
   resourceNames: [{{ include "dnsapi.fullname" . }}-zonegrants]
   verbs: [get]
 {{- end }}
-{{- if .Values.zoneGrants.enabled }}
+{{- if (.Values.zoneGrants).enabled }}
 ---
 {{ include "dnsapi.grant" (dict "root" . "scope" "Cluster" "suffix" "-zonegrants" "rules" (include "core.zoneGrantRules" .)) }}
 {{- end }}

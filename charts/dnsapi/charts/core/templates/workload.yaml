@@ -1,7 +1,7 @@
 {{- include "dnsapi.globals" . }}
 {{- define "core.args" -}}
 {{ include "dnsapi.leaseArgs" . }}
-{{- if .Values.zoneGrants.enabled }}
+{{- if (.Values.zoneGrants).enabled }}
 - --zone-grants-owner={{ include "dnsapi.fullname" . }}-zonegrants
 {{- end }}
 {{- end }}
