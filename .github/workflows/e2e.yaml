@@ -66,7 +66,7 @@ jobs:
         run: |
           helm install dnsapi-crds charts/dnsapi-crds
           helm install dnsapi charts/dnsapi --namespace dns-system --create-namespace --values values.yaml \
-            --wait --timeout 5m
+            --set core.zoneGrants.enabled=true --wait --timeout 5m
       - run: helm test dnsapi --namespace dns-system --logs
       - name: run the suite
         run: |

@@ -28,6 +28,7 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
     """List Zones with their domains, how many of their records are live, and what needs attention.
 
     If the installation keeps ZoneGrants, it also lists the names and types that other Zones allow the namespace.
+    NAMES is a regular expression for the name without the domain.
     """
     namespace = namespace_of(connection, everywhere=all_namespaces)
     with connection.open() as cluster:
@@ -50,11 +51,8 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
             output.line("/".join(grants.zone_of(grant)))
     else:
         _tables(listed, granted)
-    output.say(f"{output.count(len(listed), 'Zone')} in {namespace or 'all namespaces'}.")
-    if granted:
-        output.say(
-            f"It may use {output.count(len(granted), 'Zone')} of other namespaces. NAMES are regular expressions."
-        )
+    others = f", and {len(granted)} of other namespaces that it may use" if granted else ""
+    output.say(f"{output.count(len(listed), 'Zone')} in {namespace or 'all namespaces'}{others}.")
 
 
 def _tables(zones: Sequence[Document], granted: Sequence[Document]) -> None:

@@ -116,7 +116,8 @@ Usage: kubectl dns zones [OPTIONS]
   needs attention.
 
   If the installation keeps ZoneGrants, it also lists the names and types that
-  other Zones allow the namespace.
+  other Zones allow the namespace. NAMES is a regular expression for the name
+  without the domain.
 
 Options:
   --dns                           Ask whether the parent zones delegate to the
