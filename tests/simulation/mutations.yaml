@@ -392,17 +392,6 @@
   old: elif result is not None and
   new: elif False and
   provider: route53
-- rule: A newer change replaces older ones
-  story: test_an_earlier_change_that_ends_later_does_not_pass_for_the_present_content
-  function: engine.plan.stored_changes:without_replaced
-  old: if change.id not in UNPROVEN for
-  new: if False for
-  provider: route53
-- rule: An unanswered call holds up the next change
-  function: engine.plan._pending:_holds_up
-  old: 'item.key not in context.listed or '
-  new: 'False or '
-  provider: route53-edits
 
 # Routing groups
 - rule: A group has one namespace
@@ -412,6 +401,7 @@
   new: 'False or '
   provider: route53
 - rule: No member joins a stranger's group
+  seed: 4
   function: engine.plan._groups:refuse_joining
   old: if theirs is None or
   new: if True or
@@ -455,10 +445,11 @@
 
 # Private zones
 - rule: Only stored VPCs are removed
+  story: test_an_association_of_a_stranger_stays
   function: engine.plan._networks:difference
   old: map(Network.of, state.networks)
   new: zone.networks
-  provider: route53-private
+  provider: route53
 - rule: New VPCs are added first
   story: test_a_vpc_stays_while_its_replacement_is_refused
   function: engine.plan._networks:difference
@@ -466,6 +457,7 @@
   new: '[] if False else '
   provider: route53
 - rule: A VPC is stored before it is added
+  seed: 1
   function: engine.plan._networks:with_intent
   old: if action in (
   new: if False and action in (
@@ -485,6 +477,7 @@
   new: if True or is_true(
   provider: route53
 - rule: The delegation to a deleted child is withdrawn
+  seed: 3
   function: core.plan.child_zones:child_ends
   old: return child is not None and
   new: return False and

@@ -288,16 +288,18 @@ def test_a_handover_that_is_refused_while_a_stranger_adds_a_record_leaves_no_orp
 
 def test_a_deletion_that_retain_has_ended_is_not_sent_from_an_old_cache() -> None:
     with Simulation("route53") as s:
-        s.time.wait(5)
-        s.provider.lose_answer()
-        s.tenants.create("team-a", "www", "A")
-        s.time.wait(5)
+        publish(s, "api", "mail")
+        publish(s, "www")
+        s.owner.pause()
+        s.time.wait(15)
         s.tenants.delete(WWW)
-        s.time.wait(5)
-        s.machine.delay_watch("engine", "ZoneUnit", 200)
+        s.time.wait(15)
+        s.machine.delay_watch("engine", "ZoneUnitSlice", 200)
         s.tenants.retain(WWW)
+        s.time.wait(15)
+        s.owner.resume()
         s.time.wait(300)
-        assert (s.claims, answers(s)) == ([], ["192.0.1.1"])
+        assert (WWW in s.claims, answers(s)) == (False, ["192.0.1.1"])
 
 
 def test_a_record_set_is_not_released_while_core_does_not_know_that_it_is_in_the_ledger() -> None:

@@ -24,6 +24,14 @@ def test_the_only_vpc_is_replaced_and_that_of_a_stranger_stays(route: str, after
         assert s.world.zone.vpcs == [C, B]
 
 
+def test_an_association_of_a_stranger_stays() -> None:
+    with Simulation("route53", vpcs=[A]) as s:
+        s.time.wait(60)
+        s.stranger.associate(B)
+        s.time.wait(800)
+        assert s.world.zone.vpcs == [A, B]
+
+
 def test_a_vpc_stays_while_its_replacement_is_refused() -> None:
     with Simulation("route53", vpcs=[A, B]) as s:
         s.time.wait(60)
