@@ -28,6 +28,9 @@ class GroupsAuthor(Author):
         self._policy = self.one(*POLICIES)
 
     def _events(self, objects: Objects) -> Iterator[Step]:
+        losers = [each for each in objects.claims.values() if each.condition("Accepted")["status"] == "False"]
+        if len(losers) > 1:  # otherwise few RecordSets get as far as the provider
+            yield step("tenants.delete", str(self.one(*losers)))
         group = [each for each in objects.claims.values() if self._is_in_group(each) and not each.deleting]
         members = [each for each in group if each.key.member]
         plan = self.one(None, None, None, None, self._convert, self._edit_all, self._edit_all)
