@@ -4,7 +4,7 @@ import pytest
 
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_stories import answers
-from tests.simulation.world.vpcs import VPCS, WRONG_VPC
+from tests.simulation.world.vpcs import FOREIGN_VPC, VPCS, WRONG_VPC
 
 A, B, C = VPCS
 crashes = pytest.mark.parametrize(
@@ -39,6 +39,21 @@ def test_a_vpc_stays_while_its_replacement_is_refused() -> None:
         s.tenants.create("team-a", "www", "A")
         s.time.wait(10)
         assert (s.world.zone.vpcs, answers(s)) == ([A, B], ["192.0.1.1"])
+
+
+@pytest.mark.parametrize("vpc", [B, FOREIGN_VPC])
+@pytest.mark.parametrize("restarts", [False, True])
+def test_a_call_that_arrives_after_the_class_has_dropped_its_vpc_is_undone(vpc: str, restarts: bool) -> None:
+    with Simulation("route53", vpcs=[A]) as s:
+        s.time.wait(60)
+        s.provider.apply_late(20)
+        s.owner.list_vpcs(A, vpc)
+        s.time.wait(0.5)
+        s.owner.list_vpcs(A)
+        if restarts:
+            s.machine.kill("engine")
+        s.time.wait(60)
+        assert (s.world.zone.vpcs, s.world.zone.authorized) == ([A], set())
 
 
 def test_a_shared_zone_keeps_a_vpc_that_the_class_drops() -> None:

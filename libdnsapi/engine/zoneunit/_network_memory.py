@@ -8,6 +8,7 @@ from datetime import datetime
 
 from libdnsapi.engine.adapter import Network
 from libdnsapi.engine.errors import ServiceError
+from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit._retry_state import RetryState
 from libdnsapi.engine.zoneunit.snapshot import NetworkSight, ZoneUnitSettings
 from libdnsapi.runtime.backoff import doubled
@@ -25,6 +26,8 @@ class NetworkMemory:
     """When to check whether another account has associated its network."""
     looks: int = 0
     """How often in a row it had not."""
+    unanswered_until: datetime | None = None
+    """Until when a call without an answer may still take effect."""
     reading: RetryState = field(default_factory=RetryState)
     changing: dict[Network, RetryState] = field(default_factory=dict)
     circumstances: tuple[object, ...] = ()
@@ -38,6 +41,9 @@ class NetworkMemory:
             self.look_at, self.looks = now, 0
         self.circumstances = circumstances
         if self.look_at is not None and now >= self.look_at:
+            self.doubt()
+        if self.unanswered_until is not None and now >= self.unanswered_until:
+            self.unanswered_until = None
             self.doubt()
 
     def doubt(self) -> None:
@@ -72,8 +78,12 @@ class NetworkMemory:
         """Note a failed call. It may have been applied, or have failed because our data was old."""
         self.changing.setdefault(network, RetryState()).note(error, now, settings)
         self.in_doubt = True
+        if consequence(error).maybe_applied:
+            self.unanswered_until = now + settings.unconfirmed_wait
 
     def sight(self) -> NetworkSight:
         """Return what is known, for planning."""
         failures = {network: each.hold for network, each in self.changing.items() if each.hold is not None}
-        return NetworkSight(self.authorized, self.in_doubt, self.look_at, self.reading.hold, failures)
+        return NetworkSight(
+            self.authorized, self.in_doubt, self.look_at, self.reading.hold, failures, self.unanswered_until
+        )

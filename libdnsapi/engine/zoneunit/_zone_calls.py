@@ -27,6 +27,8 @@ async def see_networks(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Serv
     policy, known, zone = snapshot.parameters, memory.networks, memory.zone
     if not isinstance(policy, ZonePolicy) or zone is None or not zone.private:
         return
+    if not known.circumstances and not set(map(Network.of, snapshot.state.networks)) <= set(zone.networks):
+        known.unanswered_until = snapshot.now + snapshot.settings.unconfirmed_wait  # a call of an earlier process
     known.follow((*memory.circumstances, policy.networks, policy.authorized), snapshot.now)
     if known.reading.rests(snapshot.now):
         return

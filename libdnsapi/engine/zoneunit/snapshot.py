@@ -398,6 +398,8 @@ class NetworkSight:
     reading: RetryAfter | None = None
     failures: Mapping[Network, RetryAfter] = field(default_factory=dict)
     """The last failed call for each network. It stays during the next try."""
+    unanswered_until: datetime | None = None
+    """Until when a call without an answer may still take effect. The associations are read again then."""
 
 
 @dataclass(frozen=True, slots=True)

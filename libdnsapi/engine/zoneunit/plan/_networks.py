@@ -26,14 +26,18 @@ def work_on_networks(
     is_known = not sight.in_doubt and observation.reading is None
     if is_shared(snapshot, observation.zone):
         _give_up_unlisted(snapshot, work, policy, zone)
-    elif is_known:
+    elif is_known and sight.unanswered_until is None:
         work.state = _without_absent(work.state, policy, zone)
     found = difference(policy, zone, sight.authorized or frozenset(), work.state)
     if found.changes and paused(snapshot):
         message = f"The zone is paused: its {snapshot.dialect.words.network}s differ and are not changed."
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
     holds = (sight.failures.get(change.network) for change in found.changes)
-    times = (sight.look_at, *(hold.until for hold in (sight.reading, *holds) if hold is not None))
+    times = (
+        sight.look_at,
+        sight.unanswered_until,
+        *(hold.until for hold in (sight.reading, *holds) if hold is not None),
+    )
     work.wake_at = earliest(work.wake_at, *(time for time in times if time is not None and time > snapshot.now))
     due = next((change for change in found.changes if _is_due(change, sight, snapshot)), None)
     if due is not None and is_known:
@@ -95,6 +99,8 @@ def _give_up_unlisted(snapshot: ZoneSnapshot, work: ZoneWork, policy: ZonePolicy
 def _is_due(change: ChangeNetwork, sight: NetworkSight, snapshot: ZoneSnapshot) -> bool:
     if change.action is NetworkAction.AUTHORIZE and sight.authorized is None:
         return False  # somebody else may have authorized it
+    if change.action is NetworkAction.REVOKE and sight.unanswered_until is not None:
+        return False  # the authorization could arrive after its removal
     hold = sight.failures.get(change.network)
     return hold is None or hold.until <= snapshot.now
 
