@@ -139,7 +139,7 @@ class ChangeGroup:
     """All changes of one name. `after` replaces `before`, and `beside` stays.
 
     `bound` is True if a new record set clashes with an old one, as a CNAME does with an address. The new ones can then
-    exist only after the old ones are deleted.
+    exist only after the old ones are deleted. It is also True if new members replace all old ones of their group.
     """
 
     name: str
@@ -272,10 +272,20 @@ class NameDraft:
         old = {record_set.key.type for record_set in before}
         excluded = {
             record_set.key.type for record_set in before if blocked_by(record_set, self.creates.values(), dialect)
-        }
+        } | self._renewed_groups()
         unbound = frozenset(old - excluded if excluded else ())
         beside = tuple(record_set for record_set in self.seen if record_set.key not in self.deletes)
         return ChangeGroup(self.name, before, after, tuple(self.affected.values()), beside, bool(excluded), unbound)
+
+    def _renewed_groups(self) -> set[str]:
+        """Return the types whose members all go while new ones come. The deletions alone would leave no answer."""
+        new = {each.key.type for each in self.creates.values() if each.key.set_identifier}
+        if not new:
+            return new
+        edited = (each for each in self.creates.values() if each.key in self.deletes)
+        return new.intersection(key.type for key in self.deletes) - {
+            each.key.type for each in (*self.remaining, *edited)
+        }
 
 
 def _depends(record_set: RecordSet, dialect: Dialect) -> bool:
