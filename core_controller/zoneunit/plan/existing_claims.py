@@ -129,6 +129,8 @@ def _decide_deleted(
         return ClaimDecision(facts, wish, place)
     if not item.is_leaving:
         name.placement.update(place, leaving(item, replaced_by(name, place, item, group)))
+    elif not place.is_clean and (later := replaced_by(name, place, item, group)) not in (None, item.replaced_by):
+        name.placement.update(place, leaving(item, later))  # the successor that it has waited for may be leaving
     is_whole = all(other.item is None or other.ref == place.ref for other in facts.placed)
     is_over = item.is_leaving and is_whole and place.is_clean
     return ClaimDecision(

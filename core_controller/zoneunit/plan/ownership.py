@@ -130,8 +130,12 @@ def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[Obj
 
 
 def _goes(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
-    """Return whether a claim is being deleted and its record set with it."""
-    return facts.claim.metadata.deleting and fate(snapshot, facts.claim) is DeletionDecision.GOES
+    """Return whether a claim is being deleted and its record set with it, or it has none to retain."""
+    if not facts.claim.metadata.deleting:
+        return False
+    wish = fate(snapshot, facts.claim)
+    has_none = not any(place.may_have_record for place in facts.placed)
+    return wish is DeletionDecision.GOES or (wish is DeletionDecision.STAYS and has_none)
 
 
 def displaced_items(snapshot: UnitSnapshot, group: NameGroup) -> list[PlacedItem]:

@@ -102,11 +102,12 @@ def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem) -> bool:
 def _successors(name: NameState, old: RecordSetItem, group: NameGroup) -> Iterator[ClaimFacts]:
     candidates = [new for new in group.claims if _is_candidate(new.claim, old)]
     is_last = not any(each.is_marked for new in candidates if _is_sibling(new.claim, old) for each in new.placed)
+    owner = ItemOwner(old.model_copy(update={"deletion_requested": None}) if old.is_leaving else old)
     for new in candidates:
         if _is_sibling(new.claim, old):
             succeeds = is_last
         else:
-            succeeds = name_conflict(name.snapshot, desired_item(new), [ItemOwner(old)]) is not None
+            succeeds = name_conflict(name.snapshot, desired_item(new), [owner]) is not None
         if succeeds and zone_admits(name.snapshot, name.zone, new):
             yield new
 
