@@ -417,6 +417,24 @@
   old: ' or desired.routing != observed.routing'
   new: ''
   provider: route53-groups
+- rule: The last member goes only together with its replacement
+  story: test_the_last_member_stays_each_time_its_replacement_is_refused
+  function: engine.plan.names:NameDraft._renewed_groups
+  old: 'if not new:'
+  new: 'if not (new := set()):'
+  provider: route53
+- rule: A retained RecordSet without a record makes room for the next successor
+  story: test_the_last_member_stays_for_a_simple_record_set_when_a_refused_member_is_retained
+  function: core.plan.ownership:_goes
+  old: and has_none
+  new: and False
+  provider: route53
+- rule: A deleted item names its present successor
+  story: test_a_record_stays_for_a_second_successor_that_only_the_live_ledger_shows
+  function: core.plan.existing_claims:_decide_deleted
+  old: elif not place.is_clean and
+  new: elif False and
+  provider: route53
 
 # Shared zones
 - rule: In a shared zone, a mark covers only its content
@@ -467,6 +485,12 @@
   function: engine.plan._networks:work_on_networks
   old: 'if is_shared(snapshot, observation.zone):'
   new: 'if False:'
+  provider: route53
+- rule: A VPC is remembered while its call may arrive
+  story: test_an_association_that_arrives_after_the_class_has_dropped_its_vpc_is_undone
+  function: engine.plan._networks:work_on_networks
+  old: ' and sight.unanswered_until is None'
+  new: ''
   provider: route53
 
 # Child Zones

@@ -77,3 +77,42 @@ def test_no_member_joins_a_group_that_a_stranger_began_since_the_last_comparison
         s.owner.share()
         s.time.wait(800)
         assert set(members(s)) == {"theirs", "blue", "green"}
+
+
+def test_the_last_member_stays_each_time_its_replacement_is_refused() -> None:
+    with Simulation("route53") as s:
+        s.tenants.join(BLUE, weight=1)
+        s.time.wait(90)
+        s.tenants.join(GREEN, weight=1, healthCheckID=MISSING_CHECK)
+        s.tenants.delete(BLUE)
+        s.time.wait(800)
+        assert set(members(s)) == {"blue"}
+
+
+def test_the_last_member_stays_for_a_simple_record_set_when_a_refused_member_is_retained() -> None:
+    with Simulation("route53") as s:
+        s.tenants.join(BLUE, weight=1)
+        s.tenants.join(GREEN, weight=1, healthCheckID=MISSING_CHECK)
+        s.time.wait(60)
+        s.tenants.replace(BLUE, "A", pause=1)
+        s.time.wait(15)
+        s.tenants.abandon(GREEN)
+        s.time.wait(60)
+        assert members(s) == {"": (300,)}
+
+
+def test_a_record_stays_for_a_second_successor_that_only_the_live_ledger_shows() -> None:
+    with Simulation("route53") as s:
+        s.time.wait(60)
+        s.machine.delay_watch("engine", "ZoneUnitSlice", 100)
+        s.provider.lose_answer()
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(5)
+        s.tenants.create("team-a", "www", "CNAME")
+        s.tenants.create("team-a", "www", "CNAME", twin="-b")
+        s.time.wait(1)
+        s.tenants.delete(WWW)
+        s.time.wait(1)
+        s.tenants.delete("team-a/www-cname")
+        s.time.wait(200)
+        assert s.claims == ["team-a/www-cname-b"]

@@ -41,9 +41,16 @@ def test_a_vpc_stays_while_its_replacement_is_refused() -> None:
         assert (s.world.zone.vpcs, answers(s)) == ([A, B], ["192.0.1.1"])
 
 
-@pytest.mark.parametrize("vpc", [B, FOREIGN_VPC])
-@pytest.mark.parametrize("restarts", [False, True])
-def test_a_call_that_arrives_after_the_class_has_dropped_its_vpc_is_undone(vpc: str, restarts: bool) -> None:
+def test_an_association_that_arrives_after_the_class_has_dropped_its_vpc_is_undone() -> None:
+    drop_during_a_late_call(B, restarts=False)
+
+
+@pytest.mark.parametrize(("vpc", "restarts"), [(B, True), (FOREIGN_VPC, False), (FOREIGN_VPC, True)])
+def test_a_late_authorization_is_undone_too_and_a_restart_forgets_no_call(vpc: str, restarts: bool) -> None:
+    drop_during_a_late_call(vpc, restarts=restarts)
+
+
+def drop_during_a_late_call(vpc: str, *, restarts: bool) -> None:
     with Simulation("route53", vpcs=[A]) as s:
         s.time.wait(60)
         s.provider.apply_late(20)
@@ -52,8 +59,7 @@ def test_a_call_that_arrives_after_the_class_has_dropped_its_vpc_is_undone(vpc: 
         s.owner.list_vpcs(A)
         if restarts:
             s.machine.kill("engine")
-        s.time.wait(60)
-        assert (s.world.zone.vpcs, s.world.zone.authorized) == ([A], set())
+    assert (s.world.zone.vpcs, s.world.zone.authorized) == ([A], set())
 
 
 def test_a_shared_zone_keeps_a_vpc_that_the_class_drops() -> None:

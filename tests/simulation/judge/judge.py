@@ -90,7 +90,7 @@ class Judge:
     def written(self, write: Write) -> None:
         """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
         in_time = write.ours and self.objects.now - write.sent_at <= LONGEST_CALL
-        if delegation.KEY in changed_keys(write):
+        if any(key.name == delegation.KEY.name for key in changed_keys(write)):
             self.delegation.parent_written(write)
         ours = [*self._parts_for_claims(write)] if in_time else []
         self.ownership.markers.note(write, by_stranger=not in_time)

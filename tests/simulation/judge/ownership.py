@@ -39,6 +39,8 @@ class Ownership:
         self.written_at: dict[Key, list[float]] = defaultdict(list)
         self.last_written_at: dict[Key, float] = {}
         """Unlike `written_at`, this keeps writes that a lagging read has hidden from us."""
+        self.touched_at: dict[Key, float] = {}
+        """When a stranger last wrote."""
         self.owners: dict[Key, set[Claim]] = defaultdict(set)
         """The RecordSets that may own a record set."""
         self.writable: set[str] = set()
@@ -85,6 +87,7 @@ class Ownership:
         for key in changed_keys(write):
             self.history[key].append((self._objects.now, content(at(write.after, key))))
             if key not in ours:
+                self.touched_at[key] = self._objects.now
                 touched = set(at(write.before, key)) - (set(at(write.after, key)) if self._has_ids else set())
                 self.ours -= {record.id for record in touched}
                 self._note_drift(key)

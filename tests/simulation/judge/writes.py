@@ -25,9 +25,7 @@ class KeyWrite:
         before, after = set(at(write.before, key)), set(at(write.after, key))
         self.removed, self.added = sorted(before - after), sorted(after - before)
         self.owners = sorted(ownership.owners[key], key=str)
-        self.is_replaced = any(provider.excludes(key, new) for new in write.creates) or any(
-            misfits(old, new) for old in self.removed for new in beside(write.after, key) if new.key in write.creates
-        )
+        self.is_replaced = any(provider.excludes(key, new) for new in write.creates) or self._yields_to_members()
         self.writers = [claim for claim in objects.at(key.name) if claim.key == key and self._may_write(claim)]
         self.deletes = key not in write.creates and not self._only_drops_values()
 
@@ -113,6 +111,23 @@ class KeyWrite:
         if self.removed and self.ownership.zone.is_shared(self.write.sent_at) and content(self.removed) not in known:
             yield "Strangers are safe", f"foreign content in a shared zone was changed or deleted: {self.removed}"
 
+    def _yields_to_members(self) -> bool:
+        """Return True if new members need the place of this one, or are all that its group has now."""
+        others = beside(self.write.after, self.key)
+        new = [each for each in others if each.key in self.write.creates]
+        known = [each for each in others if each not in new and each.id in self.ownership.shown_at(self.write.sent_at)]
+        return bool(new) and (not known or any(misfits(old, each) for old in self.removed for each in new))
+
+    def _had_other_members(self) -> bool:
+        """Return True if the group had members besides those that go now, and we may not know that they are gone."""
+        write, ownership = self.write, self.ownership
+        there, shown = {each.key for each in write.before.values()}, ownership.shown_at(write.sent_at)
+        return any(
+            at(shown, key) or not ownership.was_read(key.name, time, write.sent_at)
+            for key, time in ownership.touched_at.items()
+            if key.group == self.key.group and key not in there
+        )
+
     def _was_just_read(self) -> bool:
         return self.ownership.was_read(self.key.name, self.write.sent_at - PREPARATION, self.write.sent_at)
 
@@ -170,8 +185,10 @@ class KeyWrite:
         objects, sent_at = self.objects, self.write.sent_at
         if objects.zone_deleted_at < inf or at(self.write.after, self.key) or beside(self.write.after, self.key):
             return
+        if self.key.member and self._had_other_members():
+            return
         for new in objects.at(self.key.name):
-            succeeds = new.key == self.key or self.provider.excludes(new.key, self.key)
+            succeeds = new.key.group == self.key.group or self.provider.excludes(new.key, self.key)
             if new.deleting or not succeeds or new.namespace in objects.terminating or self._spares(new):
                 continue
             olds = [old for old in self.owners if old is not new]
