@@ -36,6 +36,8 @@ class SharingAuthor(Author):
                 yield _in(each, is_green=is_green)
             for each in self._author._scene(here):
                 yield _in(each, is_green=is_green)
+        # A removal of markers cannot know which ones the other cluster's RecordSets write, so it would never rest.
+        yield from (_in(step("owner.remove_markers", None), is_green=each) for each in (False, True))
 
     def _meetings(self, other: Objects) -> Iterator[Step]:
         """Let a cluster fail for long, or want what the other one has."""
