@@ -446,8 +446,8 @@
 - rule: In a shared zone, adoption needs permission
   story: test_a_second_cluster_adopts_nothing_without_permission
   function: engine.plan._adoptions:_shared_conflict
-  old: 'if item.adopts and not context.may_adopt:'
-  new: 'if False:'
+  old: if not context.may_adopt or
+  new: if False or
   provider: route53
 - rule: The tags of a shared zone stay
   function: engine.plan.tags:work_on_tags
