@@ -88,8 +88,8 @@ class TakeOver:
         core = partial(add_zoneunit, CoreSettings(_cli_parse_args=[], leader_elect=False))
         provider = self.documents[0]["spec"]["provider"]["name"]
         engine = partial(assemble_engine, provider, ROUTE53, partial(Route53Service, self.route53))
-        Process("core", self.api, Network(self.clock), Events(), core)
-        Process("engine", self.api, Network(self.clock), Events(), engine)
+        Process("core", self.api, Network(self.clock, Counter()), Events(), core)
+        Process("engine", self.api, Network(self.clock, Counter()), Events(), engine)
 
     def _fill(self) -> str:
         zone_id = self.route53.add_zone(DOMAIN).id
