@@ -201,6 +201,12 @@ async def test_entries_have_their_own_policies_and_a_bad_one_delays_no_other(nam
     assert "aws/weight is 'x'" in name.world.notes()
 
 
+async def test_an_entry_with_an_identifier_and_no_policy_is_not_published_and_told_so(name: OneName) -> None:
+    await put_entries(name, entry("blue", "A", ONE))
+
+    assert (members(name.world), warnings(name.world)) == ({}, ["InvalidRoutingPolicy"])
+
+
 CHANGES = {
     "simple to member": ({}, weighted("blue"), "A", "A blue"),
     "member to simple": (weighted("blue"), {}, "A blue", "A"),

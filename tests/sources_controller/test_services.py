@@ -261,7 +261,6 @@ ENTRIES = [
     ({"recordType": "CNAME", "targets": [ELB], **ALIAS}, [("CNAME", (ELB,))]),
     ({"recordType": "A", "targets": [ELB], "providerSpecific": [{"name": "alias", "value": "false"}]}, []),
     ({"recordType": "AAAA", "targets": ["192.0.2.1"], **ALIAS}, []),
-    ({"recordType": "A", "targets": ["192.0.2.1"], "setIdentifier": "a"}, []),
 ]
 
 
