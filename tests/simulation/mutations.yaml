@@ -54,7 +54,7 @@
   new: ''
   provider: rfc2136
 - rule: An accepted change that was compared is a proof
-  seed: 377
+  story: test_an_edit_by_a_stranger_while_the_creation_propagates_is_repaired
   function: engine.plan._ownership:is_marked
   old: if context.left.get(item.key) and
   new: if False and
@@ -413,10 +413,11 @@
   new: return False and any(
   provider: route53
 - rule: A member's routing is part of its content
+  story: test_a_group_changes_its_ttl_and_then_its_policy_and_swaps_roles
   function: route53.aws.wire.record_sets:matches
   old: ' or desired.routing != observed.routing'
   new: ''
-  provider: route53-groups
+  provider: route53
 - rule: The last member goes only together with its replacement
   story: test_the_last_member_stays_each_time_its_replacement_is_refused
   function: engine.plan.names:NameDraft._renewed_groups

@@ -36,3 +36,14 @@ def test_a_successor_with_equal_content_waits_for_the_change_of_its_predecessor(
         s.tenants.replace(WWW, "A", series=1)
         s.time.wait(60)
         assert not status(s, f"{WWW}-b").startswith("Programmed")
+
+
+def test_an_edit_by_a_stranger_while_the_creation_propagates_is_repaired() -> None:
+    with Simulation("route53") as s:
+        s.time.wait(60)
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(5)
+        s.stranger.write("put", "www", "A")
+        s.time.wait(120)
+        found = answers(s)
+    assert found == ["192.0.1.1"]
