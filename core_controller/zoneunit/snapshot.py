@@ -10,7 +10,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
-from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus, ZoneUnit
+from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.contract.conversion import ConversionOutcome
@@ -77,7 +77,8 @@ class PlacedItem:
     @property
     def is_marked(self) -> bool:
         """Whether the provider keeps state for it, which it does for every record set that it published."""
-        return self.status is not None and self.status.provider is not None and bool(self.status.provider.state)
+        state = self.status.provider.state if self.status is not None and self.status.provider is not None else None
+        return any(key != REJECTED_KEY for key in state or ())
 
     @property
     def is_programmed(self) -> bool:

@@ -47,3 +47,17 @@ def test_an_edit_by_a_stranger_while_the_creation_propagates_is_repaired() -> No
         s.time.wait(120)
         found = answers(s)
     assert found == ["192.0.1.1"]
+
+
+def test_a_record_stays_for_a_second_successor_when_the_one_that_the_provider_refused_is_retained() -> None:
+    with Simulation("route53") as s:
+        s.tenants.create("team-a", "shop", "CNAME")
+        s.tenants.create("team-a", "shop", "TXT")
+        s.time.wait(60)
+        s.provider.refuse("shop", 200)
+        s.tenants.create("team-a", "shop", "CNAME", series=2, twin="-b")
+        s.tenants.delete("team-a/shop-cname")
+        s.time.wait(15)
+        s.tenants.abandon("team-a/shop-txt")
+        s.time.wait(15)
+        assert s.claims == ["team-a/shop-cname", "team-a/shop-cname-b"]

@@ -16,6 +16,8 @@ from libdnsapi.api.schema import CONDITIONS_LIST, OPEN_OBJECT, immutable, immuta
 ZONE_UNITS = ResourceType(GROUP, VERSION, "ZoneUnit", "zoneunits")
 ITEMS_LIST = list_map("recordSetNamespace", "recordSetName")
 MAX_ITEMS = 5000
+REJECTED_KEY = "rejected"
+"""In an entry's `provider.state`: content that the provider refused. It says nothing about a published record."""
 
 
 class ZoneTarget(WireModel):

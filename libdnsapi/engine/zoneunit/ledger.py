@@ -14,7 +14,7 @@ from typing import NamedTuple
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns._adoption import CommonAdoption, is_preview
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus, ZoneUnit
+from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.names import APEX, fqdn
@@ -124,7 +124,7 @@ def item_facts(status: RecordSetItemStatus) -> ItemFacts:
         accepted=fact(status.conditions, ConditionType.ACCEPTED),
         programmed=fact(status.conditions, ConditionType.PROGRAMMED),
         mark=_mark(state),
-        rejected=str(state.get("rejected") or ""),
+        rejected=str(state.get(REJECTED_KEY) or ""),
         deletion_completed=bool(status.deletion_completed),
         data=status.provider.data if status.provider else None,
         warnings=status.warnings or (),

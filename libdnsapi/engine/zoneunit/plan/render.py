@@ -12,7 +12,7 @@ from pydantic import JsonValue
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict, with_verdict
 from libdnsapi.api.dns._marker_report import marker_request
 from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
-from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus, ZoneTargetStatus, ZoneUnit
+from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine.zoneunit.ledger import fact, mark_state
@@ -98,7 +98,7 @@ def _item_status(
 
 def _item_state(result: RecordOutcome) -> JsonObject:
     state = {} if result.mark is None else mark_state(result.mark)
-    return {**state, "rejected": result.rejected} if result.rejected else state
+    return {**state, REJECTED_KEY: result.rejected} if result.rejected else state
 
 
 def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> JsonObject:
