@@ -61,3 +61,15 @@ def test_a_record_stays_for_a_second_successor_when_the_one_that_the_provider_re
         s.tenants.abandon("team-a/shop-txt")
         s.time.wait(15)
         assert s.claims == ["team-a/shop-cname", "team-a/shop-cname-b"]
+
+
+def test_a_strangers_value_that_replaces_the_last_of_ours_during_an_edit_is_drift() -> None:
+    with Simulation("ids-only") as s:
+        s.tenants.create("team-a", "shop", "A", size=3)
+        s.time.wait(15)
+        s.stranger.write_at_call("delete-one", "write", after=False)
+        s.tenants.edit("team-a/shop-a", series=1, size=1, ttl=300)
+        s.time.wait(0.1)
+        s.stranger.write("add", "shop", "A", series=9)
+        s.time.wait(1500)
+        assert [record.value for record in s.world.zone.records.values()] == ["192.0.1.1"]

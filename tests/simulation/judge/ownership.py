@@ -93,6 +93,14 @@ class Ownership:
                 self._note_drift(key)
                 twins = (each for each in at(write.after, key) if (key, each.ttl, each.value) in self.without_ids)
                 self.writable.update(each.id for each in twins if each.id not in write.before)
+            elif self._lost_the_rest(write, key):
+                self._note_drift(key)
+
+    def _lost_the_rest(self, write: Write, key: Key) -> bool:
+        """Return True if our write only dropped values, and a stranger had just deleted one that was to stay."""
+        seen = at(self.shown_at(write.sent_at), key)
+        is_lost = any(each.id in self.writable and each.id not in write.before for each in seen)
+        return self._has_ids and is_lost and set(at(write.after, key)) <= set(write.before.values())
 
     def wrote(self, records: list[Record], writers: Iterable[Claim]) -> None:
         for record in records:
