@@ -73,3 +73,18 @@ def test_a_strangers_value_that_replaces_the_last_of_ours_during_an_edit_is_drif
         s.stranger.write("add", "shop", "A", series=9)
         s.time.wait(1500)
         assert [record.value for record in s.world.zone.records.values()] == ["192.0.1.1"]
+
+
+def test_a_late_call_for_a_retained_successor_leaves_its_record_although_the_old_one_once_had_that_content() -> None:
+    with Simulation("route53") as s:
+        s.tenants.create("team-a", "mail", "TXT", series=1)
+        s.tenants.create("team-a", "mail", "TXT", series=2, twin="-b")
+        s.tenants.edit("team-a/mail-txt", series=2)
+        s.time.wait(15)
+        s.machine.replace_leader("write", frozen_for=16)
+        s.tenants.edit("team-a/mail-txt-b", series=1)
+        s.tenants.delete("team-a/mail-txt")
+        s.time.wait(0.1)
+        s.tenants.abandon("team-a/mail-txt-b")
+        s.time.wait(800)
+        assert (s.claims, [record.value for record in s.world.zone.records.values()]) == ([], ["text-1-1"])

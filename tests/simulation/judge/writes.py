@@ -34,7 +34,9 @@ class KeyWrite:
         """True if the RecordSet went with Retain while this call was on its way."""
         decided_at = self.write.sent_at - PREPARATION
         gone = (old for old in self.objects.former if old.key == self.key and old.gone_at > decided_at)
-        is_of_another = self.added and any(claim.placed_at <= self.write.sent_at for claim in self.writers)
+        is_of_another = self.added and any(
+            claim.placed_at <= self.write.sent_at and not claim.leaves for claim in self.writers
+        )
         return not is_of_another and any(old.retains_since < inf for old in gone)
 
     @property
