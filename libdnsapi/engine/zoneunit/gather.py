@@ -206,5 +206,6 @@ def _facts(
     if model is None:
         return None
     facts = read_object(model, domain, reader, memory.records or NOTHING_SEEN, memory.uid)
+    memory.note_edits(facts, reader.dialect)
     memory.ledger_object_read(version, facts, now)
     return facts

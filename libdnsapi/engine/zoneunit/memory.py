@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
+from libdnsapi.engine.adapter import Dialect, ProviderZone, ZonePolicy
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey, is_marker
@@ -20,7 +20,7 @@ from libdnsapi.engine.zoneunit._retry_state import RetryState as RetryState  # n
 from libdnsapi.engine.zoneunit.dirty_names import Attention
 from libdnsapi.engine.zoneunit.listing import RecordListing, Records
 from libdnsapi.engine.zoneunit.plan.actions import Plan
-from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
+from libdnsapi.engine.zoneunit.plan.names import ChangeGroup, same_set
 from libdnsapi.engine.zoneunit.snapshot import (
     LedgerObject,
     Observation,
@@ -71,8 +71,8 @@ class ZoneMemory:
     """What is known about the networks of a private zone."""
     records: Records | None = None
     """The zone's record sets by name. None before the first complete list."""
-    unshared: Records = field(default_factory=dict, kw_only=True)
-    """The record sets as they were known when the zone became shared."""
+    edited_from: dict[ObjectKey, str] = field(default_factory=dict, kw_only=True)
+    """For items with an edit that is not sent yet: the digest of what they had published before."""
     doubtful: set[str] = field(default_factory=set)
     """Names that must be read again, because their record sets may have changed."""
     attention: Attention = field(default_factory=Attention)
@@ -163,6 +163,18 @@ class ZoneMemory:
             self.arrived_at, self.unplanned = now, True
         self.ledger[facts.key] = (version, facts)
 
+    def note_edits(self, facts: LedgerObject, dialect: Dialect) -> None:
+        """Remember what edited items have published. If the zone becomes shared now, their marks cannot tell."""
+        known = self.ledger.get(facts.key)
+        if known is None or known[1].generation == facts.generation or not dialect.traits.tags_zones:
+            return
+        for old in known[1].items:
+            new = facts.by_key.get(old.key)
+            if new is not None and new.digest != old.digest:
+                observed = same_set(old, (self.records or {}).get(old.name, ()))
+                if observed is not None and dialect.digest(observed) == old.digest:
+                    self.edited_from[old.key] = old.digest
+
     def ledger_gathered(self, present: Container[ObjectKey]) -> None:
         """Forget the ledger objects that are gone."""
         self.ledger = {key: known for key, known in self.ledger.items() if key in present}
@@ -195,6 +207,7 @@ class ZoneMemory:
             return key in items or (is_marker(key) and key.name in self.marker_names)
 
         self.rejections = {key: each for key, each in self.rejections.items() if stays(key)}
+        self.edited_from = {key: digest for key, digest in self.edited_from.items() if key in items}
         self.stale = {key: count for key, count in self.stale.items() if stays(key)}
         self.repeats = {key: each for key, each in self.repeats.items() if stays(key)}
         refs = {change.ref for change in state.pending_record_set_changes}
@@ -211,7 +224,7 @@ class ZoneMemory:
             return
         self.zone_id, self.networks = zone_id, NetworkMemory()
         self.tags, self.records, self.listing, self.refresh_at, self.version = None, None, None, None, ""
-        self.list_at, self.ask_at, self.rereads, self.unshared = None, None, Rereads(), {}
+        self.list_at, self.ask_at, self.rereads, self.edited_from = None, None, Rereads(), {}
         self.attention.forget()
         for known in (self.doubtful, self.changed, self.settled, self.decided_at, self.rejections, self.repeats):
             known.clear()
@@ -335,7 +348,6 @@ class ZoneMemory:
         """Store the zone's tags. All names get a new decision if the zone becomes shared, or stops being so."""
         was_shared, self.tags = self.sight().is_shared, tags
         if self.sight().is_shared != was_shared:
-            self.unshared = {} if was_shared else dict(self.records or {})
             self.attention.forget()
 
     def tags_changed(self, added: Mapping[str, str], removed: Container[str]) -> None:
@@ -410,6 +422,7 @@ class ZoneMemory:
         for affected in (affected for group in batch for affected in group.affected):
             self.rejections.pop(affected.key, None)
             self.stale.pop(affected.key, None)
+            self.edited_from.pop(affected.key, None)
             self.note_accepted(affected.key, affected.digest, now, settings, again=affected.again)
 
     def batch_listed(self, batch: Sequence[ChangeGroup]) -> None:
@@ -515,7 +528,7 @@ class ZoneMemory:
             sent_at=self.sent_at,
             next_read=self.next_read(now),
             read_again=self.rereads.checked,
-            unshared=self.unshared,
+            edited_from=dict(self.edited_from),
             markers=self.markers,
             networks=self.networks.sight(),
         )

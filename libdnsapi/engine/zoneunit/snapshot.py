@@ -430,8 +430,8 @@ class Observation:
     next_read: datetime | None = None
     read_again: frozenset[str] = frozenset()
     """Names that a plan asked to have read again later, and that were read then."""
-    unshared: Mapping[str, tuple[RecordSet, ...]] = field(default_factory=dict, kw_only=True)
-    """The record sets as this process last knew them before the zone became shared."""
+    edited_from: Mapping[ObjectKey, str] = field(default_factory=dict, kw_only=True)
+    """For items with an edit that is not sent yet: the digest of what they had published, if this process saw it."""
     markers: MarkerSurvey | None = None
     """What the last decision about records knew about ExternalDNS's markers."""
     networks: NetworkSight = field(default_factory=NetworkSight, kw_only=True)

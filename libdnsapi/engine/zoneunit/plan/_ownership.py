@@ -55,7 +55,7 @@ def own_part(item: Item, observed: RecordSet, context: NameContext) -> RecordSet
 def _is_as_marked(item: Item, observed: RecordSet, context: NameContext) -> bool:
     """Return True if a record set has the content that the item wrote last.
 
-    A mark from before the zone was shared has no digest. It covers the declared content, and what the zone had then.
+    A mark from before the zone was shared has no digest. It covers the declared content, and that before an edit.
     """
     mark, dialect = item.facts.mark, context.dialect
     if mark is None or item.key in context.left:
@@ -63,7 +63,7 @@ def _is_as_marked(item: Item, observed: RecordSet, context: NameContext) -> bool
     if mark.digest:
         return dialect.digest(observed) == mark.digest
     is_declared = item.desired is not None and dialect.matches(item.desired, observed)
-    return is_declared or observed in context.unshared.get(item.name, ())
+    return is_declared or dialect.digest(observed) == context.edited_from.get(item.key)
 
 
 def _is_not_taken_over(item: Item, observed: RecordSet, context: NameContext) -> bool:

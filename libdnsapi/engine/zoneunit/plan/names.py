@@ -126,8 +126,8 @@ class NameContext:
     """True if several clusters write to the zone."""
     may_adopt: bool = True
     """False in a shared zone, unless its owner allows adoption."""
-    unshared: Mapping[str, Seen] = field(default_factory=dict)
-    """The record sets as this process last knew them before the zone became shared."""
+    edited_from: Mapping[ObjectKey, str] = field(default_factory=dict)
+    """For items with an edit that is not sent yet: the digest of what they had published, if this process saw it."""
 
     def observed(self, item: Item) -> RecordSet | None:
         """Return the record set at the provider that can be this item's."""

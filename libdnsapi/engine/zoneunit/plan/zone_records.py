@@ -131,7 +131,7 @@ def name_context(
         listed=changes.listed,
         is_shared=observation.zone.is_shared,
         may_adopt=not is_shared(snapshot, observation.zone) or snapshot.allows_adoption,
-        unshared=observation.unshared,
+        edited_from=observation.edited_from,
         read_again=observation.read_again,
         terminating=snapshot.terminating,
         zone_deleting=snapshot.zone_deleting,

@@ -185,3 +185,16 @@ async def test_a_cluster_that_was_down_when_the_zone_became_shared_overwrites_no
     world.start()
     await compare(world)
     assert (world.programmed("www"), world.values(WWW)) == (CONFLICT, ("192.0.2.2",))
+
+
+async def test_a_manual_edit_that_was_not_repaired_before_the_tag_is_left_alone() -> None:
+    world = World()
+    await publish(world, a("www"))
+    await world.annotate(paused="true")
+    edit_by_hand(world, "192.0.2.2")
+    await compare(world)
+    world.route53.zones[world.zone_id].tags[SHARED_TAG] = "true"
+    await compare(world)
+    await world.annotate(paused=None)
+    await world.run()
+    assert (world.programmed("www"), world.values(WWW)) == (CONFLICT, ("192.0.2.2",))
