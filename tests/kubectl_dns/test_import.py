@@ -100,10 +100,16 @@ def made(content: str | bytes, name: str = "file", domain: str = "", **changes: 
     return make(read.found, target(read.domain, **changes))
 
 
-def specs(result: ImportResult) -> dict[tuple[str, str], JsonObject]:
+def specs(result: ImportResult) -> dict[tuple[str, ...], JsonObject]:
+    """Return the contents by name and type; those of members also by their set identifier."""
     given = {"zoneRef", "provider", "adoption", "name", "type"}
     found = (manifest["spec"] for manifest in result.manifests)
-    return {(one["name"], one["type"]): {key: one[key] for key in one if key not in given} for one in found}
+    return {
+        tuple(one[key] for key in ("name", "type", "setIdentifier") if key in one): {
+            key: one[key] for key in one if key not in given
+        }
+        for one in found
+    }
 
 
 def terraform_state(*resources: JsonObject) -> str:
