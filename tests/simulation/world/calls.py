@@ -2,6 +2,7 @@
 
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
+from math import inf, nextafter
 from typing import TypeVar
 
 from tests.simulation.world.network import Network
@@ -40,6 +41,9 @@ class Calls:
 
         def act() -> Write:
             in_sync_at = zone.now + next(zone.propagation)
+            while in_sync_at in zone.change_ids:
+                in_sync_at = nextafter(in_sync_at, inf)
+            zone.change_ids.add(in_sync_at)
             write = replace(sent, before=zone.records, after=dict(zone.records), in_sync_at=in_sync_at)
             try:
                 edit(write.after)
