@@ -78,6 +78,8 @@ class Zone:
     authorized: set[str] = field(default_factory=set)
     records: Records = field(default_factory=dict)
     version: int = 1
+    change_ids: set[float] = field(default_factory=set)
+    """A change's id is the time at which it is in sync, so no two may have the same."""
     propagation: Iterator[float] = field(default_factory=lambda: repeat(20))
     """For each change: the seconds until it has reached all name servers."""
     refuses: dict[str, float] = field(default_factory=dict)
