@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from math import inf
 
 from libdnsapi.engine.adapter import Guard
-from tests.simulation.judge.objects import PREPARATION, Claim, Content, Objects
+from tests.simulation.judge.objects import COMPARISON, PREPARATION, Claim, Content, Objects
 from tests.simulation.judge.ownership import Ownership, content
 from tests.simulation.world.process import MOST_DELETIONS
 from tests.simulation.world.providers import SimulatedProvider
@@ -193,9 +193,17 @@ class KeyWrite:
             succeeds = new.key.group == self.key.group or self.provider.excludes(new.key, self.key)
             if new.deleting or not succeeds or new.namespace in objects.terminating or self._spares(new):
                 continue
+            if self._lost_its_member(new):
+                continue
             olds = [old for old in self.owners if old is not new]
             if olds and all(self._waits_for(old, new, sent_at) for old in olds):
                 yield "No gap", f"{self.key} was deleted, and its successor {new} was not created"
+
+    def _lost_its_member(self, new: Claim) -> bool:
+        """Return True if a stranger has deleted another member of ours, and no comparison need have shown that yet."""
+        touched_at = self.ownership.touched_at.get(new.key, -inf)
+        is_sibling = new.key != self.key and new.key.group == self.key.group and new.was_programmed
+        return is_sibling and touched_at > self.write.sent_at - COMPARISON
 
     def _spares(self, new: Claim) -> bool:
         """Return True if the call leaves alone exactly the successor's records, which a stranger has deleted since."""
