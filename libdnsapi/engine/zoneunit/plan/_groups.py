@@ -78,7 +78,9 @@ def refuse_joining(items: Sequence[Item], draft: NameDraft, context: NameContext
 
 
 def _is_member(item: Item, draft: NameDraft, context: NameContext) -> bool:
-    """Return True if the item owns a member, even one that somebody has deleted, or takes one over now."""
+    """Return True if the item owns a member, restores one that somebody has deleted, or takes one over now."""
     observed, result = draft.observed(item), draft.outcomes.get(item.key)
+    if observed is None and item.key not in draft.creates:
+        return False
     is_taken = observed is not None and (observed.key in draft.deletes or (result is not None and bool(result.mark)))
     return bool(item.set_identifier) and (is_taken or owns(item, observed, context))

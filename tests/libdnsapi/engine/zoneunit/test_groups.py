@@ -8,6 +8,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import SHARED_TAG
+from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.errors import Failure
 from route53_controller.aws.api import ChangeAction, RecordSetChange
 from route53_controller.dialect import ROUTE53
@@ -207,3 +208,14 @@ async def test_a_member_that_does_not_fit_learns_whether_the_other_one_can_follo
     await world.annotate(reconcile_request="1")
     await publish(world, member("blue", ttl=60, generation=2), leaving(member("green")))
     assert "Make this one fit" in world.message("blue")
+
+
+@pytest.mark.parametrize(("blue", "sent"), [(member("blue"), [["+blue", "+green"]]), (leaving(member("blue")), [])])
+async def test_a_member_that_somebody_deleted_lets_others_join_only_if_it_is_restored(
+    blue: JsonObject, sent: list[list[str]]
+) -> None:
+    world = await published(member("blue"))
+    world.route53.remove(world.zone_id, RecordKey(f"www.{DOMAIN}", "A", "blue"))
+    stranger_puts(world, member("theirs"))
+    await world.annotate(reconcile_request="1")
+    assert await publish(world, blue, member("green")) == sent
