@@ -11,7 +11,6 @@ ELSEWHERE: dict[str, str] = {
         "asked for by the admission plugin OwnerReferencesPermissionEnforcement, which OpenShift has"
     ),
     "dnsapi-sources: get frontdoors.example.net": "where target-from may read a kind and not list it",
-    "dnsapi-sources: patch route53identities.route53.dns.appthrust.io": "for managed pipelines whose settings change",
     "dnsapi-sources: patch zoneclasses.dns.appthrust.io": "for managed pipelines of an earlier version",
 }
 """Rights that no scenario uses, and what they are for; one that turns out to be used does not belong on this list."""
