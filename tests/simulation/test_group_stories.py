@@ -116,3 +116,23 @@ def test_a_record_stays_for_a_second_successor_that_only_the_live_ledger_shows()
         s.tenants.delete("team-a/www-cname")
         s.time.wait(200)
         assert s.claims == ["team-a/www-cname-b"]
+
+
+def test_a_member_stays_ours_when_neither_its_creation_nor_its_edit_had_an_answer() -> None:
+    with Simulation("route53") as s:
+        s.tenants.create("team-a", "www", "A", series=1)
+        s.tenants.create("team-a", "api", "A", series=1)
+        s.time.wait(5)
+        s.machine.replace_leader("write", skip=1, frozen_for=25)
+        s.tenants.delete("team-a/api-a")
+        s.time.wait(40)
+        s.tenants.join("team-a/www-a-blue", series=2, ttl=300, latencyRegion="eu-west-1")
+        s.tenants.join("team-a/www-a-green", series=1, ttl=300, latencyRegion="us-east-1")
+        s.tenants.delete("team-a/www-a")
+        s.time.wait(5)
+        s.machine.kill_at("engine", after=True, skip=2, down_for=1)
+        s.tenants.route("team-a/www-a-green", latencyRegion="eu-central-1")
+        s.time.wait(90)
+        s.tenants.delete("team-a/www-a-green")
+        s.time.wait(60)
+        assert set(members(s)) == {"blue"}

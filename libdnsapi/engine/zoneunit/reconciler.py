@@ -29,7 +29,7 @@ from libdnsapi.engine.zoneunit.plan.cleanup import needs_provider
 from libdnsapi.engine.zoneunit.plan.planner import make_plan
 from libdnsapi.engine.zoneunit.plan.sending import allowance, submit
 from libdnsapi.engine.zoneunit.snapshot import Observation, ZoneSnapshot, ZoneUnitSettings, earliest
-from libdnsapi.engine.zoneunit.stale_reads import doubtful_claims, were_read
+from libdnsapi.engine.zoneunit.stale_reads import doubtful_claims, waiting_adoptions, were_read
 from libdnsapi.engine.zoneunit.stores import BY_UNIT, Stores
 from libdnsapi.engine.zoneunit.writes import LedgerWriter
 from libdnsapi.runtime.backoff import Random
@@ -172,6 +172,9 @@ class ZoneUnitReconciler:
             memory.zone_in_doubt()  # it may have been found in another account
         memory.give_new_chance(circumstances)
         memory.note_request(snapshot)
+        is_newly_allowed = snapshot.allows_adoption and not memory.allows_adoption
+        if is_newly_allowed and memory.records is not None and memory.sight().is_shared:
+            memory.names_in_doubt(waiting_adoptions(snapshot, memory.records))
         memory.note_permission(allows_adoption=snapshot.allows_adoption)
         if memory.records is not None:  # also while the provider cannot be read: old data must not refuse a new item
             memory.names_in_doubt(doubtful_claims(snapshot, memory.records))
@@ -215,7 +218,8 @@ def _circumstances(snapshot: ZoneSnapshot) -> tuple[object, ...]:
 def _basis(snapshot: ZoneSnapshot) -> tuple[object, ...]:
     """Return the data that decides which zone is observed, and with which identity."""
     metadata = snapshot.unit.metadata
-    return metadata.uid, metadata.deleting, in_scope(snapshot), snapshot.state, _circumstances(snapshot)
+    scope = in_scope(snapshot), snapshot.allows_adoption
+    return metadata.uid, metadata.deleting, scope, snapshot.state, _circumstances(snapshot)
 
 
 def _wait(wake_at: datetime | None, now: datetime) -> timedelta | None:

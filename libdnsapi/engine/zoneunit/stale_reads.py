@@ -25,6 +25,12 @@ def doubtful_claims(snapshot: ZoneSnapshot, records: Records) -> set[str]:
     return {name for item in items for name in (item.name, *needed_markers(item, records, snapshot.dialect))}
 
 
+def waiting_adoptions(snapshot: ZoneSnapshot, records: Records) -> set[str]:
+    """Return the names to read again when adoption becomes allowed: those of items that may adopt now, and markers."""
+    items = [item for item in snapshot.restless.values() if item.adopts and not item.leaving]
+    return {name for item in items for name in (item.name, *needed_markers(item, records, snapshot.dialect))}
+
+
 def were_read(newest: ZoneSnapshot, observed: ZoneSnapshot, records: Records) -> bool:
     """Return True if the reads for the `observed` snapshot also serve the newest one.
 

@@ -69,12 +69,13 @@ def _is_as_marked(item: Item, observed: RecordSet, context: NameContext) -> bool
 def _is_not_taken_over(item: Item, observed: RecordSet, context: NameContext) -> bool:
     """Return True if a record set is still what an unanswered change was to replace, and the item never had it.
 
-    The values that this change would keep are no proof then.
+    The values that this change would keep are no proof then. An earlier change that wrote this content is one.
     """
     written = context.written.get(item.key)
     if not written or item.facts.mark is not None or item.key in context.left:
         return False
-    return fingerprints.replaced(context.dialect.digest(observed)) in written
+    digest = context.dialect.digest(observed)
+    return fingerprints.replaced(digest) in written and digest not in context.intents.get(item.key, ())
 
 
 def as_shown(item: Item, observed: RecordSet, context: NameContext) -> tuple[int, ...]:

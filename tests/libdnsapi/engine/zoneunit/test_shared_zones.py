@@ -198,3 +198,13 @@ async def test_a_manual_edit_that_was_not_repaired_before_the_tag_is_left_alone(
     await world.annotate(paused=None)
     await world.run()
     assert (world.programmed("www"), world.values(WWW)) == (CONFLICT, ("192.0.2.2",))
+
+
+async def test_an_adoption_that_waited_for_the_permission_reads_its_record_again() -> None:
+    blue, green = await two_clusters()
+    await publish(blue, a("www"))
+    await publish(green, a("www", adoption=ADOPTS))
+    await publish(blue, a("www", "192.0.2.2", generation=2))
+    await green.annotate(allow_adoption="true")
+    await green.run()
+    assert green.programmed("www") == "False ExternalResourceMismatch"
