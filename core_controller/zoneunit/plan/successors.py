@@ -20,6 +20,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import unprogrammed
+from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.dns.ownership import waits_for_successor
 
 
@@ -55,7 +56,7 @@ def wait_for_refused(
     One refused member is enough: without it, the others would get its traffic.
     """
     item = place.item
-    if item is None or item.is_leaving or not facts.claim.metadata.deleting or not _may_wait(name, facts, place):
+    if item is None or item.is_leaving or not facts.claim.metadata.deleting or not _may_wait(name, facts, place, group):
         return None
     successors = {other.claim.key for other in _successors(name, item, group)}
     refused = {d.facts.claim.key: d for d in entering if d.place is None and d.verdict is not None}
@@ -82,21 +83,31 @@ def _faulty_members(refused: Iterable[ClaimDecision]) -> set[ObjectKey]:
 def _has_unseen_members(name: NameState, facts: ClaimFacts, place: PlacedItem, group: NameGroup) -> bool:
     """Return whether successors are members in several other ledger objects, and the provider has not seen all."""
     old = place.item
-    if old is None or not _may_wait(name, facts, place):
+    if old is None or not _may_wait(name, facts, place, group):
         return False
     members = (other for other in _successors(name, old, group) if other.claim.spec.set_identifier)
     places = [each for other in members for each in other.placed if each.item is not None and each.ref != place.ref]
     return len({each.ref for each in places}) > 1 and not all(each.is_reported for each in places)
 
 
-def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem) -> bool:
+def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem, group: NameGroup) -> bool:
     """Nothing waits in a namespace or Zone that is being deleted, without a record, or with a deleted child Zone."""
     snapshot = name.snapshot
     if facts.namespace_deleting or snapshot.zone is None or snapshot.zone.metadata.deleting:
         return False
     if place.item is not None and child_ends(facts, place.item):
         return False
-    return place.may_have_record and fate(snapshot, facts.claim) is DeletionDecision.GOES
+    has_record = place.may_have_record or _holds_predecessor(facts, group)
+    return has_record and fate(snapshot, facts.claim) is DeletionDecision.GOES
+
+
+def _holds_predecessor(facts: ClaimFacts, group: NameGroup) -> bool:
+    """Return whether the provider keeps a deleted record only as long as this claim's item asks for its place."""
+    spec, namespace = facts.claim.spec, facts.claim.key.namespace
+    own = RecordSetKey(spec.type, spec.set_identifier or "")
+    kept = (each.item for each in group.items if each.item is not None and each.is_marked and not each.is_clean)
+    leaving = (item for item in kept if item.is_leaving and item.key.namespace == namespace)
+    return any(own.conflicts_with(RecordSetKey(item.type, item.set_identifier or "")) for item in leaving)
 
 
 def _successors(name: NameState, old: RecordSetItem, group: NameGroup) -> Iterator[ClaimFacts]:
