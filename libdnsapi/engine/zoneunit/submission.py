@@ -105,7 +105,8 @@ class Submission:
         names = {group.name for group in batch if not is_guarded or _begins_group(group)}
         if not names:
             return batch
-        found = await service.look_up(self.action.zone_id, names, len(names), lambda: True, Priority.USER)
+        size = len(self.memory.records or ()) if is_guarded else len(names)
+        found = await service.look_up(self.action.zone_id, names, size, lambda: True, Priority.USER)
         fresh = tuple(
             group
             for group in batch

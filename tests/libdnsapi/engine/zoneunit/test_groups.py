@@ -219,3 +219,15 @@ async def test_a_member_that_somebody_deleted_lets_others_join_only_if_it_is_res
     stranger_puts(world, member("theirs"))
     await world.annotate(reconcile_request="1")
     assert await publish(world, blue, member("green")) == sent
+
+
+async def test_new_groups_in_a_large_zone_read_only_their_own_names() -> None:
+    world = await published()
+    for number in range(3000):
+        stranger_puts(world, a(f"n{number:04}"))
+    await world.annotate(reconcile_request="1")
+    await world.run()
+    world.quiet()
+    await world.set_items(*({**member(name), "name": name} for name in ("n0000a", "n1000a", "n2000a")))
+    await world.step()
+    assert world.route53.calls == {"ListResourceRecordSets": 3, "ChangeResourceRecordSets": 1}
