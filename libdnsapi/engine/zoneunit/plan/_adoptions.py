@@ -46,6 +46,8 @@ def _shared_conflict(item: Item, observed: RecordSet, context: NameContext, *, s
 
     An item that had the record set before never overwrites it: that would undo its successor's takeover.
     """
+    if context.may_adopt and not context.is_shared:
+        return ""
     there = f"{context.dialect.words.subject} has {shown(observed, context.dialect)}"
     permission = f'the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}: "true", in one cluster at a time'
     if context.is_shared and is_marked(item, context) and not (same and item.adopts):
