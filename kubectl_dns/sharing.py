@@ -3,6 +3,7 @@
 from kubectl_dns.claims import Document
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, RequestError
+from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, SHARED_TAG
 
 PERMISSION = f"the annotation {ALLOW_ADOPTION_ANNOTATION}=true on the Zone, in one cluster at a time"
@@ -20,4 +21,4 @@ def is_shared(cluster: Cluster, zone: Document) -> bool:
             raise
         return False
     tags = (found["spec"].get("parameters") or {}).get("tags") if found else None
-    return isinstance(tags, dict) and tags.get(SHARED_TAG) == "true"
+    return isinstance(tags, dict) and is_true(str(tags.get(SHARED_TAG)))
