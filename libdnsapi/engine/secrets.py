@@ -5,8 +5,10 @@ Neither a repr nor a message ever shows a value.
 
 import base64
 import binascii
+import codecs
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 
 from pydantic import Field
 
@@ -15,7 +17,7 @@ from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.runtime.informer import Informer
 
-LONGEST_VALUE = 4096
+LONGEST_VALUE = 8192
 """Longer values (in characters of base64) are not cached if identities name their own keys."""
 _KEPT_METADATA = ("name", "namespace", "uid", "resourceVersion", "deletionTimestamp")
 
@@ -25,6 +27,9 @@ class CredentialSecret(KubernetesObject):
 
     data: dict[str, str] = Field(default_factory=dict, repr=False)
     """Values in base64."""
+
+
+_Decode = Callable[[CredentialSecret, str], str]
 
 
 def secret_trim(keys: Sequence[str]) -> Callable[[JsonObject], None]:
@@ -96,9 +101,18 @@ class IdentitySecrets:
         Raises ServiceError CREDENTIALS_UNAVAILABLE, which names the missing part. With `cleanup`, the last usable
         values are returned if the Secret no longer exists. With `compact`, white space inside values is removed too.
         """
+        return self._read(identity, required, optional, partial(_text, compact=compact), cleanup=cleanup)
+
+    def read_file(self, identity: Identity, key: str, *, cleanup: bool = False) -> str:
+        """Return the value of a key that is a text file with any number of lines. Otherwise the same as `read`."""
+        return self._read(identity, (key,), (), _file, cleanup=cleanup)[key]
+
+    def _read(
+        self, identity: Identity, required: Sequence[str], optional: Sequence[str], decode: _Decode, *, cleanup: bool
+    ) -> Mapping[str, str]:
         name, secret = identity.secret_name, self.secret(identity)
         if secret is not None:
-            values = _values(secret, required, optional, compact=compact)
+            values = _values(secret, required, optional, decode)
             self._kept[identity.key] = _LastGood(identity.metadata.uid, name, values)
             return values
         last = self._kept.get(identity.key)
@@ -120,9 +134,9 @@ class IdentitySecrets:
 
 
 def _values(
-    secret: CredentialSecret, required: Sequence[str], optional: Sequence[str], *, compact: bool
+    secret: CredentialSecret, required: Sequence[str], optional: Sequence[str], decode: _Decode
 ) -> Mapping[str, str]:
-    found = {key: _text(secret, key, compact=compact) for key in (*required, *optional)}
+    found = {key: decode(secret, key) for key in (*required, *optional)}
     missing = [key for key in required if not found[key]]
     if missing:
         raise _unavailable(f"the Secret {secret.metadata.name} has no {' and no '.join(missing)}")
@@ -138,6 +152,19 @@ def _text(secret: CredentialSecret, key: str, *, compact: bool) -> str:
     if text.isprintable():
         return text
     raise _unavailable(f"{key} of the Secret {secret.metadata.name} is no printable ASCII text")
+
+
+def _file(secret: CredentialSecret, key: str) -> str:
+    """Read UTF-8, or UTF-16 with a byte order mark, which PowerShell writes."""
+    try:
+        content = base64.b64decode(secret.data.get(key, ""), validate=True)
+        is_wide = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+        text = content.decode("utf-16" if is_wide else "utf-8-sig")
+    except (binascii.Error, UnicodeDecodeError):
+        text = "\0"
+    if "".join(text.split()).isprintable():
+        return text.strip()
+    raise _unavailable(f"{key} of the Secret {secret.metadata.name} is no text file")
 
 
 def _unavailable(message: str) -> ServiceError:

@@ -29,10 +29,24 @@ _ITEM = re.compile(r";\s*([rt])=([0-9]+)")
 class TokenBudget(RequestBudget):
     """The budget of one token; used from one event loop."""
 
-    def __init__(self, provider: str, limits: Limits, clock: Clock, gauges: BudgetGauges) -> None:
-        """Start with a full budget. `provider` is the name in messages."""
+    def __init__(
+        self,
+        provider: str,
+        limits: Limits,
+        clock: Clock,
+        gauges: BudgetGauges,
+        *,
+        rest: float = WINDOW,
+        scope: str = "of this user",
+    ) -> None:
+        """Start with a full budget. `rest` is the seconds of a stop if the answer names none.
+
+        `provider` and `scope` are for the message "<provider> refuses all requests <scope> until ...".
+        """
         super().__init__(limits, clock, gauges)
         self._provider = provider
+        self._rest = rest
+        self._scope = scope
         self._stopped_until = float("-inf")
         self._refusal = ""
 
@@ -61,11 +75,11 @@ class TokenBudget(RequestBudget):
             await self._clock.sleep(timedelta(seconds=max(seconds, 0.001)))
 
     def heed(self, headers: Mapping[str, str], *, refused: bool) -> None:
-        """Learn from the headers of an answer; `refused`: it was a 429."""
+        """Learn from the headers of an answer; `refused`: it asked for fewer requests, as a 429 does."""
         limit = _nearest_limit(headers.get("Ratelimit", ""))
         if refused:
             text = headers.get("Retry-After", "").strip()
-            pause = float(text) if text.isascii() and text.isdigit() else limit.get("t", WINDOW)
+            pause = float(text) if text.isascii() and text.isdigit() else limit.get("t", self._rest)
             self._stop_for(max(1.0, pause))
             self.slow_down()
             return
@@ -79,7 +93,7 @@ class TokenBudget(RequestBudget):
         self._stopped_until = self._clock.monotonic() + seconds
         until = self._clock.now() + timedelta(seconds=seconds)
         self._refusal = (
-            f"{self._provider} refuses all requests of this user until {until:%H:%M} UTC: there were too many"
+            f"{self._provider} refuses all requests {self._scope} until {until:%H:%M} UTC: there were too many"
         )
         self.set_quota(1, 0)  # Ends the last quota, so that waiting calls learn of the stop.
 

@@ -1,6 +1,7 @@
 """Sends requests with one token: within its budget, counted, and with errors that are safe to show."""
 
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import TypeVar
@@ -11,9 +12,17 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.calls import CallMetrics
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.rest._tokens import TokenSource
 from libdnsapi.engine.rest.budget import TokenBudget
 
 ResultT = TypeVar("ResultT")
+TOKEN_REPLACED = "TokenReplaced"  # noqa: S105 — no password
+"""The outcome in metrics of a request that was repeated with a new token. It causes no alert."""
+_BAD_CREDENTIALS = frozenset({Failure.ACCESS_DENIED, Failure.CREDENTIALS_UNAVAILABLE})
+
+
+class _TokenRefusedError(Exception):
+    """A 401 that a new token may solve."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +36,7 @@ class ApiRequest:
     body: JsonObject | None = None
     zone: str = ""
     priority: Priority = Priority.USER
+    headers: Mapping[str, str] = field(default_factory=dict, kw_only=True)
 
     @property
     def writes(self) -> bool:
@@ -44,33 +54,69 @@ class RestClient:
     """Whose calls they are in metrics: `namespace/name`."""
     session: aiohttp.ClientSession = field(repr=False)
     url: str
-    token: str = field(repr=False)
+    token: str | TokenSource = field(repr=False)
     budget: TokenBudget
     metrics: CallMetrics
     permit: Callable[[], None]
     """Raises where another process leads; asked right before each request."""
     reserved: set[str] = field(default_factory=set, repr=False)
     """The zones whose next write was already taken from the budget."""
+    is_throttled: Callable[[int, bytes], bool] = field(default=lambda _status, _body: False, kw_only=True)
+    """Says whether an answer other than a 429 also asks for fewer requests."""
+    wider_budgets: tuple[TokenBudget, ...] = field(default=(), kw_only=True)
+    """Each request also waits for these. Only `budget` learns from the answers."""
+    doubt: Callable[[], None] = field(default=lambda: None, kw_only=True)
+    """Called if a request about a zone shows that the credentials of a `TokenSource` no longer work."""
 
     async def call(self, request: ApiRequest, read: Callable[[int, bytes], ResultT]) -> ResultT:
         """Make a call, and return what `read` makes of status and body. Raises ServiceError.
 
-        `read` raises ServiceError for a refusal. After a ValueError, the answer counts as lost.
+        `read` raises ServiceError for a refusal. After a ValueError, the answer counts as lost. With a `TokenSource`,
+        the request is repeated once with a new token after a 401, which means that nothing was applied.
         """
-        if request.writes and request.zone in self.reserved:
-            self.reserved.remove(request.zone)
-            await self.budget.await_stop()
-        else:
-            await self.budget.acquire(request.priority, request.zone)
+        with suppress(_TokenRefusedError):
+            return await self._try(request, read, is_first=True)
+        return await self._try(request, read, is_first=False)
+
+    async def _try(self, request: ApiRequest, read: Callable[[int, bytes], ResultT], *, is_first: bool) -> ResultT:
+        await self._await_turn(request)
+        token = await self._token(request)
         self.permit()
-        with self.metrics.counted(request.action, self.identity):
-            status, content = await self._send(request)
+        with self.metrics.counted(request.action, self.identity) as counted:
+            status, content = await self._send(request, token)
+            if status == HTTPStatus.UNAUTHORIZED and not isinstance(self.token, str):
+                self.token.reject(token)
+                if is_first:
+                    counted.outcome = TOKEN_REPLACED
+                    raise _TokenRefusedError
+                self._doubt(request)
             try:
                 return read(status, content)
             except ValueError:
                 raise self._lost(request) from None
 
-    async def _send(self, request: ApiRequest) -> tuple[int, bytes]:
+    async def _await_turn(self, request: ApiRequest) -> None:
+        if request.writes and request.zone in self.reserved:
+            self.reserved.remove(request.zone)
+            await self.budget.await_stop()
+        else:
+            await self.budget.acquire(request.priority, request.zone)
+        for budget in self.wider_budgets:
+            await budget.acquire(request.priority, request.zone)
+
+    async def _token(self, request: ApiRequest) -> str:
+        try:
+            return self.token if isinstance(self.token, str) else await self.token.token()
+        except ServiceError as error:
+            if error.failure in _BAD_CREDENTIALS:
+                self._doubt(request)
+            raise
+
+    def _doubt(self, request: ApiRequest) -> None:
+        if request.zone:  # The calls of a credentials test have none, so one test never causes the next.
+            self.doubt()
+
+    async def _send(self, request: ApiRequest, token: str) -> tuple[int, bytes]:
         """Return status and body of the answer. If a write fails after connecting, its outcome is unknown."""
         try:
             async with self.session.request(
@@ -78,11 +124,15 @@ class RestClient:
                 f"{self.url}{request.path}",
                 params=dict(request.query),
                 json=request.body,
-                headers={"Authorization": f"Bearer {self.token}"},
+                headers={**request.headers, "Authorization": f"Bearer {token}"},
                 allow_redirects=False,
             ) as answer:
-                self.budget.heed(answer.headers, refused=answer.status == HTTPStatus.TOO_MANY_REQUESTS)
-                return answer.status, await answer.read()
+                is_429 = answer.status == HTTPStatus.TOO_MANY_REQUESTS
+                self.budget.heed(answer.headers, refused=is_429)  # Before the body, which may never arrive.
+                content = await answer.read()
+                if not is_429 and self.is_throttled(answer.status, content):
+                    self.budget.heed(answer.headers, refused=True)
+                return answer.status, content
         except (aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError):
             raise ServiceError(Failure.UNAVAILABLE, f"{self.provider} could not be reached") from None
         except (aiohttp.ClientError, TimeoutError, OSError, ValueError):

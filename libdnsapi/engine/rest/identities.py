@@ -1,6 +1,8 @@
 """A base class for identities with an API token. They share connections, and one budget for each token."""
 
+from collections.abc import Hashable
 from datetime import datetime
+from functools import partial
 from hashlib import sha256
 from typing import ClassVar
 
@@ -12,7 +14,8 @@ from libdnsapi.engine.adapter import IdentityT_contra
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.identity.adapter import IdentityAdapter
-from libdnsapi.engine.rest.budget import TokenBudget
+from libdnsapi.engine.rest._tokens import CachedToken, FetchToken
+from libdnsapi.engine.rest.budget import WINDOW, TokenBudget
 from libdnsapi.engine.rest.client import RestClient
 from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.engine.rest.settings import RestSettings
@@ -24,6 +27,8 @@ class RestIdentities(IdentityAdapter[IdentityT_contra]):
     """A provider adds `metrics_prefix`, `check` and `service`."""
 
     metrics_prefix: ClassVar[str]
+    rest_seconds: ClassVar[float] = WINDOW
+    """How long nothing is sent after throttling, if the answer does not say."""
 
     def __init__(self, settings: RestSettings, context: AdapterContext) -> None:
         """Open no connection yet."""
@@ -32,23 +37,48 @@ class RestIdentities(IdentityAdapter[IdentityT_contra]):
         self._metrics = RestMetrics(context.registry, self.metrics_prefix, settings.title)
         self._session: aiohttp.ClientSession | None = None
         self._budgets: dict[str, TokenBudget] = {}
+        self._tokens: dict[ObjectKey, tuple[Hashable, CachedToken]] = {}
 
     def client(self, identity: Identity, key: str, *, cleanup: bool = False) -> RestClient:
         """Return a client with the token under this key of the identity's Secret. Raises CREDENTIALS_UNAVAILABLE."""
         token = self._context.secrets.read(identity, (key,), cleanup=cleanup)[key]
-        if self._session is None:
-            timeout = aiohttp.ClientTimeout(total=self._settings.api_timeout.total_seconds(), connect=CONNECT_SECONDS)
-            self._session = aiohttp.ClientSession(timeout=timeout, trust_env=True)
-        return RestClient(
-            provider=self._settings.title,
-            identity=str(identity.key),
-            session=self._session,
-            url=self._settings.api_url,
-            token=token,
-            budget=self._budget(token, identity.key),
-            metrics=self._metrics.calls,
-            permit=self._context.permit,
-        )
+        return self._client(identity, token, self.budget(token, str(identity.key)))
+
+    def expiring_client(
+        self, identity: Identity, fetch: FetchToken, *, credentials: Hashable, budget_key: str, url: str = ""
+    ) -> RestClient:
+        """Return a client whose tokens come from `fetch`. This makes no call.
+
+        `credentials` is everything that `fetch` depends on. While it stays equal, the identity keeps its token and its
+        first `fetch`. Identities with the same `budget_key` share a budget. `url` replaces that of the settings.
+        """
+        known, tokens = self._tokens.get(identity.key, (None, None))
+        if tokens is None or known != credentials:
+            tokens = CachedToken(self._settings.title, fetch, self._context.clock, self._settings.api_timeout)
+            self._tokens[identity.key] = (credentials, tokens)
+        return self._client(identity, tokens, self.budget(budget_key, str(identity.key)), url)
+
+    def budget(self, key: str, label: str, limits: Limits | None = None, scope: str = "of this user") -> TokenBudget:
+        """Return the budget of this key, which is shown nowhere. The first call creates it.
+
+        `label` names it in metrics. `limits` replaces those of the settings. `TokenBudget` explains `scope`.
+        """
+        name, settings = sha256(key.encode()).hexdigest(), self._settings
+        if name not in self._budgets:
+            self._budgets[name] = TokenBudget(
+                settings.title,
+                limits or Limits(settings.requests_per_second, settings.request_burst),
+                self._context.clock,
+                self._metrics.budgets.of(label),
+                rest=self.rest_seconds,
+                scope=scope,
+            )
+        return self._budgets[name]
+
+    def is_throttled(self, status: int, body: bytes) -> bool:
+        """Return True if an answer other than a 429 also asks for fewer requests."""
+        del status, body
+        return False
 
     def show_expiry(self, identity: ObjectKey, moment: datetime | None) -> None:
         """Show in the metrics when an identity's token expires. None: never."""
@@ -60,16 +90,28 @@ class RestIdentities(IdentityAdapter[IdentityT_contra]):
     def release(self, identity: ObjectKey) -> None:
         """Forget a deleted identity."""
         self.show_expiry(identity, None)
+        self._tokens.pop(identity, None)
 
     async def aclose(self) -> None:
         """Close the connections."""
+        for _, tokens in list(self._tokens.values()):
+            await tokens.aclose()
         if self._session is not None:
             await self._session.close()
 
-    def _budget(self, token: str, identity: ObjectKey) -> TokenBudget:
-        name = sha256(token.encode()).hexdigest()
-        if name not in self._budgets:
-            limits = Limits(self._settings.requests_per_second, self._settings.request_burst)
-            gauges = self._metrics.budgets.of(str(identity))
-            self._budgets[name] = TokenBudget(self._settings.title, limits, self._context.clock, gauges)
-        return self._budgets[name]
+    def _client(self, identity: Identity, token: str | CachedToken, budget: TokenBudget, url: str = "") -> RestClient:
+        if self._session is None:
+            timeout = aiohttp.ClientTimeout(total=self._settings.api_timeout.total_seconds(), connect=CONNECT_SECONDS)
+            self._session = aiohttp.ClientSession(timeout=timeout, trust_env=True)
+        return RestClient(
+            provider=self._settings.title,
+            identity=str(identity.key),
+            session=self._session,
+            url=url or self._settings.api_url,
+            token=token,
+            budget=budget,
+            metrics=self._metrics.calls,
+            permit=self._context.permit,
+            is_throttled=self.is_throttled,
+            doubt=partial(self._context.doubt, identity.key),
+        )

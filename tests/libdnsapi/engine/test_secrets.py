@@ -44,3 +44,27 @@ def test_the_last_good_values_do_for_the_cleanup_of_the_same_identity_alone() ->
     secrets.release(identity.key)
     with pytest.raises(ServiceError, match="cleanup at Example DNS is still owed"):
         secrets.read(identity, ["key"], cleanup=True)
+
+
+KEY_FILE = '{\r\n\t"project": "bücher"\r\n}'
+
+
+def file_in_secret(content: bytes) -> str:
+    kubernetes = FakeKubernetes()
+    informer = Informer(kubernetes, SECRETS, CredentialSecret)
+    informer.store.observe(kubernetes.seed(SECRETS, secret() | {"data": {"key": base64.b64encode(content).decode()}}))
+    return IdentitySecrets({"platform": informer}, "Example DNS").read_file(example(spec={"secret": "token"}), "key")
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_a_file_is_read_as_people_save_it(encoding: str) -> None:
+    assert file_in_secret(f"{KEY_FILE}\n".encode(encoding)) == KEY_FILE
+
+
+@pytest.mark.parametrize(
+    ("content", "message"),
+    [(b"\x30\x82\x09", "key of the Secret token is no text file"), (b"a\0b", "no text file"), (b"\n", "has no key")],
+)
+def test_what_is_no_text_file_is_named(content: bytes, message: str) -> None:
+    with pytest.raises(ServiceError, match=message):
+        file_in_secret(content)
