@@ -25,6 +25,9 @@ ENGINE_TESTS := tests/libdnsapi/engine tests/route53_controller
 PLUGIN_TESTS := tests/kubectl_dns
 GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*.py 2>/dev/null | grep -v -e __init__ -e generated))
 
+# The services of a stack start before pytest does, and must not reach other hosts either.
+GUARDED := DNSAPI_TEST_GUARD="$(CURDIR)/.local/refused" PYTHONPATH="$${PYTHONPATH:+$$PYTHONPATH:}$(CURDIR)/e2e/guard"
+
 COMMA := ,
 say = @printf '\033[1m==> %s\033[0m\n' '$(1)'
 
@@ -159,7 +162,8 @@ charts: $(VENV) ## the charts render and the API server accepts them
 
 e2e: $(VENV) ## the end-to-end suite on a fresh local stack of its own
 	$(call say,end-to-end suite)
-	@DNSAPI_AUDIT=1 $(PY) -m e2e.stack run --directory .local/e2e -- $(PY) -m pytest -q $(E2E_ARGS) e2e/suite
+	@mkdir -p .local && : > .local/refused
+	@DNSAPI_AUDIT=1 $(GUARDED) $(PY) -m e2e.stack run --directory .local/e2e -- $(PY) -m pytest -q $(E2E_ARGS) e2e/suite
 	$(call say,no secret in any log$(COMMA) each granted right used and none missing)
 	@$(PY) -m e2e.leaks .local/e2e
 	@$(if $(E2E_ARGS),echo "rights: only a run of the whole suite tells",$(PY) -m e2e.rights .local/e2e)

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from e2e.emulators.route53.remote import Remote
+from e2e.guard.fixtures import only_loopback  # noqa: F401 — a fixture; `make e2e` starts the guard
 from e2e.kube import Kube
 from e2e.polling import eventually
 from e2e.route53_records import Route53Reader

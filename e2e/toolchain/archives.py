@@ -16,6 +16,7 @@ from threading import Thread
 
 import yaml
 
+from e2e.guard.sitecustomize import DOWNLOADS
 from e2e.toolchain.cache import make_once
 from e2e.toolchain.progress import ProgramError, say
 from e2e.toolchain.ways import UnreachableError
@@ -59,7 +60,7 @@ class Archive:
 def get(url: str) -> bytes:
     """Return what a server has at `url`. Raises UnreachableError, OSError, HTTPException."""
     answers: Queue[_Answer] = Queue()
-    Thread(target=_open, args=(url, answers), daemon=True).start()
+    Thread(target=_open, args=(url, answers), name=DOWNLOADS, daemon=True).start()
     try:
         answer = answers.get(timeout=CONNECT_SECONDS)
     except Empty:

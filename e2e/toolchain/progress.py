@@ -6,6 +6,8 @@ import time
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
+from e2e.guard.sitecustomize import VARIABLE as GUARD
+
 FIRST_NOTICE_SECONDS = 2.0
 NOTICE_EVERY_SECONDS = 10.0
 Told = Callable[[float], str]
@@ -35,9 +37,10 @@ def run(
     Raises ProgramError where it fails.
     """
     started = time.monotonic()
+    unguarded = env | {GUARD: ""}  # These commands fetch tools.
     with log.open("wb") as output:
         child = subprocess.Popen(  # noqa: S603 — commands are composed in this package only
-            command, cwd=cwd, env=env, stdin=subprocess.DEVNULL, stdout=output, stderr=output
+            command, cwd=cwd, env=unguarded, stdin=subprocess.DEVNULL, stdout=output, stderr=output
         )
         try:
             code = _wait(title, child, started, told)

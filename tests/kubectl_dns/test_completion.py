@@ -100,6 +100,7 @@ def test_without_kubectl_no_names_are_offered(tmp_path: Path, monkeypatch: pytes
 @pytest.mark.parametrize(
     ("words", "first"), [(["rec"], "records\t"), *([[name, "--help"], "--help\t"] for name in COMMANDS)]
 )
+@pytest.mark.usefixtures("plain_children")
 def test_completion_imports_nothing_slow(words: list[str], first: str) -> None:
     asked = "import sys; from dnsapi.__main__ import complete; complete(); print(*sys.modules, file=sys.stderr)"
     done = subprocess.run([sys.executable, "-c", asked, *words], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python

@@ -13,6 +13,7 @@ from kubectl_dns.program import COMMANDS, PRINTING
 from kubectl_dns.proxy import proxy
 from tests.kubectl_dns.calls import called
 
+pytestmark = pytest.mark.usefixtures("plain_children")
 SLOW = {"argparse", "asyncio", "dns", "http", "kubernetes_asyncio", "orjson", "pydantic", "ssl", "subprocess", "yaml"}
 """Packages that take a command longer to import than to print its help."""
 ASKED = "import sys; from dnsapi.__main__ import run; done = run(); print(done, *sys.modules, file=sys.stderr)"
