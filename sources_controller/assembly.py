@@ -127,10 +127,9 @@ class Assembly:
         self._definitions = inform(CUSTOM_RESOURCE_DEFINITIONS, CustomResourceDefinition, trim=trim_definition)
         self._namespaces = inform(NAMESPACES, Namespace).store
         self._record_sets = inform(RECORD_SETS, RecordSet, indexers=RECORD_SET_INDEXES).store
-        identities = {
-            name: inform(account.identities.resource, account.identities.model, optional=True).store
-            for name, account in ACCOUNT_TYPES.items()
-        }
+        kinds = dict.fromkeys(account.identities for account in ACCOUNT_TYPES.values())  # Types can share a kind.
+        stores = {kind: inform(kind.resource, kind.model, optional=True).store for kind in kinds}
+        identities = {name: stores[account.identities] for name, account in ACCOUNT_TYPES.items()}
         pipelines = inform(DNS_PROVIDERS, DNSProvider, optional=True).store
         cluster_pipelines = inform(CLUSTER_DNS_PROVIDERS, ClusterDNSProvider, optional=True).store
         zones = inform(ZONES, Zone).store

@@ -15,6 +15,11 @@ _NO_TARGET = "Route 53 has aliases only to AWS services and to address records o
 _NO_ZONE_ID = "it is an alias within the hosted zone; give the id of that zone with --zone-id"
 
 
+def is_to_resource(one: Found) -> bool:
+    """Return True for an alias that names a resource of a cloud, and no DNS name."""
+    return "resourceID" in (_alias(one) or {})
+
+
 def as_cname(one: Found) -> Found:
     """Return an alias as Cloudflare has it: a CNAME, for which it answers with addresses at the apex."""
     if one.type == ALIAS:

@@ -6,6 +6,7 @@ from typing import Any
 import orjson
 
 from kubectl_dns.errors import CommandError
+from kubectl_dns.imports.clouds import clouds
 from kubectl_dns.imports.expansion import TOO_DEEP, Expansion
 from kubectl_dns.imports.includes import Includes
 from kubectl_dns.limits import DEPTH
@@ -48,6 +49,9 @@ def _framed(found: Any, name: str) -> Any:  # noqa: ANN401 — whatever a file h
         return found
     if all(isinstance(one, dict) and {"Name", "Type"} <= {*one} for one in found):
         return {"ResourceRecordSets": found}
+    for formats in (cloud.formats for cloud in clouds()):
+        if all(isinstance(one, dict) and formats.is_listed(one) for one in found):
+            return {formats.wrapper: found}
     if all(isinstance(one, dict) and "kind" in one for one in found):
         return {"kind": "List", "items": found}
     raise CommandError(

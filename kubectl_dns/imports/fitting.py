@@ -13,6 +13,7 @@ CLOUDFLARE_TTLS = (60, 86_400)
 CLOUDFLARE_COMMENT = 100
 """The limits in Cloudflare's Provider object."""
 _PROXIED = "Cloudflare proxies it, and this provider would publish its origin"
+_NOT_HERE = "it is an alias or has other options that {} does not have; write a RecordSet with its values"
 _NO_MEMBERS = "it has a set identifier, and {} has no routing policies; write one simple RecordSet for this name"
 
 
@@ -24,6 +25,12 @@ def fitted(found: Sequence[Found], target: ImportTarget) -> Iterator[Found]:
             yield replace(one, left=_NO_MEMBERS.format(short(target.provider)))
         elif one.left or (one.manifest and provider_of(one.manifest["spec"]) in (None, target.provider)):
             yield one
+        elif one.only_at or aliases.is_to_resource(one):
+            yield (
+                one
+                if one.only_at == target.provider[0]
+                else replace(one, left=_NOT_HERE.format(short(target.provider)))
+            )
         elif target.provider[0] == CLOUDFLARE_PROVIDER:
             yield _at_cloudflare(aliases.as_cname(one))
         else:

@@ -8,6 +8,7 @@ from typing import Any
 
 from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import FORMATS, backups, bind, dnsendpoint, octodns, recordsets, route53, terraform
+from kubectl_dns.imports.clouds import clouds
 from kubectl_dns.imports.documents import JSON, documents
 from kubectl_dns.imports.files import decoded, hints, named
 from kubectl_dns.imports.found import Read, ReadOptions, canonical
@@ -81,11 +82,12 @@ def _read(text: str, name: str, options: ReadOptions, form: str | None) -> Read:
     reader = form or (backups.KIND if found[0].get("kind") == backups.KIND else _recognised(found, name))
     if plain != (reader == "octodns"):
         found = documents(text, name, plain=not plain, lists=True, includes=_includes(name))
-    if len(found) > 1 and reader not in {"dnsendpoint", "manifests"}:
+    own = next((cloud.formats for cloud in clouds() if cloud.format == reader), None)
+    if len(found) > 1 and own is None and reader not in {"dnsendpoint", "manifests"}:
         raise CommandError(f"{name} has {len(found)} documents, but a {reader} file has one", "Import each by itself.")
     try:
         with named(name):
-            return _READERS[reader](found, options, name)
+            return own.listing(own.entries(found), options) if own else _READERS[reader](found, options, name)
     except ValueError as error:
         raise CommandError(f"{name}: {error}") from error
     except (AttributeError, LookupError, TypeError) as error:
@@ -103,8 +105,11 @@ def _includes(name: str) -> Includes:
 def _recognised(documents: Documents, name: str) -> str:
     """Return the format of a file, detected from its content."""
     document = documents[0]
-    if "ResourceRecordSets" in document:
-        return "route53"
+    listings = {"route53": "ResourceRecordSets" in document} | {
+        cloud.format: cloud.formats.recognises(document) for cloud in clouds()
+    }
+    if any(listings.values()):
+        return next(form for form, is_recognised in listings.items() if is_recognised)
     if "terraform_version" in document and "values" in document:
         return "terraform"
     if "terraform_version" in document:

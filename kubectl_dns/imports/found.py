@@ -46,6 +46,8 @@ class Found:
     """The options with a member's policy and health check, unless `options` has them already."""
     evaluates_health: bool = False
     """The `evaluateTargetHealth` of the alias that an ALIAS becomes."""
+    only_at: str = ""
+    """The name of the only Provider that understands its options."""
 
     @property
     def key(self) -> tuple[str, str, str]:
@@ -87,6 +89,8 @@ class Read:
     from_cloudflare: bool = False
     private: bool = False
     """True if the file shows that its zone is private."""
+    origin: str = ""
+    """The name of the Provider for the cloud that the records are at."""
 
 
 def each(entries: Iterable[T], make: Callable[[T], R], within: str = "") -> Iterator[R]:

@@ -77,7 +77,7 @@ def given_provider(text: str) -> Provider:
 
 def chosen_provider(given: Provider | None, read: Read) -> tuple[Provider, list[str]]:
     """Return the provider of the RecordSets, and what the summary must say about that choice."""
-    guess = CLOUDFLARE_PROVIDER if read.from_cloudflare else BUILT_IN[0].group
+    guess = CLOUDFLARE_PROVIDER if read.from_cloudflare else read.origin or BUILT_IN[0].group
     provider, notes = given or read.provider or (guess, VERSION), []
     if given is None and read.provider is None:
         notes.append(f"the provider {short(provider)} is a guess; if the Zone has another, give --provider")

@@ -1,4 +1,4 @@
-"""`terraform show -json`: the records of one zone at Route 53 or Cloudflare in a state."""
+"""`terraform show -json`: the records of one zone in a state."""
 
 import re
 from collections import Counter
@@ -8,6 +8,7 @@ from typing import Any
 
 from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import routing, terraform_cloudflare
+from kubectl_dns.imports.clouds import clouds, of_resource
 from kubectl_dns.imports.found import FieldError, Found, Read, ReadOptions, each, flag, listed
 from kubectl_dns.imports.route53 import SPELLING, octal
 from kubectl_dns.imports.terraform_zones import Resource, StateZone, chosen, zones_of
@@ -29,7 +30,11 @@ _ROUTING = {
     **{part: ("geolocation_routing_policy", part) for part in routing.LOCATION},
 }
 """The block and the argument of each option."""
-RECORDS = ("aws_route53_record", *sorted(terraform_cloudflare.RESOURCES))
+RECORDS = (
+    "aws_route53_record",
+    *sorted(terraform_cloudflare.RESOURCES),
+    *(type_ for cloud in clouds() for type_ in sorted(cloud.formats.records)),
+)
 
 
 def read(document: Mapping[str, Any], options: ReadOptions) -> Read:
@@ -52,6 +57,7 @@ def read(document: Mapping[str, Any], options: ReadOptions) -> Read:
         other_addresses=[str(record.get("address")) for one in others for record in one.records],
         from_cloudflare=from_cloudflare,
         private=zone.private,
+        origin=cloud.provider if (cloud := of_resource(zone.records[0])) else "",
     )
 
 
@@ -76,8 +82,12 @@ def _found(resource: Resource, domain: str) -> Found:
     values, address = resource["values"], resource.get("address") or ""
     if address and not _ADDRESS.fullmatch(address):
         raise FieldError("an address that is not one of Terraform")
-    at_cloudflare = resource["type"] in terraform_cloudflare.RESOURCES
-    one = terraform_cloudflare.record(values, domain) if at_cloudflare else _at_route53(values)
+    if cloud := of_resource(resource):
+        one = cloud.formats.record(resource, domain)
+    elif resource["type"] in terraform_cloudflare.RESOURCES:
+        one = terraform_cloudflare.record(values, domain)
+    else:
+        one = _at_route53(values)
     return replace(one, addresses=(address,) if address else ())
 
 

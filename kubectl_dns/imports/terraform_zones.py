@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from kubectl_dns.errors import CommandError
+from kubectl_dns.imports.clouds import ZoneFacts, of_resource
 from kubectl_dns.imports.found import ReadOptions, canonical
 from kubectl_dns.output import count
 from libdnsapi.dns.names import is_subdomain
@@ -40,16 +41,27 @@ class StateZone:
 
 def zones_of(resources: Sequence[Resource], records: Sequence[Resource]) -> list[StateZone]:
     """Return the zones of these records."""
-    known = {_id(one["values"], "id"): one["values"] for one in resources if one["type"] in _ZONES}
-    private = {_id(one["values"], "id") for one in resources if _shows_private_zone(one)}
+    said = [facts for one in resources if (facts := _facts(one))]
+    domains = {facts.id: facts.domain for facts in said if facts.domain}
+    private = {facts.id for facts in said if facts.private}
     zones: dict[str, StateZone] = {}
     for record in records:
-        id_ = _id(record["values"])
+        id_ = facts.id if (facts := _facts(record)) else _id(record["values"])
         if id_ not in zones:
-            values = known.get(id_, {})
-            zones[id_] = StateZone(id_, canonical(values.get("zone") or values.get("name") or ""), id_ in private)
+            zones[id_] = StateZone(id_, canonical(domains.get(id_, "")), id_ in private)
         zones[id_].records.append(record)
     return list(zones.values())
+
+
+def _facts(resource: Resource) -> ZoneFacts | None:
+    """Return what a resource says about a zone, if anything."""
+    if cloud := of_resource(resource):
+        return cloud.formats.zone(resource)
+    if resource["type"] not in _ZONES | _ASSOCIATIONS:
+        return None
+    values = resource["values"]
+    domain = (values.get("zone") or values.get("name") or "") if resource["type"] in _ZONES else ""
+    return ZoneFacts(_id(values, "id"), domain, any(values.get(name) for name in ("vpc", "vpc_id", "private_zone")))
 
 
 def chosen(zones: Sequence[StateZone], options: ReadOptions) -> StateZone:
@@ -69,12 +81,6 @@ def chosen(zones: Sequence[StateZone], options: ReadOptions) -> StateZone:
     if options.domain and zone.domain not in {"", options.domain}:
         raise CommandError(f"{zone} is not a zone of {options.domain}", "Are --zone-id and --domain right?")
     return zone
-
-
-def _shows_private_zone(resource: Resource) -> bool:
-    """Return True for a zone with networks, and for the association of a zone with one."""
-    is_about_zone = resource["type"] in _ZONES | _ASSOCIATIONS
-    return is_about_zone and any(resource["values"].get(name) for name in ("vpc", "vpc_id", "private_zone"))
 
 
 def _id(values: Mapping[str, Any], other: str = "zone_id") -> str:

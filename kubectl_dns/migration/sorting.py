@@ -7,8 +7,10 @@ from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import Given
 from kubectl_dns.migration.installation import unresolved
 from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.table.clouds import OTHER_NAMES
 from kubectl_dns.migration.table.lookup import FLAGS, VARIABLES, row_of
 from kubectl_dns.migration.table.rows import Row, Takes
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
 
 
 def sort(draft: Draft) -> dict[str, Given]:
@@ -56,7 +58,9 @@ def _problem(name: str, given: Given, row: Row) -> str:
 
 def _applies(row: Row, found: Mapping[str, Given]) -> bool:
     provider, sources = (found[name].values if name in found else () for name in ("provider", "source"))
-    return not row.only or row.only in provider or any(source.startswith(row.only) for source in sources)
+    types = (OTHER_NAMES.get(name, name) for name in provider)
+    first_types = [PIPELINE_PROVIDERS[type_].pipeline_type for type_ in types if type_ in PIPELINE_PROVIDERS]
+    return not row.only or row.only in first_types or any(source.startswith(row.only) for source in sources)
 
 
 def _variable_verdict(variable: str, draft: Draft, found: Mapping[str, Given]) -> tuple[Fate, str]:

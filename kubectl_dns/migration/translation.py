@@ -1,14 +1,16 @@
 """Turns one installation into a pipeline, chart values and notes. Pure."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Mapping
+from importlib import import_module
 
 from pydantic import ValidationError
 
 from kubectl_dns.cluster import Document
 from kubectl_dns.migration import domains, selection, sorting
 from kubectl_dns.migration.draft import Draft
+from kubectl_dns.migration.flags import Given
 from kubectl_dns.migration.notes import Fate
-from kubectl_dns.migration.providers import aws, cloudflare, rfc2136
+from kubectl_dns.migration.table.clouds import OTHER_NAMES
 from kubectl_dns.migration.table.lookup import FLAGS
 from kubectl_dns.migration.table.rows import Takes
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
@@ -18,14 +20,17 @@ from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSI
 from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
 
 API_VERSION = f"{EXTERNALDNS_GROUP}/{EXTERNALDNS_VERSION}"
-PROVIDERS = {"aws": aws.translate, "cloudflare": cloudflare.translate, "rfc2136": rfc2136.translate}
+PROVIDERS: Mapping[str, Callable[[Draft, Mapping[str, Given]], None]] = {
+    type_: import_module(f"{__package__}.providers.{row.pipeline_type}").translate
+    for type_, row in PIPELINE_PROVIDERS.items()
+}
 """By ExternalDNS's name for the provider, which is also the type of the pipeline."""
 
 
 def translate(draft: Draft) -> None:
     """Fill a draft. If it gets a note that refuses, its pipeline is incomplete."""
     given = sorting.sort(draft)
-    provider = draft.one("provider")
+    provider = OTHER_NAMES.get(draft.one("provider"), draft.one("provider"))
     if provider not in PROVIDERS and (provider or "provider" not in given or not given["provider"].values):
         words = f"dnsapi has no provider {provider[:63]}" if provider else "is missing"
         draft.revise("provider", Fate.REFUSED, f"{words}. Supported are {', '.join(PROVIDERS)}")

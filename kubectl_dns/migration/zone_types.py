@@ -7,6 +7,7 @@ from kubectl_dns.cluster import Document
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.reading.shapes import text
+from libdnsapi.api.externaldns._described import DESCRIBED
 
 FLAG = "aws-zone-type"
 BOTH = frozenset({"public", "private"})
@@ -30,6 +31,9 @@ def translate(draft: Draft) -> None:
 
 def types_of(draft: Draft) -> frozenset[str]:
     """Return the types of zones that a pipeline uses."""
+    if described := DESCRIBED.get(draft.spec.get("type", "")):
+        is_managed = "zones" not in draft.spec and not draft.request.zones
+        return BOTH & {described.wanted_visibility(draft.spec.get("config", {}), is_managed=is_managed)} or BOTH
     return BOTH & {text(draft.spec, f"config.{FLAG}")} or BOTH
 
 
@@ -41,9 +45,11 @@ def type_of(zone: Document) -> str:
 def check_named(draft: Draft, zones: Mapping[str, Document]) -> None:
     """Report the Zones of `--zone` that the pipeline would not use, and a type for which none is named."""
     alike = Counter((text(zone, "spec.domainName"), type_of(zone)) for zone in zones.values())
+    described = DESCRIBED.get(draft.spec["type"])
+    flag = (described.visibility_key or "provider") if described else FLAG
     for key, zone in zones.items():
         if type_of(zone) not in types_of(draft):
-            draft.note(Fate.REFUSED, f"--zone {key}", f"this Zone is {type_of(zone)}, and --{FLAG} excludes it")
+            draft.note(Fate.REFUSED, f"--zone {key}", f"this Zone is {type_of(zone)}, and --{flag} excludes it")
         elif alike[text(zone, "spec.domainName"), type_of(zone)] > 1:
             words = "a pipeline has one Zone of a domain and type. Translate once for each, with --name"
             draft.note(Fate.REFUSED, f"--zone {key}", words)

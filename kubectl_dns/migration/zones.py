@@ -13,6 +13,7 @@ from kubectl_dns.migration.reading.shapes import at, mapping, text, texts
 from kubectl_dns.migration.table.lookup import FLAGS, VARIABLES
 from kubectl_dns.migration.target import Target
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
+from libdnsapi.api.externaldns._described import SETTINGS
 from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.externaldns.rfc2136 import zones_of
@@ -21,8 +22,11 @@ from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.dns.patterns import matches_anywhere
 
-ACCOUNT = ("aws-account-id", "rfc2136-host", "rfc2136-port")
-_OF_IDENTITY = (*ACCOUNT, "aws-assume-role", "aws-assume-role-external-id", "aws-region", MATCH_PARENT)
+ACCOUNT = ("aws-account-id", "rfc2136-host", "rfc2136-port", *(key for key in SETTINGS if SETTINGS[key].names_account))
+_OF_IDENTITY = (
+    *(*ACCOUNT, "aws-assume-role", "aws-assume-role-external-id", "aws-region", MATCH_PARENT),
+    *(key for key in SETTINGS if SETTINGS[key].is_of_identity),
+)
 _OF_SERVER = ("rfc2136-tsig-keyname", "rfc2136-tsig-secret", "rfc2136-tsig-secret-alg", "rfc2136-zone")
 ANYWAY = "If it is another zone of the same name, add --create-zones"
 

@@ -5,6 +5,8 @@ at hand, ask its Provider objects instead: they include the providers of other p
 """
 
 from dataclasses import dataclass
+from importlib import import_module
+from types import ModuleType
 
 from libdnsapi.api.names import GROUP, VERSION
 
@@ -35,6 +37,10 @@ class ProviderRow:
     """What its controller needs in addition to the rights of every provider's controller."""
     parent_folder: str = "providers"
     """The folder of the repository that holds its package."""
+    more_pipeline_types: tuple[str, ...] = ()
+    """Further types, where ExternalDNS has several providers for one cloud."""
+    import_format: str = ""
+    """The `--format` of its own listing. `kubectl_dns/imports/<name>.py` reads that, and its Terraform resources."""
 
     @property
     def group(self) -> str:
@@ -84,5 +90,20 @@ BUILT_IN = (
     ProviderRow("rfc2136", "DNS servers", "Rfc2136Identity", pipeline_type="rfc2136", adopts_by_name=True),
 )
 
-PIPELINE_PROVIDERS = {row.pipeline_type: row for row in BUILT_IN if row.pipeline_type}
+PIPELINE_PROVIDERS = {
+    type_: row for row in BUILT_IN for type_ in (row.pipeline_type, *row.more_pipeline_types) if type_
+}
 """The providers that have a type of pipeline, by that type."""
+
+
+def own_modules(pattern: str) -> dict[ProviderRow, ModuleType]:
+    """Import a module for each provider with a type of pipeline, if it has one. `{}` in the pattern is its name."""
+    found = {}
+    for row in PIPELINE_PROVIDERS.values():
+        name = pattern.format(row.name)
+        try:
+            found[row] = import_module(name)
+        except ModuleNotFoundError as error:
+            if not f"{name}.".startswith(f"{error.name}."):
+                raise
+    return found

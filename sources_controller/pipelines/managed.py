@@ -12,6 +12,7 @@ from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
+from libdnsapi.api.externaldns._described import DESCRIBED, RUNTIME_TYPES
 from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ORDINARY_NAMES, ClusterDNSProvider
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
@@ -21,7 +22,7 @@ from libdnsapi.dns.names import is_subdomain
 from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
 from sources_controller.pipelines.model import PROVIDERS, Pipeline, PipelineObject
-from sources_controller.pipelines.visibility import PRIVATE_CLASS_SUFFIX, Visibility, managed_visibility
+from sources_controller.pipelines.visibility import PRIVATE_CLASS_SUFFIX, Visibility, is_private, managed_visibility
 
 _NAME_LENGTH = 200
 
@@ -61,22 +62,30 @@ def spec_problem(source: PipelineObject) -> str | None:
     spec = source.spec
     if spec.type not in ACCOUNT_TYPES:
         return f"zones is required when type is {spec.type}"
-    if spec.credentials_ref is None and (source.metadata.namespace or spec.type != "aws"):
+    if spec.credentials_ref is None and (source.metadata.namespace or spec.type not in RUNTIME_TYPES):
         return "credentialsRef is required without zones"
     if isinstance(source, ClusterDNSProvider) and source.spec.allowed_namespaces is None:
         return "allowedNamespaces is required without zones"
+    if described := DESCRIBED.get(spec.type):
+        for key, words in described.managed_problems(spec.config or {}, has_secret=spec.credentials_ref is not None):
+            return f"config {key} {words}"
     return ACCOUNT_TYPES[spec.type].problem(spec.config or {})
 
 
 def managed_name(source: PipelineObject, pipeline: Pipeline) -> str:
-    """Return the name of the pipeline's identity and class. It differs by type, because a class keeps its provider."""
+    """Return the name of the pipeline's identity and class.
+
+    It differs by type and by the identity's visibility, because neither can change in an existing object.
+    """
     name = f"{source.metadata.name[:_NAME_LENGTH].rstrip('.-')}-{pipeline.label[:8]}"
-    return name if source.spec.type == "aws" else f"{name}-{source.spec.type}"
+    suffix = PRIVATE_CLASS_SUFFIX if is_private(source.spec) else ""
+    return name if source.spec.type == "aws" else f"{name}-{source.spec.type}{suffix}"
 
 
 def found_zones(source: PipelineObject, identity: Identity | None) -> list[FoundZone]:
     """Return the zones at the provider that are known for a managed pipeline."""
-    return [] if identity is None else list(ACCOUNT_TYPES[source.spec.type].zones(source.spec, identity))
+    found = () if identity is None else ACCOUNT_TYPES[source.spec.type].zones(source.spec, identity)
+    return [zone._replace(visibility=Visibility.PRIVATE) if is_private(source.spec) else zone for zone in found]
 
 
 def without_lost(zones: Iterable[Zone], found: Iterable[FoundZone]) -> list[Zone]:
@@ -97,7 +106,9 @@ def managed_objects(
     labels = {MANAGED_BY_LABEL: MANAGED_BY, PIPELINE_LABEL: pipeline.label}
     name, account = managed_name(source, pipeline), ACCOUNT_TYPES[source.spec.type]
     classes = {Visibility.PUBLIC: (name, account.parameters)}
-    if Visibility.PRIVATE in pipeline.visibilities and account.private_parameters is not None:
+    if is_private(source.spec):
+        classes = {Visibility.PRIVATE: (name, account.private_parameters or {})}
+    elif Visibility.PRIVATE in pipeline.visibilities and account.private_parameters is not None:
         classes[Visibility.PRIVATE] = name + PRIVATE_CLASS_SUFFIX, account.private_parameters
     made = [ManagedObject(account.identities.resource, ObjectKey(home, name), labels, account.identity(source.spec))]
     made += [

@@ -2,12 +2,15 @@
 
 from enum import StrEnum
 
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.externaldns._described import DESCRIBED
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.names import ROUTE53_PROVIDER
 
 ZONE_TYPE = "aws-zone-type"
 PRIVATE_CLASS_SUFFIX = "-private"
+_WITH_PRIVATE_ZONES = frozenset(PIPELINE_PROVIDERS[type_].group for type_ in DESCRIBED)
 
 
 class Visibility(StrEnum):
@@ -20,22 +23,31 @@ class Visibility(StrEnum):
 def wanted_visibilities(spec: PipelineSpec) -> tuple[Visibility, ...]:
     """Return the visibilities that a pipeline publishes for; none if its setting is not valid."""
     asked = (spec.config or {}).get(ZONE_TYPE, "public" if spec.is_managed else "any")
+    if described := DESCRIBED.get(spec.type):
+        asked = described.wanted_visibility(spec.config or {}, is_managed=spec.is_managed)
     return tuple(one for one in Visibility if asked in (one, "any"))
+
+
+def is_private(spec: PipelineSpec) -> bool:
+    """Return True if the identity of a managed pipeline is one that sees only private zones."""
+    return spec.type in DESCRIBED and wanted_visibilities(spec) == (Visibility.PRIVATE,)
 
 
 def managed_visibility(zone: Zone) -> Visibility:
     """Return the visibility of a managed pipeline's Zone. Its class adopts only hosted zones of one type."""
-    is_private = zone.spec.zone_class_ref.name.endswith(PRIVATE_CLASS_SUFFIX) or zone.status.visibility is not None
-    return Visibility.PRIVATE if is_private else Visibility.PUBLIC
+    private = zone.spec.zone_class_ref.name.endswith(PRIVATE_CLASS_SUFFIX) or zone.status.visibility is not None
+    return Visibility.PRIVATE if private else Visibility.PUBLIC
 
 
 def reported_visibility(zone: Zone) -> Visibility | None:
     """Return the visibility in a Zone's status, or None while it is not known.
 
-    A public Zone reports none. So a Zone at Route 53 counts as public only once its status names the hosted zone.
+    A public Zone reports none. Where a provider has private zones, a Zone is public only once its status has data.
     """
     data = (zone.status.provider.data if zone.status.provider is not None else None) or {}
     # An older core copies the provider's data, but not the visibility.
     if zone.status.visibility is not None or data.get("vpcs"):
         return Visibility.PRIVATE
+    if zone.spec.provider.name in _WITH_PRIVATE_ZONES and not data:
+        return None
     return Visibility.PUBLIC if zone.spec.provider.name != ROUTE53_PROVIDER or data.get("hostedZoneID") else None

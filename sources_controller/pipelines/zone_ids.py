@@ -4,9 +4,16 @@ from dataclasses import dataclass
 
 from pydantic import JsonValue
 
+from libdnsapi.api.externaldns._described import DESCRIBED
 from libdnsapi.api.meta import JsonObject
 
-_PLACES = {("hostedZoneId",): "/hostedzone/", ("hostedZoneID",): "/hostedzone/", ("zoneID",): "", ("zone", "id"): ""}
+_PLACES = {
+    **{path: "" for type_ in DESCRIBED.values() for path in type_.zone_ids},
+    ("hostedZoneId",): "/hostedzone/",
+    ("hostedZoneID",): "/hostedzone/",
+    ("zoneID",): "",
+    ("zone", "id"): "",
+}
 """Where an adoption or a Zone's provider data has the id, and what the provider's API writes before it."""
 
 

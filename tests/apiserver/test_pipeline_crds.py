@@ -75,7 +75,7 @@ REFUSED = {
         "spec.zoneIDFilter",
         "zones on a DNS server have no id",
     ),
-    "an unknown type": (dns_provider(spec__type="google"), "spec.type", "Unsupported value"),
+    "an unknown type": (dns_provider(spec__type="oci"), "spec.type", "Unsupported value"),
     "no zones to choose": (dns_provider(spec__zones={}), "spec.zones", "name Zones by selector, by refs, or by both"),
     "any provider without zones": (
         dns_provider(spec__type="dns-api"),
@@ -85,7 +85,7 @@ REFUSED = {
     "a DNS server without zones and without a key": (
         cluster_dns_provider(spec__type="rfc2136"),
         "spec.credentialsRef",
-        "only aws can use the controller's own credentials",
+        "can use the controller's own credentials",
     ),
     "the secret of a key": (
         dns_provider(spec__config={"rfc2136-tsig-secret": "x"}),

@@ -148,7 +148,7 @@ def test_ipv6_only_clusters_are_served(render: Render) -> None:
 
 WRONG: dict[str, tuple[dict[str, Any], str]] = {
     "a misspelt setting": ({"core": {"settings": {"logLevl": "info"}}}, "'/settings'"),
-    "an unknown component": ({"google": {"enabled": True}}, "additional properties 'google' not allowed"),
+    "an unknown component": ({"oci": {"enabled": True}}, "additional properties 'oci' not allowed"),
     "a word for a number": ({"route53": {"replicas": "two"}}, "'/replicas'"),
     "an unknown kind of certificate": ({"webhook": {"tls": {"mode": "none"}}}, "'/tls/mode'"),
     "a digest that is none": ({"core": {"image": {"digest": "latest"}}}, "'/image/digest'"),

@@ -7,6 +7,8 @@ import pytest
 from libdnsapi.api.cloudflare.identity import CLOUDFLARE_IDENTITIES
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
+from libdnsapi.api.externaldns._described import DESCRIBED
+from libdnsapi.api.externaldns._types import PipelineType, Setting
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.externaldns.rfc2136 import server_of
 from libdnsapi.api.meta import ObjectKey, ResourceType
@@ -108,3 +110,30 @@ async def test_missing_settings_are_named_and_nothing_is_made(started: World) ->
 )
 def test_host_and_port_become_a_server(host: str, server: str) -> None:
     assert server_of({"rfc2136-host": host, "rfc2136-port": "5353"}) == server
+
+
+@pytest.fixture
+def described(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Give the type cloudflare a required account, and a setting that chooses private zones."""
+    settings = {"cloudflare-account-id": Setting(".+", "", is_required=True)}
+    monkeypatch.setitem(DESCRIBED, "cloudflare", PipelineType(settings, visibility_key="visibility"))
+
+
+@pytest.mark.usefixtures("described")
+@pytest.mark.parametrize(("config", "suffix"), [({}, "-cloudflare"), ({"visibility": "private"}, "-private")])
+async def test_an_identity_with_one_visibility_gets_one_class(
+    started: World, config: dict[str, str], suffix: str
+) -> None:
+    await apply(started, {**CLOUDFLARE, "config": config})
+    assert not started.api.keys(CLOUDFLARE_IDENTITIES)
+
+    await apply(started, {**CLOUDFLARE, "config": {**config, "cloudflare-account-id": "b" * 32}})
+    (key,) = started.api.keys(CLOUDFLARE_IDENTITIES)
+    identity = started.api.read(CLOUDFLARE_IDENTITIES, key)
+    started.put(CLOUDFLARE_IDENTITIES, {**identity, "status": {"zones": [{"id": "a" * 32, "name": "foo.example.org"}]}})
+    await started.settle()
+
+    assert key.name.endswith(suffix)
+    assert [one for one in started.api.keys(ZONE_CLASSES) if one.namespace == "apps"] == [key]
+    assert [zone["zoneClassRef"]["name"] for zone in specs(started, ZONES)] == [key.name]
+    assert started.records() == {"apps/www A": ["192.0.2.1"]}

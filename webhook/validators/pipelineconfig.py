@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from libdnsapi.api.cloudflare.identity import ACCOUNT_ID_WORDS
 from libdnsapi.api.cloudflare.payloads import ID_PATTERN
 from libdnsapi.api.externaldns import rfc2136
+from libdnsapi.api.externaldns._described import DESCRIBED, SETTINGS
 from libdnsapi.api.externaldns.dnsprovider import CONFIG_KEYS, UNSUPPORTED_CONFIG, PipelineSpec
 from libdnsapi.api.rfc2136.identity import (
     KEY_NAME_PATTERN,
@@ -40,10 +41,12 @@ _SHAPES: Mapping[str, tuple[str, str]] = {
     "rfc2136-tsig-keyname": (KEY_NAME_PATTERN.replace("$", r"\.?"), "must be the name of the key at the server"),
     "rfc2136-tsig-secret-alg": ("hmac-sha(256|384|512)", "must be hmac-sha256, hmac-sha384 or hmac-sha512"),
     "rfc2136-zone": (r"(?s)[\s,]*[^\s,].*", "must name one zone, or several with commas"),
+    **{key: (setting.pattern, setting.words) for key, setting in SETTINGS.items()},
 }
 _OF_IDENTITY = (
     *(_ACCOUNT, _ROLE, _EXTERNAL_ID, "aws-region", "cloudflare-account-id"),
     *("rfc2136-host", "rfc2136-port", "rfc2136-tsig-keyname", "rfc2136-tsig-secret-alg"),
+    *(key for key, setting in SETTINGS.items() if setting.is_of_identity),
 )
 """Settings for the identity of a managed pipeline. Existing Zones have their own identity."""
 
@@ -59,12 +62,24 @@ def config_problems(spec: PipelineSpec) -> Iterator[Problem]:
         elif not re.fullmatch(_SHAPES[key][0], value):
             yield Problem(f"{PATH}.{key}", _SHAPES[key][1])
     yield from _combination_problems(spec, config)
+    yield from _type_problems(spec, config)
+
+
+def _type_problems(spec: PipelineSpec, config: Mapping[str, str]) -> Iterator[Problem]:
+    """Refuse a choice of public or private zones that this type would ignore, and what its identity lacks."""
+    described = DESCRIBED.get(spec.type)
+    choices = {type_.visibility_key for type_ in DESCRIBED.values()} | ({"aws-zone-type"} if described else set())
+    for key in sorted(config.keys() & choices - {described.visibility_key if described else ""}):
+        yield Problem(f"{PATH}.{key}", f"has no meaning with the type {spec.type}")
+    if described is not None and spec.is_managed:
+        wrong = described.managed_problems(config, has_secret=spec.credentials_ref is not None)
+        yield from (Problem(f"{PATH}.{key}", words) for key, words in wrong)
 
 
 def _combination_problems(spec: PipelineSpec, config: Mapping[str, str]) -> Iterator[Problem]:
     if _EXTERNAL_ID in config and _ROLE not in config:
         yield Problem(f"{PATH}.{_EXTERNAL_ID}", f"has a meaning only beside {_ROLE}")
-    if config.get("aws-zone-type") == "private" and spec.type not in {"aws", "dns-api"}:
+    if config.get("aws-zone-type") == "private" and spec.type not in {"aws", "dns-api", *DESCRIBED}:
         yield Problem(f"{PATH}.aws-zone-type", f"must not be private: the type {spec.type} has no private Zones")
     if spec.type == "aws" and spec.is_managed:
         yield from _account_problems(config)

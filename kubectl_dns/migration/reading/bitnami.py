@@ -6,6 +6,7 @@ from kubectl_dns.cluster import Document
 from kubectl_dns.migration.reading.charts import CHARTS
 from kubectl_dns.migration.reading.shapes import at, mapping, objects, text, texts
 from kubectl_dns.migration.request import BITNAMI
+from kubectl_dns.migration.table import clouds
 
 _READ = {
     "aws": {"credentials", "region"},
@@ -27,7 +28,7 @@ def container(values: Document, name: str, provider: str) -> Document:
 
 def unknown(values: Document) -> Iterator[str]:
     """Yield the paths below a provider's key that are not read."""
-    for provider, known in _READ.items():
+    for provider, known in {**{name: set() for name in clouds.NAMES}, **_READ}.items():
         paths = (f"{provider}.{key}" for key in mapping(values, provider) if key not in known)
         yield from (path for path in paths if path not in CHARTS[BITNAMI].flags)
 

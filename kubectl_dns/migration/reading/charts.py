@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from kubectl_dns.migration.request import BITNAMI, OFFICIAL
+from kubectl_dns.migration.table import clouds
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,6 +105,7 @@ CHARTS = {
             "txtNewFormatOnly": "txt-new-format-only",
             "zoneIdFilters": "zone-id-filter",
             "zoneNameFilters": "zone-name-filter",
+            **clouds.BITNAMI,
         },
         _OTHERS
         | {"args", "command", "extraEnvVars", "extraEnvVarsCM", "extraEnvVarsSecret", "sidecars"}

@@ -2,6 +2,7 @@
 
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.table.rows import Row, Takes, coded, copied
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
 
 NOTHING, ONE, MANY = Takes
 _WIDER, _UNSUPPORTED, _NOT_NEEDED = Fate.WIDER, Fate.UNSUPPORTED, Fate.NOT_NEEDED
@@ -13,7 +14,7 @@ WITHOUT_MARKERS = (
 _ONE_GATEWAY = f"or a value in {_SETTINGS} if spec.gateways cannot express the three flags"
 
 NAMES = (
-    coded("provider", "spec.type", remark="aws, cloudflare and rfc2136 are supported"),
+    coded("provider", "spec.type", remark=f"supported are {', '.join(PIPELINE_PROVIDERS)}"),
     coded("domain-filter", "spec.domainFilter", MANY),
     coded("exclude-domains", "spec.domainFilter", MANY),
     coded("regex-domain-filter", "spec.domainFilter.regexInclude"),

@@ -1,6 +1,6 @@
 """The whole table, and the row of a name."""
 
-from kubectl_dns.migration.table import general, providers
+from kubectl_dns.migration.table import clouds, general, providers
 from kubectl_dns.migration.table.rows import Row
 
 SECTIONS = {
@@ -10,6 +10,7 @@ SECTIONS = {
     "Route 53": providers.AWS,
     "Cloudflare": providers.CLOUDFLARE,
     "DNS servers": providers.RFC2136,
+    **clouds.SECTIONS,
     "The process": general.PROCESS,
 }
 FLAGS = {name: row for rows in SECTIONS.values() for row in rows for name in row.names.split()}

@@ -1,6 +1,7 @@
 """The flags of single providers, and the variables that are no flags."""
 
 from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.table import clouds
 from kubectl_dns.migration.table.rows import Row, Takes, coded
 
 NOTHING, ONE, MANY = Takes
@@ -91,11 +92,12 @@ RFC2136 = (
         "dnsapi uses no Kerberos",
     ),
 )
-OTHER_PROVIDERS = (
+_OF_EXTERNAL_DNS = (
     *("akamai-", "alibaba-cloud-", "aws-sd-", "azure-", "bluecat-", "coredns-", "digitalocean-", "dyn-", "exoscale-"),
     *("godaddy-", "google-", "ibmcloud-", "infoblox-", "inmemory-", "ns1-", "oci-", "ovh-", "pdns-", "pihole-"),
     *("plural-", "tencent-cloud-", "transip-", "webhook-provider-", "zone-name-filter"),
 )
+OTHER_PROVIDERS = tuple(one for one in _OF_EXTERNAL_DNS if one.removesuffix("-") not in {*clouds.NAMES, *clouds.FLAGS})
 """How the flags of providers begin that dnsapi does not have."""
 OF_ANOTHER = Row("", _NOT_NEEDED, "only for a provider that dnsapi does not have", MANY)
 UNKNOWN = Row("", Fate.WIDER, "not known here, so it may restrict what ExternalDNS publishes", MANY)
@@ -130,5 +132,6 @@ VARIABLES = (
         _UNSUPPORTED,
         "not copied. Set endpoints, proxies and certificates in the chart values of the provider's controller",
     ),
+    *clouds.VARIABLES,
     Row("GOGC GOMAXPROCS GOMEMLIMIT TZ", _NOT_NEEDED, "it only tunes the process"),
 )

@@ -17,6 +17,7 @@ from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns.references import FullRef, LocalRef, NameRef
 from libdnsapi.api.dns.zone import AllowedNamespaces, NamePattern
+from libdnsapi.api.externaldns._described import DESCRIBED, ONLY_RUNTIME_TYPES, RUNTIME_TYPES, SETTINGS
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType, WireModel
 from libdnsapi.api.schema import CONDITIONS_LIST, rule, validations
@@ -44,6 +45,7 @@ CONFIG_KEYS = (
     "rfc2136-tsig-keyname",
     "rfc2136-tsig-secret-alg",
     "rfc2136-zone",
+    *SETTINGS,
 )
 """The settings that `spec.config` can contain. They correspond to command-line flags."""
 UNSUPPORTED_CONFIG = {
@@ -270,6 +272,16 @@ _COMMON_RULES = (
     ),
 )
 
+_TYPE_WORDS = (
+    "aws: Zones at Route 53; cloudflare: at Cloudflare; rfc2136: on DNS servers; "
+    + "".join(f"{name}: at {PIPELINE_PROVIDERS[name].title}; " for name in DESCRIBED)
+    + "dns-api: of any Provider."
+)
+_SECRET_WORDS = (
+    "The identity's Secret. Keys: aws_access_key_id, aws_secret_access_key; token (cloudflare); secret (rfc2136)"
+    + "".join(f"; {type_.secret_key} ({name})" for name, type_ in DESCRIBED.items())
+    + "."
+)
 
 if TYPE_CHECKING:
     _Type = str
@@ -280,8 +292,7 @@ else:
 class PipelineSpec(WireModel):
     """What the two kinds have in common."""
 
-    type: _Type
-    """aws: Zones at Route 53; cloudflare: at Cloudflare; rfc2136: on DNS servers; dns-api: of any Provider."""
+    type: _Type = Field(description=_TYPE_WORDS)
     zones: ZoneSelection | None = None
     """Existing Zones to publish into; omitted: the controller makes the Zones from config and credentialsRef."""
     domain_filter: DomainFilter | None = None
@@ -316,8 +327,7 @@ class PipelineSpec(WireModel):
         default=None, json_schema_extra={"maxProperties": 16}
     )
     """Flag-equivalent settings, such as aws-assume-role."""
-    credentials_ref: NameRef | None = None
-    """The identity's Secret. Keys: aws_access_key_id, aws_secret_access_key; token (cloudflare); secret (rfc2136)."""
+    credentials_ref: NameRef | None = Field(default=None, description=_SECRET_WORDS)
     registry: Registry | None = None
     """Who owns what the pipeline publishes."""
     policy: Literal["sync", "upsert-only", "create-only"] | None = None
@@ -369,8 +379,8 @@ class ClusterDNSProviderSpec(PipelineSpec):
                 "gateways",
             ),
             rule(
-                "has(self.zones) || has(self.credentialsRef) || self.type in ['aws', 'dns-api']",
-                "credentialsRef is required without zones: only aws can use the controller's own credentials",
+                f"has(self.zones) || has(self.credentialsRef) || self.type in {[*RUNTIME_TYPES, 'dns-api']}",
+                f"credentialsRef is required without zones: {ONLY_RUNTIME_TYPES}",
                 "credentialsRef",
             ),
             rule(

@@ -8,5 +8,5 @@ from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from sources_controller.pipelines.accounts.account import AccountType
 
 ACCOUNT_TYPES: Mapping[str, AccountType[Any]] = {
-    type_: import_module(f"{__package__}.{type_}").ACCOUNT for type_ in PIPELINE_PROVIDERS
+    type_: import_module(f"{__package__}.{type_.replace('-', '_')}").ACCOUNT for type_ in PIPELINE_PROVIDERS
 }

@@ -123,7 +123,7 @@ def test_a_setting_for_gateways_does_not_concern_a_deployment_without_routes() -
 
 
 def test_one_deployment_that_cannot_be_translated_does_not_hide_the_other() -> None:
-    documents = deployment(*AWS, name="a"), deployment("--provider=google", "--source=ingress", name="b")
+    documents = deployment(*AWS, name="a"), deployment("--provider=oci", "--source=ingress", name="b")
     both, named = translated(*documents), translated(*documents, options="deployment/a")
 
     assert (both.status, named.status, both.out) == (1, 0, named.out)

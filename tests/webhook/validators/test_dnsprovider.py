@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 from pydantic import JsonValue
 
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordType
 from libdnsapi.api.externaldns.dnsprovider import CONFIG_KEYS
 from libdnsapi.api.meta import JsonObject, ObjectKey
@@ -86,7 +87,7 @@ def test_a_sound_pipeline_is_allowed(document: JsonObject) -> None:
 @pytest.mark.parametrize(
     ("changes", "told"),
     [
-        ({"spec__type": "google"}, "spec.type: must be one of aws, cloudflare, dns-api, rfc2136"),
+        ({"spec__type": "oci"}, f"spec.type: must be one of {', '.join(sorted(['dns-api', *PIPELINE_PROVIDERS]))}"),
         ({"spec__type": None}, "spec.type: is required"),
         ({"spec__policy": "delete"}, "spec.policy: must be one of sync, upsert-only, create-only"),
         ({"spec__adoption": "Always"}, "spec.adoption: must be one of Never, Matching"),

@@ -1,0 +1,76 @@
+"""The formats of providers that bring their own readers, as `FORMATS` in a module of their name in this package."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache
+from importlib import import_module
+from typing import Any
+
+from kubectl_dns.imports.found import Found, Read, ReadOptions
+from libdnsapi.api._providers import BUILT_IN
+
+Entry = Mapping[str, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class ZoneFacts:
+    """What a resource of Terraform says about its zone. Equal ids mean one zone."""
+
+    id: str
+    domain: str = ""
+    private: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class CloudFormats:
+    """How to read the list of records that a cloud's own program prints, and its resources in a Terraform state."""
+
+    is_listed: Callable[[Entry], bool]
+    """Says whether this is an entry of such a list."""
+    wrapper: str
+    """The member of the API's own answer that has the list."""
+    listing: Callable[[Sequence[Entry], ReadOptions], Read]
+    records: frozenset[str]
+    """The types of Terraform's resources for record sets."""
+    zones: frozenset[str]
+    """Those for zones."""
+    zone: Callable[[Entry], ZoneFacts]
+    """Reads a resource of either kind."""
+    record: Callable[[Entry, str], Found]
+    """Reads a resource for a record set, given the zone's domain."""
+
+    def entries(self, documents: Sequence[Entry]) -> list[Entry]:
+        """Return the entries of a file: each document is one, or has a list of them."""
+        return [entry for one in documents for entry in (one[self.wrapper] if self._wraps(one) else (one,))]
+
+    def recognises(self, document: Entry) -> bool:
+        """Return True if a file that begins with this document is such a list."""
+        first = next(iter(self.entries([document])), None)
+        return isinstance(first, dict) and self.is_listed(first)
+
+    def _wraps(self, document: Entry) -> bool:
+        return isinstance(document.get(self.wrapper), list)
+
+
+@dataclass(frozen=True, slots=True)
+class Cloud:
+    """A provider's name for `--format`, the name of its Provider object, and its readers."""
+
+    format: str
+    provider: str
+    formats: CloudFormats
+
+
+@cache
+def clouds() -> tuple[Cloud, ...]:
+    """Return those providers. Their modules import this one, so they are loaded on first use."""
+    rows = (row for row in BUILT_IN if row.import_format)
+    return tuple(
+        Cloud(row.import_format, row.group, import_module(f"{__package__}.{row.name}").FORMATS) for row in rows
+    )
+
+
+def of_resource(resource: Entry) -> Cloud | None:
+    """Return the cloud that a resource of Terraform is a zone or a record set of."""
+    type_ = resource["type"]
+    return next((one for one in clouds() if type_ in one.formats.records or type_ in one.formats.zones), None)

@@ -1,0 +1,12 @@
+"""The types of pipelines that their providers describe. The rules of the others are in the code that applies them."""
+
+from libdnsapi.api._providers import own_modules
+from libdnsapi.api.externaldns._types import PipelineType
+
+DESCRIBED: dict[str, PipelineType] = {
+    name: type_ for module in own_modules("libdnsapi.api.{}._pipeline").values() for name, type_ in module.TYPES.items()
+}
+SETTINGS = {key: setting for type_ in DESCRIBED.values() for key, setting in type_.settings.items()}
+RUNTIME_TYPES = ("aws", *(name for name, type_ in DESCRIBED.items() if type_.has_runtime))
+"""The types with which a ClusterDNSProvider needs no Secret."""
+ONLY_RUNTIME_TYPES = f"only {', '.join(RUNTIME_TYPES)} can use the controller's own credentials"
