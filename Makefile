@@ -29,6 +29,8 @@ GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*
 GUARDED := DNSAPI_TEST_GUARD="$(CURDIR)/.local/refused" PYTHONPATH="$${PYTHONPATH:+$$PYTHONPATH:}$(CURDIR)/e2e/guard"
 
 COMMA := ,
+# An option for a variable of the command line. One of the environment could name a real zone by accident.
+given = $(if $(filter command line,$(origin $(1))),--$(2)="$($(1))")
 say = @printf '\033[1m==> %s\033[0m\n' '$(1)'
 
 .PHONY: help
@@ -174,6 +176,11 @@ interop: $(VENV) ## switch from a real ExternalDNS and go back, at each provider
 	$(call say,from ExternalDNS and back)
 	@command -v "$(EXTERNAL_DNS)" >/dev/null || { echo "error: name the binary of ExternalDNS: make interop EXTERNAL_DNS=PATH" >&2; exit 1; }
 	@EXTERNAL_DNS="$(EXTERNAL_DNS)" $(PY) -m e2e.stack run --directory .local/e2e -- $(PY) -m pytest -q $(E2E_ARGS) e2e/interop
+
+.PHONY: live
+live: $(VENV) ## test PROVIDER=name in the real zone ZONE=domain with IDENTITY=file; without these, at its emulator
+	@exec $(PY) -m e2e.live "$(PROVIDER)" $(call given,ZONE,zone) $(call given,IDENTITY,identity) \
+	  $(call given,ZONE_ID,zone-id) $(call given,ONLY,only) $(call given,CLEAN,clean)
 
 KUBERNETES ?= 1.31 1.32 1.33 1.34
 kubernetes-versions: $(VENV) ## the quickstart on each promised Kubernetes that has packages; KUBERNETES="1.36 1.37" for others

@@ -1,0 +1,4 @@
+"""`make live`: the conformance suite and probes of what the emulators assume, in a zone that the user names.
+
+`fence` is the only way to write there. `providers` has each provider's probes, and how to start its emulator.
+"""
