@@ -80,13 +80,13 @@ def install(log: str) -> None:
 
 def _guard_children(log: str) -> None:
     """Most controllers in tests get an environment that is written by hand."""
-    original = subprocess.Popen.__init__
+    original: Callable[..., None] = subprocess.Popen.__init__
 
     @wraps(original)
     def start(*arguments: Any, env: Mapping[str, str] | None = None, **named: Any) -> None:  # noqa: ANN401 — Popen's
         original(*arguments, env=guarded(os.environ if env is None else env, log), **named)
 
-    subprocess.Popen.__init__ = start  # type: ignore[method-assign]
+    subprocess.Popen.__init__ = start  # type: ignore[method-assign, assignment]
 
 
 def _stays(one: socket.socket, to: tuple[Any, ...]) -> bool:

@@ -85,7 +85,7 @@ async def connected(package: ProviderPackage, target: Target) -> AsyncIterator[C
     """Test the credentials and find the zone. Raises SetupError or ServiceError."""
     identity = _identity(package, target)
     try:
-        settings = package.settings().model_copy(update=target.settings)  # type: ignore[call-arg]
+        settings = package.settings().model_copy(update=target.settings)
     except ValidationError as error:
         raise SetupError(f"a variable for the controller is wrong: {_problems(error)}") from None
     adapter = package.controller.connect(settings, _context(package, target))
