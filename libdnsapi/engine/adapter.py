@@ -69,6 +69,8 @@ class Traits:
 
     It needs `Guard.CONTENT`. Without this, a record's next change waits until the last one is complete.
     """
+    names_zones: bool = False
+    """`Dialect.adopted_zone` may return a `ProviderZone.name` instead of an id, and `Service.zone` takes both."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -177,6 +179,8 @@ class ProviderZone:
     record_sets: int | None = None
     private: bool = field(default=False, kw_only=True)
     networks: tuple[Network, ...] = field(default=(), kw_only=True)
+    name: str = field(default="", kw_only=True)
+    """With `Traits.names_zones`: its name within the account. It never changes, and never looks like an id."""
 
 
 @dataclass(frozen=True, slots=True)

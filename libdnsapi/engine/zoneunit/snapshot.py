@@ -280,6 +280,8 @@ class ZoneSnapshot:
     """Another unit that has priority for a zone of this name in this account: it has one, or is about to create one."""
     namesakes: frozenset[ObjectKey] = frozenset()
     """The other units of this domain. Set only if this unit has no zone yet."""
+    namesake_zones: Mapping[str, ObjectKey] = field(default_factory=dict, kw_only=True)
+    """With `Traits.names_zones`: the namesakes by the ids of their zones. A name does not show the `holder`."""
     holder_marks: frozenset[Mark] = frozenset()
     """The ownership marks of `holder`."""
     zone_deleting: bool = False

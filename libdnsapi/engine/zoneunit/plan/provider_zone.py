@@ -92,8 +92,7 @@ Step = Read | Write | Managed | Refused
 
 def zone_step(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
     """Return the next step for the zone."""
-    target = adopted_zone_id(snapshot.unit.spec.zone.adoption, snapshot.dialect)
-    recorded = snapshot.state.zone_id
+    target, recorded = _target(snapshot, sight), snapshot.state.zone_id
     if recorded and target and target != recorded and not snapshot.unit.metadata.deleting:
         return Refused(refused(Reason.MANAGED_RESOURCE_MISMATCH, _other_adoption(snapshot, recorded, target)))
     if recorded or target:
@@ -103,9 +102,20 @@ def zone_step(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
     return _new(snapshot, sight)
 
 
+def _target(snapshot: ZoneSnapshot, sight: ZoneSight) -> str:
+    """Return the zone to adopt, or "". A name becomes an id when the zone has been read."""
+    target = adopted_zone_id(snapshot.unit.spec.zone.adoption, snapshot.dialect)
+    zone, recorded = sight.zone, snapshot.state.zone_id
+    if not target or not snapshot.dialect.traits.names_zones:
+        return target
+    if zone is None or recorded not in {"", zone.id}:
+        return recorded or target  # only the recorded zone itself can tell whether this is its name
+    return zone.id if zone.name == target else target
+
+
 def _known(snapshot: ZoneSnapshot, sight: ZoneSight, zone_id: str) -> Step:
-    if snapshot.holder is not None:
-        message = f"{_named(snapshot, zone_id)} is already managed for Zone {snapshot.holder}."
+    if holder := snapshot.holder or snapshot.namesake_zones.get(zone_id):
+        message = f"{_named(snapshot, zone_id)} is already managed for Zone {holder}."
         return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
     if sight.missing == zone_id:
         return _missing(snapshot, zone_id)
