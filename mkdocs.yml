@@ -29,6 +29,7 @@ nav:
   - Providers:
       - Route 53: providers/route53.md
       - Cloudflare: providers/cloudflare.md
+      - Google Cloud DNS: providers/google.md
       - DNS servers: providers/rfc2136.md
       - Write a provider: providers/write-one.md
   - Zones and records:

@@ -26,6 +26,7 @@ jobs:
           - route53
           - cloudflare
           - rfc2136
+          - google
           # End of providers.
           - webhook
           - cli

@@ -20,6 +20,9 @@ dependencies:
   - name: rfc2136
     version: 0.3.0
     condition: rfc2136.enabled
+  - name: google
+    version: 0.3.0
+    condition: google.enabled
   # End of providers.
   - name: webhook
     version: 0.3.0

@@ -119,6 +119,10 @@ rfc2136:
   # Install the controller for DNS servers. It works with BIND, Knot DNS and PowerDNS.
   enabled: false
 
+google:
+  # Install the Google Cloud DNS controller.
+  enabled: false
+
 # End of providers.
 
 webhook:

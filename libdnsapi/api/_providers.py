@@ -88,6 +88,14 @@ BUILT_IN = (
     ProviderRow("route53", "Route 53", "Route53Identity", pipeline_type="aws", adopts_by_name=True, parent_folder=""),
     ProviderRow("cloudflare", "Cloudflare", "CloudflareIdentity", pipeline_type="cloudflare", adopts_by_name=True),
     ProviderRow("rfc2136", "DNS servers", "Rfc2136Identity", pipeline_type="rfc2136", adopts_by_name=True),
+    ProviderRow(
+        "google",
+        "Google Cloud DNS",
+        "GoogleIdentity",
+        pipeline_type="google",
+        adopts_by_name=True,
+        import_format="gcloud",
+    ),
 )
 
 PIPELINE_PROVIDERS = {

@@ -41,6 +41,11 @@ def _cloudflare(outcome: str, values: str) -> Series:
     return {f"cloudflare_api_calls_total{{{labels}}}": values}
 
 
+def _google(outcome: str, values: str) -> Series:
+    labels = f'{HERE},pod="dnsapi-google-1",action="CreateChange",identity="team/main",outcome="{outcome}"'
+    return {f"google_api_calls_total{{{labels}}}": values}
+
+
 def _requests(outcome: str, values: str) -> Series:
     """Return requests of one identity to its DNS server."""
     labels = f'{HERE},pod="dnsapi-rfc2136-1",action="Query",identity="team/main",outcome="{outcome}"'
@@ -271,6 +276,27 @@ CASES: dict[str, Case] = {
         )
         for component, (who, effect) in ABSENT.items()
     },
+    "DnsapiGoogleThrottled": Case(
+        _google("Throttled", "0+12x90"),
+        40,
+        _IDENTITY,
+        "Google Cloud DNS limits the requests of team/main: changes are late.",
+        _google("Throttled", "0+1x90"),
+    ),
+    "DnsapiGoogleDenied": Case(
+        _google("AccessDenied", "0+1x90"),
+        40,
+        _IDENTITY,
+        "Google Cloud DNS denies calls of team/main.",
+        _google("TokenReplaced", "0+1x90") | _google("Success", "0+60x90"),
+    ),
+    "DnsapiGoogleUnavailable": Case(
+        _google("UnknownOutcome", "0+6x90") | _google("Success", "0+6x90"),
+        40,
+        _IDENTITY,
+        "50% of the calls of team/main get no answer.",
+        _google("Unavailable", "0+1x90") | _google("Success", "0+9x90"),
+    ),
     "DnsapiCloudflareThrottled": Case(
         _cloudflare("Throttled", "0x30 5x60"),
         40,

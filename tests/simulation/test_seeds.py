@@ -9,10 +9,13 @@ from tests.simulation.world.providers import PROVIDERS
 
 STORIES = 20
 SHARES = dict.fromkeys(KINDS, 6) | dict.fromkeys(PROVIDERS, 14) | {"route53": 12, "route53-groups": 8}
-"""How many of the 100 stories are of each kind."""
+"""How many stories are of each kind."""
+ADDED = {"google": 5}
+"""These kinds get their seeds after the others, which so keep theirs."""
+SHARES |= ADDED
 
 
-@pytest.mark.parametrize(("place", "kind"), [*enumerate(KINDS)])
+@pytest.mark.parametrize(("place", "kind"), [*enumerate(sorted(KINDS, key=ADDED.__contains__))])
 def test_no_story_breaks_a_promise(place: int, kind: str) -> None:
     found = search(kind, range(place * STORIES, place * STORIES + SHARES[kind]))
     assert found.failure is None, found.failure.report()

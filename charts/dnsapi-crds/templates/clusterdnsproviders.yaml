@@ -41,12 +41,13 @@ spec:
             description: What is published, and where.
             properties:
               type:
-                description: 'aws: Zones at Route 53; cloudflare: at Cloudflare; rfc2136: on DNS servers; dns-api:
-                  of any Provider.'
+                description: 'aws: Zones at Route 53; cloudflare: at Cloudflare; rfc2136: on DNS servers; google:
+                  at Google Cloud DNS; dns-api: of any Provider.'
                 enum:
                 - aws
                 - cloudflare
                 - dns-api
+                - google
                 - rfc2136
                 type: string
               zones:
@@ -367,7 +368,7 @@ spec:
                 maxProperties: 16
               credentialsRef:
                 description: 'The identity''s Secret. Keys: aws_access_key_id, aws_secret_access_key; token (cloudflare);
-                  secret (rfc2136).'
+                  secret (rfc2136); key.json (google).'
                 properties:
                   name:
                     description: The object's name.
@@ -557,12 +558,12 @@ spec:
               message: known settings are aws-account-id, aws-assume-role, aws-assume-role-external-id, aws-evaluate-target-health,
                 aws-prefer-cname, aws-region, aws-routing-policies, aws-zone-match-parent, aws-zone-type, cloudflare-account-id,
                 cloudflare-proxied, cloudflare-record-comment, rfc2136-host, rfc2136-port, rfc2136-tsig-keyname,
-                rfc2136-tsig-secret-alg, rfc2136-zone
+                rfc2136-tsig-secret-alg, rfc2136-zone, google-impersonate-service-account, google-project, google-zone-visibility
               rule: '!has(self.config) || self.config.all(k, k in [''aws-account-id'', ''aws-assume-role'', ''aws-assume-role-external-id'',
                 ''aws-evaluate-target-health'', ''aws-prefer-cname'', ''aws-region'', ''aws-routing-policies'',
                 ''aws-zone-match-parent'', ''aws-zone-type'', ''cloudflare-account-id'', ''cloudflare-proxied'',
                 ''cloudflare-record-comment'', ''rfc2136-host'', ''rfc2136-port'', ''rfc2136-tsig-keyname'', ''rfc2136-tsig-secret-alg'',
-                ''rfc2136-zone''])'
+                ''rfc2136-zone'', ''google-impersonate-service-account'', ''google-project'', ''google-zone-visibility''])'
             - fieldPath: .config
               message: aws-zone-type must be public, private or any
               rule: '!has(self.config) || !(''aws-zone-type'' in self.config) || self.config[''aws-zone-type'']
@@ -614,8 +615,9 @@ spec:
               message: 'gateways.refs need a namespace: a ClusterDNSProvider has none of its own'
               rule: '!has(self.gateways) || !has(self.gateways.refs) || self.gateways.refs.all(r, has(r.__namespace__))'
             - fieldPath: .credentialsRef
-              message: 'credentialsRef is required without zones: only aws can use the controller''s own credentials'
-              rule: has(self.zones) || has(self.credentialsRef) || self.type in ['aws', 'dns-api']
+              message: 'credentialsRef is required without zones: only aws, google can use the controller''s own
+                credentials'
+              rule: has(self.zones) || has(self.credentialsRef) || self.type in ['aws', 'google', 'dns-api']
             - fieldPath: .allowedNamespaces
               message: allowedNamespaces and allowedRecords are required without zones
               rule: has(self.zones) || (has(self.allowedNamespaces) && has(self.allowedRecords))

@@ -42,12 +42,13 @@ spec:
             description: What is published, and where.
             properties:
               type:
-                description: 'aws: Zones at Route 53; cloudflare: at Cloudflare; rfc2136: on DNS servers; dns-api:
-                  of any Provider.'
+                description: 'aws: Zones at Route 53; cloudflare: at Cloudflare; rfc2136: on DNS servers; google:
+                  at Google Cloud DNS; dns-api: of any Provider.'
                 enum:
                 - aws
                 - cloudflare
                 - dns-api
+                - google
                 - rfc2136
                 type: string
               zones:
@@ -368,7 +369,7 @@ spec:
                 maxProperties: 16
               credentialsRef:
                 description: 'The identity''s Secret. Keys: aws_access_key_id, aws_secret_access_key; token (cloudflare);
-                  secret (rfc2136).'
+                  secret (rfc2136); key.json (google).'
                 properties:
                   name:
                     description: The object's name.
@@ -479,12 +480,12 @@ spec:
               message: known settings are aws-account-id, aws-assume-role, aws-assume-role-external-id, aws-evaluate-target-health,
                 aws-prefer-cname, aws-region, aws-routing-policies, aws-zone-match-parent, aws-zone-type, cloudflare-account-id,
                 cloudflare-proxied, cloudflare-record-comment, rfc2136-host, rfc2136-port, rfc2136-tsig-keyname,
-                rfc2136-tsig-secret-alg, rfc2136-zone
+                rfc2136-tsig-secret-alg, rfc2136-zone, google-impersonate-service-account, google-project, google-zone-visibility
               rule: '!has(self.config) || self.config.all(k, k in [''aws-account-id'', ''aws-assume-role'', ''aws-assume-role-external-id'',
                 ''aws-evaluate-target-health'', ''aws-prefer-cname'', ''aws-region'', ''aws-routing-policies'',
                 ''aws-zone-match-parent'', ''aws-zone-type'', ''cloudflare-account-id'', ''cloudflare-proxied'',
                 ''cloudflare-record-comment'', ''rfc2136-host'', ''rfc2136-port'', ''rfc2136-tsig-keyname'', ''rfc2136-tsig-secret-alg'',
-                ''rfc2136-zone''])'
+                ''rfc2136-zone'', ''google-impersonate-service-account'', ''google-project'', ''google-zone-visibility''])'
             - fieldPath: .config
               message: aws-zone-type must be public, private or any
               rule: '!has(self.config) || !(''aws-zone-type'' in self.config) || self.config[''aws-zone-type'']

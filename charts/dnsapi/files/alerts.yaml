@@ -259,6 +259,41 @@ groups:
       annotations:
         summary: '{{ $value | humanizePercentage }} of the requests to the DNS server of {{ $labels.identity }} fail.'
         runbook_url: RUNBOOKS/DnsapiRfc2136Unavailable.md
+  - name: dnsapi.google
+    rules:
+    - alert: DnsapiGoogleAbsent
+      expr: absent(leader_election_master_status{namespace="NAMESPACE",name="dnsapi-google"})
+      for: 5m
+      labels:
+        severity: critical
+      annotations:
+        summary: 'No pod of google in {{ $labels.namespace }} reports metrics: no change reaches Google Cloud DNS.'
+        runbook_url: RUNBOOKS/DnsapiGoogleAbsent.md
+    - alert: DnsapiGoogleThrottled
+      expr: sum by (namespace, identity) (rate(google_api_calls_total{outcome="Throttled"}[10m])) > 0.1
+      for: 20m
+      labels:
+        severity: warning
+      annotations:
+        summary: 'Google Cloud DNS limits the requests of {{ $labels.identity }}: changes are late.'
+        runbook_url: RUNBOOKS/DnsapiGoogleThrottled.md
+    - alert: DnsapiGoogleDenied
+      expr: sum by (namespace, identity) (rate(google_api_calls_total{outcome="AccessDenied"}[10m])) > 0
+      for: 15m
+      labels:
+        severity: critical
+      annotations:
+        summary: Google Cloud DNS denies calls of {{ $labels.identity }}.
+        runbook_url: RUNBOOKS/DnsapiGoogleDenied.md
+    - alert: DnsapiGoogleUnavailable
+      expr: sum by (namespace, identity) (rate(google_api_calls_total{outcome=~"Unavailable|UnknownOutcome"}[10m]))
+        / sum by (namespace, identity) (rate(google_api_calls_total[10m])) > 0.25
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: '{{ $value | humanizePercentage }} of the calls of {{ $labels.identity }} get no answer.'
+        runbook_url: RUNBOOKS/DnsapiGoogleUnavailable.md
   # End of providers.
   - name: dnsapi.webhook
     rules:

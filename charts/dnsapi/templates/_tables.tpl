@@ -161,6 +161,13 @@ least:
     retryInitial: 0.1
     retryMax: 1.0
   core: {}
+  google:
+    apiTimeout: 1.0
+    credentialCheckInterval: 10.0
+    credentialRetryInterval: 1.0
+    driftInterval: 1.0
+    retryInitial: 0.1
+    retryMax: 1.0
   rfc2136:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
@@ -201,10 +208,15 @@ most: 31622400.0
   identities: rfc2136identities
   name: rfc2136
   pipelineType: rfc2136
+- group: google.dns.appthrust.io
+  identities: googleidentities
+  name: google
+  pipelineType: google
 {{- end }}
 
 {{- define "dnsapi.providerNames" -}}
 - route53
 - cloudflare
 - rfc2136
+- google
 {{- end }}

@@ -17,7 +17,8 @@ BIND = (
     *("--provider=rfc2136", "--source=ingress", "--rfc2136-host=192.0.2.53", "--rfc2136-port=53"),
     *("--rfc2136-zone=example.com", "--rfc2136-tsig-keyname=key", "--rfc2136-tsig-axfr"),
 )
-BASES = {"aws": AWS, "cloudflare": CLOUDFLARE, "rfc2136": BIND}
+GOOGLE = ("--provider=google", "--source=ingress", "--google-project=acme-dns-prod")
+BASES = {"aws": AWS, "google": GOOGLE, "cloudflare": CLOUDFLARE, "rfc2136": BIND}
 
 
 def deployment(*arguments: str, name: str = "external-dns", namespace: str = "edns", **container: object) -> Document:
@@ -90,6 +91,7 @@ EVERYTHING = (
 SAMPLES = {
     **{f"plain {name}": [deployment(*base)] for name, base in BASES.items()},
     **{f"everything at {name}": [deployment(*base, *EVERYTHING)] for name, base in BASES.items()},
+    "private zones at Google": [deployment(*GOOGLE, "--google-zone-visibility=private")],
     "expressions": [deployment(*AWS, r"--regex-domain-filter=\.com$", "--regex-domain-exclusion=^x")],
     "a role and a Gateway": [
         deployment(

@@ -22,6 +22,8 @@ from tests.kubectl_dns.migration.installations import AWS, BASES, SAMPLES, Trans
 SOURCES = [f"--source={name}" for name in SOURCE_NAMES]
 VALUES = {
     "aws-zone-type": "public",
+    "google-project": "other-project",
+    "google-zone-visibility": "private",
     "exclude-record-types": "A",
     "managed-record-types": "MX",
     "policy": "create-only",

@@ -1,4 +1,4 @@
-"""The simulated providers: the three built-in ones, and two with the weakest traits that an adapter can have."""
+"""The simulated providers: the built-in ones, and two with the weakest traits that an adapter can have."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -9,6 +9,8 @@ import yaml
 
 from cloudflare_controller.dialect import DIALECT as CLOUDFLARE
 from cloudflare_controller.service import CloudflareService
+from google_controller.dialect import DIALECT as GOOGLE
+from google_controller.service import GoogleService
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Dialect, Guard, Service, Traits
 from libdnsapi.testing.memory import MemoryDialect
@@ -17,6 +19,7 @@ from route53_controller.dialect import ROUTE53
 from route53_controller.service import Route53Service
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.cloudflare import SimulatedCloudflare
+from tests.simulation.world.google import SimulatedGoogle
 from tests.simulation.world.plain import ACCOUNT, PlainService
 from tests.simulation.world.records import Key
 from tests.simulation.world.route53 import SimulatedRoute53
@@ -76,10 +79,15 @@ def _cloudflare(zones: Sequence[Calls], _: Dialect) -> Connect:
     return lambda: CloudflareService(SimulatedCloudflare(zones[0]), ACCOUNT)
 
 
+def _google(zones: Sequence[Calls], _: Dialect) -> Connect:
+    return lambda: GoogleService(SimulatedGoogle(zones[0]), ACCOUNT, "simulated")
+
+
 PROVIDERS = {
     "route53": SimulatedProvider("route53", ROUTE53, _route53, "hostedZoneId", id_form="Z{:012d}"),
     "cloudflare": SimulatedProvider("cloudflare", CLOUDFLARE, _cloudflare, "zoneID", has_cloudflares_exclusions=True),
     "rfc2136": SimulatedProvider("rfc2136", Rfc2136Dialect(), _plain, removes_orphans=True),
     "ids-only": SimulatedProvider("rfc2136", MemoryDialect(Traits(Guard.PRESENCE, grants_zones=True)), _plain),
     "no-promises": SimulatedProvider("rfc2136", MemoryDialect(Traits(grants_zones=True)), _plain),
+    "google": SimulatedProvider("google", GOOGLE, _google, "managedZoneID", id_form="1{:018d}"),
 }

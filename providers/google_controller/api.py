@@ -1,0 +1,60 @@
+"""Reads the answers of the Cloud DNS API: results, pages and errors."""
+
+from collections.abc import AsyncIterator
+from dataclasses import replace
+from functools import partial
+from http import HTTPStatus
+from typing import TypeVar
+
+import msgspec
+
+from google_controller.records import ApiRecordSet, Change
+from google_controller.refusals import call_error, is_throttled, problems_of
+from google_controller.zones import ApiZone
+from libdnsapi.engine.rest.client import ApiRequest, RestClient
+
+ResultT = TypeVar("ResultT")
+
+
+class ApiChange(msgspec.Struct, frozen=True):
+    """A change without its record sets."""
+
+    id: str
+    status: str = ""
+
+
+class Listed(msgspec.Struct, frozen=True, rename="camel"):
+    """One page of any of the three lists. An empty list may be left out."""
+
+    managed_zones: tuple[ApiZone, ...] = ()
+    rrsets: tuple[ApiRecordSet, ...] = ()
+    changes: tuple[ApiChange, ...] = ()
+    next_page_token: str = ""
+
+
+async def call(api: RestClient, request: ApiRequest, kind: type[ResultT], change: Change | None = None) -> ResultT:
+    """Make a call whose result is of this kind. `change` is the batch that it sends. Raises ServiceError."""
+    return await api.call(request, partial(_read, request.action, kind, change))
+
+
+async def pages(api: RestClient, request: ApiRequest) -> AsyncIterator[Listed]:
+    """Yield the pages of a list."""
+    page = await call(api, request, Listed)
+    yield page
+    while token := page.next_page_token:
+        page = await call(api, replace(request, query={**request.query, "pageToken": token}), Listed)
+        yield page
+
+
+def _read(action: str, kind: type[ResultT], change: Change | None, status: int, content: bytes) -> ResultT:
+    """Raise ValueError if the answer does not say whether the call was carried out."""
+    if HTTPStatus.OK <= status < HTTPStatus.MULTIPLE_CHOICES:
+        try:
+            return msgspec.json.decode(content or b"null", type=kind)
+        except msgspec.MsgspecError:
+            raise ValueError("not an answer of Cloud DNS") from None
+    problems = problems_of(content)
+    is_unclear = status >= HTTPStatus.INTERNAL_SERVER_ERROR or status == HTTPStatus.REQUEST_TIMEOUT
+    if is_unclear or not (problems or is_throttled(status, ())):  # a proxy's 404 says nothing about a zone
+        raise ValueError("no decision of Cloud DNS")
+    raise call_error(action, status, problems, change)

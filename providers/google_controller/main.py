@@ -1,0 +1,22 @@
+"""The process of the controller for Google Cloud DNS: the engine with Google's dialect and identities."""
+
+from collections.abc import Sequence
+from functools import partial
+
+from google_controller.dialect import DIALECT
+from google_controller.identity import GoogleIdentities
+from google_controller.settings import GoogleSettings
+from libdnsapi.api.google.identity import GOOGLE_GROUP, GOOGLE_IDENTITY_KIND
+from libdnsapi.engine.assembly import run
+from libdnsapi.engine.controller import ProviderController
+from libdnsapi.engine.names import ControllerNames
+from libdnsapi.runtime.options import run_with
+
+CONTROLLER = ProviderController(
+    ControllerNames("dnsapi-google", GOOGLE_GROUP, "google"), GOOGLE_IDENTITY_KIND, DIALECT, GoogleIdentities
+)
+
+
+def main(arguments: Sequence[str]) -> int:
+    """Reconcile until a signal and return the exit status. A wrong option ends with a usage message."""
+    return run_with(GoogleSettings, arguments, partial(run, CONTROLLER))

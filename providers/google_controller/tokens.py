@@ -1,0 +1,130 @@
+"""Gets access tokens with google-auth. Its errors and logs can name accounts and projects, so none is passed on."""
+# google-auth has no types for most of its functions.
+# mypy: disable-error-code="no-untyped-call, no-any-return"
+
+import asyncio
+import logging
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from http import HTTPStatus
+from typing import Any, Literal
+
+import msgspec
+from google.auth import compute_engine, identity_pool, impersonated_credentials
+from google.auth.credentials import DEFAULT_UNIVERSE_DOMAIN, Credentials
+from google.auth.exceptions import GoogleAuthError
+from google.auth.transport.requests import Request
+from google.oauth2 import service_account
+
+from google_controller.settings import GoogleSettings
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.rest._tokens import AccessToken
+
+DNS_SCOPE = "https://www.googleapis.com/auth/ndev.clouddns.readwrite"
+PLATFORM_SCOPE = "https://www.googleapis.com/auth/cloud-platform"
+"""Federation and the caller of an impersonation need this one."""
+REQUEST_SECONDS = 10
+
+for _library in ("google.auth", "google.oauth2", "urllib3"):
+    logging.getLogger(_library).setLevel(logging.CRITICAL)
+
+
+class Key(msgspec.Struct, frozen=True):
+    """All that is taken from a key file. Its `token_uri` would let a tenant send the controller to any host."""
+
+    type: Literal["service_account"]
+    client_email: str
+    private_key: str
+    private_key_id: str | None = None
+
+    def __repr__(self) -> str:
+        """Show nothing of the key."""
+        return "Key()"
+
+
+def read_key(text: str, secret: str) -> Key:
+    """Read a key file from the Secret of this name. Raises CREDENTIALS_UNAVAILABLE."""
+    try:
+        return msgspec.json.decode(text, type=Key)
+    except msgspec.MsgspecError:
+        message = f"the Secret {secret} has no JSON key file of type service_account"
+        advice = "store the file from `gcloud iam service-accounts keys create` as it is"
+        raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, message, advice=advice) from None
+
+
+class _Transport(Request):
+    """Remembers the last request, because the library's errors have no status."""
+
+    url = ""
+    status: int | None = None
+
+    def __call__(self, url: str, *args: Any, **options: Any) -> Any:  # noqa: ANN401 — the library has no types
+        self.url, self.status = url, None
+        answer = super().__call__(url, *args, **{"timeout": REQUEST_SECONDS, **options})
+        self.status = answer.status
+        return answer
+
+
+@dataclass(frozen=True, slots=True)
+class Login:
+    """How an identity gets tokens: with a key or the controller's own credentials, perhaps as another account."""
+
+    key: Key | None
+    impersonated: str | None = field(repr=False)
+
+    async def fetch(self, settings: GoogleSettings) -> AccessToken:
+        """Ask for a new token. Raises ServiceError."""
+        return await asyncio.to_thread(self._fetch, settings)
+
+    def _fetch(self, settings: GoogleSettings) -> AccessToken:
+        credentials, transport = self._credentials(settings), _Transport()
+        try:
+            credentials.refresh(transport)
+        except (GoogleAuthError, OSError):
+            raise self._failure(transport, settings) from None
+        finally:
+            transport.session.close()
+        if credentials.token is None or credentials.expiry is None:
+            raise self._failure(transport, settings)
+        return AccessToken(credentials.token, credentials.expiry.replace(tzinfo=UTC) - datetime.now(UTC))
+
+    def _credentials(self, settings: GoogleSettings) -> Credentials:
+        own = self._own(settings)
+        if self.impersonated is None:
+            return own
+        url = f"{settings.impersonation_url}/projects/-/serviceAccounts/{self.impersonated}:generateAccessToken"
+        return impersonated_credentials.Credentials(own, self.impersonated, [DNS_SCOPE], iam_endpoint_override=url)
+
+    def _own(self, settings: GoogleSettings) -> Credentials:
+        if self.key is None and not settings.federation_file:
+            return compute_engine.Credentials(universe_domain=DEFAULT_UNIVERSE_DOMAIN)
+        try:
+            if self.key is None:
+                return identity_pool.Credentials.from_file(settings.federation_file, scopes=[PLATFORM_SCOPE])
+            info = {**msgspec.structs.asdict(self.key), "token_uri": settings.token_url}
+            return service_account.Credentials.from_service_account_info(info, scopes=[DNS_SCOPE])
+        except (GoogleAuthError, OSError, ValueError):
+            what = "private_key in the key file" if self.key else "the controller's --federation-file"
+            raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, f"{what} cannot be read") from None
+
+    def _failure(self, transport: _Transport, settings: GoogleSettings) -> ServiceError:
+        status = transport.status
+        if not transport.url:
+            return ServiceError(Failure.CREDENTIALS_UNAVAILABLE, "the token file for federation cannot be read")
+        is_impersonation = transport.url.endswith(":generateAccessToken")
+        uses_metadata = not (is_impersonation or self.key or settings.federation_file)
+        if status is None and uses_metadata:
+            advice = "enable Workload Identity for the node pool, or set --federation-file outside GKE"
+            return ServiceError(Failure.CREDENTIALS_UNAVAILABLE, "GKE's metadata server did not answer", advice=advice)
+        if status is None or status not in _REFUSED:
+            return ServiceError(Failure.UNAVAILABLE, "Google's token service did not answer with a token")
+        if is_impersonation:
+            what, advice = "the impersonation", "check the service account, and the role Token Creator on it"
+        elif self.key:
+            what, advice = "the key", "it or its service account was deleted or disabled, or the node's clock is wrong"
+        else:
+            what, advice = "the controller's own credentials", "check its Workload Identity binding"
+        return ServiceError(Failure.ACCESS_DENIED, f"Google refused {what}", advice=advice)
+
+
+_REFUSED = frozenset({HTTPStatus.BAD_REQUEST, HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND})
