@@ -13,8 +13,9 @@ from tools.providers.values import comment, group_lines, setting_lines, setting_
 
 TEMPLATE = Path(__file__).parent / "chart"
 _NO_SECRETS = (
-    "{{ if not .Values.settings.secretNamespaces }}the controller reads Secrets in no namespace. "
-    "Set settings.secretNamespaces to those of your identities{{ end }}"
+    "{{ if not .Values.settings.secretNamespaces }}"
+    "{{ if not .Chart.IsRoot }}{{ .Chart.Name }}.{{ end }}settings.secretNamespaces is empty, so the controller "
+    "refuses every identity that uses a Secret. Set it to the namespaces of your identities{{ end }}"
 )
 _COMMENTS = {
     "serviceAccount.annotations": ("Annotations of the service account.", 2),

@@ -41,7 +41,8 @@ def acceptance(snapshot: IdentitySnapshot) -> Verdict:
     if snapshot.identity.secret_name and not snapshot.secrets_readable:
         return refused(
             Reason.DENIED_BY_POLICY,
-            "Secrets of this namespace are not read; ask the platform team to add it to --secret-namespaces",
+            "The controller may not read Secrets in this namespace. The operator must add it to the provider's "
+            "chart value settings.secretNamespaces (--secret-namespaces).",
         )
     return accepted("The spec is acceptable")
 

@@ -1,0 +1,36 @@
+"""What helm prints after an installation warns of a provider that cannot work."""
+
+import json
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from tests.charts.conftest import CHART
+
+
+def warnings(helm: Path, chart: Path, values: str) -> list[str]:
+    """Return the first word of each warning, which is the value that it is about."""
+    command = [str(helm), "install", "dnsapi", str(chart), "--dry-run=client", "--output=json", f"--set={values}"]
+    answer = subprocess.run(command, capture_output=True, text=True, check=True)  # noqa: S603 — our own command
+    notes: str = json.loads(answer.stdout)["info"]["notes"]
+    return [line.split()[1] for line in notes.splitlines() if line.startswith("WARNING: ")]
+
+
+@pytest.mark.parametrize(
+    ("chart", "values", "named"),
+    [
+        ("", "route53.enabled=true", []),
+        ("", "cloudflare.enabled=true,cloudflare.settings.secretNamespaces={dns}", []),
+        (
+            "",
+            "route53.enabled=false,cloudflare.enabled=true,rfc2136.enabled=true",
+            ["cloudflare.settings.secretNamespaces", "rfc2136.settings.secretNamespaces"],
+        ),
+        ("charts/cloudflare", "replicas=1", ["settings.secretNamespaces"]),
+    ],
+)
+def test_a_provider_that_needs_secrets_and_may_read_none_causes_a_warning(
+    helm: Path, chart: str, values: str, named: list[str]
+) -> None:
+    assert warnings(helm, CHART / chart, values) == named
