@@ -22,6 +22,8 @@ NOT_LEAVING: JsonObject = {
     "name": "not-being-deleted",
     "expression": f"{_NO_UPDATE} || !has(object.metadata.deletionTimestamp)",
 }
+FIRST_DELETION: JsonObject = {"name": "first-deletion", "expression": "!has(oldObject.metadata.deletionTimestamp)"}
+"""Kubernetes repeats the deletions in a terminating namespace until its objects are gone."""
 SPEC_CHANGES: JsonObject = {
     "name": "spec-or-status-changes",
     "expression": f"{_NO_UPDATE} || {_ON_STATUS} || {_SPEC_CHANGES}",
@@ -56,5 +58,5 @@ def conditions_for_ledger(accounts: Sequence[str]) -> list[JsonObject]:
 
 
 def conditions_for_deletion(accounts: Sequence[str]) -> list[JsonObject]:
-    """Skip our controllers. On a DELETE `object` is null, so no other condition is possible."""
+    """Skip our controllers. On a DELETE `object` is null, so the conditions for updates do not apply."""
     return [*not_by_controllers(accounts)]

@@ -14,15 +14,19 @@ import orjson
 
 from libdnsapi.api.meta import JsonObject
 from webhook.conditions import (
+    FIRST_DELETION,
     conditions_for_deletion,
     conditions_for_ledger,
     conditions_for_object,
     conditions_for_warning,
 )
+from webhook.review import Operation
 from webhook.routes import ENTRIES, AdmissionEntry
 
 NAME = "dnsapi-webhook"
 TIMEOUT_SECONDS = 10
+LOG_TIMEOUT_SECONDS = 1
+"""The shortest that Kubernetes allows. If the webhook hangs, each deletion waits this long."""
 
 ClientConfigFor = Callable[[str], JsonObject]
 """Returns the `clientConfig` for a path, without `caBundle`."""
@@ -65,6 +69,9 @@ def _hooks(entry: AdmissionEntry, accounts: Sequence[str]) -> list[JsonObject]:
         hooks.append(_hook(entry, "", operations, _conditions(entry, accounts)))
     if entry.delete:
         hooks.append(_hook(entry, "delete-", ["DELETE"], conditions_for_deletion(accounts)))
+    elif Operation.DELETE in entry.logged:
+        hook = _hook(entry, "delete-", ["DELETE"], [*conditions_for_deletion(accounts), FIRST_DELETION])
+        hooks.append(hook | {"timeoutSeconds": LOG_TIMEOUT_SECONDS})
     return hooks
 
 

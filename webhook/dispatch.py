@@ -13,6 +13,7 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.runtime.errors import frames
 from libdnsapi.runtime.rest import fields, text
 from webhook.answer import ALLOWED, AdmissionAnswer, AdmissionRefusal, failed, review_answer
+from webhook.authorship import log_author
 from webhook.metrics import Measures
 from webhook.review import MalformedReviewError, Review, parse_review
 from webhook.routes import BY_PATH, AdmissionEntry
@@ -56,6 +57,8 @@ class Dispatcher:
             except MalformedReviewError as error:
                 return self._malformed(entry, error, body)
             answer = await self._decide(entry, review)
+            if answer.allowed:
+                log_author(entry, review)
             return self._said(path, answer, review_answer(review.uid, answer, entry.resource.kind, review.name))
 
     async def _decide(self, entry: AdmissionEntry, review: Review) -> AdmissionAnswer:

@@ -5,7 +5,7 @@ warn.
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from importlib import import_module
 from importlib.util import find_spec
 
@@ -40,6 +40,10 @@ from webhook.validators.rfc2136identity import pipeline_account, warn_of_move
 from webhook.validators.snapshot import Snapshot
 
 Rule = Callable[[Review, Snapshot], AdmissionAnswer]
+EDITS = frozenset({Operation.CREATE, Operation.UPDATE})
+"""Logged by the entry that validates, because only it knows whether they are admitted."""
+DELETIONS = frozenset({Operation.DELETE})
+"""Logged by the entry that warns, so that they also work without the webhook."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,7 +51,7 @@ class AdmissionEntry:
     """One path with its kind and rules. An operation without a rule is allowed.
 
     With `ledger`, a change of spec or annotations is checked, even if the object is being deleted. With `warns`, the
-    entry never refuses a request and also sees changed annotations.
+    entry never refuses a request and also sees changed annotations. `logged` has the operations whose user is logged.
     """
 
     resource: ResourceType
@@ -57,6 +61,7 @@ class AdmissionEntry:
     delete: Rule | None = None
     ledger: bool = False
     warns: bool = False
+    logged: frozenset[Operation] = frozenset()
 
     @property
     def path(self) -> str:
@@ -129,12 +134,15 @@ ENTRIES = (
         update=zoneclass.validate_spec,
         status=zoneclass.validate_status,
     ),
-    AdmissionEntry(resource=ZONES, create=zone.validate_spec, update=zone.validate_spec, status=zone.validate_status),
+    AdmissionEntry(
+        resource=ZONES, create=zone.validate_spec, update=zone.validate_spec, status=zone.validate_status, logged=EDITS
+    ),
     AdmissionEntry(
         resource=RECORD_SETS,
         create=recordset.validate_spec,
         update=recordset.validate_spec,
         status=recordset.validate_status,
+        logged=EDITS,
     ),
     AdmissionEntry(
         resource=ZONE_UNITS,
@@ -172,8 +180,9 @@ ENTRIES = (
         update=preview_annotations("Zone", previews.preview_zone_update),
         delete=previews.preview_zone_delete,
         warns=True,
+        logged=DELETIONS,
     ),
-    _warning(RECORD_SETS, previews.preview_record_set),
+    replace(_warning(RECORD_SETS, previews.preview_record_set), logged=DELETIONS),
     _warning(DNS_PROVIDERS, overlaps.preview_overlaps),
     _warning(CLUSTER_DNS_PROVIDERS, overlaps.preview_cluster_overlaps),
     _warning(ZONE_CLASSES),

@@ -35,7 +35,7 @@ async def storm(seed: int, requests: int) -> None:
                 slowest = max(slowest, (seconds, f"{path} {body[:200]!r}"))
             is_clear(reply.status, reply.body)
             codes[_code(path, body, reply.status, reply.body)] += 1
-    assert not logs
+    assert {line["event"] for line in logs} <= {"change admitted"}
     assert slowest[0] < CPU_LIMIT, slowest
     assert codes[422] > requests / 4, codes
 

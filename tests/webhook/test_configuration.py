@@ -38,6 +38,7 @@ def test_every_kind_has_one_entry_and_deletions_their_own() -> None:
         "zone.warn.dns.appthrust.io",
         "delete-zone.warn.dns.appthrust.io",
         "recordset.warn.dns.appthrust.io",
+        "delete-recordset.warn.dns.appthrust.io",
         "dnsprovider.warn.externaldns.k8s.io",
         "clusterdnsprovider.warn.externaldns.k8s.io",
         "zoneclass.warn.dns.appthrust.io",
@@ -79,6 +80,7 @@ def test_rules_name_operations_and_resources(name: str, operations: list[str], r
             ["not-by-our-controllers", "not-being-deleted", "spec-annotations-or-status-change"],
         ),
         ("delete-zone.warn.dns.appthrust.io", ["not-by-our-controllers"]),
+        ("delete-recordset.warn.dns.appthrust.io", ["not-by-our-controllers", "first-deletion"]),
     ],
 )
 def test_conditions_skip_what_must_never_wait_for_the_webhook(name: str, conditions: list[str]) -> None:

@@ -611,6 +611,37 @@ webhooks:
       - "v1"
     matchPolicy: "Equivalent"
     timeoutSeconds: 3
+  - name: "delete-recordset.warn.dns.appthrust.io"
+    clientConfig:
+      service:
+        namespace: {{ .Release.Namespace }}
+        name: {{ include "dnsapi.fullname" . }}
+        path: "/warn-dns-appthrust-io-v1alpha1-recordset"
+        port: 443
+      {{- with (include "webhook.caBundle" .) }}
+      caBundle: {{ . }}
+      {{- end }}
+    rules:
+      - apiGroups:
+          - "dns.appthrust.io"
+        apiVersions:
+          - "v1alpha1"
+        operations:
+          - "DELETE"
+        resources:
+          - "recordsets"
+        scope: "Namespaced"
+    matchConditions:
+      - name: "not-by-our-controllers"
+        expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
+      - name: "first-deletion"
+        expression: "!has(oldObject.metadata.deletionTimestamp)"
+    failurePolicy: "Ignore"
+    sideEffects: "None"
+    admissionReviewVersions:
+      - "v1"
+    matchPolicy: "Equivalent"
+    timeoutSeconds: 1
   - name: "dnsprovider.warn.externaldns.k8s.io"
     clientConfig:
       service:
