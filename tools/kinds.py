@@ -8,6 +8,7 @@ with priority 1 are shown by `kubectl get -o wide` only.
 from dataclasses import dataclass, field
 
 from libdnsapi.api.dns._zonegrant import ZONE_GRANTS, ZoneGrant
+from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES, ZoneHistory
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -46,7 +47,7 @@ class Kind:
     tenants: bool = False
     """Whether those who may only view a namespace may read it."""
     optional: bool = False
-    """True if no role of the chart may read it by default."""
+    """True if it is in no category: no role of the chart may read it by default, or it is too large to list."""
 
     @property
     def categories(self) -> tuple[str, ...]:
@@ -225,6 +226,20 @@ KINDS = (
             Column("Domain", ".spec.domainName"),
             Column("Visibility", ".spec.visibility"),
             Column("Provider", ".spec.provider.name"),
+            AGE,
+        ),
+        has_status=False,
+        optional=True,
+    ),
+    Kind(
+        ZONE_HISTORIES,
+        ZoneHistory,
+        ("zhist",),
+        (
+            Column("Zone", ".spec.zoneRef.name"),
+            Column("Page", ".spec.sequence", "integer"),
+            Column("Since", ".spec.since"),
+            Column("Until", ".spec.until"),
             AGE,
         ),
         has_status=False,

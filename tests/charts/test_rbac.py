@@ -238,7 +238,7 @@ def test_the_category_dns_holds_what_a_viewer_may_read(render: Render) -> None:
     shown = {(kind.resource.group, kind.resource.plural) for kind in KINDS if "dns" in kind.categories}
 
     assert shown == readable
-    assert [kind.resource.kind for kind in KINDS if "dns-all" not in kind.categories] == ["ZoneGrant"]
+    assert [kind.resource.kind for kind in KINDS if "dns-all" not in kind.categories] == ["ZoneGrant", "ZoneHistory"]
 
 
 def test_zone_grants_add_rights_only_where_they_are_enabled(render: Render) -> None:

@@ -55,9 +55,9 @@ rules:
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get]
-# To see why: ledgers can be read, and are written by the controllers alone.
+# To see why: ledgers and histories can be read, and are written by the controllers alone.
 - apiGroups: [dns.appthrust.io]
-  resources: [zones, recordsets, zoneclasses, providers, zoneunits, zoneunitslices]
+  resources: [zones, recordsets, zoneclasses, providers, zoneunits, zoneunitslices, zonehistories]
   verbs: [get, list, watch]
 {{- range include "dnsapi.providers" . | fromYamlArray }}
 - apiGroups: [{{ .group }}]

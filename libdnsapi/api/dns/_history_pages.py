@@ -1,0 +1,50 @@
+"""Finds and reads the pages of a Zone's history, as plain JSON. Pure, and without pydantic for the sake of commands.
+
+List the ZoneHistories of the Zone's namespace with `history_selector`, then pass them to `entries_of` and `gaps_of`.
+`_zonehistory` describes the fields. Compare times as datetimes: their texts differ in length.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import datetime
+from hashlib import sha256
+from typing import Any
+
+from libdnsapi.api.names import GROUP
+
+HISTORY_LABEL = f"{GROUP}/history-of"
+"""On a ZoneHistory: the name of its Zone, or its hash if the name is too long for a label."""
+_LABEL_LENGTH = 63
+Document = Mapping[str, Any]
+
+
+def history_label(zone: str) -> str:
+    """Return the value of `HISTORY_LABEL` for the Zone with this name."""
+    return zone if len(zone) <= _LABEL_LENGTH else sha256(zone.encode()).hexdigest()[:40]
+
+
+def history_selector(zone: str) -> str:
+    """Return the label selector for the pages of the Zone with this name."""
+    return f"{HISTORY_LABEL}={history_label(zone)}"
+
+
+def in_order(pages: Iterable[Document]) -> list[Document]:
+    """Return the specs of one Zone's pages, oldest first."""
+    specs = (page["spec"] for page in pages)
+    return sorted(specs, key=lambda spec: (datetime.fromisoformat(spec["since"]), spec["sequence"]))
+
+
+def entries_of(pages: Iterable[Document]) -> Iterator[tuple[Document, Document]]:
+    """Yield the entries of one Zone's pages, oldest first. Each comes with its page's spec, for the Provider."""
+    for spec in in_order(pages):
+        for entry in spec.get("entries", ()):
+            yield entry, spec
+
+
+def gaps_of(pages: Iterable[Document]) -> Iterator[Document]:
+    """Yield the gaps of one Zone's pages, oldest first: the stored ones, and one wherever pages were deleted."""
+    before: Document | None = None
+    for spec in in_order(pages):
+        if spec["sequence"] not in (1, before and before["sequence"] + 1):
+            yield {**({"since": before["until"]} if before else {}), "until": spec["since"], "reason": "Removed"}
+        yield from spec.get("gaps", ())
+        before = spec
