@@ -23,6 +23,7 @@ nav:
   - Install:
       - Install: how-to/install.md
       - Upgrade: how-to/upgrade.md
+      - Prepare a rollback: how-to/rollback.md
       - Uninstall: how-to/uninstall.md
       - Images: how-to/images.md
       - Components: how-to/components.md
@@ -53,10 +54,16 @@ nav:
       - Conditions: reference/conditions.md
       - Chart values: reference/values.md
       - Metrics and logs: reference/metrics.md
+      - Providers: reference/providers.md
+      - Annotations and rules of the sources: reference/sources.md
+      - Output of kubectl dns: reference/kubectl-dns.md
+      - File formats: reference/file-formats.md
       - Flags of ExternalDNS: reference/external-dns.md
       - Limits: reference/limits.md
+      - Measurements: reference/measurements.md
       - Support: reference/support.md
       - CEL: reference/cel.md
+      - Interface of a provider: reference/provider-interface.md
       - Python package: reference/package.md
   - Comparison: comparison.md
   - Benchmarks: benchmarks.md

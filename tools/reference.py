@@ -84,7 +84,7 @@ MARKINGS_HEAD = """
 ## Annotations and labels
 
 The annotations of routes, Services and Ingresses are in
-[the page on sources](../how-to/sources.md#annotations).
+[the page on sources](sources.md#annotations).
 
 | annotation | on | value | effect |
 | --- | --- | --- | --- |
