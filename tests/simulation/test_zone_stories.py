@@ -3,7 +3,7 @@
 import pytest
 
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import answers
+from tests.simulation.test_stories import answers, status
 from tests.simulation.world.vpcs import FOREIGN_VPC, VPCS, WRONG_VPC
 
 A, B, C = VPCS
@@ -100,3 +100,14 @@ def test_a_child_keeps_its_hosted_zone_while_a_paused_parent_delegates_to_it() -
         s.owner.resume()
         s.time.wait(120)
         assert (s.world.child.id, answers(s, "sub", "NS")) == ("", [])
+
+
+def test_a_record_set_says_that_its_zone_was_paused_before_it_was_created() -> None:
+    with Simulation("route53") as s:
+        s.tenants.create("team-a", "www", "A")
+        s.owner.pause()
+        s.time.wait(60)
+        assert status(s) == "ProviderChangeDeferred: The zone is paused: no hosted zone is created."
+        s.owner.resume()
+        s.time.wait(90)
+        assert status(s).startswith("Programmed")

@@ -118,11 +118,12 @@ def _towards_zone(
 
 def _held_up(snapshot: ZoneSnapshot, observation: Observation, accepted: ConditionValue, work: ZoneWork) -> Plan:
     hold = observation.writing
-    work.items.update(unmanaged.unread(snapshot, hold))
     if hold is not None:
+        work.items.update(unmanaged.unread(snapshot, hold))
         programmed: ConditionValue | None = zone_failed(snapshot, hold)
     else:
         message = f"The zone is paused: no {snapshot.dialect.words.zone} is created."
+        work.items.update(unmanaged.deferred(snapshot, message))
         programmed = zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
     return assemble(snapshot, observation, ZoneOutcome(accepted, programmed), work)
 

@@ -55,6 +55,16 @@ def without_zone(snapshot: ZoneSnapshot, refusal: Verdict, *, nothing_there: boo
     return results
 
 
+def deferred(snapshot: ZoneSnapshot, message: str) -> dict[ObjectKey, RecordOutcome]:
+    """Return the results while the zone does not exist and may not be created."""
+    results, external = {}, external_keys(snapshot)
+    for key, item in snapshot.items.items():
+        fact = unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message)
+        waiting = outcome(item, fact, mark=item.facts.mark, rejected=item.facts.rejected)
+        results[key] = _completed(item) if item.leaving and key not in external else waiting
+    return results
+
+
 def unread(snapshot: ZoneSnapshot, hold: RetryAfter | None) -> dict[ObjectKey, RecordOutcome]:
     """Return the results before the first complete list. A status about the present content does not change."""
     results, external = {}, external_keys(snapshot)
