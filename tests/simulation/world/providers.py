@@ -14,12 +14,11 @@ from libdnsapi.engine.adapter import Dialect, Guard, Service, Traits
 from libdnsapi.testing.memory import MemoryDialect
 from rfc2136_controller.dialect import Rfc2136Dialect
 from route53_controller.dialect import ROUTE53
-from route53_controller.service import Route53Service
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.cloudflare import SimulatedCloudflare
 from tests.simulation.world.plain import ACCOUNT, PlainService
 from tests.simulation.world.records import Key
-from tests.simulation.world.route53 import SimulatedRoute53
+from tests.simulation.world.route53 import SimulatedRoute53, WatchedService
 
 CHARTS = Path(__file__).parents[3] / "charts/dnsapi/charts"
 Connect = Callable[[], Service]
@@ -69,7 +68,7 @@ def _plain(zones: Sequence[Calls], dialect: Dialect) -> Connect:
 
 
 def _route53(zones: Sequence[Calls], _: Dialect) -> Connect:
-    return partial(Route53Service, SimulatedRoute53(*zones))
+    return partial(WatchedService, SimulatedRoute53(*zones))
 
 
 def _cloudflare(zones: Sequence[Calls], _: Dialect) -> Connect:

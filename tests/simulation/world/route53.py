@@ -1,10 +1,11 @@
 """Route 53's API on simulated zones, for the adapter's real service."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
+from contextvars import ContextVar
 from dataclasses import replace
 from functools import partial
 
-from libdnsapi.engine.adapter import Allowance, Network, NetworkAction, RecordKey
+from libdnsapi.engine.adapter import Allowance, Network, NetworkAction, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.aws.api import (
     ChangeAction,
@@ -15,13 +16,25 @@ from route53_controller.aws.api import (
     RecordPage,
     RecordSetChange,
 )
+from route53_controller.service import Route53Service
 from tests.fakes.route53 import place
+from tests.simulation.judge.objects import LONGEST_CALL
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.plain import ACCOUNT, key_of
 from tests.simulation.world.records import DOMAIN, Records
 from tests.simulation.world.route53_records import apply_batch, listed
 from tests.simulation.world.vpcs import REGION, change_vpc
 from tests.simulation.world.zone import Zone
+
+_WANTED = ContextVar[Collection[str]]("wanted", default=())
+
+
+class WatchedService(Route53Service):
+    """The real service. It notes which names a read is for, because Route 53's API has only a start."""
+
+    async def look_up(self, zone_id: str, names: Collection[str], *how: object) -> Mapping[str, tuple[RecordSet, ...]]:
+        _WANTED.set(names)
+        return await super().look_up(zone_id, names, *how)
 
 
 class SimulatedRoute53:
@@ -50,6 +63,8 @@ class SimulatedRoute53:
             if reference in self._references:
                 raise ServiceError(Failure.ZONE_TOKEN_USED, "already created")
             self._references.add(reference)
+            if zone.id and zone.now - sent_at > LONGEST_CALL:  # a stranger's second zone, which nobody uses
+                raise ServiceError(Failure.UNKNOWN_OUTCOME, "no answer")
             zone.create(reference)
             if vpc:
                 change_vpc(calls, NetworkAction.ASSOCIATE, vpc.id, sent_at)
@@ -93,7 +108,7 @@ class SimulatedRoute53:
     async def list_record_sets(self, zone_id: str, *, start: RecordKey | None, **_: object) -> RecordPage:
         def page() -> RecordPage:
             calls = self._calls(zone_id)
-            calls.log.read(calls.zone.visible, None)
+            calls.log.read(calls.zone.visible, start and _names_from(start, calls.zone))
             found = sorted(listed(calls.zone.visible), key=lambda each: place(each.key))
             return RecordPage(tuple(each for each in found if not start or place(each.key) >= place(start)), None)
 
@@ -136,6 +151,12 @@ class SimulatedRoute53:
 def _hosted(zone: Zone) -> HostedZone:
     vpcs = tuple(Network(each, REGION) for each in zone.vpcs)
     return HostedZone(zone.id, zone.domain, zone.token, bool(vpcs), None, () if vpcs else zone.name_servers, vpcs)
+
+
+def _names_from(start: RecordKey, zone: Zone) -> set[str]:
+    """Return the names that a list from this start shows, and the wanted ones that it leaves out."""
+    names = {start.name, *_WANTED.get(), *(record.key.name for record in zone.visible.values())}
+    return {name for name in names if place(RecordKey(name, "")) >= place(RecordKey(start.name, ""))}
 
 
 def _pending(in_sync_at: float) -> ChangeInfo:
