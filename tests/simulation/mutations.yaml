@@ -507,3 +507,9 @@
   old: return child is not None and
   new: return False and
   provider: route53-delegation
+- rule: The change of an earlier RecordSet of the same name is no mark
+  function: engine.plan.stored_changes:_is_of_another
+  old: item.generation == 1
+  new: 'False'
+  provider: route53
+  story: test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name

@@ -88,3 +88,17 @@ def test_a_late_call_for_a_retained_successor_leaves_its_record_although_the_old
         s.tenants.abandon("team-a/mail-txt-b")
         s.time.wait(800)
         assert (s.claims, [record.value for record in s.world.zone.records.values()]) == ([], ["text-1-1"])
+
+
+def test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name() -> None:
+    with Simulation("route53") as s:
+        publish(s, "shop", "mail", "a", "b", "c")
+        publish(s, "www")
+        for name in ("api", "www"):
+            s.stranger.write("put", name, "A")
+        s.provider.propagate_in(90)
+        s.owner.ask_for_comparison()
+        s.time.wait(0.32)
+        s.tenants.recreate(WWW, "api", retain=True)
+        s.time.wait(200)
+        assert (answers(s), answers(s, "api")) == (["192.0.1.1"], ["192.0.9.1"])

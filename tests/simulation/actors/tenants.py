@@ -110,6 +110,17 @@ class Tenants:
             self._world.wait(pause)
             self.delete(claim)
 
+    def recreate(self, claim: str, name: str, *, retain: bool = False) -> None:
+        """Delete a RecordSet and create it for another DNS name, as `kubectl replace --force` does."""
+        if spec := self._spec(claim):
+            key = _key(claim)
+            (self.abandon if retain else self.delete)(claim)
+            for pause in (0.1, 1, 10, 100):
+                self._world.wait(pause)
+                if self._api.read(RECORD_SETS, key) is None:
+                    self._put(key, {**spec, "name": name})
+                    return
+
     def move(self, claim: str, namespace: str) -> None:
         """Move a record to another namespace, as the manual says."""
         if spec := self._spec(claim):
@@ -135,17 +146,20 @@ class Tenants:
         await self._api.merge_patch(NAMESPACES, ObjectKey("", namespace), {"metadata": {"finalizers": None}})
 
     def _create(self, namespace: str, name: str, type_: str, body: JsonObject, twin: str) -> None:
-        found = self._api.read(NAMESPACES, ObjectKey("", namespace))
+        member = f"-{body['setIdentifier']}" if "setIdentifier" in body else ""
+        spec = {"zoneRef": ZONE._asdict(), "provider": self._world.reference, "name": name, "type": type_, **body}
+        self._put(ObjectKey(namespace, f"{name}-{type_.lower()}{member}{twin}"), spec)
+
+    def _put(self, key: ObjectKey, spec: JsonObject) -> None:
+        found = self._api.read(NAMESPACES, ObjectKey("", key.namespace))
         if found is None:
-            metadata = {"name": namespace, "labels": {"dns": "yes"}, "finalizers": ["kubernetes"]}
+            metadata = {"name": key.namespace, "labels": {"dns": "yes"}, "finalizers": ["kubernetes"]}
             self._api.seed(NAMESPACES, {"metadata": metadata})
         elif "deletionTimestamp" in found["metadata"]:
             return
-        member = f"-{body['setIdentifier']}" if "setIdentifier" in body else ""
-        key = ObjectKey(namespace, f"{name}-{type_.lower()}{member}{twin}")
         if self._api.read(RECORD_SETS, key) is None:
-            spec = {"zoneRef": ZONE._asdict(), "provider": self._world.reference, "name": name, "type": type_, **body}
-            self._world.run(self._api.create(RECORD_SETS, namespace, {"metadata": {"name": key.name}, "spec": spec}))
+            document = {"metadata": {"name": key.name}, "spec": spec}
+            self._world.run(self._api.create(RECORD_SETS, key.namespace, document))
 
     def _spec(self, claim: str) -> JsonObject | None:
         """Return the spec of a RecordSet that is not being deleted."""

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from tests.simulation.actors.contents import NAMES
 from tests.simulation.authors.author import PAUSES, Author
 from tests.simulation.judge.objects import Objects
 from tests.simulation.story import Step, step
@@ -27,6 +28,7 @@ class EditsAuthor(Author):
                     ),
                 ),
                 (2, self._replacement()),
+                (1, step("tenants.recreate", self._claim, one(*NAMES), retain=one(False, True))),
                 (2, self._follow_up(objects)),
                 (1, one(*self._faults)()),
             )

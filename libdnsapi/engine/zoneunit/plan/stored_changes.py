@@ -84,7 +84,17 @@ def read_changes(snapshot: ZoneSnapshot, observation: Observation, items: Collec
                 over = change.id in UNPROVEN
             listed = not over and item.key not in found.unseen and _is_listed(item, change, snapshot, observation)
             found.note(item, change, digest, over=over, fingerprints=prints, listed=listed)
+        if own and _is_of_another(item, found.left.get(item.key, "")):
+            del found.left[item.key]
     return found
+
+
+def _is_of_another(item: Item, written: str) -> bool:
+    """Return True if a RecordSet that was never edited has not asked for this content.
+
+    Changes know their items by namespace and name. An earlier RecordSet of that name may have had another DNS name.
+    """
+    return item.generation == 1 and item.facts.mark is None and written not in ("", item.digest)
 
 
 def _is_listed(item: Item, change: PendingChange, snapshot: ZoneSnapshot, observation: Observation) -> bool:
