@@ -48,7 +48,7 @@ class ConnectionOptions:
         return connect(self.flags)
 
 
-def connected(command: F) -> F:
+def connected(command: F, namespace_help: str = "The namespace. Default: that of the kubeconfig context.") -> F:
     """Add kubectl's connection options to a command, which takes them as one argument `connection`."""
 
     @functools.wraps(command)
@@ -75,7 +75,7 @@ def connected(command: F) -> F:
         help="Colour the answer. Default: on terminals, unless NO_COLOR is set.",
     )(wrapper)
     return click.option(  # type: ignore[return-value]  # click's options keep what they decorate
-        "-n", "--namespace", type=NAMESPACE, help="The namespace. Default: that of the kubeconfig context."
+        "-n", "--namespace", type=NAMESPACE, help=namespace_help
     )(wrapper)
 
 

@@ -1,12 +1,16 @@
 """`kubectl dns import`: manifests for the records of a zone that exists. Nothing is written to the cluster."""
 
+from functools import partial
 from typing import Any
 
 import click
 
+from kubectl_dns import claims, typed_names
+from kubectl_dns.claims import Document
+from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import FORMATS
 from kubectl_dns.imports.run import run
-from kubectl_dns.options import NAMESPACE, ZONE
+from kubectl_dns.options import ZONE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.options import output as output_option
 from libdnsapi.api._providers import BUILT_IN
 
@@ -14,16 +18,13 @@ from libdnsapi.api._providers import BUILT_IN
 @click.command("import")
 @click.argument("file", type=click.Path(dir_okay=False, allow_dash=True))
 @click.option(
-    "--zone", type=ZONE, required=True, metavar="NAMESPACE/NAME", help="The Zone that the RecordSets refer to."
+    "--zone",
+    type=ZONE,
+    required=True,
+    metavar="[NAMESPACE/]ZONE",
+    help="The Zone of the RecordSets. NAMESPACE/NAME needs no cluster. A name or domain is looked up in the cluster.",
 )
 @click.option("--domain", default="", help="The zone's domain, if FILE does not say it.")
-@click.option(
-    "-n",
-    "--namespace",
-    type=NAMESPACE,
-    default="",
-    help="Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.",
-)
 @click.option(
     "--owner",
     "owners",
@@ -64,7 +65,8 @@ from libdnsapi.api._providers import BUILT_IN
 @click.option("--all", "everything", is_flag=True, help="Name every record set that is changed or left out.")
 @click.option("--strict", is_flag=True, help="Exit with 1 if a record set is left out, except SOA and apex NS.")
 @output_option("yaml", "json")
-def command(**options: Any) -> int:  # noqa: ANN401 — click hands over one argument an option
+@partial(connected, namespace_help="Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.")
+def command(connection: ConnectionOptions, zone: str, provider: str, **options: Any) -> int:  # noqa: ANN401 — click hands over one argument an option
     """Write RecordSets for the records of FILE (- for standard input).
 
     FILE is a zone file (also from `dig AXFR` or Cloudflare's export), an octoDNS file, the output of `aws route53
@@ -73,4 +75,24 @@ def command(**options: Any) -> int:  # noqa: ANN401 — click hands over one arg
     The RecordSets are checked by the provider's rules, without a cluster. A summary on standard error names what is
     guessed, changed or left out.
     """
-    return run(**options)
+    if "/" in zone:
+        return run(zone=zone, provider=provider, namespace=connection.namespace, **options)
+    found = _looked_up(zone, connection)
+    return run(
+        zone="/".join(claims.key_of(found)),
+        provider=provider or "{name}/{version}".format_map(found["spec"]["provider"]),
+        namespace=connection.namespace,
+        zone_domain=found["spec"]["domainName"],
+        **options,
+    )
+
+
+def _looked_up(text: str, connection: ConnectionOptions) -> Document:
+    """Return the Zone of a name or domain. --namespace is for the RecordSets, so it does not limit the search."""
+    try:
+        with connection.open() as cluster:
+            namespace, name = typed_names.find_zone(cluster, text, namespace_of(connection))
+            return cluster.get("zones", name, namespace)
+    except CommandError as error:
+        hint = "With --zone NAMESPACE/NAME, no cluster is needed."
+        raise CommandError(f"--zone {text}: {error.message}", *error.hints, hint) from error

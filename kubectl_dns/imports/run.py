@@ -1,6 +1,7 @@
 """Writes manifests for a file to standard output, and a summary to standard error."""
 
 import sys
+from dataclasses import replace
 from pathlib import Path
 
 from kubectl_dns import output, yaml_output
@@ -30,14 +31,15 @@ def run(  # noqa: PLR0913 — one argument an option
     zone_id: str = "",
     default_ttl: int | None = None,
     octodns_target: str = "",
+    zone_domain: str = "",
 ) -> int:
-    """Write the RecordSets of a file and return the exit code."""
+    """Write the RecordSets of a file and return the exit code. `zone_domain` is the Zone's, if it was looked up."""
     name, key = formats.STANDARD_INPUT if file == "-" else file, _zone(zone)
     given = given_provider(provider) if provider else None
     options = ReadOptions(domain, key, zone_id.removeprefix("/hostedzone/"), given, default_ttl, octodns_target)
-    read = formats.read(_content(file), name, options, form)
+    read = _read(_content(file), name, options, form, zone_domain)
     if not read.domain:
-        raise CommandError(f"{name} does not say which domain it is of: give it with --domain")
+        raise CommandError(f"{name} does not name its domain: give it with --domain")
     if problem := domain_name_problem(read.domain):
         raise CommandError(f"{name}: no Zone can have the domain {read.domain}: it {problem}", "Is --domain right?")
     chosen, notes = chosen_provider(given, read)
@@ -56,6 +58,22 @@ def run(  # noqa: PLR0913 — one argument an option
         yaml_output.write(result.manifests)
     summary.tell(read, result, notes, everything=everything)
     return ExitCode.NO if strict and any(one.left != MANAGED for one in result.left) else ExitCode.DONE
+
+
+def _read(content: bytes, name: str, options: ReadOptions, form: str | None, zone_domain: str) -> Read:
+    """Read a file. The Zone's domain fills in a missing one, but never replaces the file's own."""
+    try:
+        read = formats.read(content, name, options, form)
+    except CommandError as error:
+        if not zone_domain or options.domain or "--domain" not in " ".join((error.message, *error.hints)):
+            raise
+        read = None
+    if read is None or (zone_domain and not read.domain):
+        read = formats.read(content, name, replace(options, domain=zone_domain), form)
+    if zone_domain not in {"", read.domain}:
+        message = f"{name} is for {read.domain}, but Zone {'/'.join(options.zone or ())} has the domain {zone_domain}"
+        raise CommandError(message, f"To read the file for this Zone, add --domain {zone_domain}.")
+    return read
 
 
 def _write_json(read: Read, result: ImportResult, notes: list[str]) -> None:
