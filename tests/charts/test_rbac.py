@@ -265,6 +265,7 @@ def test_the_platform_role_is_nobodys_and_writes_no_ledger(render: Render) -> No
     writable = {resource for rule in role["rules"] if "create" in rule["verbs"] for resource in rule["resources"]}
 
     assert not any("aggregate" in label for label in role["metadata"]["labels"])
+    assert {"apiGroups": [""], "resources": ["events"], "verbs": ["list"]} in role["rules"]
     assert writable == {
         "zones",
         "recordsets",

@@ -55,7 +55,11 @@ rules:
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get]
-# To see why: ledgers and histories can be read, and are written by the controllers alone.
+# `kubectl dns reconcile` and `history` read Events.
+- apiGroups: [""]
+  resources: [events]
+  verbs: [list]
+# Ledgers and histories can be read for troubleshooting. Only the controllers write them.
 - apiGroups: [dns.appthrust.io]
   resources: [zones, recordsets, zoneclasses, providers, zoneunits, zoneunitslices, zonehistories]
   verbs: [get, list, watch]
