@@ -114,7 +114,8 @@ def _check(stored: Document, name: str) -> None:
     namespace, own_name = claims.key_of(stored)
     remove = f"The RecordSet still exists. To remove it: kubectl delete recordset {own_name} --namespace {namespace}"
     if (actual := (stored.get("status") or {}).get("fqdn") or name) != name:
-        raise CommandError(f"--domain is wrong: the Zone makes this name {actual}", remove, code=ExitCode.NO)
+        published = f"{actual} is published until you remove the RecordSet."
+        raise CommandError(f"--domain is wrong: the Zone makes this name {actual}", published, remove, code=ExitCode.NO)
     summary = summarise(stored)
     if summary.state in _FINAL:
         why = f"{summary.reason}: {summary.message}" if summary.reason else "it is being deleted"

@@ -69,7 +69,8 @@ def _steps(drafts: Sequence[Draft]) -> Iterator[Step]:
     file = drafts[0].request.values_file
     upgrade = ["helm", "upgrade", "--install", "dnsapi", "charts/dnsapi", "--namespace", drafts[0].release_namespace]
     yield Step(
-        f"Set the values{'' if file else ' (--values-file FILE writes them)'}. Helm replaces lists as a whole:",
+        f"Set the values{'' if file else ' (--values-file FILE writes them)'}. Helm replaces lists as a whole. "
+        "Without a checkout, replace charts/dnsapi with oci://REGISTRY/OWNER/charts/dnsapi --version VERSION:",
         (shlex.join([*upgrade, "--reset-then-reuse-values", "--values", file or "FILE"]),),
     )
     yield from (step for one in drafts for step in one.steps)
