@@ -26,7 +26,12 @@ from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import KubernetesObject, Namespace, ObjectKey
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION, RECORDSET_FINALIZER
+from libdnsapi.api.names import (
+    ALLOW_ADOPTION_ANNOTATION,
+    ALLOW_RETAIN_ANNOTATION,
+    KEEP_RECORDS_ANNOTATION,
+    RECORDSET_FINALIZER,
+)
 from libdnsapi.dns._other_zones import visibility_of
 from libdnsapi.ledger.documents import LedgerState, changed_names
 from libdnsapi.ledger.edits import LedgerRef
@@ -186,6 +191,7 @@ def _record_sets_see_the_same(old: Zone, new: Zone) -> bool:
         and old.metadata.uid == new.metadata.uid
         and old.metadata.deletion_timestamp == new.metadata.deletion_timestamp
         and _same_annotation(ALLOW_RETAIN_ANNOTATION, old, new)
+        and _same_annotation(KEEP_RECORDS_ANNOTATION, old, new)
         and _same_annotation(ALLOW_ADOPTION_ANNOTATION, old, new)
         and _acceptance(old) == _acceptance(new)
         and visibility_of(old) is visibility_of(new)

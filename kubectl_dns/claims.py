@@ -89,7 +89,12 @@ def has_name(claim: Document) -> bool:
     """Return True if a RecordSet owns its name. It keeps it when an edit or a stricter policy makes it refused."""
     if is_preview(claim):
         return False
-    return RECORDSET_FINALIZER in (claim["metadata"].get("finalizers") or ()) or accepted(claim)
+    return has_finalizer(claim) or accepted(claim)
+
+
+def has_finalizer(claim: Document) -> bool:
+    """Return True if core must release a RecordSet before it can go."""
+    return RECORDSET_FINALIZER in (claim["metadata"].get("finalizers") or ())
 
 
 def values(spec: Mapping[str, Any], namespace: str = "") -> tuple[str, ...]:

@@ -14,6 +14,7 @@ COMMANDS = {
     "migrate": "Move in from ExternalDNS.",
     "check": "Check the installation.",
     "confirm": "Confirm held deletions.",
+    "keep": "Keep the records of held deletions.",
     "reconcile": "Compare a Zone with its provider now.",
     "pause": "Pause changes of a Zone at the provider.",
     "resume": "Resume changes of a Zone at the provider.",

@@ -29,8 +29,14 @@ ANNOTATIONS: dict[str, Marking] = {
     ),
     names.CONFIRM_DELETIONS_ANNOTATION: Marking(
         "Zone",
-        "the token of `status.heldDeletions`, which its Event Route53DeletionsHeld tells too",
-        "Lets exactly the deletions go that were wanted when the token was told.",
+        "the token in `status.heldDeletions`",
+        "Confirms exactly the deletions that were held when the token was issued. `kubectl dns confirm` sets it.",
+    ),
+    names.KEEP_RECORDS_ANNOTATION: Marking(
+        "Zone",
+        "uids of deleted RecordSets, separated by commas",
+        "These RecordSets go, and their records stay at the provider, unmanaged. It needs no `allow-retain`. "
+        "`kubectl dns keep` sets it and removes it when they are gone.",
     ),
     names.RECREATE_ZONE_ANNOTATION: Marking(
         "Zone",

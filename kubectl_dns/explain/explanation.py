@@ -128,7 +128,7 @@ def _deletion(record: ClaimedRecord, zone: Document | None) -> Step:
     if not deletions:
         return Step("deletion", ExplanationResult.WAIT, "the RecordSet is being deleted")
     message = f"{deletions['count']} deletions in this Zone are held until its owner confirms them"
-    message += f": kubectl dns confirm {'/'.join(record.zone)}"
+    message += f": kubectl dns confirm {'/'.join(record.zone)} (or `keep`, to keep the records)"
     return Step("deletion", ExplanationResult.WAIT, message, Reason.PROVIDER_CHANGE_DEFERRED)
 
 

@@ -8,6 +8,7 @@ from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.names import (
     CLOUDFLARE_PROVIDER,
     CONFIRM_DELETIONS_ANNOTATION,
+    KEEP_RECORDS_ANNOTATION,
     LIST_MARKERS_ANNOTATION,
     RECONCILE_REQUEST_ANNOTATION,
     RECREATE_ZONE_ANNOTATION,
@@ -20,6 +21,7 @@ KEPT = ("labels", "annotations")
 PASSING = {
     "kubectl.kubernetes.io/last-applied-configuration",
     CONFIRM_DELETIONS_ANNOTATION,
+    KEEP_RECORDS_ANNOTATION,
     RECONCILE_REQUEST_ANNOTATION,
     RECREATE_ZONE_ANNOTATION,
     LIST_MARKERS_ANNOTATION,
@@ -50,7 +52,13 @@ def of_zone(zone: Document) -> Document:
 def of_record_set(claim: Document) -> Document:
     """Return a RecordSet that adopts its record. One without a record of its own gets no right to adopt another."""
     adopts = claim["spec"]["provider"]["name"] in _BUILT_IN and not unpublished(claim)
-    return _manifest(claim, {"enabled": True, "whenMissing": "Create"} if adopts else None)
+    return adopting(claim) if adopts else _manifest(claim, None)
+
+
+def adopting(claim: Document) -> Document:
+    """Return a RecordSet that adopts its record. The schema of a provider that is not built in may lack whenMissing."""
+    is_built_in = claim["spec"]["provider"]["name"] in _BUILT_IN
+    return _manifest(claim, {"enabled": True} | ({"whenMissing": "Create"} if is_built_in else {}))
 
 
 def lacks_zone_id(zone: Document) -> bool:

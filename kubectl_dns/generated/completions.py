@@ -149,10 +149,8 @@ plan|--request-timeout|text|How long to wait for one request, such as 30s.
 plan|-h||Show this message and exit.
 plan|--help||Show this message and exit.
 import|0|files|
-import|--zone|zone|The Zone that the RecordSets refer to.
+import|--zone|zone|The Zone of the RecordSets. NAMESPACE/NAME needs no cluster. A name or domain is looked up in the cluster.
 import|--domain|text|The zone's domain, if FILE does not say it.
-import|-n|namespace|Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.
-import|--namespace|namespace|Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.
 import|--owner|text|Names for another namespace, such as 'team-a=*.apps,www'; can be given several times.
 import|--format|bind,route53,octodns,terraform,dnsendpoint,manifests|The file's format. Default: detected from the content.
 import|--provider|text|The Zone's provider: route53, cloudflare, rfc2136 or NAME/VERSION. Default: the one that FILE names, else a guess.
@@ -166,6 +164,17 @@ import|--all||Name every record set that is changed or left out.
 import|--strict||Exit with 1 if a record set is left out, except SOA and apex NS.
 import|-o|yaml,json|Output format.
 import|--output|yaml,json|Output format.
+import|-n|namespace|Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.
+import|--namespace|namespace|Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.
+import|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+import|--as-group|text|Group to impersonate; can be given several times.
+import|--kubeconfig|files|Path of the kubeconfig file to use.
+import|--context|text|The kubeconfig context to use.
+import|--cluster|text|The kubeconfig cluster to use.
+import|--user|text|The kubeconfig user to use.
+import|--token|text|Bearer token for authentication to the API server.
+import|--as|text|User to impersonate.
+import|--request-timeout|text|How long to wait for one request, such as 30s.
 import|-h||Show this message and exit.
 import|--help||Show this message and exit.
 export|0|zone|
@@ -288,6 +297,24 @@ confirm|--as|text|User to impersonate.
 confirm|--request-timeout|text|How long to wait for one request, such as 30s.
 confirm|-h||Show this message and exit.
 confirm|--help||Show this message and exit.
+keep|0|zone|
+keep|--yes||Do not ask for confirmation.
+keep|--dry-run||Only print the manifests.
+keep|--all||List all record sets.
+keep|--timeout|text|How long to wait for each step, such as 90s.
+keep|-n|namespace|The namespace. Default: that of the kubeconfig context.
+keep|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
+keep|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+keep|--as-group|text|Group to impersonate; can be given several times.
+keep|--kubeconfig|files|Path of the kubeconfig file to use.
+keep|--context|text|The kubeconfig context to use.
+keep|--cluster|text|The kubeconfig cluster to use.
+keep|--user|text|The kubeconfig user to use.
+keep|--token|text|Bearer token for authentication to the API server.
+keep|--as|text|User to impersonate.
+keep|--request-timeout|text|How long to wait for one request, such as 30s.
+keep|-h||Show this message and exit.
+keep|--help||Show this message and exit.
 reconcile|0|zone|
 reconcile|--wait||Wait for the result.
 reconcile|--no-wait||Wait for the result.

@@ -26,6 +26,7 @@ Commands:
   migrate    Move in from ExternalDNS.
   check      Check the installation.
   confirm    Confirm held deletions.
+  keep       Keep the records of held deletions.
   reconcile  Compare a Zone with its provider now.
   pause      Pause changes of a Zone at the provider.
   resume     Resume changes of a Zone at the provider.
@@ -289,11 +290,10 @@ Usage: kubectl dns import [OPTIONS] FILE
   summary on standard error names what is guessed, changed or left out.
 
 Options:
-  --zone NAMESPACE/NAME           The Zone that the RecordSets refer to.
-                                  [required]
+  --zone [NAMESPACE/]ZONE         The Zone of the RecordSets. NAMESPACE/NAME
+                                  needs no cluster. A name or domain is looked
+                                  up in the cluster.  [required]
   --domain TEXT                   The zone's domain, if FILE does not say it.
-  -n, --namespace NAMESPACE       Namespace of the RecordSets. Default: the
-                                  one that FILE names, else the Zone's.
   --owner NAMESPACE=NAMES         Names for another namespace, such as
                                   'team-a=*.apps,www'; can be given several
                                   times.
@@ -321,6 +321,21 @@ Options:
   --strict                        Exit with 1 if a record set is left out,
                                   except SOA and apex NS.
   -o, --output [yaml|json]        Output format.  [default: yaml]
+  -n, --namespace NAMESPACE       Namespace of the RecordSets. Default: the
+                                  one that FILE names, else the Zone's.
+  --color [auto|always|never]     Colour the answer. Default: on terminals,
+                                  unless NO_COLOR is set.
+  --as-group TEXT                 Group to impersonate; can be given several
+                                  times.
+  --kubeconfig TEXT               Path of the kubeconfig file to use.
+  --context TEXT                  The kubeconfig context to use.
+  --cluster TEXT                  The kubeconfig cluster to use.
+  --user TEXT                     The kubeconfig user to use.
+  --token TEXT                    Bearer token for authentication to the API
+                                  server.
+  --as TEXT                       User to impersonate.
+  --request-timeout TEXT          How long to wait for one request, such as
+                                  30s.
   -h, --help                      Show this message and exit.
 """,
     "export": """\
@@ -562,6 +577,41 @@ Options:
   --request-timeout TEXT         How long to wait for one request, such as
                                  30s.
   -h, --help                     Show this message and exit.
+""",
+    "keep": """\
+Usage: kubectl dns keep [OPTIONS] [NAMESPACE/]ZONE
+
+  Keep the records of a Zone's held deletions at the provider. Their
+  RecordSets are removed.
+
+  Standard output has the manifests that adopt the records again. Save it:
+  `keep ZONE > kept.yaml`. It is complete before anything changes. You need
+  the right to patch the Zone.
+
+  Exit status: 0 kept, or no deletions are held; 1 nothing was kept; 4 timed
+  out.
+
+Options:
+  --yes                        Do not ask for confirmation.
+  --dry-run                    Only print the manifests.
+  --all                        List all record sets.
+  --timeout TEXT               How long to wait for each step, such as 90s.
+                               [default: 3m]
+  -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
+                               context.
+  --color [auto|always|never]  Colour the answer. Default: on terminals,
+                               unless NO_COLOR is set.
+  --as-group TEXT              Group to impersonate; can be given several
+                               times.
+  --kubeconfig TEXT            Path of the kubeconfig file to use.
+  --context TEXT               The kubeconfig context to use.
+  --cluster TEXT               The kubeconfig cluster to use.
+  --user TEXT                  The kubeconfig user to use.
+  --token TEXT                 Bearer token for authentication to the API
+                               server.
+  --as TEXT                    User to impersonate.
+  --request-timeout TEXT       How long to wait for one request, such as 30s.
+  -h, --help                   Show this message and exit.
 """,
     "reconcile": """\
 Usage: kubectl dns reconcile [OPTIONS] [NAMESPACE/]ZONE

@@ -6,12 +6,11 @@ from kubectl_dns import claims, sharing
 from kubectl_dns.claims import Document
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import CommandError
-from kubectl_dns.moves.selection import Move, wanted
+from kubectl_dns.moves.selection import Move, is_made_by_source, wanted
 from kubectl_dns.validation import new_value_problem
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import ZoneSpec
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, ORPHANED_LABEL
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION
 from libdnsapi.api.states import State, summarise
 from libdnsapi.dns.policy import policy_refusal
@@ -35,8 +34,7 @@ def _check_object(move: Move, before: Document) -> None:
     if not before["metadata"].get("deletionTimestamp") and summarise(before).state is not State.LIVE:
         message = f"RecordSet {'/'.join(move.old)} is not live, so there is no record to hand over"
         raise CommandError(message, "See: kubectl dns explain")
-    labels = before["metadata"].get("labels") or {}
-    if move.after is None and labels.get(MANAGED_BY_LABEL) == MANAGED_BY and ORPHANED_LABEL not in labels:
+    if move.after is None and is_made_by_source(before):
         raise CommandError(
             f"RecordSet {'/'.join(move.old)} is made by a source, which would create it again",
             "Move the Service, Ingress, route or DNSEndpoint instead.",

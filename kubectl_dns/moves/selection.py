@@ -6,7 +6,7 @@ from kubectl_dns import claims, members
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.exports.manifests import written_metadata
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, SOURCES_GROUP
+from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, ORPHANED_LABEL, SOURCES_GROUP
 from libdnsapi.api.names import API_VERSION
 
 ADOPTION = {"enabled": True}
@@ -29,7 +29,7 @@ class Move:
     @property
     def copy(self) -> Document:
         """The new RecordSet, which takes over the record, the labels and the annotations of the old one."""
-        metadata = (_without_source(written_metadata(self.before)) if self.before else {}) | {
+        metadata = (without_source(written_metadata(self.before)) if self.before else {}) | {
             "namespace": self.new[0],
             "name": self.new[1],
         }
@@ -41,8 +41,14 @@ class Move:
         return self.before is None and self.after is not None and "adoption" not in self.after["spec"]
 
 
-def _without_source(metadata: Document) -> Document:
-    """Drop what a deleted pipeline left on its RecordSet, so that no new pipeline takes the copy for its own."""
+def is_made_by_source(claim: Document) -> bool:
+    """Return True if a pipeline manages a RecordSet."""
+    labels = claim["metadata"].get("labels") or {}
+    return labels.get(MANAGED_BY_LABEL) == MANAGED_BY and ORPHANED_LABEL not in labels
+
+
+def without_source(metadata: Document) -> Document:
+    """Remove a pipeline's labels and annotations, so that no pipeline treats the copy as its own."""
 
     def is_kept(key: str, value: str) -> bool:
         return not key.startswith(f"{SOURCES_GROUP}/") and (key, value) != (MANAGED_BY_LABEL, MANAGED_BY)

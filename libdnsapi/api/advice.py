@@ -151,9 +151,10 @@ ADVICE: dict[Reason, Advice] = {
         "shows a command for another account, send that to its owner.",
     ),
     _R.PROVIDER_CHANGE_DEFERRED: Advice(
-        "The change waits: for its turn, for a confirmation of many deletions, for a successor, or in a paused Zone. "
+        "The change is queued, or it waits for a confirmation of many deletions, a successor or the end of a pause. "
         "A DS waits for the NS record set of its name.",
-        "Wait, or do what this message or the Zone's says.",
+        "Wait, or follow the message. For held deletions, the Zone's owner runs `kubectl dns confirm` or "
+        "`kubectl dns keep`.",
     ),
     _R.PROVIDER_IDENTITY_NOT_READY: Advice(
         "The identity's credentials do not work.", "Read the condition Ready of the identity."

@@ -108,7 +108,17 @@ def test_a_record_set_of_an_unknown_zone_does_not_decide_the_result(monkeypatch:
 
 
 @pytest.mark.parametrize(
-    "command", ["export", "pause", "resume", "confirm", "reconcile", "records --zone", f"explain {WWW} --no-dns --zone"]
+    "command",
+    [
+        "export",
+        "pause",
+        "resume",
+        "confirm",
+        "keep --yes",
+        "reconcile",
+        "records --zone",
+        f"explain {WWW} --no-dns --zone",
+    ],
 )
 def test_a_domain_in_place_of_a_zone_gives_a_choice(command: str, monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = MemoryCluster(monkeypatch, PUBLIC, PRIVATE, OUTER, INNER)

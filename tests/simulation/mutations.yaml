@@ -214,6 +214,12 @@
   old: is_whole and place.is_clean
   new: is_whole
   provider: cloudflare
+- rule: The Zone's owner keeps only the records whose uids the Zone lists
+  story: test_a_deletion_after_the_owner_kept_the_held_records_is_not_kept
+  function: core.plan.retention:_is_kept
+  old: claim.metadata.uid in uids
+  new: bool(uids)
+  provider: route53
 - rule: A Zone gets a finalizer
   seed: 9
   function: core.plan.passes:_zone_actions

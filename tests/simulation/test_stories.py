@@ -64,6 +64,53 @@ def test_no_record_of_a_deleted_namespace_goes_before_the_guard_acts(provider: s
 
 
 @everywhere
+def test_kept_records_stay_and_are_adopted_again_and_can_then_be_deleted(provider: str) -> None:
+    with Simulation(provider) as s:
+        s.owner.allow_retain(allowed=False)
+        publish(s, "www", "api", "mail")
+        published = dict(s.world.zone.records)
+        s.tenants.delete(*s.claims)
+        s.time.wait(30)
+        s.owner.keep()
+        s.time.wait(10)
+        assert (s.claims, s.world.zone.records) == ([], published)
+        assert "heldDeletions" not in s.world.judge.objects.zone["status"]
+        s.tenants.adopt("team-a", "www", "A", twin="")
+        s.time.wait(30)
+        assert (status(s, WWW).startswith("Programmed"), s.world.zone.records) == (True, published)
+        s.tenants.delete(WWW)
+        s.time.wait(120)
+        assert (s.claims, answers(s)) == ([], [])
+
+
+def test_a_deletion_after_the_owner_kept_the_held_records_is_not_kept() -> None:
+    with Simulation("route53") as s:
+        publish(s, "www", "api", "mail", "shop")
+        s.tenants.delete("team-a/api-a", "team-a/mail-a", "team-a/shop-a")
+        s.time.wait(30)
+        s.owner.keep()
+        s.tenants.delete(WWW)
+        s.time.wait(30)
+        s.owner.confirm()
+        s.time.wait(120)
+        assert (s.claims, answers(s), len(s.world.zone.records)) == ([], [], 3)
+
+
+@everywhere
+def test_held_records_are_kept_while_their_zone_and_its_ledger_are_deleted_too(provider: str) -> None:
+    with Simulation(provider) as s:
+        publish(s, "www", "api", "mail")
+        published = dict(s.world.zone.records)
+        s.owner.delete_zone(with_ledger=True)
+        s.tenants.delete_namespace("team-a", pace=0.1)
+        s.time.wait(30)
+        assert s.world.judge.objects.zone["status"]["heldDeletions"]["count"] == 3
+        s.owner.keep()
+        s.time.wait(30)
+        assert (s.claims, s.world.judge.objects.zone, s.world.zone.records) == ([], {}, published)
+
+
+@everywhere
 def test_what_a_stranger_creates_after_our_unanswered_deletion_stays(provider: str) -> None:
     with Simulation(provider) as s:
         publish(s, "www")

@@ -1,18 +1,18 @@
 """What happens to the record set of a deleted RecordSet: it is deleted, or retained on request.
 
-It is retained if the claim asks for that and the Zone's owner permits it. Nobody owns a retained record set: no policy
-and no quota applies to it, and only the owner of the hosted zone can remove it.
+It is retained if the claim asks for that and the Zone's owner permits it, or if the Zone lists the claim's uid. Nobody
+owns a retained record set: no policy and no quota applies to it, and only the owner of the hosted zone can remove it.
 """
 
 from enum import Enum
 
 from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.annotations import is_true, listed_uids
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
+from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION, KEEP_RECORDS_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided
 
@@ -35,6 +35,8 @@ def fate(snapshot: UnitSnapshot, claim: RecordSet) -> DeletionDecision | Verdict
 
 def fate_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> DeletionDecision | Verdict:
     """Return the same for a claim of any Zone. `zone` is None if the Zone with this key does not exist."""
+    if zone is not None and _is_kept(zone, claim):
+        return DeletionDecision.STAYS
     asked = claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION, DELETE)
     if asked == DELETE:
         return DeletionDecision.GOES
@@ -42,6 +44,12 @@ def fate_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> DeletionDeci
         message = f"The annotation {DELETION_POLICY_ANNOTATION} must be {DELETE} or {RETAIN}. Correct or remove it."
         return refused(Reason.DENIED_BY_POLICY, message)
     return DeletionDecision.STAYS if claim.metadata.namespace == key.namespace else _permission(key, zone)
+
+
+def _is_kept(zone: Zone, claim: RecordSet) -> bool:
+    """Return True if the Zone's owner keeps this deleted claim's record. A uid never matches a later claim."""
+    uids = listed_uids(zone.metadata.annotations.get(KEEP_RECORDS_ANNOTATION, ""))
+    return claim.metadata.deleting and claim.metadata.uid in uids
 
 
 def _permission(key: ObjectKey, zone: Zone | None) -> DeletionDecision | Verdict:

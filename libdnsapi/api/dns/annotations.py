@@ -6,6 +6,7 @@ The API server accepts every annotation. A warning must therefore report those t
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from difflib import get_close_matches
+from functools import lru_cache
 
 from libdnsapi.api import names
 from libdnsapi.api._providers import BUILT_IN
@@ -44,6 +45,7 @@ KNOWN: Mapping[str, Known] = {
     names.RECONCILE_REQUEST_ANNOTATION: Known(_ZONE),
     names.PAUSED_ANNOTATION: Known(_ZONE, _BOOLEAN),
     names.CONFIRM_DELETIONS_ANNOTATION: Known(_ZONE),
+    names.KEEP_RECORDS_ANNOTATION: Known(("Zone",)),
     names.RECREATE_ZONE_ANNOTATION: Known(_ZONE),
     names.ALLOW_RETAIN_ANNOTATION: Known(("Zone",), _BOOLEAN),
     names.ALLOW_ADOPTION_ANNOTATION: Known(_ZONE, _BOOLEAN),
@@ -65,6 +67,12 @@ KNOWN: Mapping[str, Known] = {
 def is_true(value: str | None) -> bool:
     """Return True if an annotation's value is `true`, in upper or lower case, as people and templates write it."""
     return value is not None and value.strip().lower() == "true"
+
+
+@lru_cache(maxsize=16)
+def listed_uids(value: str) -> frozenset[str]:
+    """Return the uids in the annotation `keep-records`. Cached, because core asks once for each deleted RecordSet."""
+    return frozenset(value.replace(",", " ").split())
 
 
 def canonical(name: str, value: str) -> str:

@@ -84,6 +84,31 @@ async def test_a_deleted_claim_leaves_its_record_set_behind_and_no_mark(served: 
     ]
 
 
+@pytest.mark.parametrize(
+    ("listed", "policy", "stays"),
+    [
+        ("{uid}", None, True),
+        ("other, {uid},", "Delete", True),
+        ("{uid}", "Retain", True),
+        ("{uid}", "misspelt", True),
+        ("{uid}0,other", None, False),
+        ("true", None, False),
+        ("", None, False),
+    ],
+)
+async def test_a_zone_keeps_the_records_of_the_uids_that_it_lists(
+    world: World, listed: str, policy: str | None, *, stays: bool
+) -> None:
+    await with_a_team(world, record_set("www", "team"))
+    await annotate(world, TEAM_WWW, deletion_policy=policy)
+    await annotate(world, ZONE, keep_records=listed.format(uid=world.record_set(TEAM_WWW).metadata.uid))
+    await world.delete(RECORD_SETS, TEAM_WWW)
+    await world.settle()
+
+    assert world.api.read(RECORD_SETS, TEAM_WWW) is None
+    assert (AT_THE_PROVIDER in world.provider.external) is stays
+
+
 async def test_the_item_leaves_the_ledger_before_its_claim_goes(served: World) -> None:
     """In the opposite order an interruption would leave an item that keeps the name for nobody."""
     served.put(retaining(record_set("www")))

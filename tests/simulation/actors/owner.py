@@ -4,11 +4,12 @@ import json
 
 from pydantic import JsonValue
 
+from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
-from libdnsapi.api.names import SHARED_TAG
+from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION, SHARED_TAG
 from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.actors.contents import DELEGATING_TYPES, TYPES
 from tests.simulation.world.records import DOMAIN
@@ -92,6 +93,20 @@ class Owner:
         """Confirm the deletions that the Zone's status names."""
         if held := (self._world.api.read(ZONES, ZONE) or {}).get("status", {}).get("heldDeletions"):
             self._world.annotate(ZONES, ZONE, "confirm-deletions", held["token"])
+
+    def keep(self) -> None:
+        """Keep the records of the tenants' deleted RecordSets, also of those that are not held. The uids stay."""
+        api = self._world.api
+        if (zone := api.read(ZONES, ZONE)) is not None:
+            listed = zone["metadata"].get("annotations", {}).get(KEEP_RECORDS_ANNOTATION, "")
+            claims = self._world.judge.objects.claims
+            found = (
+                api.read(RECORD_SETS, key)["metadata"]
+                for key in api.keys(RECORD_SETS)
+                if (key.namespace, key.name) in claims
+            )
+            uids = [each["uid"] for each in found if "deletionTimestamp" in each]
+            self._world.annotate(ZONES, ZONE, "keep-records", ",".join([*filter(None, [listed]), *uids]))
 
     def ask_for_comparison(self) -> None:
         self._world.annotate(ZONES, ZONE, "reconcile-request", str(self._world.clock.monotonic()))

@@ -105,7 +105,8 @@ class Author:
             (0.5, step("owner.allow_retain", allowed=one(False, True, True))),
             (1, step("owner.pause")),
             (40 * is_paused, step("owner.resume")),
-            (40 * holds, step("owner.confirm")),
+            (28 * holds, step("owner.confirm")),
+            (12 * holds, step("owner.keep")),
             (0.5, step("owner.delete_zone", with_ledger=one(False, True))),
             (200 * (not objects.zone), step("owner.create_zone")),
         )

@@ -49,6 +49,8 @@ class Claim:
     deleted_at: float = inf
     gone_at: float = inf
     retains_since: float = inf
+    kept_since: float = inf
+    """When the Zone listed its uid in `keep-records`."""
     may_be_deleted: bool = False
     """It was being deleted without Retain at some time."""
     may_be_retained: bool = False
@@ -143,8 +145,9 @@ class Objects:
         return self.believable(self.permissions, since) if claim.needs_permission else [True]
 
     def retained_since(self, claim: Claim) -> float:
-        """Return since when a claim asks for Retain and may do so."""
-        return max(claim.retains_since, 0 if claim.namespace == "dns" else self._permits_retain_since)
+        """Return since when a claim asks for Retain and may do so, or the Zone's owner keeps its record."""
+        permitted_since = 0 if claim.namespace == "dns" else self._permits_retain_since
+        return min(claim.kept_since, max(claim.retains_since, permitted_since))
 
     def claim_changed(self, document: Document) -> Claim:
         metadata, spec = document["metadata"], document["spec"]
@@ -161,7 +164,7 @@ class Objects:
         claim.versions.setdefault(metadata["generation"], Version(self.now, content))
         claim.document = document
         retains = _annotation(document, "deletion-policy") == "Retain"
-        claim.retains_since = min(claim.retains_since, self.now) if retains else inf
+        claim.retains_since = min(claim.retains_since, self.now) if retains else claim.kept_since
         if "deletionTimestamp" in metadata:
             claim.deleted_at = min(claim.deleted_at, self.now)
             claim.may_be_deleted |= not retains
@@ -190,6 +193,10 @@ class Objects:
                 history.append((self.now, value))
         permits = _annotation(document, "allow-retain") == "true"
         self._permits_retain_since = min(self._permits_retain_since, self.now) if permits else inf
+        kept = _annotation(document, "keep-records").split(",")
+        for claim in (each for each in self.claims.values() if each.document["metadata"]["uid"] in kept):
+            claim.kept_since, claim.may_be_retained = min(claim.kept_since, self.now), True
+            claim.retains_since = min(claim.retains_since, self.now)
         self.requests.setdefault(_annotation(document, "reconcile-request"), self.now)
         self.confirmed.add(_annotation(document, "confirm-deletions"))
 

@@ -118,6 +118,8 @@ def _lacks_delegation(key: Key, objects: Objects, ownership: Ownership) -> bool:
 def _may_wait(claim: Claim, objects: Objects) -> bool:
     """A deletion may wait for a confirmation, for the permission to retain, and for a successor."""
     said = (claim.condition("Accepted"), claim.condition("Programmed"))
+    if claim.kept_since < inf:
+        return False
     if is_held(said[1]):
         return not claim.is_preview and "heldDeletions" in objects.zone["status"]
     if _waits_to_retain(claim):

@@ -33,8 +33,8 @@ SIZE_MESSAGE = "The change follows that of another type of this name: they are t
 OVERTAKEN_MESSAGE = "An earlier change of this name is still being propagated; the present content follows it."
 PAUSED_MESSAGE = "The zone is paused: a change is due and is not sent."
 HELD_MESSAGE = (
-    "The deletion is held, for unusually many are wanted in this Zone: its owner finds in the status and Events of the "
-    "Zone how to let them go."
+    "Deletion held: this Zone has unusually many deletions. The record stays in DNS until the Zone's owner runs "
+    "`kubectl dns confirm` to delete it or `kubectl dns keep` to keep it."
 )
 """The message contains no count. Otherwise each further held deletion would cause a write of all the others."""
 UNREAD_MESSAGE = "Waiting for the record sets to be read from the provider."
@@ -64,8 +64,8 @@ def held_message(held: HeldDeletions) -> str:
     """Return the message that tells the Zone's owner about held deletions and how to confirm them."""
     gone = f" {held.already_deleted} others were deleted shortly before." if held.already_deleted else ""
     return (
-        f"{held.count} deletions in this zone are held, for they are unusually many. To let exactly these go, annotate "
-        f"the Zone with {CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
+        f"{held.count} deletions are held because they are unusually many. To keep the records, run `kubectl dns "
+        f"keep`. To delete them, annotate the Zone with {CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
     )
 
 

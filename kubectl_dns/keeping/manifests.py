@@ -1,0 +1,68 @@
+"""The manifests that adopt kept records again, and what the user must know before applying them."""
+
+import sys
+from collections.abc import Iterator
+
+from kubectl_dns import claims, output, sharing, yaml_output, zone_facts
+from kubectl_dns.claims import Document
+from kubectl_dns.cluster import conditions
+from kubectl_dns.exports import manifests
+from kubectl_dns.keeping.selection import Hold
+from kubectl_dns.moves.permission import allows
+from kubectl_dns.moves.selection import is_made_by_source, without_source
+from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
+
+SOURCE_COMMENT = "# A source made the next RecordSet. Apply it only if its Service, Ingress or route does not return."
+
+
+def write(hold: Hold) -> None:
+    """Print the manifests. Those of sources are comments, because they would keep the source from its own name."""
+    zone = [manifests.of_zone(hold.zone)] if _goes_too(hold.zone) else []
+    yaml_output.write([*zone, *(_adopting(one) for one in hold.record_sets if not is_made_by_source(one))])
+    for one in filter(is_made_by_source, hold.record_sets):
+        lines = ["---", *yaml_output.text(_adopting(one)).splitlines()]
+        sys.stdout.write("\n".join([SOURCE_COMMENT, *(f"# {line}" for line in lines), ""]))
+    sys.stdout.flush()
+
+
+def remarks(hold: Hold, *, is_shared: bool) -> Iterator[str]:
+    """Yield what the manifests alone do not restore."""
+    if made := sum(map(is_made_by_source, hold.record_sets)):
+        yield (
+            f"Sources made {output.count(made, 'RecordSet')}; these manifests are comments. Set `adoption: Matching` "
+            "in their DNSProvider or ClusterDNSProvider, then restore the Services, Ingresses or routes."
+        )
+    if is_shared and not allows(hold.zone, ALLOW_ADOPTION_ANNOTATION):
+        yield f"The zone is shared. Before you apply the manifests, set {sharing.PERMISSION}."
+    if _goes_too(hold.zone):
+        yield "The Zone is being deleted too, so the manifests include it. It needs its ZoneClass and identity."
+        if zone_facts.is_private(hold.zone):
+            yield manifests.PRIVATE
+    for one in hold.record_sets:
+        yield from _remarks_on(one)
+    if hold.others:
+        yield (
+            f"Not kept: {output.count(hold.others, 'other held deletion')}. These are ExternalDNS markers, "
+            "delegations to deleted Zones, or RecordSets in namespaces that you may not list."
+        )
+
+
+def _remarks_on(claim: Document) -> Iterator[str]:
+    namespace, name = claims.key_of(claim)
+    if conditions(claim).get(ConditionType.ACCEPTED, {}).get("status") == ConditionStatus.FALSE:
+        yield f"RecordSet {namespace}/{name} was refused, so its manifest may differ from the record. Check it."
+    if child := claims.child_of(claim["spec"], namespace):
+        yield (
+            f"RecordSet {namespace}/{name} delegates to Zone {'/'.join(child)}. If that zone is deleted at the "
+            "provider, remove the kept NS record there, or somebody else can take over the name."
+        )
+
+
+def _goes_too(zone: Document) -> bool:
+    return "deletionTimestamp" in zone["metadata"]
+
+
+def _adopting(claim: Document) -> Document:
+    made = manifests.adopting(claim)
+    return made | {"metadata": without_source(made["metadata"])}

@@ -1,0 +1,53 @@
+"""Asks core to keep records, by the Zone's annotation `keep-records`, and waits until their RecordSets are gone.
+
+The annotation lists uids. If the command is interrupted, it therefore has no effect on any other deletion.
+"""
+
+import time
+from collections.abc import Collection
+
+from kubectl_dns import claims
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import Cluster
+from kubectl_dns.errors import NOT_FOUND, RequestError
+from kubectl_dns.zone_actions import patch
+from libdnsapi.api.dns.annotations import listed_uids
+from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION
+
+AT_ONCE = 4000
+"""So many uids take 148 kB. All annotations of an object may have 256 KiB."""
+PAUSE_SECONDS = 1.0
+CONFLICT = 409
+
+
+def release(cluster: Cluster, key: ZoneKey, uids: Collection[str], patience: float) -> int:
+    """Keep the records of these RecordSets. Return how many are left after `patience` seconds without progress."""
+    left, until = set(uids), time.monotonic() + patience
+    while True:
+        began = time.monotonic()
+        found, is_whole = claims.widest(cluster, "recordsets", key[0])
+        if (zone := cluster.find("zones", key)) is None:  # a deleted Zone goes after its last RecordSet
+            return 0
+        listed = listed_uids((zone["metadata"].get("annotations") or {}).get(KEEP_RECORDS_ANNOTATION, ""))
+        waiting = {one["metadata"]["uid"] for one in found if claims.has_finalizer(one)}
+        if not left <= waiting:
+            left, until = left & waiting, time.monotonic() + patience
+        asked = listed & waiting if is_whole else listed - (set(uids) - left)
+        wanted = asked | set(sorted(left - asked)[: max(AT_ONCE - len(asked), 0)])
+        is_written = (bool(left) and wanted <= listed) or wanted == listed or _annotate(cluster, zone, wanted)
+        if (is_written and not left) or time.monotonic() > until:
+            return len(left)
+        time.sleep(max(PAUSE_SECONDS, time.monotonic() - began))  # long lists are expensive for the API server
+
+
+def _annotate(cluster: Cluster, zone: Document, uids: Collection[str]) -> bool:
+    """Write the annotation. Return False if the Zone has changed: another run may have listed uids of its own."""
+    annotations = {KEEP_RECORDS_ANNOTATION: ",".join(sorted(uids)) or None}
+    metadata = {"resourceVersion": zone["metadata"].get("resourceVersion"), "annotations": annotations}
+    try:
+        patch(cluster, "zones", claims.key_of(zone), {"metadata": metadata})
+    except RequestError as error:
+        if error.status not in {CONFLICT, NOT_FOUND}:
+            raise
+        return False
+    return True

@@ -1,0 +1,99 @@
+"""Finds the RecordSets whose deletion a Zone holds. The Zone's status only counts them."""
+
+import time
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from kubectl_dns import claims, output, zone_facts
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import Cluster, conditions
+from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
+from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api.reasons import Reason
+
+PAUSE_SECONDS = 2.0
+HELD, PAUSED = "unusually many", "paused"
+"""Words in the messages of the reason ProviderChangeDeferred, in every release."""
+
+
+@dataclass(frozen=True, slots=True)
+class Hold:
+    """A Zone and its held RecordSets. `others` counts held deletions without a RecordSet that the user can see."""
+
+    zone: Document
+    record_sets: Sequence[Document] = ()
+    others: int = 0
+
+
+def find(cluster: Cluster, key: ZoneKey, patience: float) -> Hold:
+    """Return the hold once the Zone and its RecordSets agree about it. Raises CommandError after `patience` seconds."""
+    until, is_first = time.monotonic() + patience, True
+    while True:
+        zone = cluster.get("zones", key[1], key[0])
+        if not (count := zone_facts.held_deletions(zone)):
+            return Hold(zone)
+        listed = [one for one in claims.widest(cluster, "recordsets", key[0])[0] if claims.zone_of(one) == key]
+        found = held_among(listed, count)
+        if found is not None and not _more_are_coming(cluster, listed):
+            return Hold(zone, sorted(found, key=claims.key_of), count - len(found))
+        if zone_facts.is_paused(zone):
+            hint = f"Resume it first; the hold stays: kubectl dns resume {'/'.join(key)}"
+            raise CommandError("the Zone is paused, so it does not say which deletions are held now", hint)
+        if time.monotonic() > until:
+            hint = "Nothing was changed. Check the controllers (kubectl dns check), then try again."
+            raise CommandError("the list of held deletions is still changing", hint, code=ExitCode.TIMEOUT)
+        if is_first:
+            output.say("Waiting until the list of held deletions is complete...")
+        is_first = False
+        time.sleep(PAUSE_SECONDS)
+
+
+def held_among(record_sets: Sequence[Document], count: int) -> list[Document] | None:
+    """Return the held ones of a Zone's RecordSets, or None if that is not clear yet.
+
+    After a mass deletion, statuses can be two minutes late, so the right number is enough. The Zone's count is higher
+    if it includes markers, withdrawn delegations or RecordSets that the user may not list. Then the statuses decide.
+    """
+    waiting = [one for one in record_sets if _is_deleted(one) and not _waits_for_something_else(one)]
+    is_clear = len(waiting) == count or (len(waiting) < count and all(_says(one, HELD) for one in waiting))
+    return waiting if is_clear else None
+
+
+def _is_deleted(claim: Document) -> bool:
+    return "deletionTimestamp" in claim["metadata"] and claims.has_finalizer(claim)
+
+
+def _waits_for_something_else(claim: Document) -> bool:
+    """Return True if the deletion waits for a successor, a permission or the provider, and not for a confirmation."""
+    accepted, programmed = (_current(claim, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED))
+    if _says(claim, HELD) or _says(claim, PAUSED):
+        return False
+    is_undecided = accepted.get("status", ConditionStatus.TRUE) != ConditionStatus.TRUE
+    return is_undecided or programmed.get("reason") not in {None, Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING}
+
+
+def _says(claim: Document, words: str) -> bool:
+    programmed = _current(claim, ConditionType.PROGRAMMED)
+    return programmed.get("reason") == Reason.PROVIDER_CHANGE_DEFERRED and words in programmed.get("message", "")
+
+
+def _current(claim: Document, type_: ConditionType) -> Document:
+    """Return a condition that was written after the deletion, or an empty one. A deletion raises the generation."""
+    found = conditions(claim).get(type_, {})
+    return found if found.get("observedGeneration") == claim["metadata"].get("generation") else {}
+
+
+def _more_are_coming(cluster: Cluster, record_sets: Sequence[Document]) -> bool:
+    """Return True if a terminating namespace has RecordSets left. Kubernetes deletes them one by one."""
+    deleted = {claims.key_of(one)[0] for one in record_sets if _is_deleted(one)}
+    live = {claims.key_of(one)[0] for one in record_sets if claims.has_finalizer(one) and not _is_deleted(one)}
+    return any(_is_terminating(cluster, namespace) for namespace in deleted & live)
+
+
+def _is_terminating(cluster: Cluster, namespace: str) -> bool:
+    try:
+        return "deletionTimestamp" in cluster.get("namespaces", namespace, group="v1")["metadata"]
+    except RequestError as error:
+        if error.status not in {FORBIDDEN, NOT_FOUND}:
+            raise
+    return False
