@@ -9,6 +9,8 @@ COMMANDS = {
     "create": "Create a RecordSet from a name, a type and values.",
     "wait": "Wait until RecordSets are live.",
     "plan": "Show what manifests would change in DNS.",
+    "history": "Show what dnsapi wrote at the provider, with old and new content.",
+    "undo": "Print the manifests that bring back an earlier state.",
     "import": "Write manifests for the records of an existing zone.",
     "export": "Write the records of a Zone, for a backup or another tool.",
     "migrate": "Move in from ExternalDNS.",

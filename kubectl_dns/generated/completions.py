@@ -148,6 +148,41 @@ plan|--as|text|User to impersonate.
 plan|--request-timeout|text|How long to wait for one request, such as 30s.
 plan|-h||Show this message and exit.
 plan|--help||Show this message and exit.
+history|0|name|
+history|--zone|zone|Look at this Zone only.
+history|--since|text|A duration such as 20m or 2d, or an RFC 3339 time.
+history|-o|table,json,yaml|Output format.
+history|--output|table,json,yaml|Output format.
+history|-n|namespace|The namespace. Default: that of the kubeconfig context.
+history|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
+history|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+history|--as-group|text|Group to impersonate; can be given several times.
+history|--kubeconfig|files|Path of the kubeconfig file to use.
+history|--context|text|The kubeconfig context to use.
+history|--cluster|text|The kubeconfig cluster to use.
+history|--user|text|The kubeconfig user to use.
+history|--token|text|Bearer token for authentication to the API server.
+history|--as|text|User to impersonate.
+history|--request-timeout|text|How long to wait for one request, such as 30s.
+history|-h||Show this message and exit.
+history|--help||Show this message and exit.
+undo|0|name|
+undo|--zone|zone|The Zone. Required without NAME.
+undo|--since|text|A duration such as 20m or 2d, or an RFC 3339 time.
+undo|--deleted-from|namespace|Undo only the deletions in this namespace.
+undo|-n|namespace|The namespace. Default: that of the kubeconfig context.
+undo|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
+undo|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+undo|--as-group|text|Group to impersonate; can be given several times.
+undo|--kubeconfig|files|Path of the kubeconfig file to use.
+undo|--context|text|The kubeconfig context to use.
+undo|--cluster|text|The kubeconfig cluster to use.
+undo|--user|text|The kubeconfig user to use.
+undo|--token|text|Bearer token for authentication to the API server.
+undo|--as|text|User to impersonate.
+undo|--request-timeout|text|How long to wait for one request, such as 30s.
+undo|-h||Show this message and exit.
+undo|--help||Show this message and exit.
 import|0|files|
 import|--zone|zone|The Zone of the RecordSets. NAMESPACE/NAME needs no cluster. A name or domain is looked up in the cluster.
 import|--domain|text|The zone's domain, if FILE does not say it.

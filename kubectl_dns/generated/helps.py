@@ -21,6 +21,8 @@ Commands:
   create     Create a RecordSet from a name, a type and values.
   wait       Wait until RecordSets are live.
   plan       Show what manifests would change in DNS.
+  history    Show what dnsapi wrote at the provider, with old and new content.
+  undo       Print the manifests that bring back an earlier state.
   import     Write manifests for the records of an existing zone.
   export     Write the records of a Zone, for a backup or another tool.
   migrate    Move in from ExternalDNS.
@@ -276,6 +278,71 @@ Options:
   --request-timeout TEXT          How long to wait for one request, such as
                                   30s.
   -h, --help                      Show this message and exit.
+""",
+    "history": """\
+Usage: kubectl dns history [OPTIONS] [NAME]
+
+  Show what dnsapi wrote at the provider, oldest first.
+
+  NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or
+  NAMESPACE/OBJECT. Without NAME and --zone, it shows the namespace's Zones
+  and RecordSets. If you may not read a Zone's history, it shows the Events of
+  your RecordSets.
+
+Options:
+  --zone [NAMESPACE/]ZONE         Look at this Zone only.
+  --since WHEN                    A duration such as 20m or 2d, or an RFC 3339
+                                  time.
+  -o, --output [table|json|yaml]  Output format.  [default: table]
+  -n, --namespace NAMESPACE       The namespace. Default: that of the
+                                  kubeconfig context.
+  --color [auto|always|never]     Colour the answer. Default: on terminals,
+                                  unless NO_COLOR is set.
+  --as-group TEXT                 Group to impersonate; can be given several
+                                  times.
+  --kubeconfig TEXT               Path of the kubeconfig file to use.
+  --context TEXT                  The kubeconfig context to use.
+  --cluster TEXT                  The kubeconfig cluster to use.
+  --user TEXT                     The kubeconfig user to use.
+  --token TEXT                    Bearer token for authentication to the API
+                                  server.
+  --as TEXT                       User to impersonate.
+  --request-timeout TEXT          How long to wait for one request, such as
+                                  30s.
+  -h, --help                      Show this message and exit.
+""",
+    "undo": """\
+Usage: kubectl dns undo [OPTIONS] [NAME]
+
+  Print the manifests that undo the last change of NAME, or all changes since
+  a time. Nothing is changed.
+
+  NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or
+  NAMESPACE/OBJECT. For a whole Zone, give --zone and --since.
+
+  Exit status: 0 the manifests undo everything, 1 standard error lists further
+  steps, or a gap in the history, 2 unknown.
+
+Options:
+  --zone [NAMESPACE/]ZONE      The Zone. Required without NAME.
+  --since WHEN                 A duration such as 20m or 2d, or an RFC 3339
+                               time.
+  --deleted-from NAMESPACE     Undo only the deletions in this namespace.
+  -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
+                               context.
+  --color [auto|always|never]  Colour the answer. Default: on terminals,
+                               unless NO_COLOR is set.
+  --as-group TEXT              Group to impersonate; can be given several
+                               times.
+  --kubeconfig TEXT            Path of the kubeconfig file to use.
+  --context TEXT               The kubeconfig context to use.
+  --cluster TEXT               The kubeconfig cluster to use.
+  --user TEXT                  The kubeconfig user to use.
+  --token TEXT                 Bearer token for authentication to the API
+                               server.
+  --as TEXT                    User to impersonate.
+  --request-timeout TEXT       How long to wait for one request, such as 30s.
+  -h, --help                   Show this message and exit.
 """,
     "import": """\
 Usage: kubectl dns import [OPTIONS] FILE

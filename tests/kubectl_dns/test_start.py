@@ -69,7 +69,9 @@ def test_without_a_command_help_is_an_error_and_as_quick() -> None:
     assert {*SLOW, "click"}.isdisjoint(modules)
 
 
-@pytest.mark.parametrize("command", ["zones", "records", "explain", "wait", "check", "export", "pause", "confirm"])
+@pytest.mark.parametrize(
+    "command", ["zones", "records", "explain", "wait", "check", "export", "pause", "confirm", "history"]
+)
 def test_a_simple_command_starts_without_the_large_libraries(command: str) -> None:
     code = f"import sys, kubectl_dns.main, kubectl_dns.commands.{command}; print(*sys.modules)"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python

@@ -1,0 +1,87 @@
+"""`kubectl dns history`: what dnsapi wrote at the provider, with old and new content."""
+
+from collections.abc import Sequence
+from datetime import UTC, datetime
+
+import click
+
+from kubectl_dns import claims, members, output
+from kubectl_dns.claimed_record import as_reference
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.errors import ExitCode
+from kubectl_dns.history import events, reading
+from kubectl_dns.history.writes import Subject, Write, key_of, shown_content, shown_gap, shown_time, start_of
+from kubectl_dns.options import FULL_NAME, ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.options import output as output_option
+
+HEAD = ("TIME", "NAME", "TYPE", "CAUSE", "OLD", "NEW", "RECORDSET", "GENERATION", "ZONE")
+Writes = Sequence[tuple[ZoneKey, Write]]
+
+
+@click.command
+@click.argument("name", type=FULL_NAME, metavar="[NAME]", default="")
+@click.option("--zone", default="", type=ZONE, metavar="[NAMESPACE/]ZONE", help="Look at this Zone only.")
+@click.option("--since", "start", default="", metavar="WHEN", help="A duration such as 20m or 2d, or an RFC 3339 time.")
+@output_option("table", "json", "yaml")
+@connected
+def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, shape: str) -> int:
+    """Show what dnsapi wrote at the provider, oldest first.
+
+    NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or NAMESPACE/OBJECT. Without NAME and
+    --zone, it shows the namespace's Zones and RecordSets. If you may not read a Zone's history, it shows the Events of
+    your RecordSets.
+    """
+    since, namespace = start_of(start, datetime.now(UTC)) if start else None, namespace_of(connection)
+    subject = reading.subject_of(name, namespace) if name else Subject(namespace="" if zone else namespace)
+    with connection.open() as cluster:
+        found, told = reading.read(cluster, subject, zone, namespace), None
+        writes = [
+            (history.key, write)
+            for history in found.readable
+            for write in history.writes()
+            if history.key[0] == subject.namespace or subject.covers(write)
+        ]
+        if found.forbidden or not found.readable:
+            home = subject.owner[0] if subject.owner and not subject.name else namespace
+            own = claims.readable(cluster, "recordsets", [home])
+            told = events.selected(events.read(cluster, home), own, subject, since, found.forbidden.__contains__)
+    writes = sorted((one for one in writes if since is None or one[1].time >= since), key=lambda one: one[1].time)
+    gaps = [{"zone": as_reference(one.key), **gap} for one in found.readable for gap in one.gaps(since)]
+    if shape == "json":
+        entries = [{"zone": as_reference(key), **write.entry} for key, write in writes]
+        output.document("History", {"entries": entries, "gaps": gaps, "events": told})
+    else:
+        _print(writes, gaps, told or (), with_zone=len(found.readable) > 1)
+    if found.readable:
+        output.say(f"{output.count(len(writes), 'write')}, {output.count(len(gaps), 'gap')}.")
+    if told is not None:
+        why = f"You may not read the history of Zone {', '.join(map('/'.join, found.forbidden))}."
+        output.say(why if found.forbidden else "No Zone was found whose history you may read.")
+        output.say(f"{output.count(len(told), 'Event')} of your RecordSets. Events last about an hour, and omit bulks.")
+    return ExitCode.DONE
+
+
+def _print(writes: Writes, gaps: Sequence[Document], told: Sequence[Document], *, with_zone: bool) -> None:
+    columns = len(HEAD) if with_zone else -1
+    if writes:
+        output.table(HEAD[:columns], (_row(key, write)[:columns] for key, write in writes))
+    for gap in gaps:
+        output.line(output.Sign("! "), f"Gap in Zone {'/'.join(key_of(gap['zone']))}. {shown_gap(gap)}")
+    if told:
+        rows = ((shown_time(one["time"]), one["recordSet"]["name"], one["reason"], one["message"]) for one in told)
+        output.table(("TIME", "RECORDSET", "REASON", "MESSAGE"), rows)
+
+
+def _row(zone: ZoneKey, write: Write) -> tuple[str, ...]:
+    name, type_, identifier = write.key
+    return (
+        shown_time(write.time),
+        name,
+        members.titled(type_, identifier),
+        write.entry["cause"] + " (unconfirmed)" * bool(write.entry.get("unconfirmed")),
+        shown_content(type_, write.old),
+        shown_content(type_, write.new),
+        "/".join(key_of(write.record_set)) if write.record_set else "-",
+        str(write.record_set.get("generation", "-")),
+        "/".join(zone),
+    )

@@ -1,0 +1,118 @@
+"""`kubectl dns undo`: the manifests that bring back an earlier state. It changes nothing itself."""
+
+from collections.abc import Sequence
+from datetime import UTC, datetime
+
+import click
+
+from kubectl_dns import output, yaml_output, zone_facts
+from kubectl_dns.cluster import Cluster, Document
+from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
+from kubectl_dns.history import reading
+from kubectl_dns.history.writes import History, Subject, key_of, start_of
+from kubectl_dns.options import FULL_NAME, NAMESPACE, ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.undo.notes import Remark, Step
+from kubectl_dns.undo.plan import Question, Surroundings, UndoPlan, plan
+
+SHOWN = 20
+"""Lines below a remark. Steps are never cut."""
+
+
+@click.command
+@click.argument("name", type=FULL_NAME, metavar="[NAME]", default="")
+@click.option("--zone", default="", type=ZONE, metavar="[NAMESPACE/]ZONE", help="The Zone. Required without NAME.")
+@click.option("--since", "start", default="", metavar="WHEN", help="A duration such as 20m or 2d, or an RFC 3339 time.")
+@click.option("--deleted-from", default="", type=NAMESPACE, help="Undo only the deletions in this namespace.")
+@connected
+def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, deleted_from: str) -> int:
+    """Print the manifests that undo the last change of NAME, or all changes since a time. Nothing is changed.
+
+    NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or NAMESPACE/OBJECT. For a whole Zone, give
+    --zone and --since.
+
+    Exit status: 0 the manifests undo everything, 1 standard error lists further steps, or a gap in the history, 2
+    unknown.
+    """
+    if not name and not (zone and start):
+        raise CommandError("give NAME, or --zone and --since", "Such as: undo --zone example.com --since 20m")
+    if name and deleted_from:
+        raise CommandError("give either NAME or --deleted-from")
+    since, namespace = start_of(start, datetime.now(UTC)) if start else None, namespace_of(connection)
+    subject = reading.subject_of(name, namespace) if name else Subject(namespace=deleted_from)
+    with connection.open() as cluster:
+        histories = _readable(reading.read(cluster, subject, zone, namespace), name)
+        around = _surroundings(cluster, histories, subject)
+    question = Question(subject, since, deletions=bool(deleted_from))
+    found = _chosen([(history, plan(history, question, around)) for history in histories], name)
+    if since is None and not found.is_relevant:
+        hint = "It has only what dnsapi wrote, within its bounds on age and size."
+        raise CommandError(f"the history has no change of {name}", hint, code=ExitCode.NO)
+    yaml_output.write(found.manifests)
+    _report(found)
+    return ExitCode.DONE if found.is_complete else ExitCode.NO
+
+
+def _readable(found: reading.Histories, name: str) -> list[History]:
+    if found.readable:
+        return found.readable
+    hint = "Ask the Zone's owner. `kubectl dns history` shows you the Events of your own RecordSets."
+    if found.forbidden:
+        raise CommandError(f"you may not read the history of Zone {', '.join(map('/'.join, found.forbidden))}", hint)
+    raise CommandError(f"no Zone that you may read has {name}", "Name it with --zone NAMESPACE/ZONE.", hint)
+
+
+def _surroundings(cluster: Cluster, histories: Sequence[History], subject: Subject) -> Surroundings:
+    writes = [write for one in histories for write in one.writes()]
+    names = {write.key[0] for write in writes if subject.covers(write)}
+    owners = (owner for one in writes if one.key[0] in names for owner in (one.record_set, one.old_record_set))
+    namespaces = {key_of(owner)[0] for owner in owners if owner}
+    lists = {"": _record_sets(cluster, "")}
+    if lists[""] is None:
+        lists = {one: _record_sets(cluster, one) for one in sorted(namespaces | {one.key[0] for one in histories})}
+    listed = [claim for found in lists.values() for claim in found or ()]
+    unseen = {namespace for namespace, found in lists.items() if found is None}
+    namespaces |= {one["metadata"]["namespace"] for one in listed}
+    namespaces -= {one["metadata"]["namespace"] for one in listed if not one["metadata"].get("deletionTimestamp")}
+    return Surroundings(listed, frozenset(one for one in namespaces if _is_gone(cluster, one)), frozenset(unseen))
+
+
+def _record_sets(cluster: Cluster, namespace: str) -> list[Document] | None:
+    try:
+        return cluster.list("recordsets", namespace)
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+    return None
+
+
+def _is_gone(cluster: Cluster, namespace: str) -> bool:
+    """Return True if a namespace takes no new objects. One that may not be read counts as existing."""
+    try:
+        return "deletionTimestamp" in cluster.get("namespaces", namespace, group="v1")["metadata"]
+    except RequestError as error:
+        if error.status not in {FORBIDDEN, NOT_FOUND}:
+            raise
+        return error.status == NOT_FOUND
+
+
+def _chosen(plans: Sequence[tuple[History, UndoPlan]], name: str) -> UndoPlan:
+    """Return the plan of the one Zone in which the name has changed."""
+    relevant = [(history, one) for history, one in plans if one.is_relevant]
+    if len(relevant) > 1:
+        lines = (f"  {'/'.join(one.key)}  {zone_facts.visibility(one.zone) if one.zone else ''}" for one, _ in relevant)
+        raise CommandError(f"{name} has changed in {len(relevant)} Zones", "Choose one with --zone:", *lines)
+    return relevant[0][1] if relevant else UndoPlan(notes=[note for _, one in plans for note in one.notes])
+
+
+def _report(found: UndoPlan) -> None:
+    for kind in (*Remark, *Step):
+        lines = list(dict.fromkeys(note.line for note in found.notes if note.kind is kind))
+        if isinstance(kind, Remark) and len(lines) > SHOWN:
+            lines[SHOWN:] = [f"... {len(lines) - SHOWN} more"]
+        for line in [kind.value, *(f"  {line}" for line in lines)] if lines else ():
+            output.say(line)
+    made = output.count(len(found.manifests), "manifest")
+    if not found.is_complete:
+        output.say(f"{made}. The undo is incomplete without the steps above. Nothing was changed.")
+    else:
+        output.say(f"{made}. Nothing was changed." if found.manifests else "Nothing to undo.")

@@ -1,0 +1,1 @@
+"""Reads and shows what dnsapi wrote to zones."""

@@ -1,0 +1,59 @@
+"""The Events of a namespace's RecordSets, for those who may not read a Zone's history."""
+
+import re
+from collections.abc import Callable, Iterable
+from datetime import datetime
+
+from kubectl_dns import claims
+from kubectl_dns.claimed_record import as_reference
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import Cluster, collection
+from kubectl_dns.history.reading import full_name
+from kubectl_dns.history.writes import Subject, key_of
+
+
+def read(cluster: Cluster, namespace: str) -> list[Document]:
+    """Return the Events of a namespace's RecordSets. Raises RequestError."""
+    path = f"{collection('events', namespace, 'v1')}?fieldSelector=involvedObject.kind%3DRecordSet"
+    return list(cluster.request("GET", path).document["items"])
+
+
+def selected(
+    events: Iterable[Document],
+    own: Iterable[Document],
+    subject: Subject,
+    since: datetime | None,
+    is_wanted: Callable[[ZoneKey], bool],
+) -> list[Document]:
+    """Return the subject's Events in the wanted Zones, oldest first.
+
+    Of a deleted RecordSet the Zone is unknown, and only a message can tell its DNS name.
+    """
+    existing, listed = (
+        {claims.key_of(one): one for one in own},
+        [(key_of(one["involvedObject"]), one) for one in events],
+    )
+    owners = {key for key, one in existing.items() if subject.has(full_name(one), key)}
+    owners |= {key for key, one in listed if key not in existing and _is_about(one, key, subject)}
+    owners -= {key for key, one in existing.items() if not is_wanted(claims.zone_of(one))}
+    found = [_as_json(one, key) for key, one in listed if key in owners]
+    return sorted((one for one in found if since is None or _time(one) >= since), key=_time)
+
+
+def _is_about(event: Document, key: ZoneKey, subject: Subject) -> bool:
+    words = {word.rstrip(".") for word in re.findall(r"[\w*./-]+", event.get("message", ""))}
+    return subject.has("", key) if not subject.name else subject.name in words or key == subject.owner
+
+
+def _as_json(event: Document, key: ZoneKey) -> Document:
+    last = (event.get("series") or {}).get("lastObservedTime") or event.get("lastTimestamp") or event.get("eventTime")
+    return {
+        "time": last or event["metadata"]["creationTimestamp"],
+        "recordSet": as_reference(key),
+        "reason": event.get("reason", ""),
+        "message": event.get("message", ""),
+    }
+
+
+def _time(event: Document) -> datetime:
+    return datetime.fromisoformat(event["time"])

@@ -1,0 +1,78 @@
+"""Finds the Zones that a question is about, and reads their histories."""
+
+from contextlib import suppress
+from dataclasses import dataclass
+
+from kubectl_dns import claims, typed_names
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import Cluster
+from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
+from kubectl_dns.history.writes import History, Subject
+from libdnsapi.api.dns._history_pages import history_selector
+
+
+@dataclass(frozen=True, slots=True)
+class Histories:
+    """The histories that may be read, and the Zones whose history may not."""
+
+    readable: list[History]
+    forbidden: list[ZoneKey]
+
+
+def subject_of(text: str, namespace: str) -> Subject:
+    """Read NAME: a full DNS name, or a RecordSet as [rset/][NAMESPACE/]OBJECT."""
+    rest, name = typed_names.without_kind("recordsets", text), ""
+    if rest == text and "." in text:
+        with suppress(CommandError):  # it can still be the name of an object
+            name = typed_names.dns_name(text)
+    return Subject(name, claims.named(rest, namespace))
+
+
+def read(cluster: Cluster, subject: Subject, zone: str, namespace: str) -> Histories:
+    """Read the history of the Zone that --zone names, or of every Zone that may have the subject."""
+    known = claims.readable(cluster, "zones", [""]) or claims.readable(cluster, "zones", [namespace])
+    zones = {claims.key_of(one): one for one in known}
+    keys = [_named(cluster, zone, namespace, zones)] if zone else _candidates(cluster, subject, namespace, zones)
+    found = Histories([], [])
+    for key in keys:
+        pages = _pages(cluster, key)
+        if pages is None:
+            found.forbidden.append(key)
+        else:
+            found.readable.append(History(key, zones.get(key) or claims.readable_zone(cluster, key), pages))
+    if zone and any(one.zone is None and not one.pages for one in found.readable):
+        raise CommandError(f"there is no Zone {'/'.join(keys[0])}, and no history of it", "Write NAMESPACE/ZONE.")
+    return found
+
+
+def _named(cluster: Cluster, text: str, namespace: str, zones: dict[ZoneKey, Document]) -> ZoneKey:
+    """Return the Zone of a name or domain. A tenant knows domains only from their own RecordSets."""
+    own = [] if zones else claims.readable(cluster, "recordsets", [namespace])
+    return typed_names.find_zone(cluster, text, namespace, listed=own)
+
+
+def _candidates(cluster: Cluster, subject: Subject, namespace: str, zones: dict[ZoneKey, Document]) -> list[ZoneKey]:
+    above = [key for key, domain in claims.domains(zones.values()).items() if f".{subject.name}".endswith(f".{domain}")]
+    if above:
+        return above
+    own = claims.readable(cluster, "recordsets", [subject.owner[0] if subject.owner else namespace])
+    used = {claims.zone_of(one) for one in own if subject.has(full_name(one), claims.key_of(one))}
+    if subject.namespace:
+        return sorted(used | {key for key in zones if key[0] == namespace})
+    return sorted(used or zones)  # a deleted RecordSet can have been in any Zone
+
+
+def full_name(claim: Document) -> str:
+    """Return the full name of a RecordSet, or "" if no Zone has accepted it."""
+    return str((claim.get("status") or {}).get("fqdn", ""))
+
+
+def _pages(cluster: Cluster, key: ZoneKey) -> list[Document] | None:
+    try:
+        return cluster.list("zonehistories", key[0], selector=history_selector(key[1]))
+    except RequestError as error:
+        if error.status == NOT_FOUND:
+            raise CommandError("this cluster keeps no history", "Upgrade the charts dnsapi-crds and dnsapi.") from error
+        if error.status != FORBIDDEN:
+            raise
+    return None

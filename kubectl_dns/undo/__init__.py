@@ -1,0 +1,1 @@
+"""Decides which manifests bring back an earlier state of records. Pure."""

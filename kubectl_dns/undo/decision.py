@@ -1,0 +1,176 @@
+"""Decides how one record set gets its earlier content back: by a manifest, or by steps of a person."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from kubectl_dns import claims, members, zone_facts
+from kubectl_dns.claims import Document
+from kubectl_dns.history.writes import History, Write, key_of, shown_content
+from kubectl_dns.undo import manifests
+from kubectl_dns.undo.notes import Note, Remark, Step
+from kubectl_dns.undo.records import Reversal
+from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+
+Results = Iterator[Note | Document]
+"""Notes, and at most one manifest. A manifest for a new object may have a name that is taken."""
+_CAUSES = {"Restored": Remark.DRIFT, "Adopted": Remark.ADOPTED}
+
+
+@dataclass(frozen=True, slots=True)
+class _Goal:
+    """The earlier state of a record set. `write` is the entry that tells it, `owner` the RecordSet of that time."""
+
+    history: History
+    reversal: Reversal
+    write: Write
+    content: Document | None
+    owner: Document
+
+    def note(self, kind: Remark | Step) -> Note:
+        return Note(kind, f"{title(self.reversal)}: {shown_content(self.write.key[1], self.content)}")
+
+
+def title(reversal: Reversal) -> str:
+    """Return name, type and set identifier."""
+    name, type_, identifier = reversal.record.key
+    return f"{name} {members.titled(type_, identifier)}"
+
+
+def decide(history: History, reversal: Reversal, terminating: frozenset[str]) -> Results:
+    """Yield what brings one record set back. `terminating` are the namespaces that take no new objects."""
+    record, undone = reversal.record, reversal.undone
+    if record.leaving and (not undone or undone[0].old is not None):
+        yield from _unfinished(history, reversal, record.leaving, terminating)
+    elif undone:
+        yield from _reach(_Goal(history, reversal, undone[0], undone[0].old, undone[0].old_record_set))
+    elif last := reversal.earlier:
+        yield from _reach(_Goal(history, reversal, last, last.new, last.record_set))
+
+
+def _unfinished(history: History, reversal: Reversal, claim: Document, terminating: frozenset[str]) -> Results:
+    """Undo a deletion that has not reached the provider. Only a successor in the same namespace can stop it."""
+    line = f"{title(reversal)}: {'/'.join(claims.key_of(claim))}"
+    if history.zone and zone_facts.held_deletions(history.zone):
+        yield Note(Step.HELD, line)
+    elif _source_of(claim):
+        yield Note(Step.SOURCE, line)
+    elif claim["metadata"]["namespace"] in terminating:
+        yield Note(Step.LEAVING, line)
+    elif first := next(iter(reversal.undone), None):
+        yield from _reach(_Goal(history, reversal, first, first.old, first.old_record_set))
+    else:
+        yield Note(Remark.RESTORED, f"{title(reversal)}: {shown_content(claim['spec']['type'], claim['spec'])}")
+        yield manifests.edited(claim, manifests.content_of(claim))
+
+
+def _reach(goal: _Goal) -> Results:
+    record, holder = goal.reversal.record, goal.reversal.record.holder
+    if _is_reached(goal):
+        return
+    if obstacle := _obstacle(goal):
+        yield goal.note(obstacle)
+    elif goal.content is None:
+        yield from _removal(holder) if holder else [goal.note(Step.STRAY)]
+    elif holder and not _is_another_teams(goal, holder):
+        yield from _edit(goal, holder, goal.content)
+    else:
+        yield from _creation(goal, goal.content, adopts=record.is_unmanaged or _may_have_stayed(record.writes[-1]))
+        yield from _removal(holder) if holder else ()
+
+
+def _is_reached(goal: _Goal) -> bool:
+    record, holder = goal.reversal.record, goal.reversal.record.holder
+    if goal.content is None:
+        return holder is None and not record.is_unmanaged
+    is_written = record.writes[-1].new == goal.content and not record.is_ahead
+    return holder is not None and (is_written or manifests.content_of(holder) == goal.content)
+
+
+def _obstacle(goal: _Goal) -> Step | None:
+    holder, content = goal.reversal.record.holder, goal.content or {}
+    obstacles = {
+        Step.MARKER: not goal.owner,
+        Step.SOURCE: _source_of(holder) if holder else content and goal.owner.get("source"),
+        Step.INEXACT: "text" in content,
+        Step.OTHER_PROVIDER: content and _is_for_another_provider(goal),
+        Step.CHILD: content and holder and claims.child_of(holder["spec"], "") and not _was_edited(goal),
+    }
+    return next((step for step, applies in obstacles.items() if applies), None)
+
+
+def _is_for_another_provider(goal: _Goal) -> bool:
+    holder, page = goal.reversal.record.holder, goal.write.page
+    if holder and "options" in (goal.content or ()) and holder["spec"]["provider"] != page["provider"]:
+        return True
+    zone = goal.history.zone["spec"] if goal.history.zone else page
+    return bool(zone["domainName"] != page["domainName"] or zone["provider"]["name"] != page["provider"]["name"])
+
+
+def _edit(goal: _Goal, holder: Document, content: Document) -> Results:
+    content = manifests.following(content, _child_zone(goal), holder["metadata"]["namespace"], goal.history.key)
+    if content == manifests.content_of(holder):
+        return
+    plain = manifests.edited(holder, content)
+    complete = manifests.for_apply(holder, plain)
+    yield from _remarks(goal, content)
+    if complete is None:
+        yield Note(Step.PATCH, manifests.patch_command(holder, content))
+    elif complete != plain:
+        yield Note(Remark.NULLS, title(goal.reversal))
+    yield complete or plain
+
+
+def _creation(goal: _Goal, content: Document, *, adopts: bool) -> Results:
+    last = goal.reversal.record.writes[-1]
+    wanted = manifests.following(content, _child_zone(goal), goal.owner["namespace"], goal.history.key)
+    yield from _remarks(goal, wanted)
+    if adopts and last.new is not None:
+        yield goal.note(Remark.ADOPTS if last.new == content else Step.OVERWRITE)
+    adoption = {"adoption": manifests.ADOPTION} if adopts else {}
+    yield manifests.rebuilt(goal.history.key, goal.write, goal.owner, wanted | adoption)
+
+
+def _remarks(goal: _Goal, content: Document) -> Iterator[Note]:
+    yield goal.note(Remark.RESTORED)
+    if goal.reversal.undone and (remark := _CAUSES.get(goal.write.entry["cause"])):
+        yield Note(remark, title(goal.reversal))
+    if "ns" in content:
+        yield Note(Remark.FROM_ZONE if "fromZone" in content["ns"] else Remark.NAME_SERVERS, title(goal.reversal))
+
+
+def _child_zone(goal: _Goal) -> Document | None:
+    """Return the Zone that had the earlier name servers. The entry of an edit does not say which side it had."""
+    writes = (one for one in (goal.write, goal.reversal.earlier) if one and not (one.old and one.new))
+    found = (one.entry.get("childZone") for one in writes if goal.content in (one.old, one.new))
+    return next(filter(None, found), None)
+
+
+def _removal(claim: Document) -> Iterator[Note]:
+    if (claim["metadata"].get("annotations") or {}).get(DELETION_POLICY_ANNOTATION) == "Retain":
+        yield Note(Step.RETAINED, "/".join(claims.key_of(claim)))
+    yield Note(Step.DELETE, manifests.delete_command(claim))
+
+
+def _is_another_teams(goal: _Goal, holder: Document) -> bool:
+    """Return True if another namespace got the name after its deletion. A moved record is never created again."""
+    created = {key_of(one.record_set) for one in goal.reversal.undone if one.old is None}
+    return holder["metadata"]["namespace"] != goal.owner["namespace"] and claims.key_of(holder) in created
+
+
+def _may_have_stayed(last: Write) -> bool:
+    return last.new is None and bool(last.entry.get("unconfirmed"))
+
+
+def _was_edited(goal: _Goal) -> bool:
+    """Return True if the RecordSet changed, and not only the child Zone that it follows."""
+    earlier, last = goal.reversal.earlier, goal.reversal.record.writes[-1]
+    if earlier is None or earlier.new != goal.content or last.new is None:
+        return False
+    return earlier.record_set.get("generation") != last.record_set.get("generation")
+
+
+def _source_of(claim: Document) -> str:
+    """Return the pipeline that maintains a RecordSet, or ""."""
+    labels, annotations = (claim["metadata"].get(name) or {} for name in ("labels", "annotations"))
+    return "" if ORPHANED_LABEL in labels else str(annotations.get(PIPELINE_ANNOTATION, ""))

@@ -1,0 +1,127 @@
+"""Builds a RecordSet with earlier content: from the object that exists, or from the history alone."""
+
+import json
+import shlex
+from collections.abc import Container, Mapping
+from itertools import count
+from typing import Any
+
+from kubectl_dns import claims
+from kubectl_dns.claimed_record import as_reference
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.exports.manifests import written_metadata
+from kubectl_dns.history.writes import Write, key_of
+from libdnsapi.api.names import API_VERSION, DELETION_POLICY_ANNOTATION, GROUP
+
+RESOURCE = f"recordsets.{GROUP}"
+NO_CONTENT = ("zoneRef", "provider", "type", "name", "setIdentifier", "adoption")
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+ADOPTION = {"enabled": True, "whenMissing": "Create"}
+_STEM_LENGTH = 230
+
+
+def content_of(claim: Document) -> Document:
+    """Return TTL, body and options of a RecordSet."""
+    return {name: value for name, value in claim["spec"].items() if name not in NO_CONTENT}
+
+
+def looks_like(type_: str, one: Document, other: Document) -> bool:
+    """Return True if two contents differ at most as a provider's spelling differs from a person's."""
+
+    def plain(content: Document) -> object:
+        values = claims.values({**content, "type": type_})
+        spelt = values if type_ == "TXT" else [value.lower().replace(". ", " ").rstrip(".") for value in values]
+        options = (content.get("options") or {}).items()
+        return content.get("ttl"), sorted(spelt), {name: value for name, value in options if value is not False}
+
+    return plain(one) == plain(other)
+
+
+def edited(claim: Document, content: Document) -> Document:
+    """Return an existing RecordSet with other content. Its labels, annotations and adoption stay."""
+    spec = {name: claim["spec"][name] for name in NO_CONTENT if name in claim["spec"]} | content
+    return {"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": written_metadata(claim), "spec": spec}
+
+
+def rebuilt(zone: ZoneKey, write: Write, owner: Document, content: Document) -> Document:
+    """Return a RecordSet that no longer exists. `owner` is its reference in the history."""
+    name, type_, identifier = write.key
+    domain, metadata = write.page["domainName"], as_reference(key_of(owner))
+    if policy := owner.get("deletionPolicy"):
+        metadata["annotations"] = {DELETION_POLICY_ANNOTATION: policy}
+    spec = {
+        "zoneRef": as_reference(zone),
+        "provider": write.page["provider"],
+        "type": type_,
+        "name": "@" if name == domain else name.removesuffix(f".{domain}"),
+        **({"setIdentifier": identifier} if identifier else {}),
+    }
+    return {"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": metadata, "spec": spec | content}
+
+
+def following(content: Document, child: Document | None, namespace: str, parent: ZoneKey) -> Document:
+    """Return a delegation with `ns.fromZone`, if a child Zone had its name servers and the namespace may name it.
+
+    Fixed name servers would outlive the child, and somebody else could then serve its domain.
+    """
+    if child is None or namespace not in {child["namespace"], parent[0]}:
+        return content
+    return content | {"ns": {"fromZone": as_reference(key_of(child))}}
+
+
+def free_name(manifest: Document, taken: Container[ZoneKey]) -> str:
+    """Return an object name for a manifest whose own is taken."""
+    namespace, name = claims.key_of(manifest)
+    stem = f"{name[:_STEM_LENGTH].rstrip('.-')}-{manifest['spec']['type'].lower()}"
+    names = (f"{stem}-{number}" if number > 1 else stem for number in count(1))
+    return next(one for one in names if (namespace, one) not in taken)
+
+
+def for_apply(claim: Document, manifest: Document) -> Document | None:
+    """Return the manifest with `null` for each field that `kubectl apply` would leave, or None if that cannot work.
+
+    Apply removes only what the last apply has set, so a field from `kubectl edit` or `patch` would stay. Server-side
+    apply refuses `null`, and kubectl ignores one that it has applied last time.
+    """
+    try:
+        applied = json.loads((claim["metadata"].get("annotations") or {})[LAST_APPLIED])["spec"]
+    except (KeyError, TypeError, ValueError):
+        applied = {}
+    spec = _with_nulls(manifest["spec"], claim["spec"], applied)
+    if spec != manifest["spec"] and (_is_applied_by_server(claim) or _share_a_null(spec, applied)):
+        return None
+    return manifest | {"spec": spec}
+
+
+def patch_command(claim: Document, content: Document) -> str:
+    """Return the command that gives an existing RecordSet exactly this content."""
+    namespace, name = claims.key_of(claim)
+    patch = json.dumps({"spec": _with_nulls(content, content_of(claim), {})}, separators=(",", ":"))
+    return shlex.join(["kubectl", "patch", RESOURCE, name, "--namespace", namespace, "--type=merge", "--patch", patch])
+
+
+def delete_command(claim: Document) -> str:
+    """Return the command that deletes a RecordSet."""
+    namespace, name = claims.key_of(claim)
+    return shlex.join(["kubectl", "delete", RESOURCE, name, "--namespace", namespace])
+
+
+def _with_nulls(wanted: Mapping[str, Any], live: Mapping[str, Any], applied: object) -> Document:
+    before, found = applied if isinstance(applied, dict) else {}, dict(wanted)
+    for name, value in live.items():
+        if name not in wanted and before.get(name) is None:
+            found[name] = None
+        elif isinstance(value, dict) and isinstance(wanted.get(name), dict):
+            found[name] = _with_nulls(wanted[name], value, before.get(name))
+    return found
+
+
+def _share_a_null(one: object, other: object) -> bool:
+    if isinstance(one, dict) and isinstance(other, dict):
+        return any(_share_a_null(value, other[name]) for name, value in one.items() if name in other)
+    return one is None and other is None
+
+
+def _is_applied_by_server(claim: Document) -> bool:
+    managers = claim["metadata"].get("managedFields") or ()
+    return any(one.get("operation") == "Apply" and "f:spec" in one.get("fieldsV1", ()) for one in managers)

@@ -1,0 +1,66 @@
+"""What `kubectl dns undo` says beside its manifests."""
+
+from dataclasses import dataclass
+from enum import Enum
+
+
+class Remark(Enum):
+    """Something to know about manifests that are complete."""
+
+    RESTORED = "These get a manifest:"
+    DRIFT = "Somebody set this content at the provider, and dnsapi overwrote it. Check it before you apply it:"
+    ADOPTED = (
+        "These had this content before dnsapi adopted them. To give them up again, apply the manifests, set the "
+        "annotation dns.appthrust.io/deletion-policy=Retain, and delete the RecordSets:"
+    )
+    RENAMED = "These get a new object name, because the old one is in use:"
+    NULLS = (
+        "These manifests have `null` values, so that kubectl apply removes added fields. For server-side apply, as "
+        "in Flux, delete those lines:"
+    )
+    FROM_ZONE = "These had the name servers of a child Zone, so their manifests use ns.fromZone:"
+    NAME_SERVERS = "Check that these name servers still serve their zone. Otherwise a stranger could create it there:"
+    ADOPTS = (
+        "These records stayed when their RecordSets were deleted. Their manifests adopt them. A shared zone needs the "
+        "annotation dns.appthrust.io/allow-adoption for that:"
+    )
+    UNMANAGED = (
+        "These have no RecordSet any more. Either they were kept, or the history does not have their deletion yet. "
+        "`kubectl dns undo NAME` prints the manifest of one:"
+    )
+
+
+class Step(Enum):
+    """Something that manifests cannot undo, with what to do."""
+
+    GAP = "The history has a gap, so this undo may be incomplete. Compare with Git or a backup:"
+    NO_ZONE = "The Zone no longer exists. Create it before you apply the manifests:"
+    NO_NAMESPACE = "These namespaces are gone or terminating. Create them again with their labels, then apply:"
+    UNSEEN = "You may not list the RecordSets of these namespaces. Ask somebody who may to undo their records:"
+    HELD = (
+        "These deletions are held, so the records still exist. Run `kubectl dns keep` for the Zone. It prints their "
+        "manifests:"
+    )
+    LEAVING = "These RecordSets are still being deleted. Run this command again when they are gone:"
+    SUCCESSOR = "These RecordSets want the same name. Delete them after you apply the manifests:"
+    DELETE = "These records did not exist before. Apply the manifests first, then delete these, also from Git:"
+    RETAINED = "Remove the annotation dns.appthrust.io/deletion-policy from these first, or their records stay:"
+    STRAY = "These records did not exist before, and have no RecordSet any more. Delete them at the provider:"
+    OVERWRITE = (
+        "These records stayed with other content when their RecordSets were deleted. To replace it, add "
+        "`whenDifferent: Overwrite` to the adoption in their manifests. The Zone may have to allow that:"
+    )
+    PATCH = "Plain kubectl apply would not remove the fields that were added to these. If you use it, run instead:"
+    SOURCE = "A source made these, and would overwrite a manifest. Restore the route, Service, Ingress or DNSEndpoint:"
+    CHILD = "These follow a child Zone with ns.fromZone. Restore that Zone, or check and enter the old name servers:"
+    INEXACT = "No RecordSet can say exactly what these had. Pause the Zone and set them at the provider:"
+    OTHER_PROVIDER = "These were written for another domain, provider or version. Write their manifests by hand:"
+    MARKER = "These markers of ExternalDNS were removed. To go back to ExternalDNS, create them at the provider:"
+
+
+@dataclass(frozen=True, slots=True)
+class Note:
+    """One line below the text of its kind."""
+
+    kind: Remark | Step
+    line: str

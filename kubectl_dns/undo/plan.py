@@ -1,0 +1,120 @@
+"""Puts the undo of a Zone together: manifests with free object names, and notes."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from itertools import groupby
+
+from kubectl_dns import claims
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.history.writes import History, Subject, key_of, shown_gap
+from kubectl_dns.undo import manifests, selection
+from kubectl_dns.undo.decision import decide, title
+from kubectl_dns.undo.notes import Note, Remark, Step
+from kubectl_dns.undo.records import Record, Reversal, excludes, records_of
+
+
+@dataclass(frozen=True, slots=True)
+class Question:
+    """What to undo. Without `since` it is the last change. With `deletions`, other changes stay."""
+
+    subject: Subject
+    since: datetime | None = None
+    deletions: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Surroundings:
+    """The RecordSets that exist, and the namespaces that are gone or terminating, or may not be listed."""
+
+    record_sets: Sequence[Document] = ()
+    gone: frozenset[str] = frozenset()
+    unseen: frozenset[str] = frozenset()
+
+
+@dataclass(slots=True)
+class UndoPlan:
+    """The answer for one Zone. `is_relevant` is False if nothing that was asked about has changed there."""
+
+    manifests: list[Document] = field(default_factory=list)
+    notes: list[Note] = field(default_factory=list)
+    is_relevant: bool = False
+
+    @property
+    def is_complete(self) -> bool:
+        """True if the manifests alone bring everything back."""
+        return not any(isinstance(note.kind, Step) for note in self.notes)
+
+
+def plan(history: History, question: Question, around: Surroundings) -> UndoPlan:
+    """Return the manifests and steps that bring back the earlier state."""
+    records = records_of(history, around.record_sets)
+    reversals, taken = _selected(records, question), set(map(claims.key_of, around.record_sets))
+    found = UndoPlan(is_relevant=bool(reversals))
+    by_name = {name: list(group) for name, group in groupby(records, key=lambda one: one.key[0])}
+    for reversal in reversals:
+        if unseen := around.unseen & {key_of(write.record_set)[0] for write in reversal.record.writes[-1:]}:
+            found.notes += [Note(Step.UNSEEN, namespace) for namespace in unseen]
+            continue
+        for result in decide(history, reversal, around.gone):
+            if isinstance(result, Note):
+                found.notes.append(result)
+            else:
+                _add(found, result, reversal, taken)
+                found.notes += _successors(reversal.record, by_name[reversal.record.key[0]])
+    found.notes += _prerequisites(history, found.manifests, around)
+    if start := question.since or _start(reversals):
+        found.notes += [Note(Step.GAP, shown_gap(gap)) for gap in history.gaps(start)]
+    if question.since:
+        found.notes += _unmanaged(records, reversals, question.subject, around)
+    return found
+
+
+def _selected(records: Sequence[Record], question: Question) -> list[Reversal]:
+    if question.since is None:
+        return selection.last_change(records, question.subject)
+    choose = selection.deletions if question.deletions else selection.since
+    return list(choose(records, question.subject, question.since))
+
+
+def _add(found: UndoPlan, manifest: Document, reversal: Reversal, taken: set[ZoneKey]) -> None:
+    """Add a manifest. A new object cannot have the name of another: type and name of a RecordSet are immutable."""
+    key, holder = claims.key_of(manifest), reversal.record.holder
+    if key in taken and not (holder and claims.key_of(holder) == key):
+        name = manifests.free_name(manifest, taken)
+        manifest = manifest | {"metadata": manifest["metadata"] | {"name": name}}
+        found.notes.append(Note(Remark.RENAMED, f"{title(reversal)}: {key[0]}/{name}, not {key[1]}"))
+    taken.add(claims.key_of(manifest))
+    found.manifests.append(manifest)
+
+
+def _successors(record: Record, neighbours: Sequence[Record]) -> Iterator[Note]:
+    """Yield the RecordSets for which a deleted one waits. They would keep its replacement from the name."""
+    if leaving := record.leaving:
+        for claim in (claim for one in neighbours if excludes(one.key, record.key) for claim in one.claims):
+            metadata = claim["metadata"]
+            if metadata["namespace"] == leaving["metadata"]["namespace"] and not metadata.get("deletionTimestamp"):
+                yield Note(Step.SUCCESSOR, manifests.delete_command(claim))
+
+
+def _prerequisites(history: History, made: Sequence[Document], around: Surroundings) -> Iterator[Note]:
+    if made and (history.zone is None or history.zone["metadata"].get("deletionTimestamp")):
+        yield Note(Step.NO_ZONE, "/".join(history.key))
+    for namespace in sorted(around.gone & {one["metadata"]["namespace"] for one in made}):
+        yield Note(Step.NO_NAMESPACE, namespace)
+
+
+def _start(reversals: Sequence[Reversal]) -> datetime | None:
+    """Return the time of the last known write. A gap after it can hide a later one."""
+    return max((write.time for one in reversals for write in one.record.writes[-1:]), default=None)
+
+
+def _unmanaged(
+    records: Sequence[Record], reversals: Sequence[Reversal], subject: Subject, around: Surroundings
+) -> Iterator[Note]:
+    """Yield the records that lost their RecordSet. That writes nothing, so its time is unknown."""
+    chosen = {one.record.key for one in reversals}
+    for record in (one for one in records if one.is_unmanaged and one.key not in chosen):
+        last = record.writes[-1]
+        if subject.covers(last) and key_of(last.record_set)[0] not in around.unseen:
+            yield Note(Remark.UNMANAGED, title(Reversal(record, 0)))

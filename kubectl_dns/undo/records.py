@@ -1,0 +1,81 @@
+"""A record set with its writes and with the RecordSets that ask for it."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+
+from kubectl_dns import claims, members
+from kubectl_dns.claims import Document
+from kubectl_dns.history.writes import History, RecordKey, Write, key_of
+from kubectl_dns.undo.manifests import content_of, looks_like
+
+
+@dataclass(frozen=True, slots=True)
+class Record:
+    """One record set: all its writes, oldest first, and the RecordSets that ask for it now."""
+
+    key: RecordKey
+    writes: list[Write] = field(default_factory=list)
+    claims: list[Document] = field(default_factory=list)
+
+    @property
+    def holder(self) -> Document | None:
+        """The RecordSet that has the record. One that is not yet accepted counts if the history names it."""
+        named = {key_of(one.record_set) for one in self.writes[-1:]}
+        staying = [one for one in self.claims if not one["metadata"].get("deletionTimestamp")]
+        return next(filter(claims.has_name, staying), next((c for c in staying if claims.key_of(c) in named), None))
+
+    @property
+    def leaving(self) -> Document | None:
+        """The deleted RecordSet that still has the record, unless another has taken over."""
+        deleted = (one for one in self.claims if one["metadata"].get("deletionTimestamp") and claims.has_name(one))
+        return None if self.holder else next(deleted, None)
+
+    @property
+    def is_unmanaged(self) -> bool:
+        """True if the last write left a record, and its RecordSet is gone."""
+        return bool(self.writes and self.writes[-1].new) and not (self.holder or self.leaving)
+
+    @property
+    def is_ahead(self) -> bool:
+        """True if its RecordSet was edited after the last write."""
+        holder, last = self.holder, self.writes[-1] if self.writes else None
+        if holder is None or last is None or last.new is None or claims.child_of(holder["spec"], ""):
+            return False
+        is_edited = holder["metadata"].get("generation") != last.record_set.get("generation")
+        return is_edited and not looks_like(self.key[1], content_of(holder), last.new)
+
+
+@dataclass(frozen=True, slots=True)
+class Reversal:
+    """A record set, and the position of the first write to undo. Behind the last write, only its object changed."""
+
+    record: Record
+    start: int
+
+    @property
+    def undone(self) -> Sequence[Write]:
+        """The writes to undo."""
+        return self.record.writes[self.start :]
+
+    @property
+    def earlier(self) -> Write | None:
+        """The last write that stays."""
+        return self.record.writes[self.start - 1] if self.start else None
+
+
+def records_of(history: History, listed: Iterable[Document]) -> list[Record]:
+    """Return the record sets of a Zone's history and of its RecordSets."""
+    writes, asking = defaultdict[RecordKey, list[Write]](list), defaultdict[RecordKey, list[Document]](list)
+    for write in history.writes():
+        writes[write.key].append(write)
+    domains = {history.key: (history.zone or history.pages[-1])["spec"]["domainName"]}
+    for claim in (one for one in listed if claims.zone_of(one) == history.key and not claims.is_preview(one)):
+        spec = claim["spec"]
+        asking[claims.record(claim, domains).name, spec["type"], members.identifier(spec)].append(claim)
+    return [Record(key, writes[key], asking[key]) for key in sorted({*writes, *asking})]
+
+
+def excludes(one: RecordKey, other: RecordKey) -> bool:
+    """Return True if two different record sets of one name cannot both exist."""
+    return bool(one[2]) != bool(other[2]) if one[1] == other[1] else "CNAME" in {one[1], other[1]}

@@ -1,0 +1,74 @@
+"""Histories for `history` and `undo`, and a cluster in memory that has them."""
+
+from datetime import UTC, datetime, timedelta
+from typing import Any
+from urllib.parse import unquote
+
+import pytest
+
+from kubectl_dns.cluster import ClusterAnswer, Document
+from kubectl_dns.errors import RequestError
+from libdnsapi.api.dns._history_pages import history_selector
+from libdnsapi.api.dns._zonehistory import ZoneHistorySpec
+from tests.apiserver.manifests import changed
+from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
+
+PROVIDER = PUBLIC["spec"]["provider"]
+OLD_ZONE = changed(PUBLIC, metadata__creationTimestamp="2020-01-01T00:00:00Z")
+NOW = datetime(2026, 3, 1, 12, tzinfo=UTC)
+
+
+def at(minute: int) -> str:
+    return f"{NOW + timedelta(minutes=minute):%Y-%m-%dT%H:%M:%SZ}"
+
+
+def a(number: int, **options: object) -> Document:
+    return {"ttl": 300, "a": {"addresses": [f"192.0.2.{number}"]}, **({"options": options} if options else {})}
+
+
+def ref(name: str = "www", generation: int = 1, namespace: str = "team-a", **more: str) -> Document:
+    return {"namespace": namespace, "name": name, "generation": generation, **more}
+
+
+def write(minute: int, old: Document | None, new: Document | None, **fields: object) -> Document:
+    cause = "Created" if old is None else "Deleted" if new is None else "Edited"
+    entry = {"time": at(minute), "name": "www.example.com", "type": "A", "cause": cause, "recordSet": ref()}
+    return {name: value for name, value in (entry | {"old": old, "new": new} | fields).items() if value is not None}
+
+
+def page(*entries: Document, zone: str = "public", **fields: object) -> Document:
+    spec = {"zoneRef": {"name": zone}, "domainName": "example.com", "provider": PROVIDER, "sequence": 1}
+    spec |= {"since": at(-60), "until": at(60), "entries": list(entries), **fields}
+    ZoneHistorySpec.model_validate(spec)
+    return {"kind": "ZoneHistory", "metadata": {"namespace": "dns", "name": zone}, "spec": spec}
+
+
+def live(content: Document, name: str = "www", type_: str = "A", **changes: object) -> Document:
+    """Return a RecordSet of team-a for www with exactly this content."""
+    made = claim(name, spec__type=type_)
+    made["spec"] = {field: value for field, value in made["spec"].items() if field not in {"ttl", "a"}} | content
+    return changed(made, **changes)
+
+
+class RecordedCluster(MemoryCluster):
+    """Also has histories, Events and namespaces. A path that contains a text of `forbidden` is refused."""
+
+    def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
+        super().__init__(monkeypatch, *(one for one in objects if one["kind"] in {"Zone", "RecordSet"}))
+        self.pages = [one for one in objects if one["kind"] == "ZoneHistory"]
+        self.events = [one for one in objects if one["kind"] == "Event"]
+        self.namespaces: dict[str, Document] = {"dns": {}, "team-a": {}, "team-b": {}}
+        self.forbidden: tuple[str, ...] = ()
+
+    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
+        assert method == "GET"
+        if any(text in path for text in self.forbidden):
+            raise RequestError("forbidden", 403)
+        if "/zonehistories" in path:
+            own = [one for one in self.pages if unquote(path).endswith(history_selector(one["metadata"]["name"]))]
+            return ClusterAnswer({"items": own, "metadata": {}})
+        if "/events" in path:
+            return ClusterAnswer({"items": self.events})
+        if (name := path.removeprefix("/api/v1/namespaces/")) in self.namespaces:
+            return ClusterAnswer({"metadata": self.namespaces[name]})
+        return super().request(method, path, body, content_type)
