@@ -1,5 +1,7 @@
 """Stories about a record that changes while its earlier changes are pending."""
 
+import pytest
+
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_stories import WWW, answers, publish, status
 
@@ -102,3 +104,14 @@ def test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name() -
         s.tenants.recreate(WWW, "api", retain=True)
         s.time.wait(200)
         assert (answers(s), answers(s, "api")) == (["192.0.1.1"], ["192.0.9.1"])
+
+
+@pytest.mark.parametrize("applied", [False, True])
+def test_the_id_of_a_change_outlasts_a_failed_write_of_the_ledger(*, applied: bool) -> None:
+    with Simulation("route53") as s:
+        publish(s, "www")
+        s.provider.propagate_in(90)
+        s.machine.fail_write("engine", applied=applied, skip=1)
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(60)
+        assert (answers(s), status(s).partition(":")[0]) == (["192.0.2.1"], "ProviderChangePending")

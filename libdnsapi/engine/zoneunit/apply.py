@@ -147,12 +147,22 @@ class Applier:
         state, notices = sent
         self._post(snapshot, notices)
         if isinstance(written, BaseException):
-            await self._writer.write_unit(snapshot, _beside(plan.status, state, over))
+            await self._store_answer(snapshot, with_intent, _beside(plan.status, state, over), memory)
             raise written
         if memory.unplanned and answer_can_wait(with_intent.state, state):
             memory.answer_deferred(with_intent.state, state)
         else:
-            await self._writer.write_unit(snapshot, replace(plan.status, state=state))
+            await self._store_answer(snapshot, with_intent, replace(plan.status, state=state), memory)
+
+    async def _store_answer(
+        self, snapshot: ZoneSnapshot, with_intent: StatusPlan, answered: StatusPlan, memory: ZoneMemory
+    ) -> None:
+        """Store the provider's answer. If that fails, the next round has it from memory."""
+        try:
+            await self._writer.write_unit(snapshot, answered)
+        except KubernetesError:
+            memory.answer_deferred(with_intent.state, answered.state)
+            raise
 
     def _post(self, snapshot: ZoneSnapshot, notices: Iterable[Notice]) -> None:
         for notice in outside_bulks(notices):

@@ -383,7 +383,7 @@ async def test_what_may_be_on_its_way_is_waited_for_though_an_answer_for_another
     assert world.values(f"bb.{DOMAIN}") is None
 
 
-async def test_a_change_whose_id_could_not_be_stored_is_as_if_its_answer_had_been_lost() -> None:
+async def test_a_change_whose_id_could_not_be_stored_is_still_asked_about() -> None:
     """It says Programmed when it is surely over, not two seconds later."""
     world = World()
     await world.run()
@@ -394,7 +394,8 @@ async def test_a_change_whose_id_could_not_be_stored_is_as_if_its_answer_had_bee
         await world.step()
     world.clock.jump(world.settings.change_poll_first * 2)
     await world.step()
-    assert world.programmed("www") == "False ProviderUnavailable"
+    assert world.programmed("www") == "False ProviderChangePending"
+    world.route53.auto_insync = True
     await world.run()
     assert world.programmed("www") == "True Programmed"
     assert len(world.route53.batches) == 1
