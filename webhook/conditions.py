@@ -32,6 +32,12 @@ LEDGER_CHANGES: JsonObject = {
     "name": "spec-annotations-or-status-change",
     "expression": f"{_NO_UPDATE} || {_ON_STATUS} || {_SPEC_CHANGES} || {_ANNOTATIONS_CHANGE}",
 }
+NOT_WITH_NAMESPACE: JsonObject = {
+    "name": "not-with-its-namespace",
+    "expression": "!(request.userInfo.username in "
+    "['system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager'])",
+}
+"""For objects that no controller of ours deletes with their namespace, which must not wait for the webhook."""
 
 
 def not_by_controllers(accounts: Sequence[str]) -> list[JsonObject]:

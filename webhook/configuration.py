@@ -12,9 +12,11 @@ from pathlib import Path
 
 import orjson
 
+from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import JsonObject
 from webhook.conditions import (
     FIRST_DELETION,
+    NOT_WITH_NAMESPACE,
     conditions_for_deletion,
     conditions_for_ledger,
     conditions_for_object,
@@ -68,7 +70,8 @@ def _hooks(entry: AdmissionEntry, accounts: Sequence[str]) -> list[JsonObject]:
     if operations:
         hooks.append(_hook(entry, "", operations, _conditions(entry, accounts)))
     if entry.delete:
-        hooks.append(_hook(entry, "delete-", ["DELETE"], conditions_for_deletion(accounts)))
+        own = [NOT_WITH_NAMESPACE] if entry.resource == ZONE_HISTORIES else []
+        hooks.append(_hook(entry, "delete-", ["DELETE"], [*conditions_for_deletion(accounts), *own]))
     elif Operation.DELETE in entry.logged:
         hook = _hook(entry, "delete-", ["DELETE"], [*conditions_for_deletion(accounts), FIRST_DELETION])
         hooks.append(hook | {"timeoutSeconds": LOG_TIMEOUT_SECONDS})

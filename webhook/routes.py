@@ -11,6 +11,7 @@ from importlib.util import find_spec
 
 from libdnsapi.api._providers import BUILT_IN, ProviderRow
 from libdnsapi.api.dns._zonegrant import ZONE_GRANTS
+from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -32,6 +33,7 @@ from webhook.validators import (
     zone,
     zoneclass,
     zonegrant,
+    zonehistory,
     zoneunit,
     zoneunitslice,
 )
@@ -161,6 +163,13 @@ ENTRIES = (
         ledger=True,
     ),
     AdmissionEntry(resource=ZONE_GRANTS, create=zonegrant.validate_spec, update=zonegrant.validate_spec),
+    AdmissionEntry(
+        resource=ZONE_HISTORIES,
+        create=zonehistory.validate_spec,
+        update=zonehistory.validate_spec,
+        delete=zonehistory.validate_delete,
+        ledger=True,
+    ),
     *map(identity_entry, BUILT_IN),
     AdmissionEntry(
         resource=DNS_PROVIDERS,

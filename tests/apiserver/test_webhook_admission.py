@@ -140,6 +140,23 @@ def test_a_namespace_goes_with_its_ledgers_in_any_order(webhook: WebhookProcess,
     eventually(lambda: kube.find("v1", "Namespace", "", name), lambda found: found is None, what="no namespace")
 
 
+def test_histories_are_closed_like_ledgers_and_go_with_their_namespace(
+    webhook: WebhookProcess, kube: Kube, core: Kube, operator: Kube
+) -> None:
+    name = "webhook-history"
+    kube.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
+    page, where = objects.zone_history(metadata__namespace=name), (API, "ZoneHistory", name, "example-com-1")
+    with pytest.raises(KubeError, match="zonehistories are written by the controllers alone"):
+        operator.apply(page)
+    core.apply(page)
+    with pytest.raises(KubeError, match="written by the controllers alone"):
+        operator.merge_patch(*where, {"spec": {"entries": []}})
+    with pytest.raises(KubeError, match="written by the controllers alone"):
+        operator.delete(*where)
+    kube.delete("v1", "Namespace", "", name)
+    eventually(lambda: kube.find("v1", "Namespace", "", name), lambda found: found is None, what="no namespace")
+
+
 def test_a_used_provider_cannot_go(webhook: WebhookProcess, kube: Kube) -> None:
     kube.apply(_named(objects.zone(), "user"))
 

@@ -9,6 +9,7 @@ from pydantic import JsonValue
 
 from libdnsapi.api.cloudflare.identity import CloudflareIdentity
 from libdnsapi.api.dns._zonegrant import ZoneGrant
+from libdnsapi.api.dns._zonehistory import ZoneHistory
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
@@ -30,6 +31,7 @@ MODELS: Mapping[str, type[KubernetesObject]] = {
         ZoneUnit,
         ZoneUnitSlice,
         ZoneGrant,
+        ZoneHistory,
         Route53Identity,
         CloudflareIdentity,
         Rfc2136Identity,

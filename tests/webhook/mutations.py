@@ -21,6 +21,7 @@ BUILDERS: dict[str, Callable[[], JsonObject]] = {
     "ZoneUnit": objects.zone_unit,
     "ZoneUnitSlice": objects.zone_unit_slice,
     "ZoneGrant": objects.zone_grant,
+    "ZoneHistory": objects.zone_history,
     "Route53Identity": objects.identity,
     "CloudflareIdentity": objects.cloudflare_identity,
     "Rfc2136Identity": objects.rfc2136_identity,

@@ -187,6 +187,20 @@ def zone_unit_slice(**changes: JsonValue) -> JsonObject:
     return changed(_object("ZoneUnitSlice", "example-com-0", spec), **changes)
 
 
+def zone_history(**changes: JsonValue) -> JsonObject:
+    """Return a valid ZoneHistory."""
+    spec: JsonObject = {
+        "zoneRef": {"name": "example-com"},
+        "domainName": "example.com",
+        "provider": {"name": "route53.dns.appthrust.io", "version": "v1alpha1"},
+        "sequence": 1,
+        "since": NOW,
+        "until": NOW,
+        "entries": [{"time": NOW, "name": "www.example.com", "type": "A", "cause": "Deleted", "old": {"ttl": 300}}],
+    }
+    return changed(_object("ZoneHistory", "example-com-1", spec), **changes)
+
+
 def zone_grant(**changes: JsonValue) -> JsonObject:
     """Return a valid ZoneGrant."""
     spec: JsonObject = {

@@ -32,6 +32,8 @@ def test_every_kind_has_one_entry_and_deletions_their_own() -> None:
         "zoneunitslice.validate.dns.appthrust.io",
         "delete-zoneunitslice.validate.dns.appthrust.io",
         "zonegrant.validate.dns.appthrust.io",
+        "zonehistory.validate.dns.appthrust.io",
+        "delete-zonehistory.validate.dns.appthrust.io",
         *(f"{row.identity_kind.lower()}.validate.{row.group}" for row in BUILT_IN),
         "dnsprovider.validate.externaldns.k8s.io",
         "clusterdnsprovider.validate.externaldns.k8s.io",

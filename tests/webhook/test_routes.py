@@ -26,7 +26,7 @@ VALIDATE = "/validate-dns-appthrust-io-v1alpha1"
 
 
 def test_the_paths_are_those_of_the_wire_reference() -> None:
-    kinds = ("provider", "zoneclass", "zone", "recordset", "zoneunit", "zoneunitslice", "zonegrant")
+    kinds = ("provider", "zoneclass", "zone", "recordset", "zoneunit", "zoneunitslice", "zonegrant", "zonehistory")
     assert set(BY_PATH) == {
         *(f"{VALIDATE}-{kind}" for kind in kinds),
         *(

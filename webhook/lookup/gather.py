@@ -69,9 +69,9 @@ class ClusterLookup:
                 return Snapshot(usage=self._caches.usage(name), ledgers=self._caches.ledgers(name))
             case "DNSProvider" | "ClusterDNSProvider", _:
                 return Snapshot(pipelines=tuple(self._caches.pipelines.values()))
-            case "ZoneUnit" | "ZoneUnitSlice", Operation.DELETE:
+            case "ZoneUnit" | "ZoneUnitSlice" | "ZoneHistory", Operation.DELETE:
                 found = self._delegations(review.key) if entry.resource == ZONE_UNITS else ()
-                owner = await self._owner(entry, review)
+                owner = None if entry.resource.kind == "ZoneHistory" else await self._owner(entry, review)
                 return Snapshot(owner=owner, namespace_leaving=self._leaving(review), delegations=found)
             case "ZoneUnitSlice", _:
                 return self._slice(review)

@@ -339,6 +339,69 @@ webhooks:
       - "v1"
     matchPolicy: "Equivalent"
     timeoutSeconds: {{ .Values.timeoutSeconds }}
+  - name: "zonehistory.validate.dns.appthrust.io"
+    clientConfig:
+      service:
+        namespace: {{ .Release.Namespace }}
+        name: {{ include "dnsapi.fullname" . }}
+        path: "/validate-dns-appthrust-io-v1alpha1-zonehistory"
+        port: 443
+      {{- with (include "webhook.caBundle" .) }}
+      caBundle: {{ . }}
+      {{- end }}
+    rules:
+      - apiGroups:
+          - "dns.appthrust.io"
+        apiVersions:
+          - "v1alpha1"
+        operations:
+          - "CREATE"
+          - "UPDATE"
+        resources:
+          - "zonehistories"
+        scope: "Namespaced"
+    matchConditions:
+      - name: "not-by-our-controllers"
+        expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
+      - name: "spec-annotations-or-status-change"
+        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
+    failurePolicy: "Fail"
+    sideEffects: "None"
+    admissionReviewVersions:
+      - "v1"
+    matchPolicy: "Equivalent"
+    timeoutSeconds: {{ .Values.timeoutSeconds }}
+  - name: "delete-zonehistory.validate.dns.appthrust.io"
+    clientConfig:
+      service:
+        namespace: {{ .Release.Namespace }}
+        name: {{ include "dnsapi.fullname" . }}
+        path: "/validate-dns-appthrust-io-v1alpha1-zonehistory"
+        port: 443
+      {{- with (include "webhook.caBundle" .) }}
+      caBundle: {{ . }}
+      {{- end }}
+    rules:
+      - apiGroups:
+          - "dns.appthrust.io"
+        apiVersions:
+          - "v1alpha1"
+        operations:
+          - "DELETE"
+        resources:
+          - "zonehistories"
+        scope: "Namespaced"
+    matchConditions:
+      - name: "not-by-our-controllers"
+        expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
+      - name: "not-with-its-namespace"
+        expression: "!(request.userInfo.username in ['system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager'])"
+    failurePolicy: "Fail"
+    sideEffects: "None"
+    admissionReviewVersions:
+      - "v1"
+    matchPolicy: "Equivalent"
+    timeoutSeconds: {{ .Values.timeoutSeconds }}
   - name: "route53identity.validate.route53.dns.appthrust.io"
     clientConfig:
       service:
