@@ -44,6 +44,10 @@ class Route53Dialect(ZoneFileDialect):
         """Return the record set that an item asks for: TTL and values, or an alias."""
         return wire.desired_record_set(item, domain)
 
+    def spec_fields(self, record_set: RecordSet) -> JsonObject:
+        """Return the TTL, body and options that ask for this record set."""
+        return wire.spec_fields(record_set)
+
     def matches(self, desired: RecordSet, observed: RecordSet) -> bool:
         """Whether both mean the same, however they are spelled."""
         return wire.matches(desired, observed)

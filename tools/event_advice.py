@@ -68,7 +68,9 @@ WARNINGS: dict[str, Advice] = {
 ROUTE53: dict[str, Advice] = {
     "Route53HostedZoneChangeSubmitted": Advice("Route 53 accepted a change of the hosted zone.", NOTHING),
     "Route53HostedZoneChangeInSync": Advice("Route 53 published the change of the hosted zone.", NOTHING),
-    "Route53RecordSetChangeSubmitted": Advice("Route 53 accepted a change of the record.", NOTHING),
+    "Route53RecordSetChangeSubmitted": Advice(
+        "Route 53 accepted a change of the record. The Event shows the old and new content.", NOTHING
+    ),
     "Route53RecordSetChangeInSync": Advice("Route 53 published the change of the record.", NOTHING),
     "Route53OwnershipTagsReplaced": Advice(
         "The hosted zone had the tags of another Zone. This Zone has adopted it.",

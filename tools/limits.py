@@ -13,6 +13,7 @@ from libdnsapi.contract.cel import budget
 from libdnsapi.contract.cel.syntax import scan
 from libdnsapi.contract.schema.structural import MAX_DEPTH
 from libdnsapi.dns import _generic, patterns
+from libdnsapi.engine._history import limits as history
 from libdnsapi.runtime.conversion import ANSWER_LIMIT
 from rfc2136_controller.transfers import TransferLimits
 from route53_controller.aws.wire import sizes
@@ -120,6 +121,33 @@ TABLES: dict[str, tuple[Limit, ...]] = {
             "one more slice",
         ),
         Limit("items of one ledger object", f"{MAX_ITEMS:,}", "refused by its schema"),
+    ),
+    "The history of a zone": (
+        Limit(
+            "age of a write",
+            f"{history.MAX_AGE.days} days (`settings.historyMaxAge` of each provider)",
+            "its page is deleted, within a thirtieth of that time; also if the Zone is gone",
+        ),
+        Limit(
+            "size of all pages; a write takes about 300 bytes",
+            f"{_mebibytes(history.MAX_BYTES)} (`settings.historyMaxBytes` of each provider)",
+            "the oldest pages are deleted",
+        ),
+        Limit(
+            "one page",
+            f"{_kibibytes(history.APPEND_BYTES)}, in a bulk {_kibibytes(history.PAGE_BYTES)}",
+            "one more page",
+        ),
+        Limit(
+            "time until a write is stored, if the API server takes it",
+            f"about {history.DELAY.total_seconds():g} s",
+            "a crash in this time leaves a gap, which is shown",
+        ),
+        Limit(
+            "memory for writes that are not stored yet, of all zones",
+            _mebibytes(history.BUFFER_BYTES),
+            "further writes leave a gap, which is shown; DNS goes on",
+        ),
     ),
     "Route 53": (
         Limit(

@@ -10,6 +10,7 @@ ELSEWHERE: dict[str, str] = {
     "dnsapi-core: update zoneunits/finalizers.dns.appthrust.io": (
         "asked for by the admission plugin OwnerReferencesPermissionEnforcement, which OpenShift has"
     ),
+    "dnsapi-route53: delete zonehistories.dns.appthrust.io": "for pages that are 30 days old, or past 4 MiB",
     "dnsapi-sources: get frontdoors.example.net": "where target-from may read a kind and not list it",
     "dnsapi-sources: patch zoneclasses.dns.appthrust.io": "for managed pipelines of an earlier version",
 }

@@ -13,6 +13,9 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.meta import NAMESPACES, SECRETS, Namespace, ObjectKey, PartialObject, ResourceType
 from libdnsapi.contract.cel import default_engine
+from libdnsapi.engine._history.recorder import HistoryRecorder
+from libdnsapi.engine._history.writer import HistoryWriter
+from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.controller import ProviderController, SettingsT
 from libdnsapi.engine.identity.adapter import IdentityAdapter
@@ -37,7 +40,7 @@ from libdnsapi.engine.zoneclass.reconciler import ZoneClassReconciler
 from libdnsapi.engine.zoneunit.inuse import InUseReconciler, UseKeeper, UseKey
 from libdnsapi.engine.zoneunit.metrics import ZoneMetrics
 from libdnsapi.engine.zoneunit.reconciler import Dependencies, ZoneUnitReconciler
-from libdnsapi.engine.zoneunit.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, claim_of
+from libdnsapi.engine.zoneunit.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, Stores, claim_of
 from libdnsapi.runtime.conversion import HttpConversionClient
 from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.runtime.launch import launch
@@ -47,6 +50,8 @@ from libdnsapi.runtime.workqueue import WorkQueue
 ZONE_CLASS_CONTROLLER = "zoneclass"
 ZONE_UNIT_CONTROLLER = "zoneunit"
 IN_USE_CONTROLLER = "in-use"
+HISTORY_CONTROLLER = "history"
+HISTORY_WORKERS = 2
 PARSED_LEDGERS = 2
 """The number of parsed ledger objects in the cache. Each takes half a MiB, and planning keeps its own short form."""
 LEDGERS_PER_PAGE = 10
@@ -185,6 +190,7 @@ def add_zone_units(
         manager.clock,
         random,
         ZoneMetrics(manager.metrics.registry, names.metrics),
+        history=_add_history(dialect, settings, manager, stores),
     )
     reconciler = ZoneUnitReconciler(means, settings.zone_units)
 
@@ -199,6 +205,16 @@ def add_zone_units(
     UseMappers(caches, names.unit_finalizer, uses.add).attach()
     keeper = UseKeeper(manager.client, stores, names, kind, settings.controller_name)
     manager.controller(IN_USE_CONTROLLER, InUseReconciler(keeper, stores, manager.recorder, dialect.words.event), uses)
+
+
+def _add_history(dialect: Dialect, settings: EngineSettings, manager: Manager, stores: Stores) -> HistoryRecorder:
+    queue = manager.queue(HISTORY_CONTROLLER)
+    writer = HistoryWriter(
+        manager.client, queue, manager.clock, dialect, settings.history, lambda key: bool(stores.units.version(key))
+    )
+    manager.controller(HISTORY_CONTROLLER, writer, queue, workers=HISTORY_WORKERS)
+    manager.before_handover(writer.flush)
+    return HistoryRecorder(writer, stores, settings.history)
 
 
 def unit_caches(manager: Manager, shared: SharedCaches) -> UnitCaches:

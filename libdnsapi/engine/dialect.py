@@ -13,6 +13,7 @@ from libdnsapi.api.meta import JsonObject, WireModel, unfit_fields
 from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.presentation import meaning, write
+from libdnsapi.engine._specs import plain_fields
 from libdnsapi.engine.adapter import (
     Adoption,
     Dialect,
@@ -42,6 +43,10 @@ class ZoneFileDialect(Dialect):
         if item.ttl is None or not values:
             raise UnwritableError("a record set needs a TTL and at least one value")
         return RecordSet(RecordKey(sys.intern(fqdn(item.name, domain)), item.type.value), item.ttl, values)
+
+    def spec_fields(self, record_set: RecordSet) -> JsonObject:
+        """Undo `desired` for the history: return the TTL, body and options that ask for this record set."""
+        return plain_fields(record_set)
 
     def matches(self, desired: RecordSet, observed: RecordSet) -> bool:
         """Return True if both record sets mean the same, however they are spelled. Always False for a foreign one."""

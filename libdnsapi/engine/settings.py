@@ -6,6 +6,7 @@ from typing import Annotated, ClassVar
 from pydantic import AfterValidator, Field
 
 from libdnsapi.api.names import VERSION
+from libdnsapi.engine._history.limits import MAX_AGE, MAX_BYTES, HistorySettings
 from libdnsapi.engine.identity.snapshot import CheckIntervals
 from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
 from libdnsapi.runtime.settings import Duration, RuntimeSettings
@@ -58,6 +59,13 @@ class EngineSettings(RuntimeSettings):
     max_delete_percent: int = Field(50, ge=0, le=100)
     """Percentage of a zone's record sets, above which (and above the count) deletions are held; 0: off."""
 
+    history_max_age: Duration = Field(MAX_AGE, ge=timedelta(seconds=1))
+    """How long a zone's history keeps a write."""
+    history_max_bytes: int = Field(MAX_BYTES, ge=64 << 10)
+    """Size of each zone's history in bytes, above which the oldest writes are deleted. One takes about 300."""
+    log_record_values: bool = False
+    """Log the old and new values of each record that is written. Readers of the log then see the zones' contents."""
+
     secret_namespaces: Names = ()
     """Namespaces in which Secrets with credentials are read; the controller needs the right to do so there."""
     credential_check_interval: Duration = Field(timedelta(minutes=10), ge=timedelta(seconds=10))
@@ -79,6 +87,13 @@ class EngineSettings(RuntimeSettings):
     def check_intervals(self) -> CheckIntervals:
         """When credentials are checked again."""
         return CheckIntervals(self.credential_check_interval, self.credential_retry_interval)
+
+    @property
+    def history(self) -> HistorySettings:
+        """What is recorded of each zone."""
+        return HistorySettings(
+            self.controller_name, self.history_max_age, self.history_max_bytes, self.log_record_values
+        )
 
     @property
     def zone_units(self) -> ZoneUnitSettings:

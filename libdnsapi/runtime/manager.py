@@ -108,6 +108,7 @@ class Manager:
         self._controllers: list[_Loop] = []
         self._runnables: list[tuple[str, Callable[[], Awaitable[None]], bool]] = []
         self._closers: list[Callable[[], Awaitable[None]]] = [self.health.stop]
+        self._flushes: list[Callable[[], Awaitable[None]]] = []
         self._parts = Parts()
         self._leads = False
 
@@ -223,6 +224,10 @@ class Manager:
         """Add a function that runs until the end of the process, or with `leading` only while this process leads."""
         self._runnables.append((name, run, leading))
 
+    def before_handover(self, flush: Callable[[], Awaitable[None]]) -> None:
+        """Call this function in an orderly stop, after the controllers have ended and before the lease is free."""
+        self._flushes.append(flush)
+
     def at_end(self, close: Callable[[], Awaitable[None]]) -> None:
         """Call this function at the end, when all parts have stopped. The last one added is called first."""
         self._closers.append(close)
@@ -292,7 +297,7 @@ class Manager:
             await self._finish(parts)
         finally:
             await cancel(parts)
-        await self.recorder.flush(FLUSH_LIMIT)
+        await asyncio.gather(self.recorder.flush(FLUSH_LIMIT), *(flush() for flush in self._flushes))
 
     async def _catch_up(self) -> bool:
         """Update all caches to the state that the previous leader left. Return False if the process must stop.

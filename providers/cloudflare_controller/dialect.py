@@ -63,6 +63,16 @@ class CloudflareDialect(ZoneFileDialect):
         key = RecordKey(sys.intern(fqdn(item.name, domain)), item.type.value)
         return RecordSet(key, ttl, values, attributes(options))
 
+    def spec_fields(self, record_set: RecordSet) -> JsonObject:
+        """Return the TTL, body and options that ask for this record set. Of differing records, the first counts."""
+        extra = record_set.extra
+        ttl, own = extra.parts[0] if isinstance(extra, Mixed) else (record_set.ttl, attributes_of(record_set))
+        is_automatic = ttl == AUTOMATIC
+        options: JsonObject = {"ttl": "Auto" if is_automatic else None, **own._asdict(), "tags": [*own.tags]}
+        options = {name: value for name, value in options.items() if value}
+        fields = super().spec_fields(replace(record_set, ttl=None if is_automatic else ttl))
+        return {**fields, "options": options} if options else fields
+
     def matches(self, desired: RecordSet, observed: RecordSet) -> bool:
         """Whether both mean the same, however their values and tags are spelled."""
         ours, theirs = desired.extra, observed.extra

@@ -1,5 +1,7 @@
 """Exactly which rights each component gets: a right more or less is red here."""
 
+import re
+
 import pytest
 
 from e2e.kube import Document
@@ -49,6 +51,7 @@ EXPECTED: dict[str, set[Right]] = {
         (DNS, "zoneunitslices", READ_PATCH),
         (DNS, "zoneunits/status", "update"),
         (DNS, "zoneunitslices/status", "update"),
+        (DNS, "zonehistories", "create delete list patch"),
         (ROUTE53, "route53identities", READ_PATCH),
         (ROUTE53, "route53identities/status", "update"),
         EVENTS,
@@ -239,6 +242,13 @@ def test_the_category_dns_holds_what_a_viewer_may_read(render: Render) -> None:
 
     assert shown == readable
     assert [kind.resource.kind for kind in KINDS if "dns-all" not in kind.categories] == ["ZoneGrant", "ZoneHistory"]
+
+
+def test_only_the_platform_role_reads_histories_and_no_role_for_people_writes_them(render: Render) -> None:
+    roles = [one for one in of_kind(render(), "ClusterRole") if re.search("tenant|platform", one["metadata"]["name"])]
+    rights = {(one["metadata"]["name"], *right) for one in roles for rule in one["rules"] for right in flattened(rule)}
+
+    assert {right for right in rights if "zonehistories" in right} == {("dnsapi-platform", DNS, "zonehistories", READ)}
 
 
 def test_zone_grants_add_rights_only_where_they_are_enabled(render: Render) -> None:

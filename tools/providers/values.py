@@ -106,11 +106,16 @@ def _default(field: FieldInfo) -> str:
         case None | "":
             return ""
         case timedelta() as duration:
-            seconds = duration.total_seconds()
-            return f"Default: {seconds / 60:g}m." if seconds and not seconds % 60 else f"Default: {seconds:g}s."
+            return f"Default: {_duration(duration.total_seconds())}."
         case bool(switch):
             return f"Default: {str(switch).lower()}."
         case float(number):
             return f"Default: {number:g}."
         case other:
             return f"Default: {other}."
+
+
+def _duration(seconds: float) -> str:
+    if seconds >= timedelta(days=1).total_seconds():
+        return f"{seconds / 3600:g}h"
+    return f"{seconds / 60:g}m" if seconds and not seconds % 60 else f"{seconds:g}s"

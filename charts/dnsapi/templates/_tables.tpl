@@ -158,6 +158,7 @@ least:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
   core: {}
@@ -165,6 +166,7 @@ least:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
     serialInterval: 1.0
@@ -177,6 +179,7 @@ least:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
   sources:

@@ -1,7 +1,8 @@
 """Finds and reads the pages of a Zone's history, as plain JSON. Pure, and without pydantic for the sake of commands.
 
 List the ZoneHistories of the Zone's namespace with `history_selector`, then pass them to `entries_of` and `gaps_of`.
-`_zonehistory` describes the fields. Compare times as datetimes: their texts differ in length.
+`_zonehistory` describes the fields. Compare times as datetimes: their texts differ in length. Use `get --raw`:
+kubectl needs seconds to print a full history as JSON.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -44,7 +45,7 @@ def gaps_of(pages: Iterable[Document]) -> Iterator[Document]:
     """Yield the gaps of one Zone's pages, oldest first: the stored ones, and one wherever pages were deleted."""
     before: Document | None = None
     for spec in in_order(pages):
-        if spec["sequence"] not in (1, before and before["sequence"] + 1):
+        if spec["sequence"] > (before["sequence"] if before else 0) + 1:
             yield {**({"since": before["until"]} if before else {}), "until": spec["since"], "reason": "Removed"}
         yield from spec.get("gaps", ())
         before = spec

@@ -2,8 +2,10 @@
 
 import asyncio
 from collections.abc import Iterable
+from contextlib import nullcontext
 from dataclasses import replace
 
+from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine.adapter import Service
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import Recovery, consequence
@@ -39,7 +41,7 @@ from libdnsapi.runtime.errors import KubernetesError, TooLargeError
 class Applier:
     """Carries out the plans of one controller."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 — the history is optional, by keyword
         self,
         writer: LedgerWriter,
         live_checks: LiveChecks,
@@ -47,6 +49,8 @@ class Applier:
         board: ClaimEvents,
         clock: Clock,
         random: Random,
+        *,
+        history: HistoryRecorder | None = None,
     ) -> None:
         """Store the parts. Nothing is applied yet."""
         self._writer = writer
@@ -55,6 +59,7 @@ class Applier:
         self._board = board
         self._clock = clock
         self._random = random
+        self._history = history
 
     async def apply(self, snapshot: ZoneSnapshot, plan: Plan, memory: ZoneMemory, service: Service | None) -> bool:
         """Carry out one plan. Return True if something was done, because then another round is due.
@@ -63,6 +68,8 @@ class Applier:
         failed provider call is stored in `memory` and not raised. Raises KubernetesError if the ledger cannot be
         written; in that case nothing was sent without a stored intent.
         """
+        if self._history is not None:
+            self._history.planned(snapshot, plan)
         if not await self._live_checks.stand(snapshot, plan, memory):
             return True
         await self._hold(snapshot, plan)
@@ -127,6 +134,8 @@ class Applier:
         after both have ended. Events are emitted before that, because the next round sees no difference in what was
         written.
         """
+        if self._history is not None:
+            plan = self._history.stamped(snapshot, plan)
         over = _over(snapshot, plan)
         with_intent = _beside(plan.status, plan.status.state, over)
         try:
@@ -206,7 +215,7 @@ class Applier:
         self, action: Action, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service | None
     ) -> tuple[UnitState, list[Notice]]:
         if isinstance(action, Release):
-            await self._writer.release(snapshot)
+            await self._release(snapshot)
         if isinstance(action, Release) or service is None:
             return state, []
         match action:
@@ -217,10 +226,24 @@ class Applier:
             case ChangeNetwork():
                 return await change_network(action, snapshot, state, memory, service), []
             case SubmitChanges():
-                submission = Submission(action, memory, snapshot.settings, snapshot.dialect, snapshot.now, self._clock)
-                return await submission.run(service, state), submission.notices
+                return await self._submit(action, snapshot, state, memory, service)
             case DeleteProviderZone():
                 return await _delete(action, snapshot, state, memory, service)
+
+    async def _release(self, snapshot: ZoneSnapshot) -> None:
+        """Store the history first: without the ledger, nothing would show what a crash has lost."""
+        if self._history is not None:
+            await self._history.flush(snapshot.unit.key)
+        await self._writer.release(snapshot)
+
+    async def _submit(
+        self, action: SubmitChanges, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
+    ) -> tuple[UnitState, list[Notice]]:
+        submission = Submission(
+            action, memory, snapshot.settings, snapshot.dialect, snapshot.now, self._clock, items=snapshot.items
+        )
+        with self._history.recording(snapshot, submission.calls) if self._history else nullcontext():
+            return await submission.run(service, state), submission.notices
 
     async def _create(
         self, action: CreateProviderZone, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service

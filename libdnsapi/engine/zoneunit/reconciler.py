@@ -8,6 +8,7 @@ from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.identity import IdentityKind
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine.adapter import Dialect, Service, ServiceSource
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.names import ControllerNames
@@ -58,6 +59,7 @@ class Dependencies:
     clock: Clock
     random: Random
     metrics: ZoneMetrics = field(default_factory=ZoneMetrics)
+    history: HistoryRecorder | None = field(default=None, kw_only=True)
 
 
 class ZoneUnitReconciler:
@@ -81,7 +83,10 @@ class ZoneUnitReconciler:
         keeper = UseKeeper(means.kubernetes, means.stores, means.names, means.identities, settings.controller_name)
         self._live_checks = LiveChecks(means.kubernetes, means.stores)
         board = ClaimEvents(means.recorder, means.stores)
-        self._applier = Applier(self._writer, self._live_checks, keeper, board, means.clock, means.random)
+        self._applier = Applier(
+            self._writer, self._live_checks, keeper, board, means.clock, means.random, history=means.history
+        )
+        self._history = means.history
         self._memories: dict[ObjectKey, ZoneMemory] = {}
         self._asking: dict[ObjectKey, tuple[Service, str]] = {}
 
@@ -189,6 +194,8 @@ class ZoneUnitReconciler:
     async def _forget(self, key: ObjectKey) -> Result:
         """Forget a deleted unit, and remove our finalizer from its slices that are being deleted."""
         self._memories.pop(key, None)
+        if self._history is not None:
+            self._history.forget(key)
         self._metrics.forget(key)
         for slice_key in self._stores.slices.by_index(BY_UNIT, str(key)):
             ledger_slice = self._stores.slices.get(slice_key)

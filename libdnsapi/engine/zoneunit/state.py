@@ -202,6 +202,15 @@ class Restore(WireModel):
     covered: tuple[str, ...] = ()
 
 
+class HistoryStamp(WireModel):
+    """Lets the next process find out whether a crash has lost a part of the history."""
+
+    since: datetime
+    """The history had stored everything before this time when the last batch began."""
+    last_batch: datetime
+    """When the last batch began."""
+
+
 class UnitState(WireModel):
     """The state that is stored for the whole unit."""
 
@@ -227,6 +236,7 @@ class UnitState(WireModel):
     """The token that confirmed the last recreation of the zone."""
     own_markers: str = ""
     """The hashes of the names where RecordSets have written TXT records that look like ExternalDNS's, in base64."""
+    history: HistoryStamp | None = None
 
     @classmethod
     def parse(cls, stored: JsonObject | None) -> Self:

@@ -1,5 +1,6 @@
 """The caches of the zone controller and their indexes."""
 
+import sys
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
@@ -8,6 +9,7 @@ from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
+from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
 from libdnsapi.api.meta import Namespace, ObjectKey, PartialObject
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.runtime.indexer import Indexers
@@ -21,6 +23,8 @@ BY_DOMAIN = "domain"
 BY_NAMESPACE = "namespace"
 BY_DELETING = "deleting"
 BY_IDENTITY = "identity"
+_LONGEST_SOURCE = 350
+"""Enough for kind, namespace and name. A tenant can write anything into the annotation."""
 
 DELETING = "true"
 """The value in the index BY_DELETING for every unit that is being deleted. Other units are not in that index."""
@@ -50,15 +54,17 @@ class Claim:
     leaving: bool
     retains: bool = False
     """True if its record does not simply go with it: core keeps it, or waits for a valid deletion policy."""
+    source: str = ""
+    """The pipeline that made it, for the history."""
 
 
 def claim_of(key: ObjectKey, found: PartialObject) -> Claim:
     """Return the part of an object's metadata that is cached."""
     del key
     metadata = found.metadata
-    return Claim(
-        metadata.uid, metadata.deleting, metadata.annotations.get(DELETION_POLICY_ANNOTATION, "Delete") != "Delete"
-    )
+    retains = metadata.annotations.get(DELETION_POLICY_ANNOTATION, "Delete") != "Delete"
+    source = metadata.annotations.get(PIPELINE_ANNOTATION, "")[:_LONGEST_SOURCE]
+    return Claim(metadata.uid, metadata.deleting, retains, sys.intern(source))
 
 
 Claims = SummaryStore[PartialObject, Claim]

@@ -6,7 +6,7 @@ until the names have been read.
 """
 
 from collections import deque
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
@@ -17,13 +17,14 @@ from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit._marker_survey import is_marker
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.plan._delegations import without_orphans
+from libdnsapi.engine.zoneunit.plan._written import Call, event_sentences
 from libdnsapi.engine.zoneunit.plan.actions import Notice, SubmitChanges
 from libdnsapi.engine.zoneunit.plan.deletions import counted, unconfirmed
 from libdnsapi.engine.zoneunit.plan.isolation import Isolation, Offence, all_wait, denied, give_up, is_denied, isolate
 from libdnsapi.engine.zoneunit.plan.names import Affected, ChangeGroup
 from libdnsapi.engine.zoneunit.plan.sending import intent
 from libdnsapi.engine.zoneunit.plan.stored_changes import without_replaced
-from libdnsapi.engine.zoneunit.snapshot import Rejection, ZoneUnitSettings
+from libdnsapi.engine.zoneunit.snapshot import Item, Rejection, ZoneUnitSettings
 from libdnsapi.engine.zoneunit.state import ANSWERED, PARTLY, PendingChange, Stage, UnitState
 from libdnsapi.runtime.backoff import doubled
 from libdnsapi.runtime.clock import Clock
@@ -70,6 +71,10 @@ class Submission:
     refusals: int = 0
     denied_alone: bool = False
     """True if the provider denied a part that was sent alone."""
+    items: Mapping[ObjectKey, Item] = field(default_factory=dict, kw_only=True)
+    """The unit's items, for Events."""
+    calls: list[Call] = field(default_factory=list, kw_only=True)
+    """The calls that changed something, or may have."""
 
     async def run(self, service: Service, state: UnitState) -> UnitState:
         """Send everything that can be sent. Return the state with the changes that are pending now."""
@@ -136,12 +141,19 @@ class Submission:
             return self._failed((), error, queue)
         if not batch:
             return True
+        began = self.clock.now()
         try:
             change_id = await service.submit(self.action.zone_id, [group.change for group in batch])
         except ServiceError as error:
+            if consequence(error).maybe_applied or self._may_be_partly_applied(error):
+                self.calls.append(Call(began, batch, confirmed=False))
             return self._failed(batch, error, queue)
+        self.calls.append(Call(began, batch, confirmed=True))
         self._accepted(batch, change_id)
         return True
+
+    def _may_be_partly_applied(self, error: ServiceError) -> bool:
+        return error.failure in _REFUSALS and not self.dialect.traits.atomic and not is_denied(error)
 
     def _accepted(self, batch: Batch, change_id: str) -> None:
         if change_id:
@@ -156,17 +168,12 @@ class Submission:
         note = (
             f"{f'Change {change_id}' if change_id else 'A change'} was submitted to {words.zone} {self.action.zone_id}."
         )
-        for affected in (each for group in batch for each in group.affected if not is_marker(each.key)):
-            self.notices.append(
-                Notice(
-                    "RecordSet",
-                    affected.key,
-                    f"{words.event}RecordSetChangeSubmitted",
-                    note,
-                    words.change,
-                    progress=True,
-                )
-            )
+        reason = f"{words.event}RecordSetChangeSubmitted"
+        for group in batch:
+            contents = event_sentences(group, self.items, self.dialect)
+            for key in (each.key for each in group.affected if not is_marker(each.key)):
+                text = note + contents.get(key, "")
+                self.notices.append(Notice("RecordSet", key, reason, text, words.change, progress=True))
 
     def _failed(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> bool:
         if batch and (error.failure in _REFUSALS or is_denied(error)):
@@ -181,7 +188,7 @@ class Submission:
 
     def _refused(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> bool:
         self.refusals += 1
-        if not self.dialect.traits.atomic and not is_denied(error):
+        if self._may_be_partly_applied(error):
             self.partly.extend(batch)
             self.memory.names_changed(group.name for group in batch)
         isolation = self._isolation(batch, error, queue)

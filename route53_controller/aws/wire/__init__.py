@@ -10,6 +10,7 @@ from route53_controller.aws.wire.names import id_from_wire, is_plain, name_from_
 from route53_controller.aws.wire.record_sets import desired_record_set, digest, matches
 from route53_controller.aws.wire.routing import Policy, Routing, clash, routing_of
 from route53_controller.aws.wire.sizes import MAX_CHARACTERS, MAX_ELEMENTS, characters, elements, fits, size_problem
+from route53_controller.aws.wire.specs import spec_fields
 
 __all__ = [
     "MAX_CHARACTERS",
@@ -31,4 +32,5 @@ __all__ = [
     "routing_of",
     "size_problem",
     "sort_key",
+    "spec_fields",
 ]

@@ -20,5 +20,13 @@ def to_wire(text: str) -> str:
 
 def meaning(type_: str, value: str) -> str:
     """Return the meaning of a value in Route 53's form. Raises ValueError if it cannot be read."""
-    text = _ESCAPE.sub(lambda match: f"\\{int(match[1], 8):03}" if match[1] else match[0], value)
-    return _generic.meaning(type_, text)
+    return _generic.meaning(type_, _decimal(value))
+
+
+def from_wire(value: str) -> str:
+    """Undo `to_wire`. Other escapes become those of a zone file."""
+    return _decimal(value).replace(r"\047", "/")
+
+
+def _decimal(value: str) -> str:
+    return _ESCAPE.sub(lambda match: f"\\{int(match[1], 8):03}" if match[1] else match[0], value)

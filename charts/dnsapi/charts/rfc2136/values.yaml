@@ -99,6 +99,14 @@ settings:
   maxDeleteCount: null
   # The same limit as a percentage of the zone's records. 0 turns this off. Default: 50.
   maxDeletePercent: null
+  # How long a zone's history keeps a write. Default: 720h.
+  historyMaxAge: null
+  # Size of each zone's history in bytes, above which the oldest writes are deleted. One takes about 300. Default:
+  # 4194304.
+  historyMaxBytes: null
+  # Log the old and new values of each record that is written. Readers of the log then see the zones' contents. Default:
+  # false.
+  logRecordValues: null
   # Namespaces in which identities may use Secrets. The controller can read Secrets only there. An Rfc2136Identity is
   # accepted only there.
   secretNamespaces: []

@@ -27,13 +27,14 @@ from libdnsapi.engine.zoneunit.plan.work import ZoneWork, managed_count, paused
 from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot, earliest
 from libdnsapi.engine.zoneunit.state import NOTHING, STORED_ITEM, DeletionGuard, PendingChange, Stage
 
+DRIFTED = "ExternalResourceDrifted"
+
 
 def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, work: ZoneWork, *, exempt: bool) -> None:
     """Set the status of waiting changes, and choose the next batch."""
     drifted = _drifted(plan.groups, snapshot)
     work.notices.extend(
-        Notice("RecordSet", item.key, "ExternalResourceDrifted", outcomes.DRIFT_MESSAGE, "Restore", "Warning")
-        for item in drifted
+        Notice("RecordSet", item.key, DRIFTED, outcomes.DRIFT_MESSAGE, "Restore", "Warning") for item in drifted
     )
     if paused(snapshot):
         _rest(plan.groups, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.PAUSED_MESSAGE)

@@ -25,6 +25,10 @@
 - apiGroups: [dns.appthrust.io]
   resources: [zoneunits/status, zoneunitslices/status]
   verbs: [update]
+# The history of writes. It is listed as metadata only.
+- apiGroups: [dns.appthrust.io]
+  resources: [zonehistories]
+  verbs: [list, create, patch, delete]
 # Identities: their status, and the finalizer that is held while cleanup needs them.
 - apiGroups: [@group@]
   resources: [@identities@]

@@ -26,6 +26,10 @@
 - apiGroups: [dns.appthrust.io]
   resources: [zoneunits/status, zoneunitslices/status]
   verbs: [update]
+# The history of writes. It is listed as metadata only.
+- apiGroups: [dns.appthrust.io]
+  resources: [zonehistories]
+  verbs: [list, create, patch, delete]
 # Identities: their status, and the finalizer that is held while cleanup needs them.
 - apiGroups: [cloudflare.dns.appthrust.io]
   resources: [cloudflareidentities]

@@ -201,6 +201,7 @@ least:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
   core: {}
@@ -208,6 +209,7 @@ least:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
     serialInterval: 1.0
@@ -220,6 +222,7 @@ least:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
   sources:

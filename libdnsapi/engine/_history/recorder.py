@@ -1,0 +1,154 @@
+"""Hears from the zone controller what it writes, logs it, and adds it to the zone's journal."""
+
+from collections.abc import Container, Iterable, Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from datetime import timedelta
+
+import structlog
+
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.engine._history.journal import Found, Journal, Ledger, Note, Write, overflow
+from libdnsapi.engine._history.limits import BUFFER_BYTES, HistorySettings
+from libdnsapi.engine._history.writer import HistoryWriter
+from libdnsapi.engine.zoneunit.plan._differences import in_full
+from libdnsapi.engine.zoneunit.plan._written import Call, SetChange, cause_of, set_changes
+from libdnsapi.engine.zoneunit.plan.actions import Plan
+from libdnsapi.engine.zoneunit.plan.names import Affected
+from libdnsapi.engine.zoneunit.plan.sending import DRIFTED
+from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot
+from libdnsapi.engine.zoneunit.state import HistoryStamp
+from libdnsapi.engine.zoneunit.stores import BY_DOMAIN, Stores
+from libdnsapi.runtime.clock import micro_time
+
+_INSTANT = timedelta(microseconds=1)
+
+log = structlog.get_logger(__name__)
+
+
+class HistoryRecorder:
+    """The history as the zone controller sees it. Only `flush` waits for anything."""
+
+    def __init__(self, writer: HistoryWriter, stores: Stores, settings: HistorySettings) -> None:
+        """Store the parts."""
+        self._writer = writer
+        self._stores = stores
+        self._logs_values = settings.log_values
+        self.flush = writer.flush
+        self.forget = writer.changed
+
+    def planned(self, snapshot: ZoneSnapshot, plan: Plan) -> None:
+        """Note drift, which the status may not show until it is repaired, and batches that are not in the journal."""
+        unit, items, stamp = snapshot.unit, snapshot.items, snapshot.state.history
+        journal = self._writer.zone(unit.key).journal
+        for item in (items[notice.key] for notice in plan.notices if notice.reason == DRIFTED):
+            journal.drifted[item.key] = item.generation, item.digest
+        if journal.ledger is None or journal.ledger.uid != unit.metadata.uid:
+            journal.ledger = Ledger(unit.metadata.uid, unit.spec.zone.domain_name, unit.spec.provider)
+        elif stamp is None or (journal.last_batch is not None and stamp.last_batch <= journal.last_batch):
+            return
+        journal.last_batch = stamp.last_batch if stamp else None
+        is_unsent = stamp is not None and stamp == journal.offered
+        journal.add(Note(snapshot.now, journal.ledger, None if is_unsent else Found(stamp), journal.last_batch))
+        self._writer.changed(unit.key)
+
+    def stamped(self, snapshot: ZoneSnapshot, plan: Plan) -> Plan:
+        """Return the plan of a batch with the stamp that the ledger stores beside its intent."""
+        zone = self._writer.zone(snapshot.unit.key)
+        journal, now = zone.journal, snapshot.now
+        last_batch = now if journal.last_batch is None else max(now, journal.last_batch + _INSTANT)
+        since = min(zone.unstored_since or now, now)
+        journal.offered = HistoryStamp(since=since, last_batch=last_batch)
+        state = plan.status.state.model_copy(update={"history": journal.offered})
+        return replace(plan, status=replace(plan.status, state=state))
+
+    @contextmanager
+    def recording(self, snapshot: ZoneSnapshot, calls: Iterable[Call]) -> Iterator[None]:
+        """Record the calls that the block adds. After an exception, the next round finds the stamp and marks a gap."""
+        journal = self._writer.zone(snapshot.unit.key).journal
+        stamp, journal.offered = journal.offered, None
+        yield
+        if stamp is not None and journal.ledger is not None:
+            self._record(calls, snapshot, journal, journal.ledger)
+            journal.last_batch = stamp.last_batch
+            journal.add(Note(stamp.last_batch, journal.ledger, last_batch=stamp.last_batch))
+            self._writer.changed(snapshot.unit.key)
+
+    def _record(self, calls: Iterable[Call], snapshot: ZoneSnapshot, journal: Journal, ledger: Ledger) -> None:
+        items = snapshot.items
+        known = journal.drifted.items()
+        drifted = {key: was for key, was in known if key in items and was == (items[key].generation, items[key].digest)}
+        limit = BUFFER_BYTES - self._writer.buffered + journal.size
+        for call in calls:
+            for change in (change for group in call.batch for change in set_changes(group)):
+                write = Write(self._fields(call, change, snapshot, drifted), change.old, change.new)
+                self._log(change, write.fields, snapshot)
+                fits = journal.size < limit
+                journal.add(Note(call.time, ledger, write) if fits else overflow(call.time, call.time, ledger))
+                if call.confirmed and change.writer is not None:
+                    drifted.pop(change.writer.key, None)
+        journal.drifted = drifted
+
+    def _fields(
+        self, call: Call, change: SetChange, snapshot: ZoneSnapshot, drifted: Container[ObjectKey]
+    ) -> JsonObject:
+        """Return a HistoryEntry without `old` and `new`."""
+        fields: JsonObject = {
+            "time": micro_time(call.time),
+            "name": change.key.name,
+            "type": str(change.key.type),
+            "setIdentifier": change.key.set_identifier,
+            "cause": cause_of(change, snapshot, drifted).value,
+            "recordSet": self._record_set(change.writer or change.leaver, snapshot),
+            "replaced": self._record_set(change.leaver if change.writer else None, snapshot),
+            "childZone": self._child_zone(change) if change.key.type == "NS" else None,
+            "unconfirmed": not call.confirmed,
+        }
+        return _present(fields)
+
+    def _record_set(self, affected: Affected | None, snapshot: ZoneSnapshot) -> JsonObject | None:
+        if affected is None:
+            return None
+        claim = self._stores.record_sets.digest(affected.key)
+        fields: JsonObject = {
+            "namespace": affected.namespace,
+            "name": affected.name,
+            "generation": snapshot.items[affected.key].generation,
+            "deletionPolicy": "Retain" if claim is not None and claim.retains else None,
+            "source": claim.source if claim is not None else None,
+        }
+        return _present(fields)
+
+    def _child_zone(self, change: SetChange) -> JsonObject | None:
+        sides = [_hosts(side.values) for side in (change.old, change.new) if side is not None]
+        for key in sorted(self._stores.units.by_index(BY_DOMAIN, change.key.name)):
+            unit = self._stores.units.get(key)
+            if unit is not None and unit.status.zone and _hosts(unit.status.zone.name_servers or ()) in sides:
+                return {"namespace": key.namespace, "name": key.name}
+        return None
+
+    def _log(self, change: SetChange, entry: JsonObject, snapshot: ZoneSnapshot) -> None:
+        affected = change.writer or change.leaver
+        old, new = (
+            in_full(side, snapshot.dialect) if side and self._logs_values else None for side in (change.old, change.new)
+        )
+        log.info(
+            "record written",
+            name=change.key.name,
+            type=entry["type"],
+            set_identifier=entry.get("setIdentifier"),
+            cause=entry["cause"],
+            record_set=affected and str(affected.key),
+            generation=affected and snapshot.items[affected.key].generation,
+            confirmed="unconfirmed" not in entry,
+            old=old,
+            new=new,
+        )
+
+
+def _present(fields: JsonObject) -> JsonObject:
+    return {name: value for name, value in fields.items() if value}
+
+
+def _hosts(names: Iterable[str]) -> set[str]:
+    return {name.lower().removesuffix(".") for name in names}

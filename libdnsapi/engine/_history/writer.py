@@ -1,0 +1,151 @@
+"""The controller that stores the histories of all zones, also of deleted ones.
+
+It lists the metadata of its pages once, and has no watch. After that it runs only for new notes, and when a page
+expires.
+"""
+
+import asyncio
+from collections.abc import Callable
+from contextlib import suppress
+from datetime import timedelta
+
+import structlog
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._history.limits import DELAY, HistorySettings
+from libdnsapi.engine._history.requests import PageRequests
+from libdnsapi.engine._history.zone import StoredHistory
+from libdnsapi.engine.adapter import Dialect
+from libdnsapi.runtime.backoff import doubled
+from libdnsapi.runtime.clock import Clock, bounded
+from libdnsapi.runtime.errors import (
+    ForbiddenError,
+    KubernetesError,
+    NamespaceTerminatingError,
+    NotFoundError,
+    describe,
+)
+from libdnsapi.runtime.kubernetes import Kubernetes
+from libdnsapi.runtime.reconciler import Result
+from libdnsapi.runtime.workqueue import WorkQueue
+
+ALL = ObjectKey("", "all")
+"""The key for the first list."""
+FIRST_RETRY, LAST_RETRY = timedelta(seconds=1), timedelta(minutes=5)
+FLUSH_LIMIT = timedelta(seconds=5)
+_QUIET_FAILURES = 2
+"""A write whose answer was lost fails twice, and needs nobody's attention."""
+_NEEDS = "the CRD of ZoneHistory, and the rights to list, create, patch and delete zonehistories"
+
+log = structlog.get_logger(__name__)
+
+
+class HistoryWriter:
+    """Its keys are those of Zones. A failure is logged once, and changes nothing but the time of the next try."""
+
+    def __init__(
+        self,
+        kubernetes: Kubernetes,
+        queue: WorkQueue[ObjectKey],
+        clock: Clock,
+        dialect: Dialect,
+        settings: HistorySettings,
+        exists: Callable[[ObjectKey], bool],
+    ) -> None:
+        """Queue the first list. `exists` says whether a Zone still has a ledger."""
+        self._requests = PageRequests(kubernetes, settings.controller_name)
+        self._queue = queue
+        self._clock = clock
+        self._dialect = dialect
+        self._settings = settings
+        self._exists = exists
+        self._zones: dict[ObjectKey, StoredHistory] = {}
+        self._listing = asyncio.Lock()
+        self._is_listed = False
+        self._list_failures = 0
+        self._has_warned = False
+        queue.add(ALL)
+
+    @property
+    def buffered(self) -> int:
+        """The bytes of all journals."""
+        return sum(zone.journal.size for zone in self._zones.values())
+
+    def changed(self, key: ObjectKey) -> None:
+        """Have a journal stored soon, unless it waits for a retry."""
+        if key in self._zones and not self._zones[key].failures:
+            self._queue.add_after(key, DELAY)
+
+    async def reconcile(self, key: ObjectKey) -> Result:
+        """Store one journal and prune its pages, or make the first list."""
+        try:
+            if key == ALL:
+                await self._list()
+            elif self._is_listed:
+                await self._store(key)
+        except KubernetesError as error:
+            return Result(requeue_after=self._failed(key, error))
+        expires_at = self._zones[key].expires_at if key in self._zones else None
+        return Result() if expires_at is None else Result(requeue_after=max(expires_at - self._clock.now(), DELAY))
+
+    async def flush(self, key: ObjectKey | None = None) -> None:
+        """Store one journal or all now, within `FLUSH_LIMIT`. It raises no error."""
+        keys = [each for each, zone in self._zones.items() if zone.journal.notes and key in (None, each)]
+        with suppress(TimeoutError):
+            await bounded(self._clock, FLUSH_LIMIT, asyncio.gather(*map(self._insist, keys), return_exceptions=True))
+
+    async def _insist(self, key: ObjectKey) -> None:
+        while True:
+            try:
+                await self._list()
+                await self._store(key)
+            except (ForbiddenError, NotFoundError):
+                return
+            except KubernetesError:
+                await self._clock.sleep(FIRST_RETRY)
+            else:
+                return
+
+    def zone(self, key: ObjectKey) -> StoredHistory:
+        """Return a zone's history. Call `changed` after adding to its journal."""
+        if key not in self._zones:
+            self._zones[key] = StoredHistory(key, self._requests, self._dialect, self._settings)
+        return self._zones[key]
+
+    async def _list(self) -> None:
+        async with self._listing:
+            if self._is_listed:
+                return
+            for key, pages in (await self._requests.find()).items():
+                self.zone(key).pages = pages
+            self._is_listed, self._has_warned = True, False
+        for key in self._zones:
+            self._queue.add(key)
+
+    async def _store(self, key: ObjectKey) -> None:
+        zone = self.zone(key)
+        try:
+            await zone.store(self._clock.now())
+        except NamespaceTerminatingError:
+            zone.discard()
+        except NotFoundError:
+            if zone.pages or self._exists(key):
+                raise
+            zone.discard()
+        if zone.failures:
+            zone.failures = 0
+            self._has_warned &= any(each.failures for each in self._zones.values())
+        if zone.journal.notes:
+            self.changed(key)
+        elif not (zone.pages or self._exists(key)):
+            self._zones.pop(key, None)
+
+    def _failed(self, key: ObjectKey, error: KubernetesError) -> timedelta:
+        if key == ALL:
+            failures = self._list_failures = self._list_failures + 1
+        else:
+            failures = self.zone(key).failures = self.zone(key).failures + 1
+        if failures > _QUIET_FAILURES and not self._has_warned:
+            self._has_warned = True
+            log.warning("the history cannot be stored; DNS is not affected", error=describe(error), needs=_NEEDS)
+        return doubled(FIRST_RETRY, failures, LAST_RETRY)

@@ -1,0 +1,47 @@
+"""Turns a provider's record set back into the fields of a RecordSet's spec. Pure."""
+
+from contextlib import suppress
+
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import JsonObject
+from libdnsapi.dns import _quoting, _rdata
+from libdnsapi.dns.names import APEX
+from libdnsapi.engine.adapter import Dialect, RecordSet, UnwritableError
+
+LONGEST_TEXT = 16_000
+ZONE_FILE = _rdata.reader(name=lambda name: name.removesuffix("."), unquote=_quoting.from_zone)
+
+
+def plain_fields(record_set: RecordSet, converters: _rdata.Converters = ZONE_FILE) -> JsonObject:
+    """Return the TTL and the body. A body that cannot be read is left out."""
+    fields: JsonObject = {} if record_set.ttl is None else {"ttl": record_set.ttl}
+    row = _rdata.TYPES.get(record_set.key.type)
+    if row is not None and record_set.values:
+        with suppress(ValueError):
+            values = (row.read(value, converters) for value in record_set.values)
+            fields[_rdata.body_field(record_set.key.type)] = row.body(values)
+    return fields
+
+
+def content_of(record_set: RecordSet, domain: str, dialect: Dialect) -> JsonObject:
+    """Return the spec fields for a record set. If they would publish anything else, `text` describes the record set."""
+    fields: JsonObject = getattr(dialect, "spec_fields", plain_fields)(record_set)
+    if _publishes(fields, record_set, domain, dialect):
+        return fields
+    return {**fields, "text": dialect.shown(record_set)[:LONGEST_TEXT]}
+
+
+def _publishes(fields: JsonObject, record_set: RecordSet, domain: str, dialect: Dialect) -> bool:
+    key = record_set.key
+    item = {
+        **fields,
+        "recordSetNamespace": "any",
+        "recordSetName": "any",
+        "name": APEX if key.name == domain else key.name.removesuffix(f".{domain}"),
+        "type": key.type,
+        "setIdentifier": key.set_identifier or None,
+    }
+    try:
+        return dialect.matches(dialect.desired(RecordSetItem.model_validate(item), domain), record_set)
+    except (ValueError, UnwritableError):
+        return False
