@@ -20,6 +20,7 @@ from tests.simulation.search import search
 STORIES = 1000
 PACKAGES = {
     "engine": "libdnsapi.engine.zoneunit",
+    "history": "libdnsapi.engine._history",
     "core": "core_controller.zoneunit",
     "dns": "libdnsapi.dns",
     "route53": "route53_controller",

@@ -519,3 +519,23 @@
   new: 'False'
   provider: route53
   story: test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name
+
+# The history
+- rule: A batch that a crash has lost is a gap
+  story: test_a_crash_after_a_call_leaves_one_gap
+  function: history.pages:_compare
+  old: note.is_covered_by(added.last_batch)
+  new: 'True'
+  provider: route53
+- rule: A batch that the history has is no gap
+  story: test_a_crash_of_a_settled_zone_leaves_no_gap
+  function: history.pages:_compare
+  old: note.is_covered_by(added.last_batch)
+  new: 'False'
+  provider: route53
+- rule: A call without an answer is in the history
+  story: test_a_call_without_an_answer_is_an_unconfirmed_entry
+  function: engine.submission:Submission._send
+  old: consequence(error).maybe_applied or
+  new: ''
+  provider: route53

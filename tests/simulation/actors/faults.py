@@ -103,13 +103,15 @@ class Machine:
         self._network.accidents.append(Accident(route, skip, False, happen))
 
     def fail_write(self, process: str, *, applied: bool, skip: int = 0) -> None:
-        """Answer a write to the API server with an error."""
+        """Answer a write to the API server with an error. For the engine, also one of a history."""
 
         async def happen(_: Request) -> None:
             self._network.out_of_order(1)
             raise refused(503, "ServiceUnavailable")
 
         self._network.accidents.append(Accident(process, skip, applied, happen))
+        if process == "engine":
+            self._network.accidents.append(Accident("history", skip, applied, _unavailable))
 
     def delay_watch(self, process: str, kind: str, seconds: float) -> None:
         self._processes[process].connection.stalled_until[kind] = self._network.clock.monotonic() + seconds
@@ -118,3 +120,8 @@ class Machine:
     async def _die(self, route: Route, down_for: float) -> None:
         self.kill("core" if route == "core" else "engine", down_for=down_for)
         await asyncio.Future()
+
+
+async def _unavailable(_: Request) -> None:
+    """Nothing is out of order by this: DNS does not depend on the history."""
+    raise refused(503, "ServiceUnavailable")

@@ -7,6 +7,7 @@ from math import inf
 
 from libdnsapi.testing.clock import START
 from tests.simulation.judge import delegation, groups, sharing, statuses
+from tests.simulation.judge.history import HistoryJudge
 from tests.simulation.judge.networks import NetworkJudge
 from tests.simulation.judge.objects import LONGEST_CALL, Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
@@ -47,6 +48,7 @@ class Judge:
         self.ownership = Ownership(self.objects, self.zone, provider)
         self.networks = NetworkJudge(zone, self.objects, self.zone, self.broken)
         self.delegation = delegation.DelegationJudge(child, self.objects, self.broken, deletes=deletes_zones)
+        self.history = HistoryJudge(provider.dialect.traits.guard, network, self.broken)
         self._propagation = Propagation(self.objects)
         self.last_write = 0.0
         """When we last wrote anything but a reminder."""
@@ -73,6 +75,7 @@ class Judge:
             self._found(statuses.unfinished_zone(self.objects, self.ownership))
         self.networks.check_end()
         self.delegation.check_end()
+        self.history.check_end()
         self.check()
 
     def read(self, shown: Records, names: Collection[str] | None) -> None:
@@ -89,6 +92,7 @@ class Judge:
 
     def written(self, write: Write) -> None:
         """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
+        self.history.written(write)
         in_time = write.ours and self.objects.now - write.sent_at <= LONGEST_CALL
         if any(key.name == delegation.KEY.name for key in changed_keys(write)):
             self.delegation.parent_written(write)
@@ -125,6 +129,7 @@ class Judge:
 
     def object_changed(self, kind: str, event: str, document: Document) -> None:
         self._count_change(kind, document)
+        self.history.object_changed(kind, document)
         if self.delegation.takes(kind, document, gone=event == "DELETED"):
             return
         match kind:

@@ -6,6 +6,7 @@ from collections.abc import AsyncGenerator, Callable
 from functools import partial
 from typing import Any
 
+from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import JsonObject, ResourceType
 from libdnsapi.runtime.kubernetes import EventType, WatchEvent
 from libdnsapi.testing.faults import WRITES
@@ -49,7 +50,9 @@ class Connection:
         method = getattr(self._server, verb)
         if verb not in WRITES:
             return method
-        return lambda *args, **kwargs: self._network.send(self._route, partial(method, *args, **kwargs))
+        return lambda resource, *args, **kwargs: self._network.send(
+            "history" if resource == ZONE_HISTORIES else self._route, partial(method, resource, *args, **kwargs)
+        )
 
     async def watch(
         self, resource: ResourceType, *, resource_version: str, metadata_only: bool = False, **_: object

@@ -49,6 +49,7 @@ class Process:
     def kill(self, down_for: float) -> None:
         self._task.cancel()
         self._network.counts["crashes"] += 1
+        self._network.crashes[self._route].append(self._network.clock.monotonic())
         self._network.out_of_order(down_for)
         self._start(down_for)
 

@@ -1,0 +1,69 @@
+"""Stories about the history. The judge compares it with the provider's log; the assertions add causes and gaps."""
+
+import pytest
+
+from tests.simulation.simulation import Simulation
+from tests.simulation.world.providers import PROVIDERS
+
+WWW = "team-a/www-a"
+
+
+def causes(s: Simulation) -> list[str]:
+    return [entry["cause"] + "?" * ("unconfirmed" in entry) for entry in s.world.judge.history.entries]
+
+
+def published(provider: str = "route53") -> Simulation:
+    s = Simulation(provider)
+    s.tenants.create("team-a", "www", "A")
+    s.time.wait(90)
+    return s
+
+
+@pytest.mark.parametrize("provider", PROVIDERS)
+def test_the_history_tells_the_life_of_a_record(provider: str) -> None:
+    with published(provider) as s:
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(60)
+        s.owner.pause()
+        s.stranger.write("edit", "www", "A")
+        s.time.wait(800)
+        s.owner.resume()
+        s.time.wait(60)
+        s.tenants.delete(WWW)
+        s.owner.delete_zone()
+        s.time.wait(120)
+        assert causes(s) == ["Created", "Edited", "Restored", "Deleted"]
+
+
+def test_a_crash_of_a_settled_zone_leaves_no_gap() -> None:
+    with published() as s:
+        s.machine.kill("engine")
+        s.time.wait(60)
+        assert not s.world.judge.history.gaps
+
+
+def test_a_crash_after_a_call_leaves_one_gap() -> None:
+    with published() as s:
+        s.machine.kill_at("write", after=True)
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(90)
+        s.machine.kill("engine")
+        s.time.wait(60)
+        assert (causes(s), len(s.world.judge.history.gaps)) == (["Created"], 1)
+
+
+def test_a_call_without_an_answer_is_an_unconfirmed_entry() -> None:
+    with published() as s:
+        s.provider.lose_answer()
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(90)
+        assert causes(s) == ["Created", "Edited?"]
+
+
+@pytest.mark.parametrize("applied", [False, True])
+def test_a_failed_write_of_a_page_is_made_once(applied: bool) -> None:
+    with published() as s:
+        s.machine.fail_write("engine", applied=applied)
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(90)
+        assert (causes(s), s.world.judge.history.gaps) == (["Created", "Edited"], [])
