@@ -39,7 +39,17 @@ def test_a_crash_of_a_settled_zone_leaves_no_gap() -> None:
     with published() as s:
         s.machine.kill("engine")
         s.time.wait(60)
-        assert not s.world.judge.history.gaps
+    assert not s.world.judge.history.gaps
+
+
+def test_an_orderly_restart_right_after_a_write_leaves_no_gap() -> None:
+    with published("rfc2136") as s:
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(1)
+        assert causes(s) == ["Created"]
+        s.time.run(s.world.processes["engine"].restart())
+        s.time.wait(60)
+        assert (causes(s), s.world.judge.history.gaps) == (["Created", "Edited"], [])
 
 
 def test_a_crash_after_a_call_leaves_one_gap() -> None:
@@ -49,7 +59,7 @@ def test_a_crash_after_a_call_leaves_one_gap() -> None:
         s.time.wait(90)
         s.machine.kill("engine")
         s.time.wait(60)
-        assert (causes(s), len(s.world.judge.history.gaps)) == (["Created"], 1)
+    assert (causes(s), len(s.world.judge.history.gaps)) == (["Created", "Deleted"], 1)
 
 
 def test_a_call_without_an_answer_is_an_unconfirmed_entry() -> None:
@@ -57,7 +67,7 @@ def test_a_call_without_an_answer_is_an_unconfirmed_entry() -> None:
         s.provider.lose_answer()
         s.tenants.edit(WWW, series=2)
         s.time.wait(90)
-        assert causes(s) == ["Created", "Edited?"]
+    assert causes(s) == ["Created", "Edited?", "Deleted"]
 
 
 @pytest.mark.parametrize("applied", [False, True])
@@ -67,3 +77,13 @@ def test_a_failed_write_of_a_page_is_made_once(applied: bool) -> None:
         s.tenants.edit(WWW, series=2)
         s.time.wait(90)
         assert (causes(s), s.world.judge.history.gaps) == (["Created", "Edited"], [])
+
+
+def test_an_intent_that_was_stored_without_an_answer_is_no_gap() -> None:
+    with Simulation("rfc2136") as s:
+        s.tenants.create("dns", "www", "A", series=2, size=3)
+        s.time.wait(0.3)
+        s.machine.fail_write("engine", applied=True)
+        s.tenants.edit("dns/www-a", series=1, size=2)
+        s.time.wait(5)
+    assert not s.world.judge.history.gaps

@@ -83,8 +83,8 @@ class Journal:
     ledger: Ledger | None = None
     last_batch: datetime | None = None
     """The last batch that the notes or the pages account for."""
-    offered: HistoryStamp | None = None
-    """The stamp of a ledger write that has not succeeded. If the ledger has it all the same, nothing was sent."""
+    offered: tuple[datetime, datetime] | None = None
+    """The first and last batch whose intents were not confirmed. If the ledger has one of them, it was never sent."""
     drifted: dict[ObjectKey, tuple[int, str]] = field(default_factory=dict)
     """Generation and digest of the items that a plan has found changed at the provider, until they are written."""
 

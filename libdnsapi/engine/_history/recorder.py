@@ -48,7 +48,8 @@ class HistoryRecorder:
         elif stamp is None or (journal.last_batch is not None and stamp.last_batch <= journal.last_batch):
             return
         journal.last_batch = stamp.last_batch if stamp else None
-        is_unsent = stamp is not None and stamp == journal.offered
+        offered = journal.offered
+        is_unsent = stamp is not None and offered is not None and offered[0] <= stamp.last_batch <= offered[1]
         journal.add(Note(snapshot.now, journal.ledger, None if is_unsent else Found(stamp), journal.last_batch))
         self._writer.changed(unit.key)
 
@@ -58,20 +59,20 @@ class HistoryRecorder:
         journal, now = zone.journal, snapshot.now
         last_batch = now if journal.last_batch is None else max(now, journal.last_batch + _INSTANT)
         since = min(zone.unstored_since or now, now)
-        journal.offered = HistoryStamp(since=since, last_batch=last_batch)
-        state = plan.status.state.model_copy(update={"history": journal.offered})
+        journal.offered = journal.offered[0] if journal.offered else last_batch, last_batch
+        state = plan.status.state.model_copy(update={"history": HistoryStamp(since=since, last_batch=last_batch)})
         return replace(plan, status=replace(plan.status, state=state))
 
     @contextmanager
     def recording(self, snapshot: ZoneSnapshot, calls: Iterable[Call]) -> Iterator[None]:
         """Record the calls that the block adds. After an exception, the next round finds the stamp and marks a gap."""
         journal = self._writer.zone(snapshot.unit.key).journal
-        stamp, journal.offered = journal.offered, None
+        offered, journal.offered = journal.offered, None
         yield
-        if stamp is not None and journal.ledger is not None:
+        if offered is not None and journal.ledger is not None:
             self._record(calls, snapshot, journal, journal.ledger)
-            journal.last_batch = stamp.last_batch
-            journal.add(Note(stamp.last_batch, journal.ledger, last_batch=stamp.last_batch))
+            journal.last_batch = offered[1]
+            journal.add(Note(offered[1], journal.ledger, last_batch=offered[1]))
             self._writer.changed(snapshot.unit.key)
 
     def _record(self, calls: Iterable[Call], snapshot: ZoneSnapshot, journal: Journal, ledger: Ledger) -> None:

@@ -35,6 +35,9 @@ class Events(list[Event]):
     async def run(self) -> None:
         await asyncio.Future()
 
+    async def flush(self, limit: object) -> None:
+        """Nothing waits to be written."""
+
 
 class Process:
     """One controller. It can be killed, and then its successor starts without any memory."""
@@ -53,13 +56,19 @@ class Process:
         self._network.out_of_order(down_for)
         self._start(down_for)
 
+    async def restart(self) -> None:
+        """Stop in order, as after SIGTERM, and start the successor."""
+        self._manager.stop()
+        await self._task
+        self._start(0)
+
     def _start(self, delay: float) -> None:
         self.connection = Connection(self._server, self._network, self._route)
         self._task = self._network.clock.loop.create_task(self._run(self.connection, delay))
 
     async def _run(self, connection: Connection, delay: float) -> None:
         await asyncio.sleep(delay)
-        manager = Manager(self._route, connection, _core_settings(), clock=self._network.clock)
+        manager = self._manager = Manager(self._route, connection, _core_settings(), clock=self._network.clock)
         manager.recorder, manager.health.start = self._events, AsyncMock()
         self._assemble(manager)
         await manager.run()
