@@ -22,6 +22,8 @@ NOT_LEAVING: JsonObject = {
     "name": "not-being-deleted",
     "expression": f"{_NO_UPDATE} || !has(object.metadata.deletionTimestamp)",
 }
+FIRST_DELETION: JsonObject = {"name": "first-deletion", "expression": "!has(oldObject.metadata.deletionTimestamp)"}
+"""Kubernetes repeats the deletions in a terminating namespace until its objects are gone."""
 SPEC_CHANGES: JsonObject = {
     "name": "spec-or-status-changes",
     "expression": f"{_NO_UPDATE} || {_ON_STATUS} || {_SPEC_CHANGES}",
@@ -30,6 +32,12 @@ LEDGER_CHANGES: JsonObject = {
     "name": "spec-annotations-or-status-change",
     "expression": f"{_NO_UPDATE} || {_ON_STATUS} || {_SPEC_CHANGES} || {_ANNOTATIONS_CHANGE}",
 }
+NOT_WITH_NAMESPACE: JsonObject = {
+    "name": "not-with-its-namespace",
+    "expression": "!(request.userInfo.username in "
+    "['system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager'])",
+}
+"""For objects that no controller of ours deletes with their namespace, which must not wait for the webhook."""
 
 
 def not_by_controllers(accounts: Sequence[str]) -> list[JsonObject]:
@@ -56,5 +64,5 @@ def conditions_for_ledger(accounts: Sequence[str]) -> list[JsonObject]:
 
 
 def conditions_for_deletion(accounts: Sequence[str]) -> list[JsonObject]:
-    """Skip our controllers. On a DELETE `object` is null, so no other condition is possible."""
+    """Skip our controllers. On a DELETE `object` is null, so the conditions for updates do not apply."""
     return [*not_by_controllers(accounts)]

@@ -21,11 +21,14 @@ Commands:
   create     Create a RecordSet from a name, a type and values.
   wait       Wait until RecordSets are live.
   plan       Show what manifests would change in DNS.
+  history    Show what dnsapi wrote at the provider, with old and new content.
+  undo       Print the manifests that bring back an earlier state.
   import     Write manifests for the records of an existing zone.
   export     Write the records of a Zone, for a backup or another tool.
   migrate    Move in from ExternalDNS.
   check      Check the installation.
   confirm    Confirm held deletions.
+  keep       Keep the records of held deletions.
   reconcile  Compare a Zone with its provider now.
   pause      Pause changes of a Zone at the provider.
   resume     Resume changes of a Zone at the provider.
@@ -276,6 +279,71 @@ Options:
                                   30s.
   -h, --help                      Show this message and exit.
 """,
+    "history": """\
+Usage: kubectl dns history [OPTIONS] [NAME]
+
+  Show what dnsapi wrote at the provider, oldest first.
+
+  NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or
+  NAMESPACE/OBJECT. Without NAME and --zone, it shows the namespace's Zones
+  and RecordSets. If you may not read a Zone's history, it shows the Events of
+  your RecordSets.
+
+Options:
+  --zone [NAMESPACE/]ZONE         Look at this Zone only.
+  --since WHEN                    A duration such as 20m or 2d, or an RFC 3339
+                                  time.
+  -o, --output [table|json|yaml]  Output format.  [default: table]
+  -n, --namespace NAMESPACE       The namespace. Default: that of the
+                                  kubeconfig context.
+  --color [auto|always|never]     Colour the answer. Default: on terminals,
+                                  unless NO_COLOR is set.
+  --as-group TEXT                 Group to impersonate; can be given several
+                                  times.
+  --kubeconfig TEXT               Path of the kubeconfig file to use.
+  --context TEXT                  The kubeconfig context to use.
+  --cluster TEXT                  The kubeconfig cluster to use.
+  --user TEXT                     The kubeconfig user to use.
+  --token TEXT                    Bearer token for authentication to the API
+                                  server.
+  --as TEXT                       User to impersonate.
+  --request-timeout TEXT          How long to wait for one request, such as
+                                  30s.
+  -h, --help                      Show this message and exit.
+""",
+    "undo": """\
+Usage: kubectl dns undo [OPTIONS] [NAME]
+
+  Print the manifests that undo the last change of NAME, or all changes since
+  a time. Nothing is changed.
+
+  NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or
+  NAMESPACE/OBJECT. For a whole Zone, give --zone and --since.
+
+  Exit status: 0 the manifests undo everything, 1 standard error lists further
+  steps, or a gap in the history, 2 unknown.
+
+Options:
+  --zone [NAMESPACE/]ZONE      The Zone. Required without NAME.
+  --since WHEN                 A duration such as 20m or 2d, or an RFC 3339
+                               time.
+  --deleted-from NAMESPACE     Undo only the deletions in this namespace.
+  -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
+                               context.
+  --color [auto|always|never]  Colour the answer. Default: on terminals,
+                               unless NO_COLOR is set.
+  --as-group TEXT              Group to impersonate; can be given several
+                               times.
+  --kubeconfig TEXT            Path of the kubeconfig file to use.
+  --context TEXT               The kubeconfig context to use.
+  --cluster TEXT               The kubeconfig cluster to use.
+  --user TEXT                  The kubeconfig user to use.
+  --token TEXT                 Bearer token for authentication to the API
+                               server.
+  --as TEXT                    User to impersonate.
+  --request-timeout TEXT       How long to wait for one request, such as 30s.
+  -h, --help                   Show this message and exit.
+""",
     "import": """\
 Usage: kubectl dns import [OPTIONS] FILE
 
@@ -289,11 +357,10 @@ Usage: kubectl dns import [OPTIONS] FILE
   summary on standard error names what is guessed, changed or left out.
 
 Options:
-  --zone NAMESPACE/NAME           The Zone that the RecordSets refer to.
-                                  [required]
+  --zone [NAMESPACE/]ZONE         The Zone of the RecordSets. NAMESPACE/NAME
+                                  needs no cluster. A name or domain is looked
+                                  up in the cluster.  [required]
   --domain TEXT                   The zone's domain, if FILE does not say it.
-  -n, --namespace NAMESPACE       Namespace of the RecordSets. Default: the
-                                  one that FILE names, else the Zone's.
   --owner NAMESPACE=NAMES         Names for another namespace, such as
                                   'team-a=*.apps,www'; can be given several
                                   times.
@@ -321,6 +388,21 @@ Options:
   --strict                        Exit with 1 if a record set is left out,
                                   except SOA and apex NS.
   -o, --output [yaml|json]        Output format.  [default: yaml]
+  -n, --namespace NAMESPACE       Namespace of the RecordSets. Default: the
+                                  one that FILE names, else the Zone's.
+  --color [auto|always|never]     Colour the answer. Default: on terminals,
+                                  unless NO_COLOR is set.
+  --as-group TEXT                 Group to impersonate; can be given several
+                                  times.
+  --kubeconfig TEXT               Path of the kubeconfig file to use.
+  --context TEXT                  The kubeconfig context to use.
+  --cluster TEXT                  The kubeconfig cluster to use.
+  --user TEXT                     The kubeconfig user to use.
+  --token TEXT                    Bearer token for authentication to the API
+                                  server.
+  --as TEXT                       User to impersonate.
+  --request-timeout TEXT          How long to wait for one request, such as
+                                  30s.
   -h, --help                      Show this message and exit.
 """,
     "export": """\
@@ -562,6 +644,41 @@ Options:
   --request-timeout TEXT         How long to wait for one request, such as
                                  30s.
   -h, --help                     Show this message and exit.
+""",
+    "keep": """\
+Usage: kubectl dns keep [OPTIONS] [NAMESPACE/]ZONE
+
+  Keep the records of a Zone's held deletions at the provider. Their
+  RecordSets are removed.
+
+  Standard output has the manifests that adopt the records again. Save it:
+  `keep ZONE > kept.yaml`. It is complete before anything changes. You need
+  the right to patch the Zone.
+
+  Exit status: 0 kept, or no deletions are held; 1 nothing was kept; 4 timed
+  out.
+
+Options:
+  --yes                        Do not ask for confirmation.
+  --dry-run                    Only print the manifests.
+  --all                        List all record sets.
+  --timeout TEXT               How long to wait for each step, such as 90s.
+                               [default: 3m]
+  -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
+                               context.
+  --color [auto|always|never]  Colour the answer. Default: on terminals,
+                               unless NO_COLOR is set.
+  --as-group TEXT              Group to impersonate; can be given several
+                               times.
+  --kubeconfig TEXT            Path of the kubeconfig file to use.
+  --context TEXT               The kubeconfig context to use.
+  --cluster TEXT               The kubeconfig cluster to use.
+  --user TEXT                  The kubeconfig user to use.
+  --token TEXT                 Bearer token for authentication to the API
+                               server.
+  --as TEXT                    User to impersonate.
+  --request-timeout TEXT       How long to wait for one request, such as 30s.
+  -h, --help                   Show this message and exit.
 """,
     "reconcile": """\
 Usage: kubectl dns reconcile [OPTIONS] [NAMESPACE/]ZONE

@@ -214,6 +214,12 @@
   old: is_whole and place.is_clean
   new: is_whole
   provider: cloudflare
+- rule: The Zone's owner keeps only the records whose uids the Zone lists
+  story: test_a_deletion_after_the_owner_kept_the_held_records_is_not_kept
+  function: core.plan.retention:_is_kept
+  old: claim.metadata.uid in uids
+  new: bool(uids)
+  provider: route53
 - rule: A Zone gets a finalizer
   seed: 9
   function: core.plan.passes:_zone_actions
@@ -507,3 +513,29 @@
   old: return child is not None and
   new: return False and
   provider: route53-delegation
+- rule: The change of an earlier RecordSet of the same name is no mark
+  function: engine.plan.stored_changes:_is_of_another
+  old: item.generation == 1
+  new: 'False'
+  provider: route53
+  story: test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name
+
+# The history
+- rule: A batch that a crash has lost is a gap
+  story: test_a_crash_after_a_call_leaves_one_gap
+  function: history.pages:_compare
+  old: note.is_covered_by(added.last_batch)
+  new: 'True'
+  provider: route53
+- rule: A batch that the history has is no gap
+  story: test_a_crash_of_a_settled_zone_leaves_no_gap
+  function: history.pages:_compare
+  old: note.is_covered_by(added.last_batch)
+  new: 'False'
+  provider: route53
+- rule: A call without an answer is in the history
+  story: test_a_call_without_an_answer_is_an_unconfirmed_entry
+  function: engine.submission:Submission._send
+  old: consequence(error).maybe_applied or
+  new: ''
+  provider: route53

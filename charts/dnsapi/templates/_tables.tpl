@@ -158,6 +158,7 @@ least:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
   core: {}
@@ -166,12 +167,14 @@ least:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
   rfc2136:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
     serialInterval: 1.0
@@ -184,6 +187,7 @@ least:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
   sources:

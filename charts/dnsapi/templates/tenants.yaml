@@ -55,9 +55,13 @@ rules:
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get]
-# To see why: ledgers can be read, and are written by the controllers alone.
+# `kubectl dns reconcile` and `history` read Events.
+- apiGroups: [""]
+  resources: [events]
+  verbs: [list]
+# Ledgers and histories can be read for troubleshooting. Only the controllers write them.
 - apiGroups: [dns.appthrust.io]
-  resources: [zones, recordsets, zoneclasses, providers, zoneunits, zoneunitslices]
+  resources: [zones, recordsets, zoneclasses, providers, zoneunits, zoneunitslices, zonehistories]
   verbs: [get, list, watch]
 {{- range include "dnsapi.providers" . | fromYamlArray }}
 - apiGroups: [{{ .group }}]

@@ -201,6 +201,7 @@ least:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
   core: {}
@@ -209,12 +210,14 @@ least:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
   rfc2136:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
     serialInterval: 1.0
@@ -227,6 +230,7 @@ least:
     credentialCheckInterval: 10.0
     credentialRetryInterval: 1.0
     driftInterval: 1.0
+    historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
   sources:
