@@ -29,6 +29,7 @@ nav:
       - Components: how-to/components.md
   - Providers:
       - Route 53: providers/route53.md
+      - Azure: providers/azure.md
       - Cloudflare: providers/cloudflare.md
       - Google Cloud DNS: providers/google.md
       - DNS servers: providers/rfc2136.md

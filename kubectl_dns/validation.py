@@ -19,6 +19,7 @@ ALIAS_VALIDATIONS = frozenset(
         RecordSetValidation.REQUIRE_TTL,
         RecordSetValidation.REQUIRE_A_ADDRESSES,
         RecordSetValidation.REQUIRE_AAAA_ADDRESSES,
+        RecordSetValidation.REQUIRE_CNAME_TARGET,
     }
 )
 """What an alias does without."""

@@ -27,6 +27,7 @@ jobs:
           - cloudflare
           - rfc2136
           - google
+          - azure
           # End of providers.
           - webhook
           - cli

@@ -23,6 +23,9 @@ dependencies:
   - name: google
     version: 0.3.0
     condition: google.enabled
+  - name: azure
+    version: 0.3.0
+    condition: azure.enabled
   # End of providers.
   - name: webhook
     version: 0.3.0

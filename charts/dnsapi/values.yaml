@@ -123,6 +123,10 @@ google:
   # Install the Google Cloud DNS controller.
   enabled: false
 
+azure:
+  # Install the Azure controller.
+  enabled: false
+
 # End of providers.
 
 webhook:

@@ -8,6 +8,7 @@ from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.names import (
     CLOUDFLARE_PROVIDER,
     CONFIRM_DELETIONS_ANNOTATION,
+    GROUP,
     KEEP_RECORDS_ANNOTATION,
     LIST_MARKERS_ANNOTATION,
     RECONCILE_REQUEST_ANNOTATION,
@@ -29,7 +30,12 @@ PASSING = {
 }
 """Annotations that are about one moment of an object."""
 PRIVATE = "This Zone is private. Before a restore, make sure that its ZoneClass has zoneType: Private."
-_ZONE_IDS = {ROUTE53_PROVIDER: (("hostedZoneID",), "hostedZoneId"), CLOUDFLARE_PROVIDER: (("zone", "id"), "zoneID")}
+_ZONE_IDS = {
+    ROUTE53_PROVIDER: (("hostedZoneID",), "hostedZoneId"),
+    CLOUDFLARE_PROVIDER: (("zone", "id"), "zoneID"),
+    f"google.{GROUP}": (("managedZoneID",), "managedZoneID"),
+    f"azure.{GROUP}": (("zoneID",), "zoneID"),
+}
 """The path of a zone's id in `status.provider.data`, and its field in `spec.adoption`."""
 _BUILT_IN = frozenset(row.group for row in BUILT_IN)
 

@@ -364,12 +364,13 @@ Options:
   --owner NAMESPACE=NAMES         Names for another namespace, such as
                                   'team-a=*.apps,www'; can be given several
                                   times.
-  --format [bind|route53|gcloud|octodns|terraform|dnsendpoint|manifests]
+  --format [bind|route53|gcloud|azure|octodns|terraform|dnsendpoint|manifests]
                                   The file's format. Default: detected from
                                   the content.
   --provider PROVIDER             The Zone's provider: route53, cloudflare,
-                                  rfc2136, google or NAME/VERSION. Default:
-                                  the one that FILE names, else a guess.
+                                  rfc2136, google, azure or NAME/VERSION.
+                                  Default: the one that FILE names, else a
+                                  guess.
   --zone-id ID                    The zone's id at its provider. Chooses a
                                   zone of a Terraform state, and is needed for
                                   aliases within a zone.

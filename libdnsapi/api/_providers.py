@@ -96,6 +96,15 @@ BUILT_IN = (
         adopts_by_name=True,
         import_format="gcloud",
     ),
+    ProviderRow(
+        "azure",
+        "Azure",
+        "AzureIdentity",
+        pipeline_type="azure",
+        more_pipeline_types=("azure-private-dns",),
+        adopts_by_name=True,
+        import_format="azure",
+    ),
 )
 
 PIPELINE_PROVIDERS = {

@@ -10,6 +10,7 @@ class RecordSetValidation(StrEnum):
     REQUIRE_A_ADDRESSES = "require-a-addresses"
     REQUIRE_AAAA_ADDRESSES = "require-aaaa-addresses"
     REQUIRE_TXT_VALUES = "require-txt-values"
+    REQUIRE_CNAME_TARGET = "require-cname-target"
     FORBID_CNAME_APEX = "forbid-cname-apex"
     FORBID_TXT_NON_PRINTABLE_ASCII = "forbid-txt-non-printable-ascii"
 

@@ -52,6 +52,11 @@ def _requests(outcome: str, values: str) -> Series:
     return {f"rfc2136_requests_total{{{labels}}}": values}
 
 
+def _azure(outcome: str, values: str) -> Series:
+    labels = f'{HERE},pod="dnsapi-azure-1",action="PutRecordSet",identity="team/main",outcome="{outcome}"'
+    return {f"azure_api_calls_total{{{labels}}}": values}
+
+
 def _leader(name: str, pod: str, values: str) -> Series:
     return {f'leader_election_master_status{{{HERE},name="dnsapi-{name}",pod="{pod}"}}': values}
 
@@ -324,6 +329,27 @@ CASES: dict[str, Case] = {
         _IDENTITY,
         "The API token of team/main expires within a week.",
         {f'cloudflare_token_expiry_timestamp_seconds{{{HERE},identity="team/main"}}': "700000x90"},
+    ),
+    "DnsapiAzureThrottled": Case(
+        _azure("Throttled", "0+12x90"),
+        40,
+        _IDENTITY,
+        "Azure limits the requests of team/main: changes are late.",
+        _azure("Throttled", "0+1x90"),
+    ),
+    "DnsapiAzureDenied": Case(
+        _azure("AccessDenied", "0+1x90"),
+        40,
+        _IDENTITY,
+        "Azure denies calls of team/main.",
+        _azure("TokenReplaced", "0+1x90") | _azure("Success", "0+60x90"),
+    ),
+    "DnsapiAzureUnavailable": Case(
+        _azure("UnknownOutcome", "0+6x90") | _azure("Success", "0+6x90"),
+        40,
+        _IDENTITY,
+        "50% of the calls of team/main get no answer.",
+        _azure("Unavailable", "0+1x90") | _azure("Success", "0+9x90"),
     ),
     "DnsapiWebhookCertificateExpires": Case(
         {

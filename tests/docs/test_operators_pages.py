@@ -14,8 +14,8 @@ LOG_LINES = frozenset(
 )
 _HEADS = "|".join(["global", "rbac", "uninstall", "tests", *SETTINGS])
 _VALUE = re.compile(rf"(?<![\w./-])(?:{_HEADS})(?:\.[A-Za-z][\w-]*)+")
-_NO_VALUES = (".com", ".io", ".yaml")
-"""Domains and files whose first part is called as a component or a group of values is."""
+_NO_VALUES = (".com", ".io", ".json", ".workload.identity", ".yaml")
+"""Domains, labels and files whose first part is called as a component or a group of values is."""
 _METRIC = re.compile(
     r"\b(?:dnsapi|route53|workqueue|controller_runtime|rest_client|leader_election)_[a-z0-9_]+\b(?!\.py)"
 )

@@ -18,7 +18,13 @@ from tests.kubectl_dns.calls import Ended
 
 DOMAIN = "example.test"
 PROVIDERS = {row.name: {"name": row.group, "version": "v1alpha1"} for row in BUILT_IN}
-ZONE_DATA: Document = {"route53": {"hostedZoneID": "ZOWN"}, "cloudflare": {"zone": {"id": "0a" * 16}}, "rfc2136": {}}
+ZONE_DATA: Document = {
+    "route53": {"hostedZoneID": "ZOWN"},
+    "cloudflare": {"zone": {"id": "0a" * 16}},
+    "rfc2136": {},
+    "google": {"managedZoneID": "1234567890"},
+    "azure": {"zoneID": f"{DOMAIN}@0123456789ab"},
+}
 LIVE = [condition("Accepted", "True", "Accepted"), condition("Programmed", "True", "Programmed")]
 ADDRESS = {"addresses": ["192.0.2.1", "192.0.2.2"]}
 
@@ -83,7 +89,12 @@ OWN = {
 def every_type(provider: str) -> list[Document]:
     """Return the contents of a zone that has all types of a provider."""
     declared = PROVIDER_OBJECTS[PROVIDERS[provider]["name"]]["spec"]["versions"][0]["recordSet"]["rdataTypes"]
-    return [*ANYWHERE, *OWN[provider], *(content(one.lower(), one, [_rdata.TYPES[one].example]) for one in declared)]
+    common = (one for one in ANYWHERE if not _rdata.is_generic(one["type"]) or one["type"] in declared)
+    return [
+        *common,
+        *OWN.get(provider, ()),
+        *(content(one.lower(), one, [_rdata.TYPES[one].example]) for one in declared),
+    ]
 
 
 def _admitted(values: dict[str, str]) -> list[Document]:

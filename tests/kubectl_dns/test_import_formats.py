@@ -189,7 +189,7 @@ def record(address: str, id_: str, name: str) -> dict[str, Any]:
 
 PRIVATE = zone("ZPRIVATE", "example.com", vpc=[{"vpc_id": "vpc-0"}]), record("both[0]", "ZPRIVATE", "db.example.com")
 PUBLIC = zone("ZCOM", "example.com."), record("both[1]", "ZCOM", "a.example.com"), record("b", "ZCOM", "b.example.com")
-OTHER = record("org", "ZORG", "www.example.org"), {"type": "google_dns_record_set", "values": {"name": "x"}}
+OTHER = record("org", "ZORG", "www.example.org"), {"type": "oci_dns_rrset", "values": {"name": "x"}}
 
 
 def test_one_zone_of_a_state_is_read_and_terraform_forgets_only_that(tmp_path: Path) -> None:
@@ -200,7 +200,7 @@ def test_one_zone_of_a_state_is_read_and_terraform_forgets_only_that(tmp_path: P
     assert [line for line in (tmp_path / "removed.tf").read_text().split() if "." in line] == ["aws_route53_record.b"]
     assert done.answer["notes"] == [
         "read zone ZCOM; passed over 2 resources of 2 other zones",
-        "passed over 1 resource of the type google_dns_record_set",
+        "passed over 1 resource of the type oci_dns_rrset",
         "no `removed` block for aws_route53_record.both: a record of it is left out or in another zone",
     ]
     assert list(addresses(imported(tmp_path, content, "--domain=example.org").specs)) == ["www"]

@@ -10,7 +10,7 @@ from tests.simulation.world.providers import PROVIDERS
 STORIES = 20
 SHARES = dict.fromkeys(KINDS, 6) | dict.fromkeys(PROVIDERS, 14) | {"route53": 12, "route53-groups": 8}
 """How many stories are of each kind."""
-ADDED = {"google": 5}
+ADDED = {"google": 5, "azure": 5}
 """These kinds get their seeds after the others, which so keep theirs."""
 SHARES |= ADDED
 

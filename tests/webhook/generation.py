@@ -7,6 +7,7 @@ from typing import cast
 
 from pydantic import JsonValue
 
+from libdnsapi.api.azure._identity import AzureIdentity
 from libdnsapi.api.cloudflare.identity import CloudflareIdentity
 from libdnsapi.api.dns._zonegrant import ZoneGrant
 from libdnsapi.api.dns._zonehistory import ZoneHistory
@@ -17,6 +18,7 @@ from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
+from libdnsapi.api.google.identity import GoogleIdentity
 from libdnsapi.api.meta import JsonObject, KubernetesObject
 from libdnsapi.api.rfc2136.identity import Rfc2136Identity
 from libdnsapi.api.route53.identity import Route53Identity
@@ -32,6 +34,8 @@ MODELS: Mapping[str, type[KubernetesObject]] = {
         ZoneUnitSlice,
         ZoneGrant,
         ZoneHistory,
+        AzureIdentity,
+        GoogleIdentity,
         Route53Identity,
         CloudflareIdentity,
         Rfc2136Identity,

@@ -22,6 +22,8 @@ BUILDERS: dict[str, Callable[[], JsonObject]] = {
     "ZoneUnitSlice": objects.zone_unit_slice,
     "ZoneGrant": objects.zone_grant,
     "ZoneHistory": objects.zone_history,
+    "AzureIdentity": objects.azure_identity,
+    "GoogleIdentity": objects.google_identity,
     "Route53Identity": objects.identity,
     "CloudflareIdentity": objects.cloudflare_identity,
     "Rfc2136Identity": objects.rfc2136_identity,

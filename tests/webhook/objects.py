@@ -15,6 +15,8 @@ NOW = "2026-01-01T00:00:00Z"
 _GROUPS = {
     "dns": "dns.appthrust.io",
     "route53": "route53.dns.appthrust.io",
+    "google": "google.dns.appthrust.io",
+    "azure": "azure.dns.appthrust.io",
     "cloudflare": "cloudflare.dns.appthrust.io",
     "rfc2136": "rfc2136.dns.appthrust.io",
     "externaldns": "externaldns.k8s.io",
@@ -216,6 +218,23 @@ def identity(**changes: JsonValue) -> JsonObject:
     """Return a valid Route53Identity."""
     spec: JsonObject = {"accountID": "111122223333", "region": "eu-central-1", "credentials": {"runtime": {}}}
     return changed(_object("Route53Identity", "account", spec, group="route53"), **changes)
+
+
+def azure_identity(**changes: JsonValue) -> JsonObject:
+    """Return a valid AzureIdentity."""
+    spec: JsonObject = {
+        "subscriptionID": "22222222-2222-2222-2222-222222222222",
+        "resourceGroup": "dns",
+        "visibility": "Public",
+        "credentials": {"secretRef": {"name": "azure", "key": "clientSecret"}},
+    }
+    return changed(_object("AzureIdentity", "account", spec, group="azure"), **changes)
+
+
+def google_identity(**changes: JsonValue) -> JsonObject:
+    """Return a valid GoogleIdentity."""
+    spec: JsonObject = {"projectID": "acme-dns", "visibility": "Public", "credentials": {"runtime": {}}}
+    return changed(_object("GoogleIdentity", "account", spec, group="google"), **changes)
 
 
 def cloudflare_identity(**changes: JsonValue) -> JsonObject:

@@ -42,9 +42,11 @@ spec:
             properties:
               type:
                 description: 'aws: Zones at Route 53; cloudflare: at Cloudflare; rfc2136: on DNS servers; google:
-                  at Google Cloud DNS; dns-api: of any Provider.'
+                  at Google Cloud DNS; azure: at Azure; azure-private-dns: at Azure; dns-api: of any Provider.'
                 enum:
                 - aws
+                - azure
+                - azure-private-dns
                 - cloudflare
                 - dns-api
                 - google
@@ -368,7 +370,7 @@ spec:
                 maxProperties: 16
               credentialsRef:
                 description: 'The identity''s Secret. Keys: aws_access_key_id, aws_secret_access_key; token (cloudflare);
-                  secret (rfc2136); key.json (google).'
+                  secret (rfc2136); key.json (google); clientSecret (azure); clientSecret (azure-private-dns).'
                 properties:
                   name:
                     description: The object's name.
@@ -558,12 +560,15 @@ spec:
               message: known settings are aws-account-id, aws-assume-role, aws-assume-role-external-id, aws-evaluate-target-health,
                 aws-prefer-cname, aws-region, aws-routing-policies, aws-zone-match-parent, aws-zone-type, cloudflare-account-id,
                 cloudflare-proxied, cloudflare-record-comment, rfc2136-host, rfc2136-port, rfc2136-tsig-keyname,
-                rfc2136-tsig-secret-alg, rfc2136-zone, google-impersonate-service-account, google-project, google-zone-visibility
+                rfc2136-tsig-secret-alg, rfc2136-zone, google-impersonate-service-account, google-project, google-zone-visibility,
+                azure-subscription-id, azure-resource-group, azure-tenant-id, azure-client-id, azure-cloud, azure-use-managed-identity
               rule: '!has(self.config) || self.config.all(k, k in [''aws-account-id'', ''aws-assume-role'', ''aws-assume-role-external-id'',
                 ''aws-evaluate-target-health'', ''aws-prefer-cname'', ''aws-region'', ''aws-routing-policies'',
                 ''aws-zone-match-parent'', ''aws-zone-type'', ''cloudflare-account-id'', ''cloudflare-proxied'',
                 ''cloudflare-record-comment'', ''rfc2136-host'', ''rfc2136-port'', ''rfc2136-tsig-keyname'', ''rfc2136-tsig-secret-alg'',
-                ''rfc2136-zone'', ''google-impersonate-service-account'', ''google-project'', ''google-zone-visibility''])'
+                ''rfc2136-zone'', ''google-impersonate-service-account'', ''google-project'', ''google-zone-visibility'',
+                ''azure-subscription-id'', ''azure-resource-group'', ''azure-tenant-id'', ''azure-client-id'', ''azure-cloud'',
+                ''azure-use-managed-identity''])'
             - fieldPath: .config
               message: aws-zone-type must be public, private or any
               rule: '!has(self.config) || !(''aws-zone-type'' in self.config) || self.config[''aws-zone-type'']
@@ -615,9 +620,10 @@ spec:
               message: 'gateways.refs need a namespace: a ClusterDNSProvider has none of its own'
               rule: '!has(self.gateways) || !has(self.gateways.refs) || self.gateways.refs.all(r, has(r.__namespace__))'
             - fieldPath: .credentialsRef
-              message: 'credentialsRef is required without zones: only aws, google can use the controller''s own
-                credentials'
-              rule: has(self.zones) || has(self.credentialsRef) || self.type in ['aws', 'google', 'dns-api']
+              message: 'credentialsRef is required without zones: only aws, google, azure, azure-private-dns can
+                use the controller''s own credentials'
+              rule: has(self.zones) || has(self.credentialsRef) || self.type in ['aws', 'google', 'azure', 'azure-private-dns',
+                'dns-api']
             - fieldPath: .allowedNamespaces
               message: allowedNamespaces and allowedRecords are required without zones
               rule: has(self.zones) || (has(self.allowedNamespaces) && has(self.allowedRecords))

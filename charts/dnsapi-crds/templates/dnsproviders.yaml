@@ -43,9 +43,11 @@ spec:
             properties:
               type:
                 description: 'aws: Zones at Route 53; cloudflare: at Cloudflare; rfc2136: on DNS servers; google:
-                  at Google Cloud DNS; dns-api: of any Provider.'
+                  at Google Cloud DNS; azure: at Azure; azure-private-dns: at Azure; dns-api: of any Provider.'
                 enum:
                 - aws
+                - azure
+                - azure-private-dns
                 - cloudflare
                 - dns-api
                 - google
@@ -369,7 +371,7 @@ spec:
                 maxProperties: 16
               credentialsRef:
                 description: 'The identity''s Secret. Keys: aws_access_key_id, aws_secret_access_key; token (cloudflare);
-                  secret (rfc2136); key.json (google).'
+                  secret (rfc2136); key.json (google); clientSecret (azure); clientSecret (azure-private-dns).'
                 properties:
                   name:
                     description: The object's name.
@@ -480,12 +482,15 @@ spec:
               message: known settings are aws-account-id, aws-assume-role, aws-assume-role-external-id, aws-evaluate-target-health,
                 aws-prefer-cname, aws-region, aws-routing-policies, aws-zone-match-parent, aws-zone-type, cloudflare-account-id,
                 cloudflare-proxied, cloudflare-record-comment, rfc2136-host, rfc2136-port, rfc2136-tsig-keyname,
-                rfc2136-tsig-secret-alg, rfc2136-zone, google-impersonate-service-account, google-project, google-zone-visibility
+                rfc2136-tsig-secret-alg, rfc2136-zone, google-impersonate-service-account, google-project, google-zone-visibility,
+                azure-subscription-id, azure-resource-group, azure-tenant-id, azure-client-id, azure-cloud, azure-use-managed-identity
               rule: '!has(self.config) || self.config.all(k, k in [''aws-account-id'', ''aws-assume-role'', ''aws-assume-role-external-id'',
                 ''aws-evaluate-target-health'', ''aws-prefer-cname'', ''aws-region'', ''aws-routing-policies'',
                 ''aws-zone-match-parent'', ''aws-zone-type'', ''cloudflare-account-id'', ''cloudflare-proxied'',
                 ''cloudflare-record-comment'', ''rfc2136-host'', ''rfc2136-port'', ''rfc2136-tsig-keyname'', ''rfc2136-tsig-secret-alg'',
-                ''rfc2136-zone'', ''google-impersonate-service-account'', ''google-project'', ''google-zone-visibility''])'
+                ''rfc2136-zone'', ''google-impersonate-service-account'', ''google-project'', ''google-zone-visibility'',
+                ''azure-subscription-id'', ''azure-resource-group'', ''azure-tenant-id'', ''azure-client-id'', ''azure-cloud'',
+                ''azure-use-managed-identity''])'
             - fieldPath: .config
               message: aws-zone-type must be public, private or any
               rule: '!has(self.config) || !(''aws-zone-type'' in self.config) || self.config[''aws-zone-type'']

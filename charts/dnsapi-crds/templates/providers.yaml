@@ -595,10 +595,10 @@ spec:
                       x-kubernetes-validations:
                       - fieldPath: .disableValidations
                         message: 'only these validations can be disabled: require-ttl, require-a-addresses, require-aaaa-addresses,
-                          require-txt-values, forbid-cname-apex, forbid-txt-non-printable-ascii'
+                          require-txt-values, require-cname-target, forbid-cname-apex, forbid-txt-non-printable-ascii'
                         rule: '!has(self.disableValidations) || self.disableValidations.all(x, x.name in [''require-ttl'',
-                          ''require-a-addresses'', ''require-aaaa-addresses'', ''require-txt-values'', ''forbid-cname-apex'',
-                          ''forbid-txt-non-printable-ascii''])'
+                          ''require-a-addresses'', ''require-aaaa-addresses'', ''require-txt-values'', ''require-cname-target'',
+                          ''forbid-cname-apex'', ''forbid-txt-non-printable-ascii''])'
                     zoneUnit:
                       description: The contract for pairs of items in a ZoneUnit.
                       properties:

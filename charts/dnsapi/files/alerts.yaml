@@ -294,6 +294,41 @@ groups:
       annotations:
         summary: '{{ $value | humanizePercentage }} of the calls of {{ $labels.identity }} get no answer.'
         runbook_url: RUNBOOKS/DnsapiGoogleUnavailable.md
+  - name: dnsapi.azure
+    rules:
+    - alert: DnsapiAzureAbsent
+      expr: absent(leader_election_master_status{namespace="NAMESPACE",name="dnsapi-azure"})
+      for: 5m
+      labels:
+        severity: critical
+      annotations:
+        summary: 'No pod of azure in {{ $labels.namespace }} reports metrics: no change reaches Azure.'
+        runbook_url: RUNBOOKS/DnsapiAzureAbsent.md
+    - alert: DnsapiAzureThrottled
+      expr: sum by (namespace, identity) (rate(azure_api_calls_total{outcome="Throttled"}[10m])) > 0.1
+      for: 20m
+      labels:
+        severity: warning
+      annotations:
+        summary: 'Azure limits the requests of {{ $labels.identity }}: changes are late.'
+        runbook_url: RUNBOOKS/DnsapiAzureThrottled.md
+    - alert: DnsapiAzureDenied
+      expr: sum by (namespace, identity) (rate(azure_api_calls_total{outcome="AccessDenied"}[10m])) > 0
+      for: 15m
+      labels:
+        severity: critical
+      annotations:
+        summary: Azure denies calls of {{ $labels.identity }}.
+        runbook_url: RUNBOOKS/DnsapiAzureDenied.md
+    - alert: DnsapiAzureUnavailable
+      expr: sum by (namespace, identity) (rate(azure_api_calls_total{outcome=~"Unavailable|UnknownOutcome"}[10m]))
+        / sum by (namespace, identity) (rate(azure_api_calls_total[10m])) > 0.25
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: '{{ $value | humanizePercentage }} of the calls of {{ $labels.identity }} get no answer.'
+        runbook_url: RUNBOOKS/DnsapiAzureUnavailable.md
   # End of providers.
   - name: dnsapi.webhook
     rules:

@@ -153,6 +153,14 @@ top:
 {{/* Seconds of the longest duration that the services take, and of the shortest for each setting. */}}
 {{- define "dnsapi.durations" -}}
 least:
+  azure:
+    apiTimeout: 1.0
+    credentialCheckInterval: 10.0
+    credentialRetryInterval: 1.0
+    driftInterval: 1.0
+    historyMaxAge: 1.0
+    retryInitial: 0.1
+    retryMax: 1.0
   cloudflare:
     apiTimeout: 1.0
     credentialCheckInterval: 10.0
@@ -216,6 +224,10 @@ most: 31622400.0
   identities: googleidentities
   name: google
   pipelineType: google
+- group: azure.dns.appthrust.io
+  identities: azureidentities
+  name: azure
+  pipelineType: azure
 {{- end }}
 
 {{- define "dnsapi.providerNames" -}}
@@ -223,4 +235,5 @@ most: 31622400.0
 - cloudflare
 - rfc2136
 - google
+- azure
 {{- end }}

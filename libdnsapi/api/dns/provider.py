@@ -18,6 +18,7 @@ RECORD_SET_VALIDATIONS = (
     "require-a-addresses",
     "require-aaaa-addresses",
     "require-txt-values",
+    "require-cname-target",
     "forbid-cname-apex",
     "forbid-txt-non-printable-ascii",
 )

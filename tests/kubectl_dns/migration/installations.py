@@ -18,7 +18,12 @@ BIND = (
     *("--rfc2136-zone=example.com", "--rfc2136-tsig-keyname=key", "--rfc2136-tsig-axfr"),
 )
 GOOGLE = ("--provider=google", "--source=ingress", "--google-project=acme-dns-prod")
-BASES = {"aws": AWS, "google": GOOGLE, "cloudflare": CLOUDFLARE, "rfc2136": BIND}
+GUID = "11111111-1111-1111-1111-111111111111"
+AZURE = (
+    *("--provider=azure", "--source=ingress", "--azure-resource-group=dns"),
+    *(f"--azure-{name}-id={GUID}" for name in ("subscription", "tenant", "client")),
+)
+BASES = {"aws": AWS, "azure": AZURE, "google": GOOGLE, "cloudflare": CLOUDFLARE, "rfc2136": BIND}
 
 
 def deployment(*arguments: str, name: str = "external-dns", namespace: str = "edns", **container: object) -> Document:
@@ -92,6 +97,13 @@ SAMPLES = {
     **{f"plain {name}": [deployment(*base)] for name, base in BASES.items()},
     **{f"everything at {name}": [deployment(*base, *EVERYTHING)] for name, base in BASES.items()},
     "private zones at Google": [deployment(*GOOGLE, "--google-zone-visibility=private")],
+    "workload identity at Azure": [deployment(*AZURE, "--azure-use-workload-identity", "--zone-name-filter=a.example")],
+    "a managed identity at Azure": [
+        deployment(
+            *(*AZURE, "--azure-use-managed-identity", "--azure-cloud=AzureChinaCloud"),
+            f"--azure-user-assigned-identity-client-id={GUID}",
+        )
+    ],
     "expressions": [deployment(*AWS, r"--regex-domain-filter=\.com$", "--regex-domain-exclusion=^x")],
     "a role and a Gateway": [
         deployment(

@@ -35,6 +35,11 @@ VALUES = {
     **dict.fromkeys(("target-net-filter", "exclude-target-net"), "10.0.0.0/8"),
     **dict.fromkeys(("domain-filter", "exclude-domains", "rfc2136-zone"), "example.org"),
     "aws-evaluate-target-health": "false",
+    "azure-cloud": "AzureChinaCloud",
+    **{
+        f"azure-{name}-id": "22222222-2222-2222-2222-222222222222"
+        for name in ("subscription", "tenant", "client", "user-assigned-identity-client")
+    },
 }
 
 

@@ -32,11 +32,20 @@ class Calls:
         return await self.network.send("write", _awaitable(act))
 
     async def change(
-        self, edit: Callable[[Records], object], deletes: Sequence[Key], creates: Sequence[Key], *, atomic: bool = True
+        self,
+        edit: Callable[[Records], object],
+        deletes: Sequence[Key],
+        creates: Sequence[Key],
+        *,
+        atomic: bool = True,
+        began: float | None = None,
     ) -> Write:
-        """Make a call that edits a copy of the records. If `edit` raises, an atomic call changes nothing."""
+        """Make a call that edits a copy of the records. If `edit` raises, an atomic call changes nothing.
+
+        `began` is the time of the first call, if one change takes several.
+        """
         zone = self.zone
-        sent = Write(True, zone.now, {}, {}, frozenset(creates))
+        sent = Write(True, zone.now if began is None else began, {}, {}, frozenset(creates))
         zone.last_written = (*creates, *deletes, zone.last_written)[0]
 
         def act() -> Write:

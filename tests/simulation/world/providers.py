@@ -7,6 +7,7 @@ from pathlib import Path
 
 import yaml
 
+from azure_controller.dialect import DIALECT as AZURE
 from cloudflare_controller.dialect import DIALECT as CLOUDFLARE
 from cloudflare_controller.service import CloudflareService
 from google_controller.dialect import DIALECT as GOOGLE
@@ -16,6 +17,7 @@ from libdnsapi.engine.adapter import Dialect, Guard, Service, Traits
 from libdnsapi.testing.memory import MemoryDialect
 from rfc2136_controller.dialect import Rfc2136Dialect
 from route53_controller.dialect import ROUTE53
+from tests.simulation.world import azure
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.cloudflare import SimulatedCloudflare
 from tests.simulation.world.google import SimulatedGoogle
@@ -89,4 +91,5 @@ PROVIDERS = {
     "ids-only": SimulatedProvider("rfc2136", MemoryDialect(Traits(Guard.PRESENCE, grants_zones=True)), _plain),
     "no-promises": SimulatedProvider("rfc2136", MemoryDialect(Traits(grants_zones=True)), _plain),
     "google": SimulatedProvider("google", GOOGLE, _google, "managedZoneID", id_form="1{:018d}"),
+    "azure": SimulatedProvider("azure", AZURE, lambda zones, _: partial(azure.connect, zones[0]), "zoneID"),
 }

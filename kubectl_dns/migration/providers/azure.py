@@ -1,0 +1,115 @@
+"""Azure DNS and Azure Private DNS: the resource group, the credentials and the zones. Pure.
+
+ExternalDNS has most of this in its file azure.json. That is in a Secret, so the user supplies what no flag says.
+"""
+
+import re
+from collections.abc import Mapping
+
+from kubectl_dns.migration import domains
+from kubectl_dns.migration.draft import Draft, Step
+from kubectl_dns.migration.flags import Given
+from kubectl_dns.migration.installation import unresolved
+from kubectl_dns.migration.notes import Fate
+from kubectl_dns.migration.providers import secrets
+from kubectl_dns.migration.providers.ttls import seconds
+from libdnsapi.api.azure import _pipeline as keys
+
+TTL = 300
+"""ExternalDNS's default at Azure."""
+WORKLOAD_IDENTITY, ASSIGNED = "azure-use-workload-identity", "azure-user-assigned-identity-client-id"
+ZONE_NAMES = "zone-name-filter"
+_PREFIX = "azure.workload.identity"
+_CLOUDS = {"azurepubliccloud": "Public", "azurecloud": "Public", "azurechinacloud": "China"}
+_CLOUDS |= dict.fromkeys(("azureusgovernment", "azureusgovernmentcloud"), "USGovernment")
+_IN_FILE = {
+    keys.SUBSCRIPTION: "subscriptionId",
+    keys.GROUP: "resourceGroup",
+    keys.TENANT: "tenantId",
+    keys.CLIENT: "aadClientId",
+}
+
+
+def translate(draft: Draft, given: Mapping[str, Given]) -> None:
+    """Set the TTL. Without existing Zones, also the zones and the identity."""
+    del given
+    draft.put("spec.defaults.ttl", seconds(draft, "min-ttl") or TTL)
+    if draft.request.zones:
+        for flag in filter(draft.many, (ZONE_NAMES, WORKLOAD_IDENTITY, ASSIGNED)):
+            draft.revise(flag, Fate.NOT_NEEDED, "--zone names the Zones, and these have their own identity")
+        return
+    _zones(draft)
+    _setting(draft, keys.SUBSCRIPTION, draft.one(keys.SUBSCRIPTION))
+    _setting(draft, keys.GROUP, draft.one(keys.GROUP))
+    if cloud := draft.one(keys.CLOUD):
+        _setting(draft, keys.CLOUD, _CLOUDS.get(cloud.lower(), cloud))
+    else:
+        words = f"Public is assumed. If azure.json names another, add --set {keys.CLOUD}=USGovernment or China"
+        draft.note(Fate.REMARK, "the Azure cloud", words)
+    _credentials(draft)
+
+
+def _zones(draft: Draft) -> None:
+    """Select zones by the end of their ids. With this flag, ExternalDNS also uses zones above its domains."""
+    names = domains.listed(draft, ZONE_NAMES)
+    if not names:
+        return
+    ids = draft.many("zone-id-filter")
+    names += [] if ids else domains.listed(draft, "domain-filter")
+    ends = (end for name in names for end in ((name,) if name.startswith(".") else (f"/{name}", f".{name}")))
+    draft.spec["zoneIDFilter"] = list(dict.fromkeys((*ids, *ends)))
+    if "include" in draft.spec.get("domainFilter", {}):
+        del draft.spec["domainFilter"]
+        domains.translate(draft, may_have_parent=True)
+
+
+def _setting(draft: Draft, key: str, value: str) -> None:
+    setting = keys.SETTINGS[key]
+    if not value:
+        draft.revise(key, Fate.REFUSED, f"is not known here. Add --set {key}=VALUE with {_IN_FILE[key]} of azure.json")
+    elif not re.fullmatch(setting.pattern, value):
+        draft.revise(key, Fate.REFUSED, unresolved(value) or f"{setting.words}. Add --set {key}=VALUE")
+    draft.put(f"spec.config.{key}", value)
+
+
+def _credentials(draft: Draft) -> None:
+    tenant, client = (_known(draft, key) for key in (keys.TENANT, keys.CLIENT))
+    is_federated = draft.one(WORKLOAD_IDENTITY) or f"{_PREFIX}/client-id" in draft.installation.annotations
+    if draft.one(keys.MANAGED_IDENTITY) or (draft.one(ASSIGNED) and not is_federated):
+        _managed_identity(draft)
+        return
+    _setting(draft, keys.TENANT, tenant)
+    _setting(draft, keys.CLIENT, client or draft.one(ASSIGNED))
+    if is_federated:
+        _workload_identity(draft)
+        return
+    secrets.require(draft, {keys.SECRET_KEY: ""}, "aadClientSecret of azure.json")
+    words = f"a client secret is assumed. Otherwise add --set {WORKLOAD_IDENTITY}=true or {keys.MANAGED_IDENTITY}=true"
+    draft.note(Fate.REMARK, "the credentials", words)
+    draft.rights.append(Step("The roles of ExternalDNS's application are enough."))
+
+
+def _known(draft: Draft, key: str) -> str:
+    """Return the tenant or client id from the flag, the variable or the service account's annotation."""
+    found, name = draft.installation, key.removeprefix("azure-")
+    variable = key.upper().replace("-", "_")
+    value = draft.request.variable(variable) or found.variables.get(variable)
+    return draft.one(key) or value or found.annotations.get(f"{_PREFIX}/{name}", "")
+
+
+def _managed_identity(draft: Draft) -> None:
+    draft.put(f"spec.config.{keys.MANAGED_IDENTITY}", "true")
+    draft.put("azure.settings.runtimeIdentityNamespaces", [draft.home])
+    if client := draft.one(ASSIGNED):
+        _setting(draft, keys.CLIENT, client)
+    else:
+        words = f"the nodes' default one is assumed. If azure.json has userAssignedIdentityID, add --set {ASSIGNED}=ID"
+        draft.note(Fate.REMARK, "the managed identity", words)
+    draft.rights.append(Step("The nodes of dnsapi's Azure controller need the managed identity of ExternalDNS."))
+
+
+def _workload_identity(draft: Draft) -> None:
+    draft.put("azure.podLabels", {f"{_PREFIX}/use": "true"})
+    draft.put("azure.settings.runtimeIdentityNamespaces", [draft.home])
+    words = "Give the identity of ExternalDNS a second federated credential, with this subject:"
+    draft.rights.append(Step(words, (f"system:serviceaccount:{draft.release_namespace}:dnsapi-azure",)))

@@ -1,0 +1,23 @@
+"""The Azure controller's process: the engine with Azure's dialect and identities."""
+
+from collections.abc import Sequence
+from functools import partial
+
+from azure_controller.dialect import DIALECT
+from azure_controller.identity import AzureIdentities
+from azure_controller.settings import AzureSettings
+from libdnsapi.api.azure._identity import AZURE_IDENTITY_KIND
+from libdnsapi.api.azure._resources import AZURE_GROUP
+from libdnsapi.engine.assembly import run
+from libdnsapi.engine.controller import ProviderController
+from libdnsapi.engine.names import ControllerNames
+from libdnsapi.runtime.options import run_with
+
+CONTROLLER = ProviderController(
+    ControllerNames("dnsapi-azure", AZURE_GROUP, "azure"), AZURE_IDENTITY_KIND, DIALECT, AzureIdentities
+)
+
+
+def main(arguments: Sequence[str]) -> int:
+    """Reconcile until a signal, and return the exit status. A wrong option ends with a usage message."""
+    return run_with(AzureSettings, arguments, partial(run, CONTROLLER))

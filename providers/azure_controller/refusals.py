@@ -1,0 +1,123 @@
+"""What Azure's errors mean. Its own messages can contain the subscription, so none is passed on unchanged. Pure."""
+
+import re
+from dataclasses import dataclass, replace
+from http import HTTPStatus
+
+import msgspec
+
+from libdnsapi.api.printable import printable
+from libdnsapi.engine.adapter import RecordKey
+from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
+
+ABSENT = "NotFound"
+"""The code for one record set that does not exist."""
+CHANGED = "the record set has changed since it was read"
+_NO_ZONE = "the zone does not exist in this resource group"
+_NO_ROLE = "assign the role DNS Zone Contributor or Private DNS Zone Contributor to the identity"
+_Meaning = tuple[Failure, str, str | None]
+"""The failure, its message and its advice."""
+_BY_CODE: dict[str, _Meaning] = {
+    "ParentResourceNotFound": (Failure.NO_SUCH_ZONE, _NO_ZONE, None),
+    "ResourceNotFound": (Failure.NO_SUCH_ZONE, _NO_ZONE, None),
+    "ResourceGroupNotFound": (Failure.NO_SUCH_ZONE, "the resource group does not exist", "check spec.resourceGroup"),
+    "SubscriptionNotFound": (
+        Failure.ACCESS_DENIED,
+        "Azure does not know the subscription",
+        "check spec.subscriptionID",
+    ),
+    "InvalidAuthenticationTokenTenant": (
+        Failure.ACCESS_DENIED,
+        "the subscription belongs to another tenant",
+        "check spec.tenantID of the identity",
+    ),
+    "ScopeLocked": (Failure.ACCESS_DENIED, "a resource lock forbids this change", "remove the lock in Azure"),
+    "RequestDisallowedByPolicy": (Failure.ACCESS_DENIED, "an Azure Policy forbids this change", "ask for an exemption"),
+    "LinkedAuthorizationFailed": (
+        Failure.ACCESS_DENIED,
+        "Azure denies access to the target of the alias",
+        "allow the identity to read that resource",
+    ),
+}
+_BY_STATUS: dict[int, _Meaning] = {
+    HTTPStatus.UNAUTHORIZED: (Failure.ACCESS_DENIED, "Azure does not accept the token", "check the identity in Azure"),
+    HTTPStatus.FORBIDDEN: (Failure.ACCESS_DENIED, "Azure denies this request", _NO_ROLE),
+    HTTPStatus.TOO_MANY_REQUESTS: (Failure.THROTTLED, "Azure asks for fewer requests", None),
+}
+NO_ZONE_CODES = tuple(code for code, (failure, _, _) in _BY_CODE.items() if failure is Failure.NO_SUCH_ZONE)
+_IDS = re.compile(r"/subscriptions/[^\s'\"]*|[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}", re.IGNORECASE)
+_QUOTA = re.compile(r"quota|limit|maximum|exceed", re.IGNORECASE)
+_LONGEST = 200
+
+
+class _Error(msgspec.Struct, frozen=True):
+    code: str = ""
+    message: str = ""
+    error: "_Error | None" = None
+
+
+@dataclass(frozen=True, slots=True)
+class Problem:
+    """An answer with an error. Code and message contain no ids."""
+
+    status: int
+    code: str
+    message: str
+
+    @property
+    def text(self) -> str:
+        """Azure's words, for people."""
+        return f"{self.message or 'no reason given'} ({self.code or self.status})"
+
+
+def problem(status: int, content: bytes) -> Problem:
+    """Read an error. Azure DNS puts it at the top, Resource Manager below `error`."""
+    try:
+        found = msgspec.json.decode(content, type=_Error)
+    except (msgspec.MsgspecError, ValueError):
+        found = _Error()
+    found = found.error or found
+    code, message = (printable(_IDS.sub("…", text))[:_LONGEST] for text in (found.code, found.message))
+    return Problem(status, code, message.rstrip("."))
+
+
+def call_error(found: Problem, *, writes: bool) -> ServiceError:
+    """Return the failure of any call."""
+    status, code = found.status, found.code
+    if status >= HTTPStatus.INTERNAL_SERVER_ERROR or status == HTTPStatus.REQUEST_TIMEOUT:
+        failure = Failure.UNKNOWN_OUTCOME if writes else Failure.UNAVAILABLE
+        return ServiceError(failure, f"Azure answered with status {status}", code)
+    if code == "RetryableErrorDueToAnotherOperation" or "another operation" in found.message.lower():
+        return ServiceError(Failure.PRIOR_REQUEST_NOT_COMPLETE, "Azure is busy with another change of the zone", code)
+    if known := _BY_CODE.get(code) or _BY_STATUS.get(status):
+        failure, message, advice = known
+        forbidden = status in {HTTPStatus.FORBIDDEN, HTTPStatus.CONFLICT}
+        return ServiceError(failure, message, code, forbidden=forbidden, advice=advice)
+    failure = Failure.CONFLICT if status == HTTPStatus.PRECONDITION_FAILED else Failure.INVALID_REQUEST
+    return ServiceError(failure, f"Azure refused the request: {found.text}", code)
+
+
+def write_error(found: Problem, key: RecordKey, *, creates: bool, alias: bool) -> ServiceError:
+    """Return the failure of a call that writes or deletes one record set."""
+    error = call_error(found, writes=True)
+    if error.failure not in {Failure.INVALID_REQUEST, Failure.CONFLICT}:
+        return error
+    return replace(_refusal(found, key, creates=creates, alias=alias), code=found.code)
+
+
+def _refusal(found: Problem, key: RecordKey, *, creates: bool, alias: bool) -> ServiceError:
+    if found.status == HTTPStatus.PRECONDITION_FAILED or found.code == ABSENT:
+        message = "a record set of this name and type exists" if creates else CHANGED
+        return refused(key, Cause.STALE, message, conflict=creates)
+    if found.status == HTTPStatus.CONFLICT and "CNAME" in found.message:
+        return refused(key, Cause.STALE, "a CNAME cannot share its name with another record set", conflict=True)
+    # A quota can be raised and the target of an alias can appear, both without an edit.
+    is_final = found.status == HTTPStatus.BAD_REQUEST and not alias and not _QUOTA.search(found.message)
+    return refused(key, Cause.MALFORMED if is_final else Cause.OTHER, found.text)
+
+
+def refused(key: RecordKey, cause: Cause, message: str, *, conflict: bool = False) -> ServiceError:
+    """Return the error for one refused record set."""
+    return ServiceError(
+        Failure.BATCH_REFUSED, message, refusals=(Refusal(key.name, key.type, cause, message, conflict),)
+    )

@@ -1,0 +1,96 @@
+"""Changes one name. Azure has no batches: each record set is a call, with a condition on its ETag."""
+
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import partial
+from http import HTTPStatus
+
+from azure_controller.api import AzureApi
+from azure_controller.reading import KnownZone
+from azure_controller.records import PRIVATE_TYPES, ListedSet, alias_of, body
+from azure_controller.refusals import CHANGED, refused, write_error
+from libdnsapi.dns.exclusions import dns_excludes
+from libdnsapi.engine.adapter import NameChange, RecordSet
+from libdnsapi.engine.errors import Cause, Failure, ServiceError
+from libdnsapi.engine.rest.client import ApiRequest
+
+_READ_AGAIN = frozenset({Failure.BATCH_REFUSED, Failure.NO_SUCH_ZONE, Failure.UNKNOWN_OUTCOME})
+"""After any other failure, the engine may believe that nothing was applied."""
+
+
+@dataclass(slots=True)
+class ZoneWriter:
+    """Makes the calls of one `submit`."""
+
+    api: AzureApi
+    zone_id: str
+    known: KnownZone
+    has_written: bool = field(default=False, init=False)
+
+    async def change(self, change: NameChange) -> None:
+        """Apply the change of a name. Raises ServiceError."""
+        for record_set in change.after if self.api.scope.private else ():
+            if alias_of(record_set) or record_set.key.type not in PRIVATE_TYPES:
+                what = "aliases" if alias_of(record_set) else f"{record_set.key.type} records"
+                raise refused(record_set.key, Cause.MALFORMED, f"private zones have no {what}")
+        try:
+            await self._in_order(change)
+        except ServiceError as error:
+            if not self.has_written or error.failure in _READ_AGAIN:
+                raise
+            message = f"only a part of the change was applied: {error.message}"
+            raise ServiceError(Failure.UNKNOWN_OUTCOME, message, error.code) from None
+
+    async def _in_order(self, change: NameChange) -> None:
+        """Delete what is in the way, then write, then delete the rest. So a name is empty only around a CNAME."""
+        old = {each.key: _listed(each) for each in change.before}
+        going = [each for key, each in old.items() if all(key != new.key for new in change.after)]
+        in_the_way = [each for each in going if any(dns_excludes(each.key.type, new.key.type) for new in change.after)]
+        deleted: list[ListedSet] = []
+        try:
+            for record_set in in_the_way:
+                await self._delete(record_set)
+                deleted.append(record_set)
+            for new in change.after:
+                await self._put(new, old.get(new.key), is_new=new.key not in old)
+                deleted.clear()
+        except ServiceError as error:
+            if error.failure is Failure.BATCH_REFUSED or error.forbidden:
+                await self._restore(deleted)
+            raise
+        for record_set in going:
+            if record_set not in in_the_way:
+                await self._delete(record_set)
+
+    async def _restore(self, deleted: list[ListedSet]) -> None:
+        """Put record sets back whose successor Azure refused. The name would otherwise stay without an answer."""
+        for record_set in deleted:
+            with suppress(ServiceError):
+                await self._put(record_set, record_set, is_new=True)
+
+    async def _put(self, record_set: RecordSet, old: ListedSet | None, *, is_new: bool) -> None:
+        key, content = record_set.key, body(record_set, old, private=self.api.scope.private)
+        condition = {"If-None-Match": "*"} if is_new or old is None else {"If-Match": old.etag}
+        if self.known.keys is not None:
+            self.known.keys.add(key)
+        path = self.api.path(self.zone_id, key)
+        request = ApiRequest("PutRecordSet", "PUT", path, body=content, zone=self.zone_id, headers=condition)
+        await self.api.write(request, partial(write_error, key=key, creates=is_new, alias=bool(alias_of(record_set))))
+        self.has_written = True
+
+    async def _delete(self, old: ListedSet) -> None:
+        path = self.api.path(self.zone_id, old.key)
+        request = ApiRequest("DeleteRecordSet", "DELETE", path, zone=self.zone_id, headers={"If-Match": old.etag})
+        status = await self.api.write(request, partial(write_error, key=old.key, creates=False, alias=False))
+        if self.known.keys is not None:
+            self.known.keys.discard(old.key)
+        if status == HTTPStatus.NO_CONTENT:  # it did not exist
+            raise refused(old.key, Cause.STALE, CHANGED)
+        self.has_written = True
+
+
+def _listed(record_set: RecordSet) -> ListedSet:
+    """Refuse a record set without an ETag, because the call would have no condition."""
+    if isinstance(record_set, ListedSet) and record_set.etag:
+        return record_set
+    raise refused(record_set.key, Cause.STALE, "the record set has not been read")

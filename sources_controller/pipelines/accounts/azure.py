@@ -1,0 +1,46 @@
+"""Managed pipelines at Azure: the identity lists the public or the private zones of a resource group. Pure."""
+
+from libdnsapi.api.azure import _pipeline as keys
+from libdnsapi.api.azure._identity import AZURE_IDENTITY_KIND, AzureIdentity
+from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
+from libdnsapi.api.meta import JsonObject
+from sources_controller.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery, secret_ref
+from sources_controller.pipelines.visibility import is_private
+
+
+def _identity(spec: PipelineSpec) -> JsonObject:
+    config = spec.config or {}
+    runtime = "ManagedIdentity" if config.get(keys.MANAGED_IDENTITY) == "true" else "WorkloadIdentity"
+    credentials: JsonObject = {"runtime": {"type": runtime}}
+    if spec.credentials_ref is not None:
+        credentials = {"secretRef": secret_ref(spec, keys.SECRET_KEY)}
+    return {
+        "cloud": config.get(keys.CLOUD, "Public"),
+        "tenantID": config.get(keys.TENANT),
+        "subscriptionID": config[keys.SUBSCRIPTION],
+        "resourceGroup": config[keys.GROUP],
+        "visibility": "Private" if is_private(spec) else "Public",
+        "clientID": config.get(keys.CLIENT),
+        "credentials": credentials,
+        "zoneDiscovery": discovery(spec),
+    }
+
+
+def _zones(_: PipelineSpec, identity: AzureIdentity) -> list[FoundZone]:
+    """Adopt by the resource id, which `spec.zoneIDFilter` is compared with.
+
+    After an edit, the status can still list the zones of another resource group.
+    """
+    scope = identity.spec.scope
+    listed = (zone for zone in identity.status.zones or () if zone.id == scope.zone_id(zone.name))
+    return [FoundZone(zone.id, zone.name, {"resourceID": scope.resource_id(zone.name)}) for zone in listed]
+
+
+ACCOUNT = AccountType(
+    AZURE_IDENTITY_KIND,
+    _identity,
+    _zones,
+    parameters=ONLY_ADOPTS,
+    matches_zone_names=lambda spec: not spec.zone_id_filter,
+    private_parameters={**ONLY_ADOPTS, "zoneType": "Private"},
+)

@@ -1,0 +1,48 @@
+"""What each of Azure's errors means, and that none shows an id."""
+
+import json
+
+import pytest
+
+from azure_controller.refusals import call_error, problem, write_error
+from e2e.emulators.azure.world import SUBSCRIPTION
+from libdnsapi.engine.adapter import RecordKey
+from libdnsapi.engine.errors import Cause, Failure
+from tests.azure_controller.builders import PROFILE
+
+
+@pytest.mark.parametrize("wrapped", [False, True])
+@pytest.mark.parametrize(
+    ("status", "code", "message", "meaning"),
+    [
+        (412, "PreconditionFailed", "", Cause.STALE),
+        (404, "NotFound", "", Cause.STALE),
+        (409, "Conflict", "A CNAME record with the same name exists.", Cause.STALE),
+        (409, "Conflict", "The record set is referenced.", Cause.OTHER),
+        (400, "BadRequest", "The domain name is invalid.", Cause.MALFORMED),
+        (400, "BadRequest", "The quota is used up.", Cause.OTHER),
+        (404, "", "", Cause.OTHER),
+        (404, "ParentResourceNotFound", "", Failure.NO_SUCH_ZONE),
+        (404, "ResourceGroupNotFound", "", Failure.NO_SUCH_ZONE),
+        (404, "SubscriptionNotFound", "", Failure.ACCESS_DENIED),
+        (409, "Conflict", "Another operation is pending.", Failure.PRIOR_REQUEST_NOT_COMPLETE),
+        (429, "RetryableErrorDueToAnotherOperation", "", Failure.PRIOR_REQUEST_NOT_COMPLETE),
+        (429, "Throttled", "", Failure.THROTTLED),
+        (401, "ExpiredAuthenticationToken", "", Failure.ACCESS_DENIED),
+        (403, "AuthorizationFailed", "", Failure.ACCESS_DENIED),
+        (409, "ScopeLocked", "", Failure.ACCESS_DENIED),
+        (503, "ResourceNotFound", "", Failure.UNKNOWN_OUTCOME),
+    ],
+)
+def test_a_refused_write(status: int, code: str, message: str, meaning: Cause | Failure, *, wrapped: bool) -> None:
+    body = {"code": code, "message": f"{message} Scope '{PROFILE}' of {SUBSCRIPTION}."}
+    found = problem(status, json.dumps({"error": body} if wrapped else body).encode())
+    error = write_error(found, RecordKey("www.example.com", "A"), creates=False, alias=False)
+
+    assert (error.refusals[0].cause if error.refusals else error.failure) is meaning
+    assert SUBSCRIPTION[:8] not in repr(error)
+
+
+@pytest.mark.parametrize("content", [b"", b"<html>", b"[]", b'{"error": "x"}', b"\xff"])
+def test_a_404_of_a_proxy_does_not_mean_that_the_zone_is_gone(content: bytes) -> None:
+    assert call_error(problem(404, content), writes=False).failure is Failure.INVALID_REQUEST
