@@ -355,7 +355,7 @@ spec:
               rule: '!has(self.ns) || self.type == ''NS'''
             - fieldPath: .cname
               message: cname is required when type is CNAME
-              rule: self.type != 'CNAME' || has(self.cname)
+              rule: self.type != 'CNAME' || has(self.cname) || has(self.options)
             - fieldPath: .mx
               message: mx is required when type is MX
               rule: self.type != 'MX' || has(self.mx)

@@ -18,10 +18,17 @@ _ONLY_OWN_BODY = [
     for t in TYPES_WITH_OWN_BODY
 ]
 _BODY_REQUIRED = [
-    rule(f"self.type != '{t.value}' || has(self.{t.body})", f"{t.body} is required when type is {t.value}", t.body)
+    rule(
+        f"self.type != '{t.value}' || has(self.{t.body}){' || has(self.options)' if t is RecordType.CNAME else ''}",
+        f"{t.body} is required when type is {t.value}",
+        t.body,
+    )
     for t in (RecordType.CNAME, RecordType.MX, RecordType.CAA, RecordType.NS)
 ]
-"""A Provider can make the TTL and the other three bodies optional, so only admission can require them."""
+"""A Provider can make the TTL and the other three bodies optional, so only admission can require them.
+
+The same holds for a CNAME with options, which may be an alias.
+"""
 _RDATA = rule(
     f"has(self.rdata) != (self.type in {[t.value for t in TYPES_WITH_OWN_BODY]})",
     f"must be absent for {', '.join(TYPES_WITH_OWN_BODY)}, which have bodies of their own; all other types need it",
