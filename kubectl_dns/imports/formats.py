@@ -36,8 +36,13 @@ _PROGRAMS = (
         "DNSControl's configuration",
         "dnscontrol get-zones --format=zone CREDKEY - example.com > example.com.zone",
     ),
+    (
+        re.compile(r"\A\s*+NAME(?: +TYPE +TTL +DATA|: \S+\s+TYPE: )"),
+        "gcloud's table",
+        "gcloud dns record-sets list --zone NAME --format json",
+    ),
 )
-"""Files that are code, and the command that writes their records."""
+"""Files that are code or lose values, and the command that writes their records."""
 _READERS: Mapping[str, Callable[[Documents, ReadOptions, str], Read]] = {
     "route53": lambda found, options, _: route53.read(found[0], options.domain),
     "octodns": lambda found, options, name: octodns.read(found[0], options, name),

@@ -77,3 +77,14 @@ def test_an_unclear_file_is_refused_with_the_cause(tmp_path: Path, content: obje
     done = called("import", tmp_path / "in.json", "--zone=dns/z")
 
     assert (done.out, words in done.err) == ("", True), done.err
+
+
+@pytest.mark.parametrize(
+    "table",
+    ['NAME  TYPE  TTL  DATA\nexample.com.  TXT  300  "a"\n', "NAME: example.com.\nTYPE: A\nTTL: 300\nDATA: 1\n"],
+)
+def test_the_table_of_gcloud_is_not_read_as_a_zone_file(tmp_path: Path, table: str) -> None:
+    (tmp_path / "in.txt").write_text(table)
+    done = called("import", tmp_path / "in.txt", "--zone=dns/z", "--default-ttl=60")
+
+    assert (done.out, "--format json" in done.err) == ("", True), done.err
