@@ -11,6 +11,7 @@ from kubectl_dns.migration.table import clouds
 _READ = {
     "aws": {"credentials", "region"},
     "cloudflare": {"apiKey", "apiToken", "email", "secretName"},
+    "google": {"serviceAccountKey", "serviceAccountSecret", "serviceAccountSecretKey"},
     "rfc2136": {"kerberosConfig", "kerberosPassword", "kerberosUsername", "secretName", "tsigSecret"},
 }
 """The keys that become variables, by provider."""
@@ -40,6 +41,9 @@ def _variables(values: Document, name: str, provider: str) -> Iterator[Document]
     secret = text(own, "secretName") or name
     if provider == "aws":
         yield from _aws(own)
+    elif provider == "google":
+        if own.get("serviceAccountSecret") or own.get("serviceAccountKey"):
+            yield {"name": "GOOGLE_APPLICATION_CREDENTIALS", "value": "/etc/secrets/service-account/credentials.json"}
     elif provider == "rfc2136":
         yield _from_secret("EXTERNAL_DNS_RFC2136_TSIG_SECRET", {"name": secret, "key": "rfc2136_tsig_secret"})
     elif own.get("apiKey") and not own.get("apiToken"):

@@ -50,3 +50,11 @@ def test_a_project_or_a_visibility_is_never_guessed(arguments: tuple[str, ...], 
 
     assert (done.status, done.out) == (1, "")
     assert words in done.report
+
+
+@pytest.mark.parametrize("key", [{}, {"serviceAccountSecret": "dns"}, {"serviceAccountKey": "hunter2"}], ids=str)
+def test_the_values_of_bitnami_say_whether_there_is_a_key(key: dict[str, str]) -> None:
+    done = translated({"provider": "google", "google": {"project": "acme-dns-prod", **key}}, options="--chart bitnami")
+
+    assert (done.spec["config"]["google-project"], "credentialsRef" in done.spec) == ("acme-dns-prod", bool(key))
+    assert "hunter2" not in done.out + done.report
