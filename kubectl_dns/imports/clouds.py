@@ -6,6 +6,7 @@ from functools import cache
 from importlib import import_module
 from typing import Any
 
+from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.found import Found, Read, ReadOptions
 from libdnsapi.api._providers import BUILT_IN
 
@@ -41,6 +42,8 @@ class CloudFormats:
 
     def entries(self, documents: Sequence[Entry]) -> list[Entry]:
         """Return the entries of a file: each document is one, or has a list of them."""
+        if any(self._wraps(one) and (one.get("nextPageToken") or one.get("nextLink")) for one in documents):
+            raise CommandError("this is only one page of a zone's record sets", "List them with the cloud's program.")
         return [entry for one in documents for entry in (one[self.wrapper] if self._wraps(one) else (one,))]
 
     def recognises(self, document: Entry) -> bool:
