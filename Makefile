@@ -276,6 +276,10 @@ bench-webhook: $(VENV) ## reviews a second, and memory with up to 100,000 claims
 	@$(PY) -m benchmarks.webhook
 	@$(PY) -m benchmarks.webhook_memory
 
+.PHONY: bench-history
+bench-history: $(VENV) ## a zone's history after 100,000 changes: its size, and the time of the commands; JSON lines
+	@$(PY) -m benchmarks.history
+
 bench-plan: $(VENV) ## planning one changed claim at three sizes of zone; JSON lines
 	@$(PY) -m benchmarks.plan
 

@@ -34,7 +34,7 @@ def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, 
     since, namespace = start_of(start, datetime.now(UTC)) if start else None, namespace_of(connection)
     subject = reading.subject_of(name, namespace) if name else Subject(namespace="" if zone else namespace)
     with connection.open() as cluster:
-        found, told = reading.read(cluster, subject, zone, namespace), None
+        found, told = reading.read(cluster, subject, zone, namespace, exact=False), None
         writes = [
             (history.key, write)
             for history in found.readable

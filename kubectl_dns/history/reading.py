@@ -28,14 +28,17 @@ def subject_of(text: str, namespace: str) -> Subject:
     return Subject(name, claims.named(rest, namespace))
 
 
-def read(cluster: Cluster, subject: Subject, zone: str, namespace: str) -> Histories:
-    """Read the history of the Zone that --zone names, or of every Zone that may have the subject."""
+def read(cluster: Cluster, subject: Subject, zone: str, namespace: str, *, exact: bool = True) -> Histories:
+    """Read the history of the Zone that --zone names, or of every Zone that may have the subject.
+
+    Without `exact`, the API server answers from its cache. For a full history that takes a ninth of its time.
+    """
     known = claims.readable(cluster, "zones", [""]) or claims.readable(cluster, "zones", [namespace])
     zones = {claims.key_of(one): one for one in known}
     keys = [_named(cluster, zone, namespace, zones)] if zone else _candidates(cluster, subject, namespace, zones)
     found = Histories([], [])
     for key in keys:
-        pages = _pages(cluster, key)
+        pages = _pages(cluster, key, exact=exact)
         if pages is None:
             found.forbidden.append(key)
         else:
@@ -67,9 +70,9 @@ def full_name(claim: Document) -> str:
     return str((claim.get("status") or {}).get("fqdn", ""))
 
 
-def _pages(cluster: Cluster, key: ZoneKey) -> list[Document] | None:
+def _pages(cluster: Cluster, key: ZoneKey, *, exact: bool) -> list[Document] | None:
     try:
-        return cluster.list("zonehistories", key[0], selector=history_selector(key[1]))
+        return cluster.list("zonehistories", key[0], selector=history_selector(key[1]), exact=exact)
     except RequestError as error:
         if error.status == NOT_FOUND:
             raise CommandError("this cluster keeps no history", "Upgrade the charts dnsapi-crds and dnsapi.") from error
