@@ -45,6 +45,7 @@ nav:
       - Import: how-to/import.md
   - Operate:
       - kubectl dns: how-to/kubectl-dns.md
+      - History and undo: how-to/history.md
       - Monitor: how-to/monitor.md
       - Back up and restore: how-to/restore.md
       - Argo CD and Flux: how-to/gitops.md

@@ -149,6 +149,12 @@ class BindZone:
             update.add(name, one.ttl, type_, one.value + "." * (type_ == "CNAME"))
         assert dns.query.tcp(update, HOST, port=self.server.port, timeout=30).rcode() == dns.rcode.NOERROR
 
+    def delete(self, key: Key) -> None:
+        """Delete a record set."""
+        update = dns.update.UpdateMessage(self.domain, keyring=self._key())
+        update.delete(*key)
+        assert dns.query.tcp(update, HOST, port=self.server.port, timeout=30).rcode() == dns.rcode.NOERROR
+
     def records(self) -> Records:
         """Transfer the zone."""
         key = self._key()

@@ -27,7 +27,7 @@ CLAIMS = [*manifests(HOW_TO / "zones.md"), *manifests(HOW_TO / "records.md")]
 SHOWN = ("kubectl", "jq")
 NOT_HERE = re.compile(r"\b(NAME|TOKEN|restored\.json|port-forward|pods|events)\b")
 """Placeholders, objects of a cluster that was lost, and what needs a node or a controller."""
-ON_THE_STACK = frozenset(commands(HOW_TO / "migrate.md", "From ExternalDNS"))
+ON_THE_STACK = frozenset([*commands(HOW_TO / "migrate.md", "From ExternalDNS"), *commands(HOW_TO / "history.md")])
 """The end-to-end suite types these."""
 LISTED = {"ResourceRecordSets": [{"Name": "a.example.com.", "Type": "TXT", "TTL": 60, "ResourceRecords": []}]}
 LISTED["ResourceRecordSets"][0]["ResourceRecords"] = [{"Value": '"x"'}]
