@@ -61,6 +61,8 @@ nav:
       - File formats: reference/file-formats.md
       - Flags of ExternalDNS: reference/external-dns.md
       - Limits: reference/limits.md
+      - Edge cases: reference/edge-cases.md
+      - Simulation: reference/simulation.md
       - Measurements: reference/measurements.md
       - Support: reference/support.md
       - CEL: reference/cel.md
