@@ -48,6 +48,9 @@ def search(kind: str, seeds: Iterable[int]) -> Search:
         except BrokenPromiseError as error:
             found.failure = Failure(kind, seed, story, error)
             break
+        except Exception as error:
+            error.add_note(f"SEED={seed} PROVIDER={kind}")
+            raise
         finally:
             found.counts.update(simulation.world.network.counts, stories=1)
     return found

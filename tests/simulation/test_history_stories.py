@@ -87,3 +87,14 @@ def test_an_intent_that_was_stored_without_an_answer_is_no_gap() -> None:
         s.tenants.edit("dns/www-a", series=1, size=2)
         s.time.wait(5)
     assert not s.world.judge.history.gaps
+
+
+@pytest.mark.parametrize("provider", ["cloudflare", "ids-only"])
+def test_an_entry_describes_old_records_with_different_ttls(provider: str) -> None:
+    with Simulation(provider) as s:
+        s.tenants.create("team-a", "www", "A", size=2)
+        s.time.wait(90)
+        s.stranger.edit_ttl("www", "A", 60)
+        s.owner.ask_for_comparison()
+        s.time.wait(60)
+        assert "text" in s.world.judge.history.entries[-1]["old"]

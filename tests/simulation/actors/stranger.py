@@ -36,6 +36,13 @@ class Stranger:
         self._write(action, key, value, routing=tuple(sorted(routing.items())))
         self._world.wait(0)
 
+    def edit_ttl(self, name: str, type_: str, ttl: int) -> None:
+        """Give the first record of a record set a TTL of its own."""
+        before = self._zone.records
+        for record in at(before, contents.key(name, type_))[:1]:
+            after = {**before, record.id: record._replace(ttl=ttl)}
+            self._zone.store(Write(False, self._world.clock.monotonic(), before, after))
+
     def associate(self, vpc: str) -> None:
         """Associate a VPC. Another account needs an authorization."""
         zone = self._zone

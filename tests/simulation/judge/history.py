@@ -1,7 +1,7 @@
 """Outside its gaps, the Zone's history equals the provider's log of our writes. Each gap has a crash as its cause."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from datetime import datetime
 from typing import NamedTuple
 
@@ -27,6 +27,8 @@ class Change(NamedTuple):
     old: Content
     new: Content
     confirmed: bool = True
+    mixed: bool = False
+    """True if the entry says that one TTL cannot describe the old records."""
 
     def __str__(self) -> str:
         return f"{self.key} at {self.time:.2f} s from {sorted(self.old)} to {sorted(self.new)}"
@@ -94,10 +96,12 @@ class HistoryJudge:
 
     def _agree(self, entry: Change, write: Change) -> bool:
         """A provider that does not compare the content may have had another one than we had read."""
+        if entry.mixed and self._guard is Guard.PRESENCE:
+            return write.new - write.old <= entry.new and _values(entry.old) <= _values(self._ever[entry.key])
         if entry.confirmed and entry.key not in self._contested:
             return (entry.old, entry.new) == (write.old, write.new)
         if self._guard is Guard.CONTENT:  # RFC 2136 does not compare the TTL
-            return entry.new == write.new and {value for _, value in entry.old} == {value for _, value in write.old}
+            return entry.new == write.new and _values(entry.old) == _values(write.old)
         return write.new - write.old <= entry.new and entry.old <= self._ever[entry.key]
 
     def _needless_gaps(self) -> Iterator[str]:
@@ -109,6 +113,10 @@ class HistoryJudge:
                 yield f"the gap from {since:.2f} s to {until:.2f} s does not begin with a batch that a crash followed"
 
 
+def _values(records: Iterable[tuple[int, str]]) -> set[str]:
+    return {value for _, value in records}
+
+
 def _lead(entry: Change, write: Change) -> float:
     return write.time - entry.time + _EXACT
 
@@ -116,7 +124,7 @@ def _lead(entry: Change, write: Change) -> float:
 def _change(entry: Document) -> Change:
     key = Key(entry["name"], entry["type"], entry.get("setIdentifier", ""))
     old, new = (_content(entry[side]) if side in entry else frozenset() for side in ("old", "new"))
-    return Change(_seconds(entry["time"]), key, old, new, "unconfirmed" not in entry)
+    return Change(_seconds(entry["time"]), key, old, new, "unconfirmed" not in entry, "text" in entry.get("old", ()))
 
 
 def _content(fields: Document) -> Content:
@@ -124,7 +132,7 @@ def _content(fields: Document) -> Content:
     (values,) = body.values()
     routing = tuple(sorted(fields.get("options", {}).items()))
     listed = [values] if isinstance(values, str) else values
-    return frozenset((fields["ttl"], routed(plain(value), routing)) for value in listed)
+    return frozenset((fields.get("ttl", 0), routed(plain(value), routing)) for value in listed)
 
 
 def _seconds(time: str) -> float:
