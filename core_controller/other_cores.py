@@ -27,7 +27,7 @@ async def warn_of_other_cores(client: Kubernetes, name: str, own: ObjectKey, clo
         try:
             found = await client.named(LEASES, name)
         except KubernetesError as error:
-            log.debug("leases of other namespaces cannot be seen", error=describe(error))
+            log.debug("cannot read the leases of other namespaces", error=describe(error))
         else:
             for lease in found:
                 spec = rest.read_object(lease.raw).get("spec")

@@ -123,7 +123,7 @@ async def _run(namespaces: Namespaces, kubeconfig: str, unix_socket: str, *, ask
                 return 2
             click.echo(f"Released {await release(client, found.blocked)} objects.")
         elif not found.unread:
-            click.echo("Nothing is held by dnsapi here.")
+            click.echo("No object here has a finalizer of dnsapi.")
         return 1 if found.unread else 0
     finally:
         await transport.close()

@@ -190,7 +190,7 @@ async def _providers(client: Kubernetes, found: Survey) -> list[RawObject]:
         return await listed(client, PROVIDERS, (), metadata_only=False)
     except ForbiddenError:
         found.warnings.append(
-            "you may not list Providers, so outside ones are known only from ZoneClasses and ZoneUnits"
+            "you may not list Providers, so external providers are found only through ZoneClasses and ZoneUnits"
         )
         return []
 

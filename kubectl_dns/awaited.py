@@ -32,5 +32,8 @@ def of_names(
 def _leaving(name: str, fitting: Sequence[ClaimedRecord]) -> list[ClaimedRecord]:
     """Return those that are being deleted. The name may be that of an object that is gone, and others may stay."""
     if staying := ["/".join(one.owner) for one in fitting if not one.deleted]:
-        output.say(f"Not deleted, so not waited for: {', '.join(staying)}. To wait for all, write {name}. with a dot.")
+        output.say(
+            f"Skipped, because they are not being deleted: {', '.join(staying)}. To wait for all, write {name}. with "
+            "a dot."
+        )
     return [one for one in fitting if one.deleted]

@@ -152,7 +152,7 @@ def _answer(response: HTTPResponse, content: bytes) -> ClusterAnswer:
         document: Document = orjson.loads(content)
     except orjson.JSONDecodeError as error:
         if response.status < 400:  # noqa: PLR2004 — HTTP: from here on errors
-            raise CommandError("an answer of the API server cannot be read", str(error), "Try a namespace.") from None
+            raise CommandError("cannot read the API server's response", str(error), "Try a namespace.") from None
         document = {"message": content.decode(errors="replace").strip()}
     if response.status < 400:  # noqa: PLR2004 — HTTP: from here on errors
         return ClusterAnswer(document, warnings)

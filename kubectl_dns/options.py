@@ -72,7 +72,7 @@ def connected(command: F, namespace_help: str = "The namespace. Default: that of
         flag_value="always",
         expose_value=False,
         callback=_coloured,
-        help="Colour the answer. Default: on terminals, unless NO_COLOR is set.",
+        help="Colour the output. Default: on terminals, unless NO_COLOR is set.",
     )(wrapper)
     return click.option(  # type: ignore[return-value]  # click's options keep what they decorate
         "-n", "--namespace", type=NAMESPACE, help=namespace_help

@@ -67,7 +67,7 @@ def _folder() -> Path:
         folder = Path(tempfile.mkdtemp(prefix=_PREFIX))
     except OSError as error:
         raise CommandError(
-            "no folder for temporary files can be written", "In a container, mount one at /tmp."
+            "cannot create a folder for temporary files", "In a container, mount one at /tmp."
         ) from error
     if len(os.fsencode(folder / _SOCKET)) <= SOCKET_PATH_LIMIT:
         return folder

@@ -93,7 +93,7 @@ def dns_name(text: str) -> str:
     try:
         return canonical(text)
     except ValueError as error:
-        raise CommandError(f"{text} is no domain name") from error
+        raise CommandError(f"{text} is not a domain name") from error
 
 
 def _key(text: str, namespace: str) -> ZoneKey:

@@ -39,7 +39,9 @@ def _tag_limit_problem(tags: Mapping[str, str]) -> str:
     """Return the first tag that Route 53 would refuse and why, "" where it takes all."""
     most = MAX_TAGS - len(RESERVED_TAG_KEYS)
     if len(tags) > most:
-        return f"spec.parameters.tags: {len(tags)} tags; at most {most} fit beside the controller's own"
+        return (
+            f"spec.parameters.tags: {len(tags)} tags; at most {most} are allowed, because the controller adds its own"
+        )
     problems = (_tag_problem(key, value) for key, value in sorted(tags.items()))
     return next((f"spec.parameters.tags: {problem}" for problem in problems if problem), "")
 
@@ -48,7 +50,7 @@ def _tag_problem(key: str, value: str) -> str:
     if not key or len(key) > MAX_KEY:
         return f"the key {key[:20]!r} must have 1 to {MAX_KEY} characters"
     if key.lower().startswith(_AWS_PREFIX):
-        return f"the key {key!r} begins with {_AWS_PREFIX}, which AWS keeps for itself"
+        return f"the key {key!r} begins with {_AWS_PREFIX}, which AWS reserves"
     if len(value) > MAX_VALUE:
         return f"the value of {key!r} must have at most {MAX_VALUE} characters"
     return ""

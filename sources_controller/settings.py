@@ -73,7 +73,7 @@ class SourcesSettings(BaseModel):
     def _known(cls, value: tuple[str, ...]) -> tuple[str, ...]:
         unknown = sorted(set(value) - set(KNOWN_SOURCES))
         if unknown:
-            raise ValueError(f"unknown source {unknown[0]}; known are {', '.join(KNOWN_SOURCES)}")
+            raise ValueError(f"unknown source {unknown[0]}; the sources are {', '.join(KNOWN_SOURCES)}")
         return tuple(dict.fromkeys(value))
 
     @field_validator("label_filter", "annotation_filter", "gateway_label_filter")

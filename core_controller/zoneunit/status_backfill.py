@@ -50,7 +50,7 @@ class Renewal:
                 await self._renew(key)
                 count += 1
         if count:
-            log.info("statuses have full names now", claims=count)
+            log.info("all statuses now have the full DNS name", claims=count)
         return count
 
     def _is_outdated(self, key: ObjectKey) -> bool:
@@ -70,4 +70,4 @@ class Renewal:
             snapshot = await self._gatherer.snapshot(claim.zone_key, (claim.spec.name,), self._clock.now())
             await self._applier.tell(claim.zone_key, plan(replace(snapshot, renews=True)))
         except DnsapiError as error:
-            log.debug("status is not renewed", key=str(key), error=type(error).__name__)
+            log.debug("status could not be updated", key=str(key), error=type(error).__name__)

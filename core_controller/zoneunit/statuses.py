@@ -198,7 +198,7 @@ class ClaimStatuses:
             log.debug("claim is gone", key=str(key), error=str(error))
         except BaseException as error:
             if isinstance(error, InvalidError) and self._is_replaced(write):
-                log.debug("claim is another one", key=str(key), error=str(error))
+                log.debug("the object was replaced by another with the same name", key=str(key), error=str(error))
                 return Result()
             self._pending.put_back(write)
             raise

@@ -52,7 +52,7 @@ def _short_names(cluster: Cluster) -> Finding:
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
-        return Finding("names", ExplanationResult.UNKNOWN, "you may not list the kinds of others")
+        return Finding("names", ExplanationResult.UNKNOWN, "you may not list the kinds of other projects")
     others = (one["spec"] for one in definitions if not one["spec"]["group"].endswith(GROUPS))
     taken = [
         f"{name} ({spec['names']['plural']}.{spec['group']})"
@@ -61,6 +61,8 @@ def _short_names(cluster: Cluster) -> Finding:
     ]
     if taken:
         return Finding(
-            "names", ExplanationResult.WAIT, f"short names that others have: {', '.join(taken)}. Write kinds in full"
+            "names",
+            ExplanationResult.WAIT,
+            f"other projects use these short names: {', '.join(taken)}. Use the full names of the kinds",
         )
-    return Finding("names", ExplanationResult.OK, "nobody else has our short names")
+    return Finding("names", ExplanationResult.OK, "no other project uses the short names of dnsapi")

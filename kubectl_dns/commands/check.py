@@ -23,7 +23,9 @@ SIGNS = {"ok": "ok", "wait": "warn", "fail": "FAIL", "info": "info", "unknown": 
     "--wait", default="0s", metavar="TIME", help="Repeat until nothing fails, for up to this time, such as 5m."
 )
 @click.option("--pre", is_flag=True, help="Check whether dnsapi can be installed here.")
-@click.option("--dns/--no-dns", "ask", default=True, show_default=True, help="Ask whether Zones are delegated to.")
+@click.option(
+    "--dns/--no-dns", "ask", default=True, show_default=True, help="Check that the parent zones delegate to the Zones."
+)
 @click.option("--strict", is_flag=True, help="Exit with 1 for warnings, too.")
 @output_option("text", "json", "yaml")
 @connected

@@ -18,8 +18,8 @@ SHOWN = 20
 @click.command
 @click.argument("zone", metavar="[NAMESPACE/]ZONE", type=ZONE)
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation; requires --held.")
-@click.option("--held", "token", default="", metavar="TOKEN", help="Token of the deletions, from --dry-run.")
-@click.option("--dry-run", is_flag=True, help="Only show what is held.")
+@click.option("--held", "token", default="", metavar="TOKEN", help="The token that --dry-run has shown.")
+@click.option("--dry-run", is_flag=True, help="Only list the held deletions.")
 @click.option("--all", "everything", is_flag=True, help="List all record sets.")
 @output_option("text", "json", "yaml")
 @connected
@@ -53,7 +53,9 @@ def command(  # noqa: PLR0913 — one argument an option
             output.say(f"{zone} is Zone {'/'.join(key)}.")
         _show(deletions, records, "/".join(key), shape, everything=everything)
         if (found["status"].get("markers") or {}).get("removing"):
-            output.say("The held deletions include the TXT markers of ExternalDNS that this Zone is asked to remove.")
+            output.say(
+                "The held deletions include the TXT markers of ExternalDNS that are to be removed from this Zone."
+            )
         if dry_run:
             return ExitCode.DONE
         if not _agreed(deletions["token"], token, deletions["count"], yes=yes):

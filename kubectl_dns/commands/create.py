@@ -23,10 +23,17 @@ VERDICT_SECONDS = 5.0
 @click.argument("type_", metavar="TYPE")
 @click.argument("given", nargs=-1, required=True, metavar="VALUE...")
 @click.option("--ttl", default="300", show_default=True, help="Seconds, or a time such as 1h.")
-@click.option("--zone", default="", type=ZONE, metavar="NAMESPACE/ZONE", help="The Zone. Default: found by the name.")
+@click.option(
+    "--zone", default="", type=ZONE, metavar="NAMESPACE/ZONE", help="The Zone. Default: the Zone that contains NAME."
+)
 @click.option("--domain", default="", help="The Zone's domain, if you cannot see the Zone.")
 @click.option("--provider", default="", help="The Zone's provider, if you cannot see the Zone.")
-@click.option("--name", "object_name", default="", help="Name of the RecordSet. Default: like www.example.com-a.")
+@click.option(
+    "--name",
+    "object_name",
+    default="",
+    help="Name of the RecordSet. Default: derived from the record, such as www.example.com-a.",
+)
 @click.option(
     "--dry-run",
     type=click.Choice(["none", "client", "server"]),

@@ -27,9 +27,9 @@ Explained = tuple[Explanation, Sequence["DnsAnswer"]]
 @click.command
 @click.argument("name", type=FULL_NAME, metavar="NAME")
 @click.argument("type_", metavar="[TYPE]", required=False)
-@click.option("--zone", type=ZONE, metavar="[NAMESPACE/]ZONE", help="Look at this Zone only, if several have the name.")
-@click.option("--dns/--no-dns", "ask", default=True, show_default=True, help="Ask name servers and the resolver.")
-@click.option("--name-server", "servers", multiple=True, metavar="HOST[:PORT]", help="Ask this name server instead.")
+@click.option("--zone", type=ZONE, metavar="[NAMESPACE/]ZONE", help="Use only this Zone, if several contain the name.")
+@click.option("--dns/--no-dns", "ask", default=True, show_default=True, help="Query the name servers and the resolver.")
+@click.option("--name-server", "servers", multiple=True, metavar="HOST[:PORT]", help="Query this name server instead.")
 @output_option("text", "json", "yaml")
 @connected
 def command(  # noqa: PLR0913 — one argument an option

@@ -24,13 +24,13 @@ from libdnsapi.api._providers import BUILT_IN
     metavar="[NAMESPACE/]ZONE",
     help="The Zone of the RecordSets. NAMESPACE/NAME needs no cluster. A name or domain is looked up in the cluster.",
 )
-@click.option("--domain", default="", help="The zone's domain, if FILE does not say it.")
+@click.option("--domain", default="", help="The zone's domain, if FILE does not contain it.")
 @click.option(
     "--owner",
     "owners",
     multiple=True,
     metavar="NAMESPACE=NAMES",
-    help="Names for another namespace, such as 'team-a=*.apps,www'; can be given several times.",
+    help="Put these names into another namespace, such as 'team-a=*.apps,www'; can be given several times.",
 )
 @click.option(
     "--format", "form", type=click.Choice(FORMATS), help="The file's format. Default: detected from the content."
@@ -62,7 +62,7 @@ from libdnsapi.api._providers import BUILT_IN
 )
 @click.option("--adopt/--no-adopt", default=True, show_default=True, help="Take over the existing DNS records.")
 @click.option("--removed", type=click.Path(dir_okay=False), help="Write Terraform's `removed` blocks to this file.")
-@click.option("--all", "everything", is_flag=True, help="Name every record set that is changed or left out.")
+@click.option("--all", "everything", is_flag=True, help="List every record set that is changed or left out.")
 @click.option("--strict", is_flag=True, help="Exit with 1 if a record set is left out, except SOA and apex NS.")
 @output_option("yaml", "json")
 @partial(connected, namespace_help="Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.")

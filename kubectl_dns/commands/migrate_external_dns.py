@@ -45,7 +45,7 @@ def _pairs(ctx: click.Context, param: click.Parameter, given: tuple[str, ...]) -
     multiple=True,
     callback=_pairs,
     metavar="FLAG=VALUE",
-    help="Translate as if ExternalDNS had this value for a flag; FLAG= leaves it out. Can be given several times.",
+    help="Translate as if ExternalDNS had this value for a flag; FLAG= removes the flag. Can be given several times.",
 )
 @click.option("--aws-account-id", default="", metavar="ID", help="The AWS account, if no role names it.")
 @click.option("--name", default="", help="The name of the pipeline. Default: that of the Deployment.")
@@ -67,7 +67,7 @@ def _pairs(ctx: click.Context, param: click.Parameter, given: tuple[str, ...]) -
 @click.option(
     "--values-file", type=click.Path(dir_okay=False), help="Write the values for dnsapi's chart to this file."
 )
-@click.option("--offline", is_flag=True, help="Read only the files, and ask no cluster.")
+@click.option("--offline", is_flag=True, help="Read only the files. Do not connect to a cluster.")
 @connected
 def command(connection: ConnectionOptions, **options: Any) -> int:  # noqa: ANN401 — click hands over one argument an option
     """Print a ClusterDNSProvider for each ExternalDNS, as a preview that changes no record.

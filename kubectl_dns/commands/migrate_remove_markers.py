@@ -69,9 +69,9 @@ def command(connection: ConnectionOptions, *, pipeline: str, yes: bool, dry_run:
 def _request(ref: PipelineRef, pipeline: Document) -> str:
     if pipeline["spec"].get("preview"):
         hint = "Stop ExternalDNS and remove preview from the pipeline first."
-        raise CommandError(f"{ref} is a preview, and it needs the markers for the switch", hint, code=ExitCode.NO)
+        raise CommandError(f"{ref} is a preview, and still needs the markers for the switch", hint, code=ExitCode.NO)
     if not (request := pipelines.marker_request(pipeline)):
-        raise CommandError(f"{ref} has no spec.takeOver, which says whose markers are meant")
+        raise CommandError(f"{ref} has no spec.takeOver, so the owner of the markers is unknown")
     return request
 
 
@@ -91,7 +91,9 @@ def _announce(found: Comparison, zones: Sequence[ZoneRemoval], shape: str) -> No
     if not due:
         return
     if unmanaged := found.counts[Result.UNMANAGED]:
-        output.say(f"Nobody manages {output.count(unmanaged, 'marked record')}. No record is deleted, only markers:")
+        output.say(
+            f"No RecordSet manages {output.count(unmanaged, 'marked record')}. No record is deleted, only markers:"
+        )
         for row, cells in zip(found.rows, report.identities(found)[1], strict=True):
             if row.result is Result.UNMANAGED:
                 (output.say if shape == "json" else output.line)(f"  {'  '.join(filter(None, cells))}")
@@ -132,8 +134,11 @@ def _conclude(found: Comparison, zones: Sequence[ZoneRemoval]) -> ExitCode:
     if unfinished := [one for one in zones if not one.is_done]:
         for one in unfinished:
             name = "/".join(one.key)
-            held = f"Zone {name} holds the deletions, because they are many. Confirm them: {called()} confirm {name}"
-            late = f"Timed out; Zone {name} goes on. {one.report.get('waiting', '')}".rstrip()
+            held = (
+                f"Zone {name} holds the deletions, because there are unusually many. Confirm them: {called()} confirm "
+                f"{name}"
+            )
+            late = f"Timed out; Zone {name} continues the removal. {one.report.get('waiting', '')}".rstrip()
             output.say(held if one.is_held else late)
         output.say(f"Then run this command again. To cancel, remove the Zone's annotation {REMOVE_MARKERS_ANNOTATION}.")
         return ExitCode.NO if all(one.is_held for one in unfinished) else ExitCode.TIMEOUT

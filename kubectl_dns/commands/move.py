@@ -25,7 +25,7 @@ PAUSE_SECONDS = 1.0
 @click.option("--group", "whole", is_flag=True, help="Also move the other members of its name and type.")
 @click.option("--timeout", default="5m", show_default=True, help="How long to wait for each step.")
 @click.option(
-    "--dry-run", is_flag=True, help="Only check whether it may move, and print the steps as kubectl commands."
+    "--dry-run", is_flag=True, help="Only check whether the move is allowed, and print the steps as kubectl commands."
 )
 @connected
 def command(
@@ -45,7 +45,7 @@ def command(
         new = (target, old[1])
         moves = _moves(cluster, old, new, whole=whole)
         if not moves:
-            output.say(f"RecordSet {'/'.join(new)} is there already, and there is none to move.")
+            output.say(f"RecordSet {'/'.join(new)} already exists. There is nothing to move.")
             return ExitCode.DONE
         permission.check(cluster, moves)
         if dry_run:
@@ -119,5 +119,5 @@ def _check_adoption(cluster: Cluster, claim: Document) -> None:
 
 def _late(key: ZoneKey, message: str) -> int:
     output.say(f"Timed out; it may still succeed. RecordSet {'/'.join(key)}: {message or 'not decided yet'}")
-    output.say("Run the same command again to go on.")
+    output.say("Run the same command again to continue.")
     return ExitCode.TIMEOUT

@@ -25,15 +25,24 @@ LIMIT = 65000
 @click.option(
     "-f", "--filename", "files", type=FILE, multiple=True, required=True, help="File or folder; - for standard input."
 )
-@click.option("-R", "--recursive", is_flag=True, help="Read the folders below, too.")
+@click.option("-R", "--recursive", is_flag=True, help="Also read subfolders.")
 @click.option(
-    "--old", type=FILE, multiple=True, metavar="PATH", help="Current manifests: objects that -f lacks are deleted."
+    "--old",
+    type=FILE,
+    multiple=True,
+    metavar="PATH",
+    help="The previous manifests. Objects that are missing from -f count as deleted.",
 )
-@click.option("--prune", default="", metavar="SELECTOR", help="Objects with these labels that -f lacks are deleted.")
+@click.option(
+    "--prune",
+    default="",
+    metavar="SELECTOR",
+    help="Objects with these labels count as deleted if they are missing from -f.",
+)
 @click.option("--dns", "ask", is_flag=True, help="Warn about new names that already exist in DNS.")
 @click.option("--offline", is_flag=True, help="Use no cluster: check the manifests and compare them with --old.")
 @click.option("--exit-code", is_flag=True, help="Exit with 3 if anything changes.")
-@click.option("--name", default="default", show_default=True, help="Name in the first line of Markdown.")
+@click.option("--name", default="default", show_default=True, help="Name to show in the first line of the Markdown.")
 @click.option("--limit", default=LIMIT, show_default=True, help="Maximum length of the Markdown, in characters.")
 @output_option("text", "markdown", "json", "yaml")
 @connected
@@ -61,7 +70,7 @@ def command(  # noqa: PLR0913 — one argument an option
     there are changes.
     """
     if prune and offline:
-        raise CommandError("--prune asks the cluster: with --offline give --old")
+        raise CommandError("--prune needs a cluster. With --offline, use --old")
     namespace = "default" if offline and not connection.namespace else namespace_of(connection)
     new = manifests.read(files, namespace, recursive=recursive)
     before = manifests.read(old, namespace, recursive=recursive)

@@ -28,7 +28,7 @@ SHOWN = 60
     "--points-to", metavar="VALUE", help="Only records with this address, network (192.0.2.0/24) or host name."
 )
 @click.option("-l", "--selector", default="", help="Only RecordSets with these labels.")
-@click.option("--problems", is_flag=True, help="Only records that need a person, with the reason.")
+@click.option("--problems", is_flag=True, help="Only records that need attention, with the reason.")
 @output_option("table", "wide", "json", "yaml", "name")
 @all_namespaces
 @connected

@@ -35,7 +35,13 @@ RESULTS = {ExitCode.DONE: "met", ExitCode.NO: "refused", None: "timeout"}
     "--for", "goal", type=click.Choice(["programmed", "resolvable", "gone"]), default="programmed", show_default=True
 )
 @click.option("--timeout", default="5m", show_default=True, help="How long to wait, such as 90s or 3m.")
-@click.option("--name-server", "servers", multiple=True, metavar="HOST[:PORT]", help="Ask this server for resolvable.")
+@click.option(
+    "--name-server",
+    "servers",
+    multiple=True,
+    metavar="HOST[:PORT]",
+    help="The name server to query for --for resolvable.",
+)
 @output_option("text", "json", "yaml")
 @connected
 def command(  # noqa: PLR0913 — one argument an option
@@ -74,7 +80,7 @@ def command(  # noqa: PLR0913 — one argument an option
             code = verdict([(State.PENDING, "") if key in unsettled else states[key] for key in states], goal)
             if code is None and time.monotonic() < until:
                 if first and goal != "gone" and (absent := [key for key, one in found.items() if one is None]):
-                    output.say(f"Waiting for what does not exist yet: {', '.join(map('/'.join, absent))}")
+                    output.say(f"Waiting for these objects to be created: {', '.join(map('/'.join, absent))}")
                 first = False
                 time.sleep(PAUSE_SECONDS)
                 continue
@@ -133,7 +139,10 @@ def _resolvable(record: ClaimedRecord, cluster: Cluster, servers: tuple[str, ...
     zone = claims.readable_zone(cluster, record.zone) if servers else cluster.get("zones", *record.zone[::-1])
     private = zone_facts.is_private(zone)
     if private and not servers:
-        return State.LIVE, "DNS was not asked: its Zone is private; name a resolver of its networks with --name-server"
+        return (
+            State.LIVE,
+            "DNS was not queried, because the Zone is private; give a resolver in its networks with --name-server",
+        )
     heard = [dns_queries.ask(one, record, recursive=private) for one in servers or zone_facts.name_servers(zone)]
     step = dns_queries.step(record, heard)
     state = State.LIVE if step.result in {ExplanationResult.OK, ExplanationResult.INFO} else State.PENDING

@@ -20,7 +20,7 @@ GRANT_HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "NAMES", "TYPES")
 
 
 @click.command
-@click.option("--dns", "ask", is_flag=True, help="Ask whether the parent zones delegate to the public ones.")
+@click.option("--dns", "ask", is_flag=True, help="Check that the parent zones delegate to the public Zones.")
 @output_option("table", "json", "yaml", "name")
 @all_namespaces
 @connected

@@ -85,7 +85,7 @@ def _named(given: ZoneOptions, known: Sequence[Place]) -> Place:
 def _only(subject: str, fitting: Sequence[Place]) -> Place:
     if len(fitting) > 1:
         choices = (f"  --zone {'/'.join(one.zone)}  ({one.domain}{', private' * one.private})" for one in fitting)
-        raise CommandError(f"{subject} fits {len(fitting)} Zones; choose one:", *choices)
+        raise CommandError(f"{subject} matches {len(fitting)} Zones; choose one:", *choices)
     return fitting[0]
 
 

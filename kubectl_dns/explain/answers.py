@@ -18,7 +18,7 @@ def is_right(group: Sequence[ClaimedRecord], values: Sequence[str]) -> bool:
 def excuse(record: ClaimedRecord, values: Sequence[str]) -> str:
     """Return the end of a sentence that says why other values are no fault, or "" if they are one."""
     if record.set_identifier and values:
-        return ", which may be from another member, also one of another cluster"
+        return ", which may come from another member, possibly in another cluster"
     return ", as it does for a location without a member" if "geolocation" in record.routing else ""
 
 

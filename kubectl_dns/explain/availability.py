@@ -74,7 +74,10 @@ def nowhere(known: Sequence[Place]) -> str:
     """Say that a name is in none of the Zones."""
     domains = sorted({one.domain for one in known})
     seen = ", ".join(domains[:SHOWN]) + (" and others" if len(domains) > SHOWN else "")
-    return f"It is in no Zone that you may read ({seen or 'there is none'}). For another one add --zone NAMESPACE/ZONE."
+    return (
+        f"It is not in any Zone that you may read ({seen or 'there is none'}). For another Zone, add --zone "
+        "NAMESPACE/ZONE."
+    )
 
 
 def offer(cluster: Cluster, name: str, type_: str, namespace: str, place: Place) -> str:
@@ -125,6 +128,6 @@ def instead(name: str, records: Sequence[ClaimedRecord]) -> str:
             if one.type == "NS" and one.name == above:
                 return f"RecordSet {'/'.join(one.owner)} delegates {above} away"
             if one.name == f"*.{above}":
-                return f"{one.name} of RecordSet {'/'.join(one.owner)} answers for it"
+                return f"{one.name} of RecordSet {'/'.join(one.owner)} answers for this name"
         above = above.partition(".")[2]
     return ""

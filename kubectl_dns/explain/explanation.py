@@ -156,7 +156,7 @@ _ABOUT_NETWORKS = {Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CONFLICT, Rea
 """What a private Zone says about a network that is not associated. Its records are live in the others."""
 _GOOD = {
     ConditionType.ACCEPTED: "the Zone accepts it",
-    ConditionType.PROGRAMMED: "the provider has it as asked",
+    ConditionType.PROGRAMMED: "the provider has the requested record",
 }
 
 

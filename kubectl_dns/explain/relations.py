@@ -56,4 +56,4 @@ def _answer(record: ClaimedRecord, inside: Sequence[ClaimedRecord]) -> str:
     if same := next((one for one in named if one.type == record.type or "CNAME" in {one.type, record.type}), None):
         return f"there, RecordSet {'/'.join(same.owner)} asks for it"
     other = "" if named else instead(record.name, inside)
-    return other or f"no RecordSet that you may read has its {record.type} record there, so clients may get no answer"
+    return other or f"you can see no RecordSet for its {record.type} record there, so clients may get no answer"

@@ -52,7 +52,7 @@ def show(one: Explanation, *, with_zone: bool) -> None:
         output.line(f"  Who can act: {action.who}. {action.text}")
     if one.others:
         output.line()
-        output.line("  Also asked for by")
+        output.line("  Also requested by")
     for other in one.others:
         member = f"[{other.set_identifier}] " if other.set_identifier else ""
         output.line("  ", output.Sign(f"{other.summary.state:<10}"), f"{'/'.join(other.owner)}  {member}{other.shown}")

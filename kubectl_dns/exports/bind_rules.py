@@ -24,7 +24,7 @@ def refusals(record: ClaimedRecord, types: set[str]) -> Iterator[str]:
     if record.type == "NAPTR" and not all(map(_has_substitution, record.values)):
         yield "BIND refuses an expression that is not !pattern!replacement! with a valid POSIX pattern"
     if not all(map(HOST.fullmatch, _hosts(record))):
-        yield "BIND refuses a host name with other signs than letters, digits and hyphens (check-names)"
+        yield "BIND refuses a host name with characters other than letters, digits and hyphens (check-names)"
 
 
 def _has_substitution(text: str) -> bool:

@@ -15,7 +15,7 @@ from libdnsapi.dns._rdata import body_field
 
 RECORD_MARK, ZONE_MARK = "dnsapi-record: ", "dnsapi-zone: "
 """A comment with one of these marks has JSON for `kubectl dns import`."""
-HEAD = "The records of the RecordSets of {domain}. Records that others have in the zone are not here."
+HEAD = "The records of the RecordSets of {domain}. The zone's other records are not included."
 INVALID = "it has an invalid name or value"
 """Such an object can be stored while the webhook is off."""
 PRIVATE = "This zone is private. Do not give its records to a public name server."

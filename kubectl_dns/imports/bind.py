@@ -84,4 +84,4 @@ def _notes(text: str, reader: ZoneReader, *, is_export: bool) -> Iterator[str]:
     if reader.defaulted:
         yield f"{count(reader.defaulted, 'record')} without a TTL got {reader.default_ttl} from --default-ttl"
     if aliases := len(_COMMENTED_ALIAS.findall(text)):
-        yield f"passed over {count(aliases, 'alias', 'aliases')} in comments"
+        yield f"skipped {count(aliases, 'alias', 'aliases')} in comments"

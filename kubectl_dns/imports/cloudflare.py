@@ -62,7 +62,7 @@ def with_shared_options(merged: Found, records: Sequence[Found]) -> Found:
     )
     names = ", ".join(differing)
     return (
-        merged.changed(f"its records differ in {names}; all get the first that is set", options=options)
+        merged.changed(f"its records differ in {names}; the first value that is set is used for all", options=options)
         if names
         else merged
     )

@@ -51,7 +51,7 @@ def _framed(found: Any, name: str) -> Any:  # noqa: ANN401 — whatever a file h
     if all(isinstance(one, dict) and "kind" in one for one in found):
         return {"kind": "List", "items": found}
     raise CommandError(
-        f"{name} is a list whose entries are not whole records",
+        f"{name} is a list of incomplete records",
         "Save them as they are: without --query, or with --query ResourceRecordSets.",
     )
 

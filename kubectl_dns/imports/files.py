@@ -14,7 +14,7 @@ _MARKS = (
     (codecs.BOM_UTF16_LE, "utf-16-le"),
     (codecs.BOM_UTF16_BE, "utf-16-be"),
 )
-_SUSPECTS = {"\u00a0": "a no-break space, as text from web pages has", "\x1b": "colour codes of a terminal"}
+_SUSPECTS = {"\u00a0": "a no-break space, as in text copied from a web page", "\x1b": "terminal colour codes"}
 _QUOTED = re.compile(r'"(?>.*?"").*"')
 """A line as spreadsheets save it where a cell has quotes."""
 _TABLE = re.compile(r"[^\s,;:{]+([,;])[^,;]*\1")
@@ -58,7 +58,7 @@ def _suspects(text: str) -> Iterator[str]:
     if text.startswith("```"):
         yield "Line 1 is a code fence of Markdown: remove it, and the one at the end."
     if text.startswith(("RESOURCERECORDSETS", "-----")):
-        yield "This is a text or a table for people: save the answer of `aws` with --output json."
+        yield "This is text or table output: save the output of `aws` with --output json."
     if text.startswith("//"):
         yield "JSON has no comments: remove line 1."
     for sign, name in _SUSPECTS.items():
@@ -67,6 +67,8 @@ def _suspects(text: str) -> Iterator[str]:
             yield f"Line {number} has {name}. Replace it with a normal space."
     quoted = next((number for number, line in enumerate(lines, 1) if _QUOTED.fullmatch(line.rstrip())), None)
     if quoted is not None:
-        yield f"Line {quoted} is in quotes, as spreadsheets save it. Remove the outer quotes and each second inner one."
+        yield (
+            f"Line {quoted} is in quotes, as spreadsheets save it. Remove the outer quotes and undouble the inner ones."
+        )
     if _TABLE.match(text):
         yield "This looks like a table (CSV). Export the zone as a zone file instead."

@@ -82,7 +82,9 @@ def _read(text: str, name: str, options: ReadOptions, form: str | None) -> Read:
     if plain != (reader == "octodns"):
         found = documents(text, name, plain=not plain, lists=True, includes=_includes(name))
     if len(found) > 1 and reader not in {"dnsendpoint", "manifests"}:
-        raise CommandError(f"{name} has {len(found)} documents, but a {reader} file has one", "Import each by itself.")
+        raise CommandError(
+            f"{name} has {len(found)} documents, but a {reader} file has one", "Import each one separately."
+        )
     try:
         with named(name):
             return _READERS[reader](found, options, name)

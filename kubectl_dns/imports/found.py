@@ -107,7 +107,7 @@ def listed(values: object, field: str) -> list[str]:
     if values is None:
         return []
     if not isinstance(values, list) or not all(isinstance(value, str) for value in values):
-        raise FieldError(f"`{field}` in the wrong form: write a list of texts, with numbers in quotes")
+        raise FieldError(f"`{field}` with the wrong type: write a list of texts, with numbers in quotes")
     return values
 
 
@@ -134,7 +134,7 @@ def flag(value: object, field: str) -> bool:
     """Return a truth value as YAML or JSON spells it; absent is false. Raises FieldError for anything else."""
     word = str(value).strip().lower()
     if word not in {"true", "yes", "on", "false", "no", "off", "none", ""}:
-        raise FieldError(f"`{field}` in the wrong form: write true or false")
+        raise FieldError(f"`{field}` with the wrong type: write true or false")
     return word in {"true", "yes", "on"}
 
 

@@ -60,4 +60,4 @@ class Includes:
             (self._repeated, limits.REPEATED_CHARACTERS, "repeated characters"),
         ):
             if amount > most:
-                raise IncludeError(f"includes pass the limit of {most:,} {unit}")
+                raise IncludeError(f"the included files exceed the limit of {most:,} {unit}")

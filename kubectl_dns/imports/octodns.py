@@ -28,7 +28,9 @@ def read(document: Mapping[str, Any], options: ReadOptions, file: str) -> Read:
     """Read one zone; octoDNS has its domain only in the file's name."""
     domain = options.domain or _domain_of(PurePath(file))
     if not domain:
-        raise CommandError("an octoDNS file has its domain in its name: name it example.com.yaml, or give --domain")
+        raise CommandError(
+            "the domain of an octoDNS file comes from its file name: rename it like example.com.yaml, or give --domain"
+        )
     reader, found = _Reader(replace(options, domain=domain)), list[Found]()
     for name, records in document.items():
         full = f"{name}.{domain}" if name not in ("", "@") else domain
@@ -43,7 +45,7 @@ def read(document: Mapping[str, Any], options: ReadOptions, file: str) -> Read:
     short = sum(0 < (one.ttl or 0) < _CLOUDFLARE_MIN_TTL and "ttl" not in (one.options or {}) for one in found)
     if to_cloudflare and short:
         raised = f"octoDNS raises TTLs to {_CLOUDFLARE_MIN_TTL} at Cloudflare by default"
-        notes.append(f"{raised}; {count(short, 'record set')} with less may differ from the zone")
+        notes.append(f"{raised}; {count(short, 'record set')} with a lower TTL may differ from the zone")
     return Read("octoDNS", found, domain, notes=notes, from_cloudflare=reader.from_cloudflare)
 
 
@@ -51,7 +53,9 @@ def _backslash_notes(found: list[Found]) -> Iterator[str]:
     """Name the texts with a backslash. Depending on its provider, octoDNS sends one as a character or as an escape."""
     texts = (one for one in found if one.type == "TXT" and isinstance(one.body, dict) and not one.left)
     if names := [one.name for one in texts if any("\\" in text for text in cast("Record", one.body)["values"])]:
-        yield f"backslashes stay characters in {count(len(names), 'text')}, first at {names[0]}; compare with the zone"
+        yield (
+            f"backslashes are kept literally in {count(len(names), 'text')}, first at {names[0]}; compare with the zone"
+        )
 
 
 def _domain_of(file: PurePath) -> str:

@@ -103,11 +103,11 @@ def _zone(zones: Sequence[Document], key: Key | None) -> Document:
 
 def _notes(key: Key | None, options: ReadOptions, others: int, endpoints: int) -> Iterator[str]:
     if key is not None and options.zone not in (None, key):
-        yield f"the RecordSets referred to the Zone {'/'.join(key)}; they now refer to that of --zone"
+        yield f"the RecordSets referred to the Zone {'/'.join(key)}; they now refer to the Zone in --zone"
     if others:
-        yield f"passed over {count(others, 'RecordSet')} of other Zones"
+        yield f"skipped {count(others, 'RecordSet')} of other Zones"
     if endpoints:
-        yield f"passed over {count(endpoints, 'DNSEndpoint')}; --format dnsendpoint reads them"
+        yield f"skipped {count(endpoints, 'DNSEndpoint')}; --format dnsendpoint reads them"
 
 
 def _found(one: Document, domain: str) -> Found:

@@ -39,4 +39,4 @@ def _list(verb: str, reasons: Sequence[tuple[Found, str]], *, everything: bool) 
     for reason, number in Counter(reason for _, reason in reasons[len(shown) :]).most_common():
         output.say(f"  {verb}  and {number} more: {reason}")
     if len(shown) < len(reasons):
-        output.say("            --all names each of them")
+        output.say("            --all lists them all")

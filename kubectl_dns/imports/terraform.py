@@ -66,16 +66,16 @@ def _notes(zone: StateZone, domain: str, others: Sequence[StateZone], managed: S
         yield f"no name of zone {zone.id} ends with {domain}; check that --domain is right"
     if others:
         records = count(sum(len(one.records) for one in others), "resource")
-        yield f"read zone {zone.id}; passed over {records} of {count(len(others), 'other zone')}"
+        yield f"read zone {zone.id}; skipped {records} of {count(len(others), 'other zone')}"
     unread = Counter(one["type"] for one in managed if one["type"] not in RECORDS and _RECORD.search(one["type"]))
     for type_, number in unread.items():
-        yield f"passed over {count(number, 'resource')} of the type {type_}"
+        yield f"skipped {count(number, 'resource')} of the type {type_}"
 
 
 def _found(resource: Resource, domain: str) -> Found:
     values, address = resource["values"], resource.get("address") or ""
     if address and not _ADDRESS.fullmatch(address):
-        raise FieldError("an address that is not one of Terraform")
+        raise FieldError("an address that is not a Terraform resource address")
     at_cloudflare = resource["type"] in terraform_cloudflare.RESOURCES
     one = terraform_cloudflare.record(values, domain) if at_cloudflare else _at_route53(values)
     return replace(one, addresses=(address,) if address else ())

@@ -11,7 +11,7 @@ from libdnsapi.dns import _generic, _quoting, _rdata
 TtlRule = Callable[[Found, Sequence[int]], int | None]
 """Chooses among the different TTLs of a record set."""
 _STRING = re.compile(r'"(?:[^"\\]|\\.)++"|""', re.DOTALL)
-_JOINED = "its strings are joined into one text, which the first edit publishes"
+_JOINED = "its strings are joined into one text, which is published with the first edit"
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +52,7 @@ def aliased(name: str, type_: str, target: str, hosted_zone: str, *, evaluate: b
     """Return a record set that is an alias of Route 53, or the reason why it is left out."""
     empty = record_set(name, type_, (), ttl=None, left="its target cannot be read")
     if empty.type not in {"A", "AAAA"}:
-        return replace(empty, left="it is an alias of another type than A and AAAA")
+        return replace(empty, left="it is an alias of a type other than A or AAAA")
     zone = hosted_zone.removeprefix("/hostedzone/")
     try:
         alias = {"dnsName": f"{canonical(target)}.", "hostedZoneID": zone, "evaluateTargetHealth": evaluate}

@@ -41,7 +41,10 @@ def joined(drafts: Sequence[Draft], target: Target) -> Document:
     _check_role(drafts, values, target)
     _check_running(drafts, target)
     if any("sources" not in one["spec"] for one in others):
-        words = "those without spec.sources publish every kind that the controller reads, also one that is added now"
+        words = (
+            "pipelines without spec.sources publish every kind that the controller reads, including a kind that is "
+            "added now"
+        )
         drafts[0].note(Fate.REMARK, "existing pipelines", words)
     return values
 
@@ -54,11 +57,11 @@ def _check_setting(key: str, drafts: Sequence[Draft], values: Document, *, has_o
     if any(at(one.values, path) != at(affected[0].values, path) for one in affected):
         del values["sources"]["settings"][key]
         for one in (one for one in affected if at(one.values, path)):
-            one.note(Fate.WIDER, path, f"is left out: it holds for all pipelines, and the deployments differ{advice}")
+            one.note(Fate.WIDER, path, f"is left out: it applies to all pipelines, and the deployments differ{advice}")
     elif has_others:
         affected[0].note(Fate.WIDER, path, f"also changes what the cluster's other pipelines publish{advice}")
     else:
-        affected[0].note(Fate.REMARK, path, "holds for all pipelines. Set it before you apply this one")
+        affected[0].note(Fate.REMARK, path, "applies to all pipelines. Set it before you apply this one")
 
 
 def _check_role(drafts: Sequence[Draft], values: Document, target: Target) -> None:
@@ -74,4 +77,4 @@ def _check_running(drafts: Sequence[Draft], target: Target) -> None:
     for flag, fate in _BOUNDS.items():
         running = ",".join(target.setting("sources", flag))
         for one in (one for one in drafts if running not in {"", ",".join(one.many(flag))}):
-            one.note(fate, f"the controller's --{flag}", "is set already, and also holds for this pipeline")
+            one.note(fate, f"the controller's --{flag}", "is already set, and also applies to this pipeline")

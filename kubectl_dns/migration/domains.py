@@ -15,7 +15,7 @@ def translate(draft: Draft, *, may_have_parent: bool) -> None:
     patterns = draft.one("regex-domain-filter"), draft.one("regex-domain-exclusion")
     if any(patterns):
         for flag in filter(draft.many, _LISTS):
-            draft.revise(flag, Fate.NOT_NEEDED, "ExternalDNS ignores it beside a regular expression")
+            draft.revise(flag, Fate.NOT_NEEDED, "ExternalDNS ignores it when a regular expression is set")
     else:
         include, exclude = (listed(draft, flag) for flag in _LISTS)
         # A list has no form for "only below", and finds no zone above its domains.

@@ -72,7 +72,7 @@ def _arguments(words: Sequence[str], notes: list[Note]) -> Iterator[tuple[str, s
     while place < len(words):
         word, place = words[place], place + 1
         if (match := _FLAG.fullmatch(word.lstrip())) is None:
-            words_about = "is no flag that can be read here, so it may restrict what ExternalDNS publishes"
+            words_about = "is an unknown flag, so it may restrict what ExternalDNS publishes"
             notes += [Note(Fate.WIDER, f"argument {place}", words_about)] if word.strip() else []
         elif match[2] is not None:
             yield match[1], match[2]

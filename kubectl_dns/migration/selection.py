@@ -85,6 +85,6 @@ def _types(draft: Draft) -> list[str]:
     draft.put("spec.excludeRecordTypes", [name for name in excluded if name in known])
     if not (types := [name for name in managed if name in known and name not in excluded]):
         draft.revise(
-            "managed-record-types", Fate.REFUSED, "leaves no type to publish. Write one in capitals in each flag"
+            "managed-record-types", Fate.REFUSED, "leaves no type to publish. Write one type in upper case in each flag"
         )
     return types

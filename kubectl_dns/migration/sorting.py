@@ -34,7 +34,7 @@ def _verdict(name: str, given: Given, found: Mapping[str, Given]) -> tuple[Fate,
     if not _applies(row, found):
         return Fate.NOT_NEEDED, "no effect with this provider and these sources"
     if set(given.values) <= set(row.idle or (("false",) if row.takes is Takes.NOTHING else ())):
-        return Fate.NOT_NEEDED, "dnsapi behaves so without a setting"
+        return Fate.NOT_NEEDED, "dnsapi does this by default"
     if problem := _problem(name, given, row):
         return Fate.REFUSED, problem
     return row.fate, row.words
@@ -48,7 +48,7 @@ def _problem(name: str, given: Given, row: Row) -> str:
     if name != "fqdn-template" and any("{{" in value for value in given.values):
         return f"the value is a template. Render the file, or add --set {name}=VALUE"
     if row.takes is Takes.NOTHING and not set(given.values) <= {"true", "false"}:
-        return "is a switch, and its value is neither true nor false"
+        return "is a boolean flag, but its value is neither true nor false"
     if row.takes is not Takes.MANY and len(given.values) > 1:
         return f"has several values, which ExternalDNS does not accept. Add --set {name}=VALUE"
     return ""

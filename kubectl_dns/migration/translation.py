@@ -57,7 +57,7 @@ def manifest(draft: Draft) -> Document:
 def _problems(draft: Draft) -> Iterator[tuple[str, str]]:
     """Yield what the API server would refuse, as far as that is known without it."""
     if not is_object_name(draft.name):
-        yield "metadata.name", "is no name of a Kubernetes object. Add --name"
+        yield "metadata.name", "is not a valid name for a Kubernetes object. Add --name"
     if {"txt-prefix", "txt-suffix"} <= draft.flags.keys():
         yield "spec.takeOver", "ExternalDNS accepts either --txt-prefix or --txt-suffix"
     try:

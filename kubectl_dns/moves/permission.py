@@ -48,7 +48,7 @@ def _check_object(move: Move, before: Document) -> None:
             "It must be in the namespace of the child Zone or of the parent Zone.",
         )
     if move.after is not None and wanted(move.after) != move.spec:
-        raise CommandError(f"there is another RecordSet {'/'.join(move.new)} already")
+        raise CommandError(f"another RecordSet {'/'.join(move.new)} already exists")
 
 
 def _check_zone(cluster: Cluster, before: Document, target: str) -> None:
@@ -57,7 +57,7 @@ def _check_zone(cluster: Cluster, before: Document, target: str) -> None:
     if before["metadata"]["namespace"] != key[0] and not allows(zone, ALLOW_RETAIN_ANNOTATION):
         raise CommandError(
             f"Zone {'/'.join(key)} does not let RecordSets of other namespaces keep their records",
-            f"Its owner can permit it: the annotation {ALLOW_RETAIN_ANNOTATION}=true, until this is done.",
+            f"Its owner can permit it with the annotation {ALLOW_RETAIN_ANNOTATION}=true until the move is done.",
         )
     if not allows(zone, ALLOW_ADOPTION_ANNOTATION) and sharing.is_shared(cluster, zone):
         raise CommandError(

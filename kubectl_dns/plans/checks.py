@@ -60,7 +60,7 @@ def _edited(kind: str, spec: Document, before: Document | None) -> Iterator[str]
 def _references(spec: Document) -> Iterator[str]:
     for name in ("zoneRef", "zoneClassRef"):
         if name in spec and not LocalRef.model_validate(spec[name]).is_legal:
-            yield f"spec.{name}: is no legal object name; write {name}: {forms.EXAMPLES[name]}"
+            yield f"spec.{name}: is not a valid object name; write {name}: {forms.EXAMPLES[name]}"
 
 
 def _provider(reference: Document, providers: ProviderContracts) -> Iterator[str]:
@@ -97,7 +97,7 @@ def _zone(spec: Document) -> Iterator[str]:
                 yield f"{path}.records[{number}].name.pattern: {wrong}"
             for name in (name for name in records.types if name not in RecordType.__members__):
                 known = ", ".join(RecordType)
-                yield f'{path}.records[{number}].types: "{name}" is no record type; write one of {known}'
+                yield f'{path}.records[{number}].types: "{name}" is not a record type; write one of {known}'
 
 
 def _payload(target: Target, document: Document, version: VersionContract | None) -> list[str]:

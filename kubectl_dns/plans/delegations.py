@@ -15,8 +15,8 @@ from libdnsapi.dns.visibility import visibility
 
 WAITS = "No NS RecordSet of this name was found. Unless the provider has an NS record there, the DS waits for one."
 ORPHANS = (
-    "DS RecordSet {} stays. Unless the name keeps another NS record, the DS leaves DNS or waits for one. "
-    "Delete it, too, or keep the NS."
+    "DS RecordSet {} stays. Unless the name keeps another NS record, the DS record is removed or waits for an NS "
+    "record. Delete it, too, or keep the NS."
 )
 HIDDEN = "Resolvers do not see it here: RecordSet {} delegates {} to other name servers."
 

@@ -14,7 +14,7 @@ from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 
-UNSEEN = "You may not list all RecordSets. One of another namespace at this name can still block it."
+UNSEEN = "You may not list all RecordSets. A RecordSet with this name in another namespace can still block it."
 RETAINED = f"Its record stays in DNS, because {DELETION_POLICY_ANNOTATION} is Retain."
 
 

@@ -75,7 +75,7 @@ def _detail(row: Row) -> str:
     if row.result in _WITH_CAUSE and row.reason:
         return f"{row.reason}: {row.message}"
     if row.result is Result.UNMANAGED:
-        return "It has the marker, but no object asks for it. It stays as it is."
+        return "It has the marker, but no object requests this name. It stays as it is."
     return row.message if row.result in _WITH_DIFFERENCE else ""
 
 

@@ -66,7 +66,7 @@ class ZoneRequests:
         if zone is None or key not in self.asked or not self.markers or not self.is_answered(zone) or self.report(zone):
             return None
         if annotations(zone).get(REMOVE_MARKERS_ANNOTATION, self.markers) != self.markers:
-            return f"{called} removes other markers now ({REMOVE_MARKERS_ANNOTATION}). Try again when that is done."
+            return f"{called} is removing other markers ({REMOVE_MARKERS_ANNOTATION}). Try again when that is done."
         return f"{called} does not list its markers. Check its status, and that all pods of dnsapi are upgraded."
 
     @contextmanager

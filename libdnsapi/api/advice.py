@@ -28,14 +28,14 @@ OPERATOR = "operator"
 
 ADVICE: dict[Reason, Advice] = {
     _R.ACCEPTED: Advice("References, policies and content are valid.", NOTHING),
-    _R.PROGRAMMED: Advice("The provider has what the object asks for, and no change is pending.", NOTHING),
+    _R.PROGRAMMED: Advice("The provider matches the object, and no change is pending.", NOTHING),
     _R.READY: Advice("The credentials worked at the last check.", NOTHING),
     _R.RECONCILING: Advice(
         "The controller has not yet processed the latest version of the object.", "Wait some seconds."
     ),
     _R.RECONCILE_ERROR: Advice(
         "The controller or the API server has a problem. The controller tries again.",
-        "If it lasts, look for the object's name in the controller's log.",
+        "If this persists, look for the object's name in the controller's log.",
     ),
     _R.INVALID_ZONE_CLASS_REF: Advice(
         "`zoneClassRef` is not a valid object name.",
@@ -108,8 +108,8 @@ ADVICE: dict[Reason, Advice] = {
     _R.INVALID_ADOPTION: Advice("The controller cannot use `spec.adoption`.", "Correct `spec.adoption`."),
     _R.MANAGED_RESOURCE_MISMATCH: Advice(
         (
-            "`spec.adoption` names something else than what the object already manages. Nothing is changed at the "
-            "provider."
+            "`spec.adoption` does not name the record or zone that the object already manages. Nothing is changed at "
+            "the provider."
         ),
         "Restore the old value. Or delete the object (first check `zoneDeletionPolicy`) and create a new one.",
     ),
@@ -127,8 +127,8 @@ ADVICE: dict[Reason, Advice] = {
     _R.ZONE_NOT_RESOLVED: Advice(
         "The Zone or its namespace does not exist, or the child Zone of `ns.fromZone` has no name servers.",
         (
-            "Check the Zone that the message names; if it is created later, the RecordSet follows by itself. A typing "
-            "mistake in `ns.fromZone` can be edited. One in `zoneRef` needs a new RecordSet."
+            "Check the Zone that the message names; if it is created later, the RecordSet is published "
+            "automatically. You can correct a typo in `ns.fromZone`. A typo in `zoneRef` needs a new RecordSet."
         ),
     ),
     _R.ZONE_CLASS_NOT_RESOLVED: Advice(
@@ -169,10 +169,11 @@ ADVICE: dict[Reason, Advice] = {
     _R.EXTERNAL_RESOURCE_MISMATCH: Advice(
         "The record or zone at the provider differs from the object that wants to adopt it.",
         "For a record, make both equal first, or add `whenDifferent: Overwrite` to `adoption`. A hosted zone needs a "
-        "ZoneClass of its own `zoneType`; to use another class, create the Zone again.",
+        "ZoneClass with the same `zoneType`; to use another class, create the Zone again.",
     ),
     _R.EXTERNAL_RESOURCE_NOT_MARKED: Advice(
-        "A record exists at this name, and no TXT marker proves that it belongs to the owner that is taken over.",
+        "A record exists at this name, and no TXT marker proves that it belongs to the ExternalDNS owner id that you "
+        "take over from.",
         "Leave the name to its owner and stop publishing it here. If it should be yours, check the owner id, prefix "
         "and suffix of the markers.",
     ),
@@ -207,7 +208,7 @@ ADVICE: dict[Reason, Advice] = {
     ),
     _R.PROVIDER_UNAVAILABLE: Advice(
         "The provider does not answer or limits requests. The controller tries again.",
-        "Wait. If it lasts, check the network.",
+        "Wait. If this persists, check the network.",
     ),
     _R.INVALID_REGION: Advice("`region` is not a known AWS region.", "Correct `spec.region`."),
     _R.INVALID_CREDENTIAL_SOURCE: Advice(

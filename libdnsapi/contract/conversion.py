@@ -245,7 +245,7 @@ def read_answer(call: WebhookCall, answer: WebhookAnswer) -> ConversionOutcome:
         return ConversionFailed(f"{where} answered HTTP {answer.status}.")
     response = _response(call, answer.body)
     if response is None:
-        return ConversionFailed(f"{where} gave a malformed answer.")
+        return ConversionFailed(f"{where} returned a malformed response.")
     return _finish_response(call, response, where)
 
 
@@ -264,7 +264,7 @@ def _finish_response(call: WebhookCall, response: ConversionResponse, where: str
     if result.status == _SUCCESS:
         return finished(call.storage, call.target, response.payload, call.given)
     if result.status != _FAILURE:
-        return ConversionFailed(f"{where} gave a malformed answer.")
+        return ConversionFailed(f"{where} returned a malformed response.")
     detail = ": ".join(part for part in (result.reason, result.message) if part)[:MAX_MESSAGE] or "no reason given"
     if result.retryable:
         return ConversionUnavailable(f"{where} asks to try again: {detail}")
@@ -279,10 +279,10 @@ def finished(storage: VersionContract, target: Target, result: JsonValue, given:
     object without one.
     """
     if not isinstance(result, dict):
-        return ConversionFailed("The conversion gave no object.")
+        return ConversionFailed("The conversion returned no object.")
     unknown = sorted(set(result) - set(PAYLOAD_FIELDS[target]))
     if unknown:
-        return ConversionFailed(f"The conversion gave unknown fields: {', '.join(unknown)[:MAX_MESSAGE]}.")
+        return ConversionFailed(f"The conversion returned unknown fields: {', '.join(unknown)[:MAX_MESSAGE]}.")
     if wrong := number_problem(result):
         return ConversionFailed(f"The conversion gave {wrong}.")
     payload = storage.with_defaults(

@@ -37,7 +37,10 @@ def size_problem(texts: Iterable[str]) -> str | None:
     length = sum(map(len, texts))
     if length <= MAX_CHARACTERS:
         return None
-    return f"must have at most {MAX_CHARACTERS:,} characters together, these have {length:,}: no DNS answer holds more"
+    return (
+        f"must have at most {MAX_CHARACTERS:,} characters together, these have {length:,}: more does not fit into a "
+        "DNS answer"
+    )
 
 
 def problem(type_: str, text: str) -> str | None:

@@ -42,7 +42,7 @@ def _namespace_problems(names: tuple[str, ...], home: str) -> Iterator[Problem]:
     for position, name in enumerate(names):
         path = f"spec.namespaces[{position}]"
         if not is_namespace_name(name):
-            yield Problem(path, f'"{name}" is no namespace name; write one name in each entry')
+            yield Problem(path, f'"{name}" is not a namespace name; write one name in each entry')
         elif home and name != home:
             yield Problem(path, f"a DNSProvider serves only its own namespace; for {name} use a ClusterDNSProvider")
 
@@ -50,4 +50,4 @@ def _namespace_problems(names: tuple[str, ...], home: str) -> Iterator[Problem]:
 def _type_problems(path: str, names: tuple[str, ...]) -> Iterator[Problem]:
     for position, name in enumerate(names):
         if name not in list(RecordType):
-            yield Problem(f"{path}[{position}]", f'"{name}" is no record type; write one of {", ".join(RecordType)}')
+            yield Problem(f"{path}[{position}]", f'"{name}" is not a record type; write one of {", ".join(RecordType)}')

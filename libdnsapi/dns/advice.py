@@ -58,7 +58,7 @@ def _underscore_advice(spec: RecordSetSpec) -> Iterator[str]:
 def _tag_advice(spec: RecordSetSpec) -> Iterator[str]:
     for position, record in enumerate(spec.caa.records if spec.caa else ()):
         if record.tag not in KNOWN_CAA_TAGS:
-            yield f'spec.caa.records[{position}].tag: "{record.tag}" is no registered CAA property; is it misspelt?'
+            yield f'spec.caa.records[{position}].tag: "{record.tag}" is not a registered CAA property; is it misspelt?'
 
 
 def name_advice(spec: RecordSetSpec, domain: str) -> Iterator[str]:

@@ -34,7 +34,7 @@ _EXPLICIT_NAME = {
 _MISPLACED = {
     "\\": "must not have a backslash: names are written without escapes, a wildcard as * or *.name",
     WILDCARD: 'may have "*" only as its whole first label: write * or *.name',
-    APEX: '"@" stands alone, for the zone apex',
+    APEX: '"@" must be the whole name; it means the zone apex',
 }
 """Characters with a meaning, and the message if they appear inside a name."""
 _FINAL_DOT = "must not end with a dot"

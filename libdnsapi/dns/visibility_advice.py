@@ -41,15 +41,18 @@ def lasting_advice(mine: Published, seen: Visibility, domain: str, reader: Reade
     if seen.delegates_past is not None:
         other = seen.delegates_past
         there = f"Zone {other.key}" if reader.may_know_zone(other, mine) else "its Zone"
-        message = f"{full} is delegated to servers that do not have {there}. That has: {', '.join(other.name_servers)}."
+        message = (
+            f"{full} is delegated to servers that do not have {there}. Its name servers are: "
+            f"{', '.join(other.name_servers)}."
+        )
         yield Advice(WarningReason.DELEGATION_OUTDATED, message)
 
 
 def abandoned_advice(mine: Published, domain: str) -> Advice:
     """Return the warning about a delegation whose Zone no longer exists."""
     message = (
-        f"{fqdn(mine.name, domain)} is still delegated to the name servers of a Zone that is gone: nobody answers, "
-        "and whoever gets a zone on these servers can. Delete this RecordSet, or enter the new zone's name servers."
+        f"{fqdn(mine.name, domain)} is still delegated to the name servers of a deleted Zone. Anyone who gets a zone "
+        "on these servers can take over the name. Delete this RecordSet, or enter the new zone's name servers."
     )
     return Advice(WarningReason.DELEGATION_OUTDATED, message)
 
@@ -85,7 +88,7 @@ def _hidden(mine: Published, seen: Visibility, above: Published, domain: str, re
     there = f"Zone {other.key}" if other is not None and reader.may_know_zone(other, mine) else "the zone there"
     return (
         f"Resolvers do not see {fqdn(mine.name, domain)} here: {cut} is delegated to other name servers{whose}. "
-        f"Create it in {there}, or have the delegation removed."
+        f"Create it in {there}, or ask for the removal of the delegation."
     )
 
 

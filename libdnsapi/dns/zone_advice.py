@@ -17,6 +17,6 @@ def zone_advice(spec: ZoneSpec) -> Iterator[str]:
             path = f"spec.allowedRecordSets[{position}].records[{number}].name.pattern"
             if pattern.replace("\\", "").rstrip("$").endswith(f".{spec.domain_name}"):
                 full = f"www.{spec.domain_name}"
-                yield f"{path} ends with the Zone's domain; patterns see relative names: www, not {full}"
+                yield f"{path} ends with the Zone's domain; patterns match relative names: www, not {full}"
             elif _GLOB.search(pattern):
                 yield f"{path} is a regular expression, in which * repeats the character before it; any text is .*"

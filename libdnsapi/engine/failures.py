@@ -42,36 +42,38 @@ class Consequence:
 CONSEQUENCES: Mapping[Failure, Consequence] = MappingProxyType(
     {
         Failure.THROTTLED: Consequence(
-            Reason.PROVIDER_UNAVAILABLE, Recovery.SOON, "the provider is asked too often; this is tried again by itself"
+            Reason.PROVIDER_UNAVAILABLE,
+            Recovery.SOON,
+            "the provider limits the request rate; the controller retries automatically",
         ),
         Failure.PRIOR_REQUEST_NOT_COMPLETE: Consequence(
-            Reason.PROVIDER_CHANGE_PENDING, Recovery.SOON, "this is tried again by itself"
+            Reason.PROVIDER_CHANGE_PENDING, Recovery.SOON, "the controller retries automatically"
         ),
         Failure.UNAVAILABLE: Consequence(
-            Reason.PROVIDER_UNAVAILABLE, Recovery.SOON, "this is tried again by itself", maybe_applied=True
+            Reason.PROVIDER_UNAVAILABLE, Recovery.SOON, "the controller retries automatically", maybe_applied=True
         ),
         Failure.UNKNOWN_OUTCOME: Consequence(
             Reason.PROVIDER_UNAVAILABLE,
             Recovery.SOON,
-            "what became of it is read before anything is sent again",
+            "the controller reads the result before it sends anything again",
             maybe_applied=True,
         ),
         Failure.ACCESS_DENIED: Consequence(
             Reason.PROVIDER_ACCESS_DENIED, Recovery.LATER, "grant it to the credentials of the identity"
         ),
         Failure.NO_SUCH_ZONE: Consequence(
-            Reason.EXTERNAL_RESOURCE_NOT_FOUND, Recovery.LATER, "it is never created again silently"
+            Reason.EXTERNAL_RESOURCE_NOT_FOUND, Recovery.LATER, "the controller does not create it again automatically"
         ),
         Failure.NO_SUCH_CHANGE: Consequence(
-            Reason.PROVIDER_CHANGE_PENDING, Recovery.SOON, "the record sets are read again instead"
+            Reason.PROVIDER_CHANGE_PENDING, Recovery.SOON, "the controller reads the record sets again instead"
         ),
         Failure.ZONE_TOKEN_USED: Consequence(
-            Reason.PROVIDER_CONFLICT, Recovery.SOON, "another caller reference is tried"
+            Reason.PROVIDER_CONFLICT, Recovery.SOON, "the controller tries another caller reference"
         ),
         Failure.ZONE_NOT_EMPTY: Consequence(
             Reason.PROVIDER_CONFLICT,
             Recovery.LATER,
-            "remove them at the provider, or have the ZoneClass keep its zones",
+            "remove them at the provider, or set zoneDeletionPolicy: Retain in the ZoneClass",
         ),
         Failure.BATCH_REFUSED: Consequence(Reason.PROVIDER_INVALID_REQUEST, Recovery.EDIT, ""),
         Failure.LIMIT_EXCEEDED: Consequence(

@@ -88,5 +88,5 @@ async def send_in_order(parts: Iterable[PartT], send: Callable[[PartT], Awaitabl
         except ServiceError as error:
             if index == 0:
                 raise
-            message = f"a part of the changes was made, then one failed: {error}"
+            message = f"some changes were applied, then one failed: {error}"
             raise ServiceError(Failure.UNKNOWN_OUTCOME, message, error.code) from None

@@ -104,7 +104,7 @@ class StoredObjects(Generic[T]):
         """
         known = self.store.raw(key) or await self.live(key)
         if uid and self._parsed(key, known).metadata.uid != uid:
-            raise ConflictError(409, "Conflict", f"{self.resource.kind} {key} is not the object that was planned for")
+            raise ConflictError(409, "Conflict", f"{self.resource.kind} {key} was replaced after the plan was made")
         for attempt in count(1):
             try:
                 return await write(known)

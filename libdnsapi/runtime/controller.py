@@ -137,7 +137,7 @@ class Controller(Generic[K]):
             case TerminalError():
                 self.queue.forget(key)
                 self._metrics.terminal_errors.labels(self.name).inc()
-                log.error("reconcile failed for good", error=describe(outcome))
+                log.error("reconcile failed permanently", error=describe(outcome))
                 return "error"
             case ConflictError() | NamespaceTerminatingError() | LeadershipLostError() | ThrottledError():
                 self.queue.add_rate_limited(key, at_least=_least_wait(outcome))
@@ -158,10 +158,10 @@ def _tell_of_wait(error: DnsapiError) -> None:
     """Log why a key waits. The log level depends on whether somebody must act."""
     match error:
         case ConflictError():
-            log.debug("reconcile met a newer object", error=describe(error))
+            log.debug("reconcile found a newer version of the object", error=describe(error))
         case NamespaceTerminatingError():
-            log.info("reconcile waits for the end of a namespace", error=describe(error))
+            log.info("reconcile waits for a terminating namespace", error=describe(error))
         case LeadershipLostError():
-            log.warning("reconcile is given up: the lease is lost", error=describe(error))
+            log.warning("reconcile cancelled: the lease is lost", error=describe(error))
         case _:
             log.warning("reconcile was throttled", error=describe(error))

@@ -118,7 +118,7 @@ def from_response(status: int, body: bytes, retry_after: str = "") -> Kubernetes
     reason = str(document.get("reason") or "Unknown")
     message = str(document.get("message") or f"HTTP status {status} without a Status object")
     if (status, message) == (HTTPStatus.UNAUTHORIZED, "Unauthorized"):
-        message = "the API server does not accept the credentials: have they expired, or are they of another cluster?"
+        message = "the API server does not accept the credentials: have they expired, or are they for another cluster?"
     causes = _causes(document, "reason")
     if status == HTTPStatus.TOO_MANY_REQUESTS:
         return ThrottledError(status, reason, message, seconds(retry_after))
@@ -150,7 +150,7 @@ def cannot_listen(address: str, option: str, error: OSError | UnicodeError) -> C
 def _refusal(error: OSError | UnicodeError) -> str:
     match error:
         case UnicodeError():
-            return "the host is no name"
+            return "the host is not a valid name"
         case OSError(errno=int() as number) if number > 0:  # the resolver uses negative numbers
             return os.strerror(number).lower()
         case _:

@@ -249,7 +249,7 @@ class Indexer(ABC, Generic[T, E, C]):
             self._reports.not_trimmed(found.key, type(error).__name__, frames(error))
             return found
         if identity(document) != (found.key, found.version):  # without names, a list would empty the cache
-            self._reports.not_trimmed(found.key, "what it is known by was dropped", [])
+            self._reports.not_trimmed(found.key, "the indexed value is no longer available", [])
             return found
         return found._replace(raw=kept)
 

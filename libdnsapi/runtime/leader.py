@@ -54,7 +54,9 @@ class LeaseTimes:
     def __post_init__(self) -> None:
         """Refuse times with which two processes could lead at once."""
         if not self.lease_duration > self.renew_deadline > JITTER * self.retry_period:
-            raise ValueError("lease duration > renew deadline > 1.2 times retry period must hold")
+            raise ValueError(
+                "the lease duration must exceed the renew deadline, which must exceed 1.2 times the retry period"
+            )
 
 
 @dataclass(frozen=True, slots=True)
@@ -143,7 +145,7 @@ class LeaderElector:
         try:
             lease = await bounded(self._clock, self._request_limit, self._read())
         except (TimeoutError, KubernetesError) as error:
-            log.debug("the lease cannot be seen", lease=str(self._candidate.lease), error=describe(error))
+            log.debug("cannot read the lease", lease=str(self._candidate.lease), error=describe(error))
             return
         if lease is not None and not _spec(lease).get("holderIdentity"):
             self._vacant = rest.resource_version(lease)
@@ -214,7 +216,7 @@ class LeaderElector:
         rest_of_lease = self._times.lease_duration - self._times.renew_deadline
         await self._pause(work, rest_of_lease)
         if not work.done():
-            log.error("the work of a former leader does not end", lease=str(self._candidate.lease))
+            log.error("the work of the previous leadership term does not stop", lease=str(self._candidate.lease))
 
     @property
     def _request_limit(self) -> timedelta:
@@ -225,11 +227,11 @@ class LeaderElector:
         try:
             return await bounded(self._clock, limit, self._take_or_renew())
         except TimeoutError:
-            log.warning("no answer about the lease in time", lease=str(self._candidate.lease))
+            log.warning("the lease request timed out", lease=str(self._candidate.lease))
         except (ConflictError, AlreadyExistsError):
             log.debug("the lease has changed", lease=str(self._candidate.lease))
         except KubernetesError as error:
-            log.warning("the lease cannot be had", lease=str(self._candidate.lease), error=describe(error))
+            log.warning("cannot acquire the lease", lease=str(self._candidate.lease), error=describe(error))
         self._lease = None
         return False
 
@@ -318,7 +320,7 @@ def _look_at(work: "asyncio.Future[None]") -> None:
     """Log an error that the cancelled work raised, because nobody else will read it."""
     error = None if work.cancelled() else work.exception()
     if error is not None:
-        log.error("the work of a former leader failed while stopping", error=describe(error))
+        log.error("the work of the previous leadership term failed while stopping", error=describe(error))
 
 
 def _spec(lease: JsonObject | None) -> JsonObject:

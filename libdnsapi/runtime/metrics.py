@@ -83,7 +83,7 @@ class Metrics:
         )
         self.terminal_errors = Counter(
             "controller_runtime_terminal_reconcile_errors",
-            "Reconciles that failed with an error that a retry cannot solve.",
+            "Reconciles that failed with an error that a retry cannot fix.",
             controller,
             registry=self.registry,
         )
@@ -102,7 +102,7 @@ class Metrics:
         )
         self.active_workers = Gauge(
             "controller_runtime_active_workers",
-            "Reconciles that run now.",
+            "Reconciles that are running.",
             controller,
             registry=self.registry,
         )

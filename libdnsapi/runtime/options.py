@@ -81,8 +81,8 @@ class _Parser(argparse.ArgumentParser):
             prog=called_as(settings.model_config.get("cli_prog_name") or ""),
             usage="%(prog)s [OPTION ...]",
             description=settings.__doc__,
-            epilog=f"Without an option its environment variable counts: --log-level is {prefix}LOG_LEVEL, and so on; "
-            "--kubeconfig is KUBECONFIG.",
+            epilog=f"Each option can also be set by an environment variable: --log-level is {prefix}LOG_LEVEL, and so "
+            "on; --kubeconfig is KUBECONFIG.",
             allow_abbrev=False,
         )
         self.add_argument("--version", action="version", version=f"dnsapi {__version__}", help="Show the version.")
@@ -127,7 +127,7 @@ def _not_taken_apart(settings: type[BaseSettings], name: str) -> str:
     """Return how to write a list or map for this field."""
     field = settings.model_fields.get(name)
     if field is None:
-        return "a list or map among the options or environment variables cannot be taken apart"
+        return "cannot parse a list or map in the options or environment variables"
     is_list = get_origin(field.annotation) is tuple
     form = 'A,B,... or ["A", "B"]' if is_list else 'NAME=VALUE, in an environment variable {"NAME": "VALUE"}'
     return f"--{name.replace('_', '-')}: must be {form}"

@@ -226,7 +226,7 @@ class Reflector:
         version = await self._client.newest_version(selection.resource, namespace=selection.namespace)
         gone_back = number(version) < number(self._version)
         if gone_back:
-            log.warning("the API server's history went back", resource=selection.name)
+            log.warning("the API server returned an older resource version", resource=selection.name)
         return gone_back
 
     async def _list(self) -> None:
@@ -309,7 +309,7 @@ class Reflector:
             self._sink.missing()
         if outcome is Outcome.EXPIRED:
             self._failed.labels(self._selection.name, error.reason).inc()
-            log.debug("list or watch has to begin anew", resource=self._selection.name, error=describe(error))
+            log.debug("list or watch must restart", resource=self._selection.name, error=describe(error))
             return self._pause()
         self._failures += 1
         return self._report(error, self._failures - 1)

@@ -142,7 +142,7 @@ class RuntimeSettings(BaseSettings):
             _ = self.lease_times
         except ValueError:
             raise ValueError(
-                "--lease-duration must be longer than --lease-renew-deadline, and that more than 1.2 times as long as "
+                "--lease-duration must be longer than --lease-renew-deadline, which must be more than 1.2 times "
                 "--lease-retry-period"
             ) from None
         return self

@@ -46,4 +46,4 @@ def _parts(body: bytes, bracket: bytes) -> Iterator[bytes]:
                 yield part
         if depth == 0:
             return
-    raise ValueError("JSON that does not end")
+    raise ValueError("the JSON is incomplete")

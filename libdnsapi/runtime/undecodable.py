@@ -34,7 +34,7 @@ class UnfitReports:
         """Report that our own code fails for an object. The object then counts as one that does not fit its model."""
         if self._is_logged():
             log.error(
-                "object cannot be taken in",
+                "object cannot be cached",
                 kind=self._kind,
                 key=str(key),
                 error=type(error).__name__,

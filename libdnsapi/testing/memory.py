@@ -203,13 +203,13 @@ class MemoryProvider(Service):
                 continue
             other = next((key for key in zone.records if key.name == change.name and _excludes(key, new.key)), None)
             if other is not None:
-                raise _refused(new.key, f"a {other.type} record stands at this name", Cause.OTHER)
+                raise _refused(new.key, f"a {other.type} record exists at this name", Cause.OTHER)
             self._create(new, zone)
 
     def _delete(self, gone: RecordSet, staying: Collection[str], zone: MemoryZone) -> None:
         found, guard = zone.records.get(gone.key, ()), self.traits.guard
         if guard is Guard.CONTENT and not (found and _same(self._shown(zone, gone.key), gone)):
-            raise _refused(gone.key, "it is not as it was read")
+            raise _refused(gone.key, "it has changed since it was read")
         if guard is Guard.PRESENCE and not set(gone.handles) <= {record.id for record in found}:
             raise _refused(gone.key, "a record is gone")
         going = {handle for handle in gone.handles if handle not in staying}

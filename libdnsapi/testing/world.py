@@ -286,7 +286,7 @@ class ZoneWorld(ZoneResults):
             if wait is None or wait > settled:
                 return
             self.clock.jump(wait)
-        raise AssertionError("the controller does not come to rest")
+        raise AssertionError("the controller does not settle")
 
     async def pass_time(self, duration: timedelta) -> None:
         """Let time pass and reconcile until at rest."""

@@ -69,7 +69,7 @@ def _read(kind: type[ResultT], read_error: ErrorReader, status: int, content: by
             return msgspec.json.decode(content, type=ApiAnswer[kind])  # type: ignore[valid-type]
     problems = _problems(content)
     if not problems and (status < HTTPStatus.MULTIPLE_CHOICES or status >= HTTPStatus.INTERNAL_SERVER_ERROR):
-        raise ValueError("not an answer of Cloudflare")
+        raise ValueError("the response does not come from Cloudflare's API")
     raise read_error(status, problems)
 
 

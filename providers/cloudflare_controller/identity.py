@@ -108,11 +108,11 @@ async def _account(api: RestClient, wanted: str | None) -> Account | Verdict:
     if wanted is not None:
         if wanted in by_id or not listed:
             return by_id.get(wanted, Account(wanted))
-        return unready(Reason.ACCOUNT_MISMATCH, "The API token does not act in the account of spec.accountID")
+        return unready(Reason.ACCOUNT_MISMATCH, "The API token has no access to the account of spec.accountID")
     if len(by_id) == 1:
         return next(iter(by_id.values()))
     if by_id:
-        text = f"The API token acts in {len(by_id)} accounts: say in spec.accountID which one to use"
+        text = f"The API token has access to {len(by_id)} accounts: choose one in spec.accountID"
         return unready(Reason.ACCOUNT_MISMATCH, text)
     text = "The API token sees neither an account nor a zone: set spec.accountID, or give the token a zone to read"
     return unready(Reason.PROVIDER_ACCESS_DENIED, text)

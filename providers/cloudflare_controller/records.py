@@ -124,7 +124,7 @@ def attributes_of(record_set: RecordSet) -> Attributes:
 
 def _foreign(record: ApiRecord) -> str:
     if record.meta is not None and (record.meta.read_only or record.meta.managed_by_apps):
-        return "it belongs to another Cloudflare product, which alone can change it"
+        return "it belongs to another Cloudflare product, and only that product can change it"
     return ""
 
 

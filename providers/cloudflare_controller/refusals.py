@@ -28,7 +28,7 @@ _NO_NEW_ZONE = {
 _ADVICE = {
     **dict.fromkeys(_BAD_TOKEN, "write a valid API token into the identity's Secret"),
     1061: "adopt that zone if it is a full zone, or delete it at Cloudflare",
-    1105: "this is tried again by itself",
+    1105: "the controller retries automatically",
     1118: "delegate or delete some of them",
 }
 _CHECK_TOKEN = "check the token in Cloudflare's dashboard"  # noqa: S105 — a message
@@ -40,7 +40,7 @@ _IN_THE_WAY = {
     81053: "an A, AAAA or CNAME record is in the way",
     81054: "a CNAME record is in the way",
     81055: "an A or AAAA record is in the way",
-    81056: "an NS record is in the way, or an NS record cannot stand beside what is there",
+    81056: "an NS record is in the way, or other records exclude an NS record",
     81057: "the same record exists already",
     81058: "the same record exists already",
 }
@@ -86,7 +86,7 @@ def call_error(status: int, problems: Sequence[ApiProblem], *, in_zone: bool) ->
     unknown = in_zone and (codes & _ZONE_UNKNOWN or (status == HTTPStatus.NOT_FOUND and not codes))
     denied = codes & _DENIED or status in {HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN}
     cases: tuple[tuple[object, Failure, str], ...] = (
-        (status == HTTPStatus.TOO_MANY_REQUESTS, Failure.THROTTLED, "Cloudflare asks for fewer requests"),
+        (status == HTTPStatus.TOO_MANY_REQUESTS, Failure.THROTTLED, "Cloudflare limits the request rate"),
         (
             status >= HTTPStatus.INTERNAL_SERVER_ERROR,
             Failure.UNAVAILABLE,

@@ -36,7 +36,7 @@ class Rfc2136Dialect(ZoneFileDialect):
         size = octets(record_set)
         if size > MAX_OWN:
             raise UnwritableError(
-                f"its values take {size} octets; at most {MAX_OWN} leave room for changing it in one DNS message"
+                f"its values take {size} octets; the limit is {MAX_OWN}, so that a change fits into one DNS message"
             )
         return record_set
 

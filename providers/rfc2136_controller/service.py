@@ -139,7 +139,7 @@ class Rfc2136Service(Service):
             message = "the DNS server refuses zone transfers with the TSIG key"
             raise ServiceError(Failure.ACCESS_DENIED, message, advice=ALLOW_TRANSFERS) from None
         if least is not None and not Serial(content.soa.serial) >= least:  # serials wrap around (RFC 1982)
-            message = "the server that zones are transferred from does not have the latest changes yet"
+            message = "the server for zone transfers does not have the latest changes yet"
             raise ServiceError(Failure.UNAVAILABLE, message)
         return content
 

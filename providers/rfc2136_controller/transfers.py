@@ -22,7 +22,7 @@ from libdnsapi.runtime.options import duration_text
 from rfc2136_controller.contents import ZoneContent
 from rfc2136_controller.exchange import ANSWER_SECONDS, RefusedError, Server, ServerConnection, connected, failure
 
-BROKEN_OFF = "the DNS server broke a zone transfer off"
+BROKEN_OFF = "the DNS server aborted a zone transfer"
 _ANSWER_COUNT = slice(6, 8)
 """Where the header of a message has the number of its records (RFC 1035, 4.1.1)."""
 

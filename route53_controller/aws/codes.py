@@ -60,10 +60,10 @@ UNAVAILABLE_CODES = (
     "504",
 )
 _TABLE: tuple[tuple[Failure, str, tuple[str, ...]], ...] = (
-    (Failure.THROTTLED, "AWS asks for fewer requests", THROTTLED_CODES),
+    (Failure.THROTTLED, "AWS limits the request rate", THROTTLED_CODES),
     (
         Failure.PRIOR_REQUEST_NOT_COMPLETE,
-        "Route 53 still works on an earlier request for this hosted zone",
+        "Route 53 is still processing an earlier request for this hosted zone",
         ("PriorRequestNotComplete", "ConcurrentModification"),
     ),
     (Failure.ACCESS_DENIED, "", DENIED_CODES),
@@ -127,8 +127,8 @@ _DENIED_MESSAGES = {
     "InvalidAccessKeyId": "the access key is not known to AWS",
     "InvalidClientTokenId": "the access key is not known to AWS",
     "UnrecognizedClientException": "the access key is not known to AWS",
-    "SignatureDoesNotMatch": "the request's signature was refused: wrong secret key, or a clock that is off",
-    "InvalidSignatureException": "the request's signature was refused: wrong secret key, or a clock that is off",
+    "SignatureDoesNotMatch": "the request's signature was refused: wrong secret key, or wrong clock",
+    "InvalidSignatureException": "the request's signature was refused: wrong secret key, or wrong clock",
     "RequestExpired": "the request's time was refused: check the clock of the node",
     "RequestTimeTooSkewed": "the request's time was refused: check the clock of the node",
     "OptInRequired": "the account is not signed up for this service",

@@ -56,12 +56,14 @@ def _translation(error: Exception, operation: str, own_names: Collection[str]) -
         case TimeoutError():
             return ServiceError(Failure.UNKNOWN_OUTCOME, f"{operation} got no answer in time")
         case OSError() | ResponseParserError() | aiohttp.ClientError():
-            return ServiceError(Failure.UNKNOWN_OUTCOME, f"the answer to {operation} did not arrive whole")
+            return ServiceError(Failure.UNKNOWN_OUTCOME, f"the answer to {operation} was incomplete")
         case RuntimeError() if not isinstance(error, NotImplementedError):
             # The SDK raises this if credentials have already expired right after it renewed them.
-            return ServiceError(Failure.CREDENTIALS_UNAVAILABLE, "the AWS credentials had expired when they came")
+            return ServiceError(
+                Failure.CREDENTIALS_UNAVAILABLE, "the AWS credentials were already expired when they were received"
+            )
         case _:
-            return ServiceError(Failure.UNKNOWN_OUTCOME, f"{operation} got an answer that makes no sense")
+            return ServiceError(Failure.UNKNOWN_OUTCOME, f"{operation} got an invalid response")
 
 
 def _from_sdk(error: Exception, operation: str) -> ServiceError:

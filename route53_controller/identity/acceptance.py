@@ -37,7 +37,7 @@ def refusal(claimed: Claimed) -> Verdict | None:
 def _region(claimed: Claimed) -> Verdict | None:
     region = claimed.spec.region
     if not re.fullmatch(REGION_PATTERN, region):
-        return refused(Reason.INVALID_REGION, f"spec.region: {region!r} is not written like eu-central-1")
+        return refused(Reason.INVALID_REGION, f"spec.region: {region!r} is not a region name such as eu-central-1")
     if claimed.partition is None:
         return refused(Reason.INVALID_REGION, f"spec.region: AWS has no region like {region}")
     return None

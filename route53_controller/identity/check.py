@@ -41,7 +41,7 @@ async def checked(identity: Route53Identity, client: IdentityClient) -> CheckedC
     account = await client.caller_account()
     status = Route53IdentityStatus(account_id=account)
     if account != identity.account:
-        message = "The credentials belong to another account than spec.accountID says; status.accountID shows which"
+        message = "The credentials belong to a different account than spec.accountID; see status.accountID"
         return CheckedCredentials(unready(Reason.ACCOUNT_MISMATCH, message), status)
     message = "The credentials work and belong to spec.accountID"
     discovery = identity.spec.zone_discovery

@@ -20,7 +20,7 @@ T = TypeVar("T", bound=KubernetesObject)
 SOLVER_LABEL = "acme.cert-manager.io/http01-solver"
 """On the Ingresses, routes and Services of cert-manager that live for the minutes of an ACME HTTP-01 challenge."""
 NOT_READ = SourceHold(
-    "AddressesNotRead", "what gives the addresses cannot be seen; published records are kept", quiet=True
+    "AddressesNotRead", "the object that provides the addresses cannot be read; published records are kept", quiet=True
 )
 
 

@@ -18,7 +18,7 @@ from sources_controller.records.recordsets import HostKey
 
 OF_OTHER_SETTINGS = WithheldCause(
     LEFT_OUT_BY_FILTER,
-    "the sources' settings changed, and the object gives this name no more; check their filters and template",
+    "the sources' settings changed, and the object no longer produces this name; check their filters and template",
 )
 OF_LISTENERS = WithheldCause("NameNotServed", "no listener that serves the route has this name any more")
 

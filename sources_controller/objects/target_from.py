@@ -61,7 +61,7 @@ class Unseen(Enum):
     UNKNOWN_KIND = "is of a kind that the cluster does not serve"
     NOT_SYNCED = "is not read yet"
     FORBIDDEN = "may not be read: add it to the chart's value `sources.references`"
-    FAILED = "could not be read; it is tried again"
+    FAILED = "could not be read; the controller retries"
 
 
 @dataclass(frozen=True, slots=True)
@@ -153,15 +153,15 @@ def _render(reference: Reference, document: JsonObject, shown: str) -> Targets |
     try:
         output = reference.template.render(as_value(document))
     except LimitError as error:
-        return _wrong(f"has a template that takes too much: {error}")
+        return _wrong(f"has a template that exceeds a limit: {error}")
     except TemplateError as error:
         return _empty(f"the template does not fit {shown}: {error}")
     values = tuple(dict.fromkeys(value for part in output.split(",") if (value := part.strip().lower())))
     if not values:
-        return _empty(f"the template gives nothing for {shown}")
+        return _empty(f"the template returns nothing for {shown}")
     targets, findings = sort_targets(values)
     if findings or not all(map(is_fully_qualified, targets.names)):
-        problem = f"gives something that is neither an IP address nor a full host name for {shown}"
+        problem = f"returns something that is neither an IP address nor a full host name for {shown}"
         return _wrong(f"{problem}; separate several with commas")
     return targets
 
@@ -172,7 +172,7 @@ def _path_problem(resource: str, group: str, names: list[str]) -> str:
     if _is_refused(resource, group):
         return "names a Secret, a Namespace or an object of this controller's own kinds: these are never read"
     if not all(_NAME.fullmatch(name) and len(name) <= OBJECT_NAME_MAX_LENGTH for name in names):
-        return f"has an illegal name or namespace: write {_GRAMMAR}"
+        return f"has an invalid name or namespace: write {_GRAMMAR}"
     return ""
 
 

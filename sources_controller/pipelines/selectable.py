@@ -51,12 +51,12 @@ class Selectable:
         selection = pipeline.selection
         gateways = self._seen(GATEWAYS) if selection.gateways is not None else None
         if gateways is not None and not any(selection.admits(through(one)) for one in gateways.objects()):
-            return "spec.gateways selects none of the Gateways that exist"
+            return "spec.gateways matches no existing Gateway"
         ingresses = self._seen(INGRESSES) if selection.ingress_classes is not None else None
         if ingresses is not None and not any(
             selection.admits(Through(ingress_class=one.class_name)) for one in ingresses.objects()
         ):
-            return "spec.ingressClassNames names the class of no Ingress that exists"
+            return "spec.ingressClassNames matches no existing Ingress"
         if self._admits_nothing(pipeline):
             return "spec.targetNetFilter admits no address of any source"
         return None

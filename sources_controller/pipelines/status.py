@@ -122,7 +122,7 @@ def _zone_verdict(state: PipelineState) -> Verdict:
     if broken is not None:
         return broken
     if zones:
-        nothing = f"; {state.idle}, so that nothing of that kind is published" if state.idle is not None else ""
+        nothing = f"; {state.idle}, so nothing of that kind is published" if state.idle is not None else ""
         counted = "1 Zone" if len(zones) == 1 else f"{len(zones)} Zones"
         return _ready(ConditionStatus.TRUE, PROVIDER_INITIALIZED, f"publishes into {counted}{nothing}")
     if state.source.spec.is_managed:

@@ -149,14 +149,14 @@ def _is_able(merged: Merged, name: str, placement: ZonePlacement, one: SourceEnd
     """Whether a host name target can be published at a name; if not, add a finding."""
     target, options = one.values[0], one.options
     if (mistyped := _mistyped_zone(placement, options)) is not None:
-        note = f"{name}: the hosted zone {mistyped[:40]!r} is no id such as Z2FDTNDATAQYW2"
+        note = f"{name}: the hosted zone {mistyped[:40]!r} is not an id such as Z2FDTNDATAQYW2"
         merged.refuse((one.source,), RecordType.CNAME, "InvalidRecord", note)
         return False
     if name != APEX or others or placement.zone.is_cloudflare or _is_alias_within(placement, options, target):
         return True
     if _alias(name, placement, options, target) is None:
         way_out = _ALIAS_NEEDS if placement.zone.is_route53 else _NO_ALIASES
-        note = f"{target} is not published: a zone's apex can have no CNAME, and {way_out}"
+        note = f"{target} is not published: a zone's apex cannot have a CNAME, and {way_out}"
         merged.refuse((one.source,), RecordType.CNAME, "ApexNeedsAlias", note)
         return False
     return True
@@ -204,7 +204,7 @@ def _add_cname(
         merged.tell(sources, "AliasZoneUnknown", note)
     if others:
         shown = ", ".join(sorted(others))
-        note = f"{target} is not published: a CNAME cannot stand beside this namespace's {shown} records for the name"
+        note = f"{target} is not published: a CNAME cannot coexist with this namespace's {shown} records for the name"
         merged.tell(sources, "RecordTypesConflict", note)
     else:
         fields: JsonObject = {"ttl": _ttl(same, placement.pipeline), "cname": {"target": target}}
@@ -224,7 +224,9 @@ def _chosen(merged: Merged, hosts: list[SourceEndpoint]) -> tuple[str, list[Sour
     target = hosts[0].values[0]
     others = [one for one in hosts if set(one.values) != {target}]
     if others:
-        note = f"a name has one host name target: that of {hosts[0].source}; others are ignored"
+        note = (
+            f"a name can have only one host name as its target. That of {hosts[0].source} is used; others are ignored"
+        )
         merged.tell((one.source for one in others), "SeveralHostnameTargets", note)
     return target, [one for one in hosts if target in one.values]
 
@@ -294,8 +296,8 @@ def _add_aliases(
 def _left_ipv6(name: str, target: str) -> SourceFinding:
     """Tell what a take-over leaves: ExternalDNS makes an AAAA alias beside each A alias, whatever the target has."""
     note = (
-        f"{name}: only the A alias to {target} is taken over. The AAAA alias beside it"
-        ' does not follow: take it over with the annotation external-dns.kubernetes.io/dualstack: "true", or delete it'
+        f"{name}: only the A alias to {target} is taken over. The AAAA alias of that name is not updated: take it "
+        'over with the annotation external-dns.kubernetes.io/dualstack: "true", or delete it'
     )
     return SourceFinding(WarningReason.ALIAS_LEFT_BEHIND, note)
 

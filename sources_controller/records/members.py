@@ -47,7 +47,10 @@ def _member(merged: Merged, name: str, content: Content, same: list[SourceEndpoi
     own = sorted((one for one in same if one.source in content.contributors), key=age)
     first, *others = [one for one in own if _gives(one, content.type)] or own
     wish, policy = first.options.routing, first.options.routing.options()
-    note = f"{name}: member {wish.identifier!r} has one routing policy: that of {first.source}; others are ignored"
+    note = (
+        f"{name}: member {wish.identifier!r} can have only one routing policy. That of {first.source} is used; others "
+        "are ignored"
+    )
     merged.tell((one.source for one in others if one.options.routing.options() != policy), CONFLICT, note)
     options = content.fields.get("options")
     fields = {**content.fields, "options": {**(options if isinstance(options, dict) else {}), **policy}}

@@ -53,7 +53,7 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
 def _stuck(wanted: DesiredRecordSet) -> list[tuple[SourceKey, SourceFinding]]:
     """Tell objects that their record was published before the pipeline was created again as a preview."""
     note = (
-        f"{wanted.shown} is published, but does not follow this object while "
+        f"{wanted.shown} is published, but is not updated from this object while "
         f"{wanted.pipeline.kind} {wanted.pipeline.key.name} is a preview. Remove preview from it"
     )
     return [(source, SourceFinding("NotUpdatedInPreview", note)) for source in wanted.contributors]

@@ -63,7 +63,7 @@ def _escaped(found: re.Match[str], forbidden: str) -> bytes:
     code = int(value, 8 if group == "octal" else 16)
     if group in ("octal", "byte"):
         if code > _MAX_BYTE:
-            raise ValueError("escape is no byte")
+            raise ValueError("escape is not a byte value")
         return bytes([code])
     if code > _MAX_CODE_POINT or code in _SURROGATES:
         raise ValueError("escape is invalid Unicode code point")

@@ -86,7 +86,7 @@ class SelfMadeSource:
                 return await self._read_or_write()
             except (AlreadyExistsError, ConflictError):
                 continue
-        raise CertificateError(f"Secret {self._secret} is being written by too many at once")
+        raise CertificateError(f"Secret {self._secret} has too many concurrent writers")
 
     async def _read_or_write(self) -> Material:
         try:

@@ -43,12 +43,12 @@ def _token_warnings(zone: JsonObject) -> Iterator[str]:
         return
     if not token:
         yield (
-            f"Annotation {CONFIRM_DELETIONS_ANNOTATION} works once, while deletions wait for this very token: "
+            f"Annotation {CONFIRM_DELETIONS_ANNOTATION} has no effect: a token works only once, and "
             "status.heldDeletions names none now."
         )
     else:
         count = value_at(deletions, "count")
         yield (
-            f"Annotation {CONFIRM_DELETIONS_ANNOTATION} has another token than the deletions that wait: "
-            f"to let these {count} go, write {token}."
+            f"Annotation {CONFIRM_DELETIONS_ANNOTATION} has the wrong token. To confirm the {count} held deletions, "
+            f"write {token}."
         )

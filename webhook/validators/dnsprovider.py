@@ -110,7 +110,7 @@ def _common_problems(review: Review, spec: PipelineSpec, snapshot: Snapshot) -> 
 def _rdata_type_problems(spec: PipelineSpec) -> Iterator[Problem]:
     for position, name in enumerate(spec.rdata_types or ()):
         if name not in RDATA_TYPES:
-            wrong = "is published without being listed" if name in list(RecordType) else "is no record type"
+            wrong = "is published without being listed" if name in list(RecordType) else "is not a record type"
             yield Problem(f"spec.rdataTypes[{position}]", f'"{name}" {wrong}; write one of {", ".join(RDATA_TYPES)}')
 
 
@@ -136,7 +136,7 @@ def _selection_problems(zones: ZoneSelection | None, *, cluster: bool) -> Iterat
 
 def _namespaced_problems(spec: DNSProviderSpec) -> Iterator[Problem]:
     if spec.type != "dns-api" and spec.is_managed and spec.credentials_ref is None:
-        text = "is required without spec.zones: a namespace never acts with the controller's own role"
+        text = "is required without spec.zones: a DNSProvider may not use the controller's own role"
         yield Problem("spec.credentialsRef", text)
 
 
@@ -148,7 +148,7 @@ def _cluster_problems(spec: ClusterDNSProviderSpec) -> Iterator[Problem]:
         grants = {"allowedNamespaces": spec.allowed_namespaces, "allowedRecords": spec.allowed_records}
         for name, grant in grants.items():
             if grant is None:
-                yield Problem(f"spec.{name}", "is required without spec.zones: it is what the managed Zones admit")
+                yield Problem(f"spec.{name}", "is required without spec.zones: it sets what the managed Zones allow")
     if spec.allowed_namespaces is not None:
         path, selector = "spec.allowedNamespaces.selector", spec.allowed_namespaces.selector
         if selector.is_empty:
@@ -163,7 +163,7 @@ def _record_problems(path: str, records: PublishedRecords) -> Iterator[Problem]:
         yield Problem(f"{path}.name.pattern", wrong)
     for position, name in enumerate(records.types or ()):
         if name not in list(RecordType):
-            text = f'"{name}" is no record type; write one of {", ".join(RecordType)}'
+            text = f'"{name}" is not a record type; write one of {", ".join(RecordType)}'
             yield Problem(f"{path}.types[{position}]", text)
 
 
@@ -172,7 +172,7 @@ def _idle_grants(spec: ClusterDNSProviderSpec) -> Iterator[str]:
         return
     for name, grant in {"allowedNamespaces": spec.allowed_namespaces, "allowedRecords": spec.allowed_records}.items():
         if grant is not None:
-            yield f"spec.{name} has no effect beside spec.zones: those Zones say themselves what they admit"
+            yield f"spec.{name} has no effect beside spec.zones: those Zones have their own rules"
 
 
 def _registry_problems(registry: Registry | None) -> Iterator[Problem]:

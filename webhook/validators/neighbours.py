@@ -56,7 +56,7 @@ def left_delegations(review: Review, snapshot: Snapshot) -> Iterator[str]:
         elif record.child is None:
             yield (
                 f"{name} stays delegated to this Zone's name servers{whose}. "
-                "Have that deleted first: whoever gets a zone on these servers can answer for the name."
+                "Delete the delegation first: anyone who gets a zone on these servers can answer for the name."
             )
 
 

@@ -16,7 +16,9 @@ def first_problem(model: type[KubernetesObject], document: JsonObject) -> Proble
     try:
         _validator(model).validate(document)
     except jsonschema_rs.ValidationError as error:
-        return Problem(written(error.instance_path), f"{error.message} (the first fault in a large object)")
+        return Problem(
+            written(error.instance_path), f"{error.message} (only the first error of a large object is shown)"
+        )
     return None
 
 

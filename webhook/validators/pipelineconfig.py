@@ -63,7 +63,7 @@ def config_problems(spec: PipelineSpec) -> Iterator[Problem]:
 
 def _combination_problems(spec: PipelineSpec, config: Mapping[str, str]) -> Iterator[Problem]:
     if _EXTERNAL_ID in config and _ROLE not in config:
-        yield Problem(f"{PATH}.{_EXTERNAL_ID}", f"has a meaning only beside {_ROLE}")
+        yield Problem(f"{PATH}.{_EXTERNAL_ID}", f"has an effect only together with {_ROLE}")
     if config.get("aws-zone-type") == "private" and spec.type not in {"aws", "dns-api"}:
         yield Problem(f"{PATH}.aws-zone-type", f"must not be private: the type {spec.type} has no private Zones")
     if spec.type == "aws" and spec.is_managed:

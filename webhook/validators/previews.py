@@ -94,9 +94,9 @@ def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot
         found.append(f"Zone {zone.key} is being deleted.")
     accepted = find_condition(zone.status.conditions, ConditionType.ACCEPTED)
     if accepted is not None and accepted.is_false:
-        found.append(f"Zone {zone.key} is not accepted itself.")
+        found.append(f"Zone {zone.key} is not accepted.")
     if zone.spec.provider.name != record_set.spec.provider.name:
-        found.append(f"Zone {zone.key} is of Provider {zone.spec.provider.name}.")
+        found.append(f"Zone {zone.key} uses Provider {zone.spec.provider.name}.")
     if wrong := fqdn_problem(known.name, zone.spec.domain_name):
         found.append(f"spec.name {wrong}.")
     contract = snapshot.contracts.get(zone.spec.provider.name)

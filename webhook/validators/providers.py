@@ -33,7 +33,7 @@ def declared_version(reference: ProviderRef, target: Target, snapshot: Snapshot)
         text = f'version "{version.name}" of Provider {reference.name} is not served; {_served(contract)}'
         return Declared(problems=(Problem(f"{PATH}.version", text),))
     if not covers(version, target):
-        text = f'version "{version.name}" of Provider {reference.name} has no contract for the kind {target}'
+        text = f'version "{version.name}" of Provider {reference.name} does not support the kind {target}'
         return Declared(problems=(Problem(f"{PATH}.version", text),))
     return Declared(version, warnings=_deprecation(reference, version, contract))
 

@@ -11,7 +11,7 @@ def name_problem(text: str) -> str | None:
     if is_object_name(text):
         return None
     return (
-        'is no legal object name: use lower-case letters, digits, "-" and ".", '
+        'is not a valid object name: use lower-case letters, digits, "-" and ".", '
         "beginning and ending with a letter or digit"
     )
 
@@ -21,7 +21,7 @@ def namespace_problem(text: str) -> str | None:
     if is_namespace_name(text):
         return None
     return (
-        'is no legal namespace name: use at most 63 lower-case letters, digits and "-", '
+        'is not a valid namespace name: use at most 63 lower-case letters, digits and "-", '
         "beginning and ending with a letter or digit"
     )
 

@@ -26,8 +26,9 @@ RULES = IdentityRules(
     {"spec.server": SERVER_WORDS, "spec.transferFrom": SERVER_WORDS, "spec.tsig.keyName": KEY_NAME_WORDS},
 )
 MOVED = (
-    "The server or the key name changes. Zones that were created with the old one stop, even if it is the same "
-    'machine; their records stay. Undo this edit, or follow "Move to another server" in the manual for DNS servers.'
+    "This edit changes the server or the key name. Zones that were created with the old one get no more updates, "
+    'even if it is the same machine; their records stay. Undo this edit, or follow "Move to another server" in the '
+    "manual for DNS servers."
 )
 
 

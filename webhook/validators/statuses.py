@@ -71,7 +71,7 @@ def _condition_problems(path: str, condition: Condition, table: ReasonTable, add
         return
     known = is_known(table, condition.type, condition.status, condition.reason)
     if not known and not adds(condition.type, condition.status, condition.reason):
-        text = f'"{condition.reason}" is no reason for {condition.type}={condition.status}'
+        text = f'"{condition.reason}" is not a valid reason for {condition.type}={condition.status}'
         yield Problem(f"{path}.reason", text)
 
 

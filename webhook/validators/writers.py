@@ -29,7 +29,7 @@ def writer_refusal(review: Review, snapshot: Snapshot) -> AdmissionAnswer | None
     if may_write_ledgers(review.user, snapshot):
         return None
     return forbidden(
-        f'{review.resource} are written by the controllers alone; change the Zone or RecordSet instead. User "'
+        f'{review.resource} are written only by the controllers; change the Zone or RecordSet instead. User "'
         f"{review.user.name}\" is not among the webhook's --ledger-writers"
     )
 
@@ -37,7 +37,7 @@ def writer_refusal(review: Review, snapshot: Snapshot) -> AdmissionAnswer | None
 def ledger_deletion(review: Review, snapshot: Snapshot, kind: str, owner_kind: str, instead: str) -> AdmissionAnswer:
     """Refuse to delete a ledger object while its owner exists. `instead` says what to do."""
     if not review.old:
-        return forbidden(f"the request does not show {kind} {review.key}, so it is not known what it belongs to")
+        return forbidden(f"the request does not show {kind} {review.key}, so its owner is unknown")
     owner = snapshot.owner
     if owner is None or owner.metadata.deleting or _may_leave(review, snapshot):
         return ALLOWED

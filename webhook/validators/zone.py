@@ -95,4 +95,4 @@ def _records_problems(path: str, records: AllowedRecords, deadline: Deadline) ->
     for position, name in enumerate(records.types):
         if name not in _KNOWN_TYPES:
             known = ", ".join(RecordType)
-            yield Problem(f"{path}.types[{position}]", f'"{name}" is no record type; write one of {known}')
+            yield Problem(f"{path}.types[{position}]", f'"{name}" is not a record type; write one of {known}')

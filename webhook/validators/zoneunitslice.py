@@ -48,5 +48,5 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
 
 def validate_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     """Refuse to delete a slice while its ZoneUnit exists and is not being deleted."""
-    instead = "its record sets leave with their RecordSets"
+    instead = "delete the RecordSets instead"
     return ledger_deletion(review, snapshot, "ZoneUnitSlice", "ZoneUnit", instead)

@@ -19,9 +19,9 @@ def adoption_verdict(snapshot: UnitSnapshot, facts: ClaimFacts, wanted: RecordSe
         return None
     return refused(
         Reason.NOT_ALLOWED_BY_ZONE,
-        f"Zone {snapshot.key} does not let RecordSets of other namespaces take over records that differ, or by their "
-        f'marker. Its owner can permit that with the annotation {ALLOW_ADOPTION_ANNOTATION}: "true". When a '
-        "takeover is finished, remove these members of spec.adoption instead, or the pipeline's takeOver.",
+        f"Zone {snapshot.key} does not let RecordSets of other namespaces take over records that differ or have an "
+        f'ExternalDNS marker. Its owner can permit that with the annotation {ALLOW_ADOPTION_ANNOTATION}: "true". If '
+        "the takeover is finished, remove whenDifferent and marker from spec.adoption, or takeOver from the pipeline.",
     )
 
 

@@ -48,7 +48,7 @@ def child_verdict(facts: ClaimFacts) -> Verdict | None:
         cause = f"Zone {key} of spec.ns.fromZone is being deleted."
     else:
         cause = f"Waiting for the name servers of Zone {key}; see its status."
-    stays = " The present delegation stays published." if placed_servers(facts) else ""
+    stays = " The current delegation stays published." if placed_servers(facts) else ""
     return undecided(Reason.ZONE_NOT_RESOLVED, f"{cause}{stays}")
 
 

@@ -28,7 +28,7 @@ from libdnsapi.api.verdicts import pending, reconciling, undecided
 
 WAITING = "Waiting for the provider controller."
 HELD_BACK = "The last accepted version stays published until this one is accepted."
-UNTOUCHED = "The record set stays published until its deletion is decided."
+UNTOUCHED = "The record set stays published until it is clear whether to delete or retain it."
 UNDER_WAY = frozenset({Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING})
 """Reasons of a Programmed condition that is no result yet."""
 _NO_ZONE = frozenset({Reason.ZONE_NOT_RESOLVED, Reason.INVALID_ZONE_REF})

@@ -114,7 +114,7 @@ def _policy_refusal(zone: Zone, facts: ClaimFacts) -> str | None:
 def _reference_is_legal(check: RecordCheck) -> Verdict | None:
     if check.claim.spec.zone_ref.is_legal:
         return None
-    return refused(Reason.INVALID_ZONE_REF, "spec.zoneRef is not a legal object name.")
+    return refused(Reason.INVALID_ZONE_REF, "spec.zoneRef is not a valid object name.")
 
 
 def _zone_exists(check: RecordCheck) -> Verdict | None:

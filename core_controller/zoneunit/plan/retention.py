@@ -61,6 +61,6 @@ def _permission(key: ObjectKey, zone: Zone | None) -> DeletionDecision | Verdict
     return refused(
         Reason.NOT_ALLOWED_BY_ZONE,
         f"Zone {key} does not let RecordSets of other namespaces retain their records. Remove the annotation "
-        f"{DELETION_POLICY_ANNOTATION} to have the record deleted, or ask the Zone's owner for "
+        f"{DELETION_POLICY_ANNOTATION} to delete the record, or ask the Zone's owner for "
         f'{ALLOW_RETAIN_ANNOTATION}: "{PERMITTED}".',
     )

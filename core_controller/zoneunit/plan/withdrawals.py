@@ -75,6 +75,6 @@ def waiting_message(parent: ParentClaim) -> str:
     else:
         cause = "See its status."
     return (
-        f"The Zone waits until RecordSet {parent.claim.key} has withdrawn its delegation. {cause} To go on at the risk "
-        f'of a takeover, set the annotation {IGNORE_DELEGATIONS_ANNOTATION}: "true".'
+        f"The Zone waits until RecordSet {parent.claim.key} has withdrawn its delegation. {cause} To continue and "
+        f'risk a takeover of the domain, set the annotation {IGNORE_DELEGATIONS_ANNOTATION}: "true".'
     )

@@ -68,7 +68,7 @@ def zone_target(snapshot: UnitSnapshot, zone: Zone) -> ZoneTarget:
 def _reference_is_legal(check: ZoneCheck) -> Verdict | None:
     if check.zone.spec.zone_class_ref.is_legal:
         return None
-    return refused(Reason.INVALID_ZONE_CLASS_REF, "spec.zoneClassRef is not a legal object name.")
+    return refused(Reason.INVALID_ZONE_CLASS_REF, "spec.zoneClassRef is not a valid object name.")
 
 
 def _domain_is_canonical(check: ZoneCheck) -> Verdict | None:

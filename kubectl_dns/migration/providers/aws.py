@@ -96,7 +96,9 @@ def _keys(draft: Draft) -> dict[str, str]:
 def _account(draft: Draft, of_role: str) -> None:
     chosen = draft.request.aws_account_id
     if not re.fullmatch(r"[0-9]{12}", of_role or chosen):
-        draft.note(Fate.REFUSED, "the AWS account", "no role names it. Add --aws-account-id with its twelve digits")
+        draft.note(
+            Fate.REFUSED, "the AWS account", "no role ARN contains it. Add --aws-account-id with its twelve digits"
+        )
     elif of_role and chosen and chosen != of_role:
         draft.note(Fate.REMARK, "--aws-account-id", "is not used here, because the role names another account")
     draft.put("spec.config.aws-account-id", of_role or chosen)

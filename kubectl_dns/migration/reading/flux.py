@@ -107,7 +107,7 @@ def _values(release: Document, loose: Document, around: Surroundings, namespace:
                 whole = merged(whole, document)
         elif loose:
             whole, loose = merged(whole, loose), {}
-            notes.append(Note(Fate.REMARK, subject, "was not found; the file with values is read in its place"))
+            notes.append(Note(Fate.REMARK, subject, "was not found; the values file is read instead"))
         else:
             words = "cannot be read. Add it or its values with --filename, or translate the running Deployment"
             notes.append(Note(Fate.WIDER if source.get("optional") else Fate.REFUSED, subject, words))

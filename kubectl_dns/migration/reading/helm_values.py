@@ -115,7 +115,7 @@ def _extra(values: Document, chart: str) -> Iterator[str]:
 def _words(value: object, path: str) -> list[str]:
     if path == "txtOwnerId" and isinstance(value, int | float) and value >= _SCIENTIFIC:
         message = f"{path} is a large number without quotes, which Helm may have written as 1.2e+11"
-        raise CommandError(message, "Translate the running Deployment, or quote the id as it stands there.")
+        raise CommandError(message, "Translate the running Deployment, or quote the id exactly as it is written there.")
     return [as_text(one, path) for one in (value if isinstance(value, list) else [value])]
 
 
@@ -128,7 +128,7 @@ def _notes(values: Document, chart: str) -> Iterator[Note]:
         yield Note(Fate.UNSUPPORTED, f"values {', '.join(foreign)}", words)
     if rest := [key for key in unread if key not in foreign]:
         yield Note(
-            Fate.NOT_NEEDED, f"values {', '.join(rest)}", "the chart makes no flag of them that dnsapi could use"
+            Fate.NOT_NEEDED, f"values {', '.join(rest)}", "the chart turns them into no flag that dnsapi could use"
         )
     if at(values, "provider.webhook"):
         yield Note(Fate.UNSUPPORTED, "values provider.webhook", SIDECAR)

@@ -90,7 +90,7 @@ def parsed(content: str, name: str, expansion: Expansion) -> list[Document]:
 def _flat(found: Sequence[object], name: str) -> Iterator[Document]:
     for one in found:
         if not isinstance(one, dict):
-            raise CommandError(f"{name} has a document that is no object with keys", EXPECTED)
+            raise CommandError(f"{name} has a document that is not an object with keys", EXPECTED)
         if str(one.get("kind")).endswith("List"):
             kind = str(one["kind"]).removesuffix("List")  # the API server leaves it out of the items
             yield from _flat([{"kind": kind, **item} for item in objects(one, "items")], name)

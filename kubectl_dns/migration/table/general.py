@@ -7,7 +7,7 @@ NOTHING, ONE, MANY = Takes
 _WIDER, _UNSUPPORTED, _NOT_NEEDED = Fate.WIDER, Fate.UNSUPPORTED, Fate.NOT_NEEDED
 _SETTINGS = "sources.settings"
 WITHOUT_MARKERS = (
-    "To take over equal records instead, whoever made them, add --set {}, and replace takeOver by "
+    "To take over equal records instead, regardless of who created them, add --set {}, and replace takeOver by "
     "`adoption: Matching` in the result"
 )
 _ONE_GATEWAY = f"or a value in {_SETTINGS} if spec.gateways cannot express the three flags"
@@ -73,7 +73,8 @@ SOURCES = (
     Row(
         "annotation-prefix",
         _WIDER,
-        "dnsapi reads only the two standard prefixes: it misses your annotations, and obeys those meant for others",
+        "dnsapi reads only the two standard prefixes: it misses your annotations, and follows those meant for other "
+        "instances",
         idle=("external-dns.kubernetes.io/", "external-dns.alpha.kubernetes.io/"),
     ),
     Row(

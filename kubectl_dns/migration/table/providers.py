@@ -114,7 +114,7 @@ VARIABLES = (
     Row(
         "AWS_CONFIG_FILE AWS_PROFILE AWS_SESSION_TOKEN",
         _UNSUPPORTED,
-        "dnsapi takes lasting keys or a role. For the role of a profile, add --set aws-assume-role=ARN",
+        "dnsapi takes long-lived keys or a role. For the role of a profile, add --set aws-assume-role=ARN",
         only="aws",
     ),
     Row(

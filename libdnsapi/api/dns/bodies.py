@@ -129,7 +129,7 @@ class MXBody(WireModel):
             rule(
                 "!self.records.exists(x, x.exchange == '.')"
                 " || (size(self.records) == 1 && self.records[0].preference == 0)",
-                "exchange . (null MX) stands alone and has preference 0",
+                "exchange . (null MX) must be the only record and have preference 0",
                 "records",
             )
         )

@@ -24,7 +24,7 @@ _BODY_REQUIRED = [
 """A Provider can make the TTL and the other three bodies optional, so only admission can require them."""
 _RDATA = rule(
     f"has(self.rdata) != (self.type in {[t.value for t in TYPES_WITH_OWN_BODY]})",
-    f"must be absent for {', '.join(TYPES_WITH_OWN_BODY)}, which have bodies of their own; all other types need it",
+    f"must be absent for {', '.join(TYPES_WITH_OWN_BODY)}, which have their own fields; all other types need it",
     "rdata",
 )
 

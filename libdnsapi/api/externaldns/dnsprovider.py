@@ -54,7 +54,7 @@ UNSUPPORTED_CONFIG = {
     "rfc2136-insecure": "is not supported: all updates are signed; create a TSIG key on the server",
     "rfc2136-min-ttl": "is not supported: write the TTL into defaults.ttl",
     "rfc2136-tsig-axfr": "is not needed: zones are always read by signed transfers",
-    "rfc2136-tsig-secret": "must not stand here: store it in the Secret that credentialsRef or the identity names",
+    "rfc2136-tsig-secret": "must not be set here: store it in the Secret that credentialsRef or the identity names",
     "rfc2136-use-tls": "is not supported: updates are signed, but not encrypted",
 }
 """Flags of ExternalDNS that users often keep, and why `spec.config` does not accept them."""
@@ -83,7 +83,7 @@ _CLASS = Annotated[
 ]
 
 
-_NETWORK_WORDS = "must be a network such as 10.0.0.0/8 or fd00::/8: shortest form, no further bits"
+_NETWORK_WORDS = "must be a network such as 10.0.0.0/8 or fd00::/8: in its shortest form, without host bits"
 
 
 def _network(text: str) -> str:
@@ -350,7 +350,7 @@ class DNSProviderSpec(PipelineSpec):
             *_COMMON_RULES,
             rule(
                 "has(self.zones) || has(self.credentialsRef)",
-                "credentialsRef is required without zones: a namespace never acts with the controller's own role",
+                "credentialsRef is required without zones: a DNSProvider may not use the controller's own role",
                 "credentialsRef",
             ),
         )

@@ -20,7 +20,7 @@ PORT_PATTERN = "[1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655
 SERVER_PATTERN = rf"^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|\[[0-9A-Fa-f:.]+\])(:({PORT_PATTERN}))?$"
 SERVER_WORDS = "must be a host name or address with an optional port, such as ns1.example.net:53 or [2001:db8::1]"
 KEY_NAME_PATTERN = "^[A-Za-z0-9_]([A-Za-z0-9_.-]*[A-Za-z0-9_])?$"
-KEY_NAME_WORDS = "must be the name of the key as the server has it, without a final dot"
+KEY_NAME_WORDS = "must be the name of the key on the server, without a final dot"
 _SERVER: JsonDict = claim_validations(rule(f"self.matches(r'{SERVER_PATTERN}')", SERVER_WORDS))
 _HAS_PORT = re.compile(r"(^[^:]*|\]):[0-9]{1,5}$")
 _LABELS = re.compile(r"(?=.{1,253}$)[^.]{1,63}(\.[^.]{1,63})*")

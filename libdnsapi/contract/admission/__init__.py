@@ -41,7 +41,7 @@ def _spec_problems(spec: JsonObject, engine: CelEngine) -> Iterator[Problem]:
         return
     yield from _set_problems(versions)
     if (words := _words(set(_expressions(versions)))) > MAX_WORDS:
-        yield Problem("versions", f"must not have more than {MAX_WORDS} words and signs of CEL in all, has {words}")
+        yield Problem("versions", f"must not have more than {MAX_WORDS} CEL tokens in total, has {words}")
         return
     parsed = [_parsed(version) for version in versions]
     valid = [v for v in parsed if isinstance(v, ProviderVersion)]

@@ -51,7 +51,7 @@ def _cel_problems(expression: str, target: Target, engine: CelEngine) -> Iterato
     if isinstance(program, CelProblem):
         yield Problem("cel", f"does not compile: {program}")
     elif program.result_type != "dyn" and not program.result_type.startswith("map("):
-        yield Problem("cel", f"must give an object, this is {program.result_type}")
+        yield Problem("cel", f"must return an object, this is {program.result_type}")
 
 
 def _webhook_problems(webhook: ConversionWebhook) -> Iterator[Problem]:

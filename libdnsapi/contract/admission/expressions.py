@@ -22,7 +22,7 @@ def switch_problems(
     for index, switch in enumerate(switches):
         if switch.name not in known:
             names = ", ".join(sorted(known))
-            yield Problem(f"disableValidations[{index}].name", f"cannot be disabled; what can: {names}")
+            yield Problem(f"disableValidations[{index}].name", f"cannot be disabled; only these can: {names}")
         problem = bool_problem(switch.when, engine, environment)
         if problem is not None:
             yield Problem(f"disableValidations[{index}].when", problem)

@@ -87,7 +87,7 @@ def _schema_error(error: ValueError) -> SchemaError:
     if not isinstance(error, ValidationError):
         return SchemaError(str(error))
     is_pattern = isinstance(error.kind, ValidationErrorKind.Format) and error.instance_path[-1:] == ["pattern"]
-    hint = "RE2 does not take this pattern; it knows no look-around and no back-references" if is_pattern else ""
+    hint = "RE2 does not accept this pattern: it supports neither look-around nor back-references" if is_pattern else ""
     return SchemaError(hint or error.message, _path(error.instance_path))
 
 

@@ -51,7 +51,7 @@ def _child(child: JsonValue, depth: int) -> Iterator[Problem]:
         return
     description = child.get("description")
     if not isinstance(description, str) or not description.strip():
-        yield Problem("description", "is required: people read it in forms")
+        yield Problem("description", "is required: it is shown to users in forms")
     yield from _level(child, depth)
 
 
@@ -71,7 +71,7 @@ def _type_problems(schema: Mapping[str, JsonValue]) -> Iterator[Problem]:
     elif type_ not in TYPES:
         yield Problem("type", f"must be one of {', '.join(TYPES)}")
     elif schema.get(INT_OR_STRING):
-        yield Problem("type", f"must be absent beside {INT_OR_STRING}")
+        yield Problem("type", f"must not be set together with {INT_OR_STRING}")
     if type_ == "array" and "items" not in schema:
         yield Problem("items", "is required for an array")
 
@@ -79,7 +79,7 @@ def _type_problems(schema: Mapping[str, JsonValue]) -> Iterator[Problem]:
 def _additional_problems(schema: Mapping[str, JsonValue]) -> Iterator[Problem]:
     additional = schema.get("additionalProperties")
     if isinstance(additional, dict) and schema.get("properties"):
-        yield Problem("additionalProperties", "must not be a schema beside properties")
+        yield Problem("additionalProperties", "must not be a schema if properties is set")
 
 
 def _junctor(junctor: JsonValue, outer: Mapping[str, JsonValue], depth: int) -> Iterator[Problem]:
@@ -94,7 +94,7 @@ def _junctor(junctor: JsonValue, outer: Mapping[str, JsonValue], depth: int) -> 
         return
     for keyword in junctor:
         if keyword in NOT_IN_JUNCTORS or keyword not in KEYWORDS:
-            yield Problem(keyword, f"must not stand inside {', '.join(JUNCTORS)}")
+            yield Problem(keyword, f"must not be inside {', '.join(JUNCTORS)}")
     for path, inner in junctor_schemas(junctor):
         yield from all_at(path, _junctor(inner, outer, depth + 1))
     yield from _junctor_children(junctor, outer, depth)

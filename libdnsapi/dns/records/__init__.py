@@ -20,7 +20,7 @@ from libdnsapi.dns.records.txt import TXT
 from libdnsapi.dns.validations import RecordSetValidation
 
 APEX_CNAME = (
-    "a CNAME cannot stand at the zone apex. Use type A with addresses, or with the provider's alias where it has one "
+    "a CNAME is not allowed at the zone apex. Use type A with addresses, or with the provider's alias where it has one "
     "(options.alias of Route 53)"
 )
 _KINDS: tuple[RecordKind, ...] = (A(), AAAA(), TXT(), CNAME(), MX(), CAA(), NS(), *map(Generic, RDATA_TYPES))

@@ -117,7 +117,7 @@ def _expiry(check: LiveCheck) -> str:
     """Return a warning if the credentials work but expire soon, otherwise ""."""
     if not check.ready.is_true or check.expires_at is None or check.expires_at - check.finished_at > EXPIRY_NOTICE:
         return ""
-    return f"the credentials expire on {check.expires_at:%Y-%m-%d}: replace them before"
+    return f"the credentials expire on {check.expires_at:%Y-%m-%d}: replace them before then"
 
 
 def _was_not_told(check: LiveCheck, old: IdentityStatus) -> bool:

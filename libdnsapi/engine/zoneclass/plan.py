@@ -91,7 +91,7 @@ def _identity(snapshot: ClassSnapshot) -> Verdict | None:
         return _unresolved(f"The {name} does not exist in this namespace")
     condition = find_condition(identity.status.conditions, ConditionType.ACCEPTED)
     if condition is None or not is_current(condition, identity.metadata.generation):
-        return _unresolved(f"The {name} was not looked at yet")
+        return _unresolved(f"The {name} has not been checked yet")
     match condition.status:
         case ConditionStatus.TRUE:
             return None

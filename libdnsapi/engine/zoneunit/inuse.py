@@ -151,6 +151,6 @@ def _still_in_use(
         reference_to(resource, found),
         "Warning",
         reason,
-        note=f"The {resource.kind} goes once these Zones are gone, whose cleanup needs it: {names}",
+        note=f"The {resource.kind} is deleted after these Zones, because their cleanup needs it: {names}",
         action="Delete",
     )

@@ -37,7 +37,7 @@ def desired_record_set(item: RecordSetItem, domain: str) -> RecordSet:
         raise UnwritableError(problem)
     values = write_values(item.type, item)
     if item.ttl is None or not values:
-        raise UnwritableError("a record set that is no alias needs a TTL and at least one value")
+        raise UnwritableError("a record set that is not an alias needs a TTL and at least one value")
     record_set = RecordSet(key, ttl=item.ttl, values=values, routing=routing)
     problem = size_problem(record_set)
     if problem:

@@ -38,7 +38,7 @@ def size_problem(record_set: RecordSet) -> str | None:
         return f"a value takes {longest} characters as Route 53 writes it; at most {MAX_VALUE_CHARACTERS} are allowed"
     if characters(record_set) > MAX_OWN_CHARACTERS:
         return (
-            f"its values take {characters(record_set)} characters; at most {MAX_OWN_CHARACTERS} "
-            "leave room for changing it in one batch"
+            f"its values take {characters(record_set)} characters; the limit is {MAX_OWN_CHARACTERS}, so that a "
+            "change fits into one batch"
         )
     return None

@@ -65,7 +65,7 @@ def attached(route: GatewayRoute, kind: str, around: Surroundings) -> Attached:
     current = [parent for parent in relevant if not _is_outdated(parent, route, around)]
     accepted = [parent.parent_ref for parent in current if _is_accepted(parent)]
     if not around.sets.seen and any(is_listener_set(ref) for ref in accepted):
-        note = "ListenerSets cannot be seen; published records are kept"
+        note = "ListenerSets cannot be read; published records are kept"
         return Attached(holds=(SourceHold("ListenerSetsNotRead", note, quiet=True),))
     parents = [(ref, find_parent(ref, route, around)) for ref in accepted]
     hidden = [ref for ref in route.spec.parent_refs if not is_selected(ref, route, around)]

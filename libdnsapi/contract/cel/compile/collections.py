@@ -48,7 +48,7 @@ def add_entry(found: dict[str, Value], key: Value, value: Value) -> None:
     if not isinstance(key, str):
         raise CelError("the keys of a map must be strings")
     if key in found:
-        raise CelError(f"the key {key} stands twice")
+        raise CelError(f"the key {key} appears twice")
     found[key] = value
 
 

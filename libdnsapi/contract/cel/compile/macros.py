@@ -19,10 +19,10 @@ class _Loop:
 
     def __init__(self, node: Call, scope: Scope, variables: int) -> None:
         if node.target is None:
-            raise CompileError(node.position, f"{node.name} needs something to walk over")
+            raise CompileError(node.position, f"{node.name} needs a list or map to iterate over")
         self._target = scope.compile(node.target)
         if not (unify(self._target.type, LIST, {}) or unify(self._target.type, MAP, {})):
-            raise CompileError(node.position, f"{node.name} walks over lists and maps, this is {self._target.type}")
+            raise CompileError(node.position, f"{node.name} iterates over lists and maps, this is {self._target.type}")
         self.element, self.two = _element_type(self._target.type), variables > 1
         names = [_variable(argument) for argument in node.args[:variables]]
         if len(set(names)) != len(names):

@@ -53,11 +53,11 @@ def _to_double(value: Value) -> float:
 def _number(text: str, read: Callable[[str], N]) -> N:
     # Python also accepts underscores, white space and digits of other scripts. CEL does not.
     if "_" in text or not text.isascii() or text != text.strip():
-        raise CelError("the text is no number")
+        raise CelError("the text is not a number")
     try:
         return read(text)
     except (ValueError, OverflowError) as error:
-        raise CelError("the text is no number") from error
+        raise CelError("the text is not a number") from error
 
 
 def _to_bool(text: str) -> bool:

@@ -17,7 +17,7 @@ def parse_ip(text: str) -> Ip:
     try:
         address = ipaddress.ip_address(text[:_LENGTH_MAX])
     except ValueError as error:
-        raise CelError("the text is no IP address") from error
+        raise CelError("the text is not an IP address") from error
     if isinstance(address, ipaddress.IPv6Address) and (address.scope_id or address.ipv4_mapped):
         raise CelError("IP addresses with a zone and v4-mapped ones are not allowed")
     return Ip(address)
@@ -28,12 +28,12 @@ def parse_cidr(text: str) -> Cidr:
     address, slash, length = text[:_LENGTH_MAX].partition("/")
     wrong = not slash or not length.isascii() or not length.isdigit() or (len(length) > 1 and length[0] == "0")
     if wrong:
-        raise CelError("the text is no CIDR")
+        raise CelError("the text is not a CIDR")
     parse_ip(address)
     try:
         return Cidr(ipaddress.ip_interface(f"{address}/{length}"))
     except ValueError as error:
-        raise CelError("the text is no CIDR") from error
+        raise CelError("the text is not a CIDR") from error
 
 
 def _is_ip(text: str) -> bool:

@@ -31,7 +31,7 @@ def parse_quantity(text: str) -> Quantity:
     """Read a Kubernetes quantity."""
     found = _QUANTITY.fullmatch(text)
     if found is None:
-        raise CelError("the text is no quantity such as 1Gi or 250m")
+        raise CelError("the text is not a quantity such as 1Gi or 250m")
     number, suffix = Decimal(found["number"]), found["suffix"]
     if suffix in _BINARY:
         return Quantity(number * 1024 ** _BINARY[suffix])
@@ -50,7 +50,7 @@ def _is_integer(quantity: Quantity) -> bool:
 
 def _as_integer(quantity: Quantity) -> int:
     if not _is_integer(quantity):
-        raise CelError("the quantity is no integer of 64 bits")
+        raise CelError("the quantity is not a 64-bit integer")
     return int(quantity.amount)
 
 

@@ -40,7 +40,7 @@ def parse_semver(text: str, normalize: bool = False) -> Semver:
     """Read a version. With `normalize`, a leading "v", missing parts and leading zeros are accepted."""
     found = _SEMVER.fullmatch(_normalized(text) if normalize else text) if len(text) <= _LENGTH_MAX else None
     if found is None:
-        raise CelError("the text is no semantic version such as 1.2.3")
+        raise CelError("the text is not a semantic version such as 1.2.3")
     major, minor, patch, pre = found.groups()
     return Semver(int(major), int(minor), int(patch), tuple(pre.split(".")) if pre else ())
 

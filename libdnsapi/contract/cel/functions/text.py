@@ -90,7 +90,7 @@ def _decoded(value: bytes) -> str:
     try:
         return value.decode()
     except UnicodeDecodeError as error:
-        raise CelError("the bytes are no UTF-8") from error
+        raise CelError("the bytes are not valid UTF-8") from error
 
 
 def printed(value: Value) -> str:

@@ -42,7 +42,7 @@ def parse_duration(text: str) -> Duration:
         nanos += int(part["whole"] or 0) * unit + (int(fraction or 0) * unit) // 10 ** len(fraction)
         at = part.end()
     if not rest or at != len(rest):
-        raise CelError("the text is no duration such as 1h30m")
+        raise CelError("the text is not a duration such as 1h30m")
     return duration_of(sign * nanos)
 
 
@@ -50,11 +50,11 @@ def parse_timestamp(text: str) -> Timestamp:
     """Read RFC 3339, to the nanosecond."""
     found = _TIMESTAMP.fullmatch(text)
     if found is None:
-        raise CelError("the text is no RFC 3339 timestamp")
+        raise CelError("the text is not an RFC 3339 timestamp")
     try:
         base = datetime.strptime(found["base"], "%Y-%m-%dT%H:%M:%S").replace(tzinfo=UTC)
     except ValueError as error:
-        raise CelError("the text is no RFC 3339 timestamp") from error
+        raise CelError("the text is not an RFC 3339 timestamp") from error
     offset = timedelta(hours=int(found["hours"] or 0), minutes=int(found["minutes"] or 0))
     seconds = (base - _EPOCH) // timedelta(seconds=1) - (1 if found["sign"] == "+" else -1) * int(
         offset.total_seconds()

@@ -17,14 +17,14 @@ _QUERY = Type("map", (STRING, list_of(STRING)))
 def parse_url(text: str) -> Url:
     """Read a URL. Fail for relative references, white space and broken escapes."""
     if not text or _BAD.search(text) or not (_SCHEME.match(text) or text.startswith("/")):
-        raise CelError("the text is no absolute URL")
+        raise CelError("the text is not an absolute URL")
     try:
         parts = urlsplit(text)
     except ValueError as error:
-        raise CelError("the text is no absolute URL") from error
+        raise CelError("the text is not an absolute URL") from error
     host = parts.netloc.rpartition("@")[2]
     if " " in parts.netloc:
-        raise CelError("the text is no absolute URL")
+        raise CelError("the text is not an absolute URL")
     name, port = _split_port(host)
     return Url(parts.scheme, host, name, port, parts.path, parts.query, text)
 
@@ -36,7 +36,7 @@ def _split_port(host: str) -> tuple[str, str]:
     else:
         name, colon, port = host.partition(":")
     if (colon and colon != ":") or not _PORT.fullmatch(port):
-        raise CelError("the text is no absolute URL")
+        raise CelError("the text is not an absolute URL")
     return name, port
 
 

@@ -132,7 +132,7 @@ class _Reader:
     def _member_dot_arg(self, tree: Tree[Token], position: int, depth: int) -> Node:
         target, name, *rest = tree.children
         if _start(name) in self._optional:
-            raise CompileError(_start(name), "an optional mark stands before fields only")
+            raise CompileError(_start(name), "an optional mark is allowed only before a field")
         args = self._arguments(rest, depth)
         return Call(position, str(name), args, self.node(target, depth))
 
@@ -175,7 +175,7 @@ class _Reader:
         children = _children(rest[0]) if rest else []
         marked = next((child for child in children if _start(child) in self._optional), None)
         if marked is not None:
-            raise CompileError(_start(marked), "an optional mark stands before fields, elements and entries only")
+            raise CompileError(_start(marked), "an optional mark is allowed only before a field, element or entry")
         return tuple(self.node(child, depth) for child in children)
 
 

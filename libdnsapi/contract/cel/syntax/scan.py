@@ -63,7 +63,7 @@ class _Scanner:
         text = self._text
         self._words += not text[self._at].isspace()
         if self._words > MAX_WORDS:
-            raise CompileError(self._at, f"an expression may have at most {MAX_WORDS} words and signs")
+            raise CompileError(self._at, f"an expression may have at most {MAX_WORDS} tokens")
         quote = _STRING.match(text, self._at)
         if quote is not None:
             self._string(quote)

@@ -53,7 +53,7 @@ def _shared_conflict(item: Item, observed: RecordSet, context: NameContext, *, s
     if context.is_shared and is_marked(item, context) and not (same and item.adopts):
         return (
             f"{there}, which this RecordSet did not write. The zone is shared, so it may be another cluster's, and is "
-            f"neither restored nor deleted. If it is a manual edit, undo it. To adopt it as it is, {permission}."
+            f"not overwritten or deleted. If it is a manual edit, undo it. To adopt it as it is, {permission}."
         )
     if not context.may_adopt or (context.is_shared and not item.adopts):
         return f"{there}. The zone is shared, so it may be another cluster's. To adopt it, {permission}."

@@ -56,7 +56,10 @@ def _misfit_message(
     if any(item.set_key == other.key.set_key for item in live):
         advice = "Edit that member too; then one batch changes both."
     else:
-        advice = "No RecordSet of this Zone asks for that member, so it cannot change with this one. Make this one fit."
+        advice = (
+            "No RecordSet of this Zone manages that member, so dnsapi cannot change it. Edit this RecordSet to match "
+            "it."
+        )
     return f"{there} {shown(other, dialect)} at this name, and {clash(desired, other, dialect)}. {advice}"
 
 
@@ -70,7 +73,7 @@ def refuse_joining(items: Sequence[Item], draft: NameDraft, context: NameContext
         message = (
             f"{context.dialect.words.subject} has {shown(theirs, context.dialect)}, which no RecordSet of this Zone "
             "owns, and a new member would take traffic from it. Adopt a member first, or mark the zone as shared "
-            "and ask for a comparison."
+            "and run `kubectl dns reconcile`."
         )
         for item in (item for item in new if item.type == type_):
             draft.keep(item)

@@ -18,10 +18,10 @@ _ALIASED = ("A", "AAAA", "CNAME")
 """The marker of one of these types may also serve an alias of another, or the AAAA alias that is taken over next."""
 _MESSAGES = {
     KeptReason.STILL_NEEDED: (
-        "A RecordSet of this name has not taken over a record yet, and may need this marker. Solve what its status "
-        "says, or stop publishing the name."
+        "A RecordSet of this name has not taken over a record yet, and may need this marker. Solve the problem in "
+        "its status, or stop publishing the name."
     ),
-    KeptReason.WRITTEN_BY_RECORD_SET: "A RecordSet manages this TXT record, or did so. Remove the value there.",
+    KeptReason.WRITTEN_BY_RECORD_SET: "A RecordSet manages this TXT record, or did earlier. Remove the value there.",
     KeptReason.OTHER_NAME: (
         "It belongs to no record, and its name does not fit the prefix or suffix. Another deployment may use the same "
         "owner id. If not, remove it at the provider."

@@ -160,7 +160,7 @@ def _follow_up(
     """Report the markers that are gone, and set the times for another try and another read."""
     if gone := before - _count(found.left):
         more = _count(found.left) - len(found.kept)
-        note = f"{gone} TXT markers of ExternalDNS's owner {owner} are removed; {more} more are to follow."
+        note = f"{gone} TXT markers of ExternalDNS's owner {owner} are removed; {more} more will follow."
         work.notices.append(zone_notice(snapshot, "ExternalResourceDeleted", note, "Delete"))
     refused = (marker_key(key.name) for key, reason, _ in found.kept if reason is KeptReason.REFUSED)
     work.wake_at = earliest(work.wake_at, *(context.rejections[key].retry_at for key in refused))

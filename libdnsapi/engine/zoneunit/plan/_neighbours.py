@@ -55,7 +55,9 @@ def _left_alias(
             found.key.set_key == ("AAAA", item.set_identifier) and not found.foreign and snapshot.dialect.targets(found)
         )
         if is_alias and not _is_in_ledger(found, snapshot):
-            message = f"No RecordSet manages the {shown(found, snapshot.dialect)} beside it, so that does not follow."
+            message = (
+                f"No RecordSet manages the {shown(found, snapshot.dialect)} at the same name, so it is not updated."
+            )
             return (StatusWarning(reason=WarningReason.ALIAS_LEFT_BEHIND, message=message),)
     return ()
 

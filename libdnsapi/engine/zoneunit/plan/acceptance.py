@@ -80,7 +80,7 @@ def _denied(reason: Reason, message: str, service: Extent = Extent.CLEANUP) -> A
 def _class_exists(snapshot: ZoneSnapshot) -> Acceptance | None:
     if snapshot.zone_class is not None:
         return None
-    message = f"ZoneClass {snapshot.unit.spec.zone.zone_class_ref.key} does not exist; create it again to go on."
+    message = f"ZoneClass {snapshot.unit.spec.zone.zone_class_ref.key} does not exist; create it again to continue."
     return _unknown(Reason.ZONE_CLASS_NOT_RESOLVED, message)
 
 
@@ -178,7 +178,7 @@ def _class_allows(snapshot: ZoneSnapshot) -> Acceptance | None:
         and _serves_domain(zone_class, unit.spec.zone.domain_name)
     ):
         return None
-    message = f"ZoneClass {zone_class.key} does not allow this zone; what exists is left as it is."
+    message = f"ZoneClass {zone_class.key} does not allow this zone; existing records stay unchanged."
     return _denied(Reason.NOT_ALLOWED_BY_ZONE_CLASS, message)
 
 

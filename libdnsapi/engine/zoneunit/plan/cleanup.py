@@ -33,7 +33,7 @@ from libdnsapi.engine.zoneunit.state import ZONE_CHANGE, named
 
 DELETE = "DELETE"
 _BY_HAND = (
-    "Mend that, or remove the finalizer of the provider's controller from the ZoneUnit to leave everything as it is."
+    "Fix that, or remove the provider controller's finalizer from the ZoneUnit to leave everything at the provider."
 )
 
 
@@ -51,7 +51,7 @@ def deletes_zones(snapshot: ZoneSnapshot, sight: ZoneSight | None = None) -> boo
 def clean_up(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork) -> Plan:
     """Plan the next step for a unit that is being deleted. Wait while some slices belong to another ZoneUnit."""
     if snapshot.foreign:
-        message = f"Deletion waits until ZoneUnitSlice {snapshot.foreign[0]} counts as this ZoneUnit's own."
+        message = f"Deletion waits until ZoneUnitSlice {snapshot.foreign[0]} is attached to this ZoneUnit."
         return _waiting(snapshot, observation, acceptance, work, message)
     if not snapshot.state.has_external:
         return _release(snapshot, observation, acceptance, work)
@@ -89,7 +89,7 @@ def _towards_end(snapshot: ZoneSnapshot, observation: Observation, acceptance: A
             return assemble(snapshot, observation, _outcome(snapshot, acceptance, None), work, again=True)
         case CreateZone() | StoreReference() | Refused() if until := _may_appear_until(snapshot, observation):
             work.wake_at = until
-            message = f"Whether a {snapshot.dialect.words.zone} was created is not known yet; its deletion follows."
+            message = f"Deletion waits until it is known whether a {snapshot.dialect.words.zone} was created."
             return _waiting(snapshot, observation, acceptance, work, message)
         case Managed(zone=zone):
             return _clean_zone(snapshot, observation, acceptance, work, zone)
@@ -128,8 +128,8 @@ def _beyond_reach(
         return _release(snapshot, observation, acceptance, work, _retained(snapshot))
     work.items.update(unmanaged.without_zone(snapshot, refused.verdict, nothing_there=False))
     message = (
-        f"{refused.verdict.message} {len(left)} record sets of this Zone stand in it and cannot be deleted from here. "
-        f"{_BY_HAND}"
+        f"{refused.verdict.message} {len(left)} record sets of this Zone are still in it and cannot be deleted from "
+        f"here. {_BY_HAND}"
     )
     programmed = zone_unprogrammed(snapshot, refused.verdict.reason, message)
     return assemble(snapshot, observation, _outcome(snapshot, acceptance, programmed), work)

@@ -16,7 +16,7 @@ ACCEPTED_MESSAGE = "The provider's controller accepts this record set."
 PROGRAMMED_MESSAGE = "The record set is live as it is written here."
 PENDING_MESSAGE = "The change is on its way to the provider's name servers; this takes up to a minute."
 UNCONFIRMED_MESSAGE = (
-    "The provider did not confirm the change; what became of it is read again before anything more is sent."
+    "The provider did not confirm the change. The controller reads the record again before it sends anything more."
 )
 LAGGING_MESSAGE = (
     "The provider accepted the change but does not show it yet. Its reads lag, or somebody undid the change. It is "
@@ -29,9 +29,9 @@ DRIFT_MESSAGE = (
 )
 LEAVING_MESSAGE = "The record set is being deleted at the provider."
 DEFERRED_MESSAGE = "Queued: this zone already has the maximum number of pending changes."
-SIZE_MESSAGE = "The change follows that of another type of this name: they are too large for one batch together."
-OVERTAKEN_MESSAGE = "An earlier change of this name is still being propagated; the present content follows it."
-PAUSED_MESSAGE = "The zone is paused: a change is due and is not sent."
+SIZE_MESSAGE = "Queued behind a change of another record type at this name: together they are too large for one batch."
+OVERTAKEN_MESSAGE = "An earlier change of this name is still being propagated; this change is sent after it."
+PAUSED_MESSAGE = "The zone is paused: this change is not sent until the Zone is resumed."
 HELD_MESSAGE = (
     "Deletion held: this Zone has unusually many deletions. The record stays in DNS until the Zone's owner runs "
     "`kubectl dns confirm` to delete it or `kubectl dns keep` to keep it."

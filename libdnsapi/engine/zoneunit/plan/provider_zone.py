@@ -145,10 +145,10 @@ def _missing(snapshot: ZoneSnapshot, zone_id: str) -> Step:
     confirmed = snapshot.unit.metadata.annotations.get(RECREATE_ZONE_ANNOTATION) == token
     if confirmed and _may_create(snapshot) and not snapshot.unit.metadata.deleting:
         return ForgetZone(token, next_reference(snapshot))
-    message = f"{_named(snapshot, zone_id)} no longer exists in this account. It is not created again by itself"
+    message = f"{_named(snapshot, zone_id)} no longer exists in this account. It is not recreated automatically"
     if _may_create(snapshot):
         message += (
-            ", for a new one has other name servers. Recreate the Zone, or annotate it with "
+            ", because a new one would have other name servers. Recreate the Zone, or annotate it with "
             f"{RECREATE_ZONE_ANNOTATION}={token} and delegate to the new name servers"
         )
     verdict = unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, f"{message}.")
@@ -229,7 +229,9 @@ def _granted(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
     if sight.same_name:
         return _known(snapshot, replace(sight, zone=sight.same_name[0]), sight.same_name[0].id)
     words = snapshot.dialect.words
-    message = f"{words.subject} serves no {words.zone} {snapshot.unit.spec.zone.domain_name} to these credentials."
+    message = (
+        f"{words.subject} has no {words.zone} {snapshot.unit.spec.zone.domain_name} that these credentials can access."
+    )
     return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True)
 
 
@@ -270,7 +272,7 @@ def _creation_denied(snapshot: ZoneSnapshot) -> Refused:
     zone = words.zone
     message = f"The ZoneClass does not allow a {zone} to be created; adopt one with spec.adoption."
     if isinstance(policy, ZonePolicy) and policy.creates and policy.private and not policy.networks:
-        message = f"The ZoneClass names no {words.network} of its own {words.account} to create a private {zone} with."
+        message = f"The ZoneClass names no {words.network} of its own {words.account} and a private {zone} needs one."
     return Refused(refused(Reason.DENIED_BY_POLICY, message))
 
 

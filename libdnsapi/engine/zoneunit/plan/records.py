@@ -176,9 +176,9 @@ def _decide_owned(
         _say_programmed(item, observed, draft, context)
     elif added is not None:
         message = (
-            f"{context.dialect.words.provider} has {shown(added, context.dialect)} beside this record "
-            "set, which no RecordSet owns. Remove it there, or add it to this RecordSet, which then owns it. "
-            "Until then, edits wait."
+            f"{context.dialect.words.provider} has {shown(added, context.dialect)} in this record set, and no "
+            "RecordSet owns that value. Remove it there, or add it to this RecordSet, which then owns it. Until "
+            "then, edits wait."
         )
         draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
     elif not is_repeated(item, observed, draft, context):
@@ -265,7 +265,8 @@ def _decide_twin(item: Item, live: Sequence[Item], draft: NameDraft, context: Na
         _decide_live(item, (), draft, context)
         return
     message = (
-        "Another RecordSet of this Zone is recorded with this name and type: nothing is sent until one of both goes."
+        "Another RecordSet of this Zone is recorded with this name and type: nothing is sent until one of the two is "
+        "deleted."
     )
     draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message), item.facts.mark)
 

@@ -17,7 +17,9 @@ if TYPE_CHECKING:
 
 SHOWN = 60
 """The maximum length of the values that a message shows."""
-_TOO_LARGE = "What stands at this name at the provider is too large to be changed in one batch; shorten it there."
+_TOO_LARGE = (
+    "The provider's records at this name are too large to change in one batch. Remove some values at the provider."
+)
 
 
 def leaves(item: Item, context: NameContext) -> bool:
@@ -31,7 +33,7 @@ def refuse_content(item: Item, draft: NameDraft, dialect: Dialect) -> None:
         fact = ConditionValue("False", Reason.INVALID_ADOPTION, item.invalid_adoption, item.generation)
         draft.outcomes[item.key] = RecordOutcome(fact, item.facts.programmed, item.facts.mark)
         return
-    message = f"{dialect.words.subject} cannot hold this record set: {item.problem}."
+    message = f"{dialect.words.subject} cannot store this record set: {item.problem}."
     draft.say(item, unprogrammed(item, Reason.PROVIDER_INVALID_REQUEST, message), item.facts.mark)
 
 
@@ -57,7 +59,7 @@ def _refused_before(item: Item, dialect: Dialect) -> ConditionValue:
     condition = item.facts.programmed
     if condition is not None and condition.reason in (Reason.PROVIDER_INVALID_REQUEST, Reason.PROVIDER_CONFLICT):
         return condition._replace(generation=item.generation)
-    message = f"{refused(dialect)} before, as it is now; edit it to have it sent again."
+    message = f"{refused(dialect)} earlier, and it has not changed since. Edit it to try again."
     return unprogrammed(item, Reason.PROVIDER_INVALID_REQUEST, message)
 
 
@@ -84,8 +86,8 @@ def is_repeated(item: Item, observed: RecordSet | None, draft: NameDraft, contex
         return False
     found = "nothing" if observed is None else shown(observed, context.dialect)
     message = (
-        f"{context.dialect.words.provider} accepted this record set and shows {found}. Somebody else changes it, or "
-        "the provider cannot hold it as it is. It is sent again from time to time."
+        f"{context.dialect.words.provider} accepted this record set but shows {found}. Somebody else changes it, or "
+        "the provider cannot store it unchanged. It is sent again from time to time."
     )
     draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
     draft.retry_at = earliest(repeat.retry_at, draft.retry_at)
@@ -131,7 +133,7 @@ def _leave_out(part: ChangeGroup, items: Sequence[Item], draft: NameDraft, defer
 def routed_message(record_set: RecordSet) -> str:
     """Return the message about a record set that can never be ours and is in the way."""
     named = f", set identifier {record_set.key.set_identifier}" if record_set.key.set_identifier else ""
-    return f"A record set that is not ours to manage ({record_set.foreign}{named}) stands at this name and type."
+    return f"This name and type has a record set that dnsapi cannot manage ({record_set.foreign}{named})."
 
 
 def shown(record_set: RecordSet, dialect: Dialect) -> str:

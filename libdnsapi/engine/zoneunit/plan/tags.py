@@ -52,7 +52,7 @@ def work_on_tags(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWor
 
 def _taken_over(snapshot: ZoneSnapshot, other: str) -> Notice:
     words = snapshot.dialect.words
-    note = f"The {words.zone} was tagged as that of Zone {other}; the tags are replaced by this Zone's."
+    note = f"The {words.zone} had the tags of Zone {other}. They are replaced with the tags of this Zone."
     return Notice("Zone", snapshot.zone_key, f"{words.event}OwnershipTagsReplaced", note, "ReplaceTags", "Warning")
 
 

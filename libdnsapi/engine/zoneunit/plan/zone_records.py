@@ -216,7 +216,9 @@ def _note_deletions(snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork
             note = f"The record set {item.name} {item.type} was deleted at {provider}."
             work.notices.append(Notice("RecordSet", key, "ExternalResourceDeleted", note, "Delete"))
         elif same_set(item, there) is None:
-            work.notices.append(_retained(item, "was given a routing policy or other settings that are not ours"))
+            work.notices.append(
+                _retained(item, "was given a routing policy or other settings that dnsapi did not write")
+            )
         elif context.is_shared and not _has_heir(item, snapshot):
             work.notices.append(_retained(item, "has content that this RecordSet did not write, in a shared zone"))
 
