@@ -1,4 +1,4 @@
-"""`dnsapi-core`, or `python -m core_controller`, runs the controllers; with `release` it is the operator's command."""
+"""Entry point of `dnsapi-core` and `python -m core_controller`: runs the controllers, or the command `release`."""
 
 import sys
 

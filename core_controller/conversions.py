@@ -1,7 +1,7 @@
-"""Patience with conversion services: few calls at once, and none for a while to one that does not answer.
+"""Limits calls to conversion services: few at once, and none for a while after a service fails to answer.
 
-A service that is down must not hold up a pass over a large zone by one time-out a claim. While it is left alone the
-claims hear what the last call heard; the waiting time doubles with each failure up to five minutes.
+Otherwise a service that is down would cost one timeout for each claim of a large zone. During the pause, claims get the
+last error. The pause doubles with each failure, up to five minutes.
 """
 
 import asyncio
@@ -20,7 +20,10 @@ LONGEST_PAUSE = timedelta(minutes=5)
 
 
 class _Service(NamedTuple):
-    """What may fail by itself: one Provider's bundle that verifies nothing says nothing of another Provider's calls."""
+    """The backoff state of one service.
+
+    Each Provider has its own, because a wrong CA bundle affects only that Provider.
+    """
 
     host: str
     port: int
@@ -37,7 +40,7 @@ class _Outage:
 
 
 class PatientConversions:
-    """A ConversionClient around another one."""
+    """Wraps a ConversionClient and adds a concurrency limit and backoff."""
 
     def __init__(self, client: ConversionClient, clock: Clock) -> None:
         """Start with all services up."""
@@ -47,9 +50,9 @@ class PatientConversions:
         self._outages: dict[_Service, _Outage] = {}
 
     async def post(self, call: ConversionCall) -> ConversionAnswer:
-        """Make the call, or answer at once what the last one heard while its service is left alone.
+        """Make the call, or return the last error at once while the service is in backoff.
 
-        What is known from before holds during an outage too.
+        Cached responses stay valid during an outage.
         """
         known = self._client.known(call)
         if known is not None:
@@ -67,15 +70,15 @@ class PatientConversions:
         return answer
 
     def known(self, call: ConversionCall) -> ConversionAnswer | None:
-        """Return what an equal call was answered, where that is kept."""
+        """Return the cached response to an equal call, or None."""
         return self._client.known(call)
 
     def forget(self, call: ConversionCall) -> None:
-        """Keep nothing of what a call was answered."""
+        """Remove the cached response to a call."""
         self._client.forget(call)
 
     def _note(self, service: _Service, answer: ConversionAnswer) -> None:
-        """Lengthen the pause; calls that failed beside each other count once."""
+        """Extend the backoff. Calls that failed at the same time count as one failure."""
         old, now = self._outages.get(service), self._clock.monotonic()
         if old is not None and now < old.until:
             return

@@ -1,4 +1,4 @@
-"""The core controller's process: settings in, parts put together, exit status out."""
+"""The core controller's process: reads the settings, assembles the controllers and runs them."""
 
 from collections.abc import Sequence
 
@@ -44,9 +44,9 @@ STATUS_CONTROLLER = "recordset-status"
 COLLECTOR = "recordset-collector"
 GRANT_CONTROLLER = "zonegrant"
 LEDGERS_A_PAGE = 10
-"""A page of ledger objects is a megabyte or more, and its memory is not given back at once."""
+"""How many ledger objects are listed in one page. A page takes a megabyte or more, which is freed only slowly."""
 PARSED_LEDGERS = 8
-"""Parsed ledger objects kept beside their bytes: each holds a hundred items, and a pass reads each once."""
+"""How many parsed ledger objects are cached. Each has a hundred items, and a pass reads each once."""
 
 
 def main(arguments: Sequence[str]) -> int:

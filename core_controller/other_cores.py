@@ -1,6 +1,6 @@
-"""Warns of a second installation: a lease keeps two cores of one namespace apart, and not those of two.
+"""Warns about a second installation of core. A lease excludes only other cores in the same namespace.
 
-The right to list leases is for those of core's own name. Without it, nothing is said.
+Core may list only leases with its own name. Without that right, there is no warning.
 """
 
 from collections.abc import Mapping
@@ -22,7 +22,7 @@ log = structlog.get_logger(__name__)
 
 
 async def warn_of_other_cores(client: Kubernetes, name: str, own: ObjectKey, clock: Clock) -> None:
-    """Look every few minutes who else holds a lease called `name`, and log a warning for each."""
+    """Check every few minutes who else holds a lease called `name`, and log a warning for each."""
     while True:
         try:
             found = await client.named(LEASES, name)
@@ -37,7 +37,7 @@ async def warn_of_other_cores(client: Kubernetes, name: str, own: ObjectKey, clo
 
 
 def is_held(spec: Mapping[str, JsonValue], now: datetime) -> bool:
-    """Say whether a lease has a holder who renewed it in time, by clocks that are about right."""
+    """Return True if a lease's holder has renewed it in time. This assumes that the clocks roughly agree."""
     renewed, seconds = spec.get("renewTime"), spec.get("leaseDurationSeconds")
     if not spec.get("holderIdentity"):
         return False

@@ -1,4 +1,4 @@
-"""The Provider payloads of claims in the storage version.
+"""Converts the provider-specific fields of claims to the Provider's storage version.
 
 A conversion that needs no webhook is computed; one that does is asked for through the ConversionClient, which caches
 its answers.
@@ -16,7 +16,7 @@ from libdnsapi.contract.versions import Contract
 
 
 class Payloads:
-    """Contracts by Provider, and the payloads of claims converted by them."""
+    """Caches the compiled Providers, and converts the payloads of claims with them."""
 
     def __init__(self, engine: CelEngine, client: ConversionClient) -> None:
         """Start with nothing compiled."""
@@ -24,7 +24,7 @@ class Payloads:
         self._contracts = CompiledContracts(engine)
 
     def contract(self, provider: Provider) -> Contract:
-        """Return the compiled contract of this very Provider generation."""
+        """Return the compiled contract of exactly this Provider generation."""
         return self._contracts.of(provider)
 
     async def of_zone(self, contract: Contract | None, zone: Zone) -> ConversionOutcome | None:
@@ -54,12 +54,12 @@ class Payloads:
 
 
 def zone_context(zone: Zone) -> JsonObject:
-    """Return what a conversion learns of a Zone."""
+    """Return the facts about a Zone that a conversion can use."""
     meta = zone.metadata
     return {"namespace": meta.namespace, "name": meta.name, "domainName": zone.spec.domain_name}
 
 
 def record_set_context(claim: RecordSet) -> JsonObject:
-    """Return what a conversion learns of a RecordSet."""
+    """Return the facts about a RecordSet that a conversion can use."""
     meta, spec = claim.metadata, claim.spec
     return {"namespace": meta.namespace, "name": meta.name, "recordName": spec.name, "type": spec.type.value}

@@ -1,7 +1,7 @@
-"""`python -m core_controller release`: let go of a namespace's objects, after saying what stays at the provider.
+"""`python -m core_controller release`: lists what stays at the provider, then removes our finalizers.
 
-For the day when controllers are uninstalled, or a ledger can no longer be served: removing our finalizers lets the
-objects be deleted, and nothing at the provider is touched.
+Use it after the controllers are uninstalled, or when a ledger can no longer be served. The objects can then be deleted.
+Nothing changes at the provider.
 """
 
 import asyncio
@@ -47,7 +47,7 @@ async def release(client: Kubernetes, blocked: Sequence[Held]) -> int:
 
 @dataclass(frozen=True, slots=True)
 class _KubectlProxy:
-    """The way to the API server through `kubectl proxy`, which adds the credentials."""
+    """A connection to the API server through `kubectl proxy`, which adds the credentials."""
 
     endpoint: Endpoint
 
@@ -55,7 +55,7 @@ class _KubectlProxy:
         return ""
 
     async def renew(self) -> None:
-        """Leave it to kubectl."""
+        """Do nothing: kubectl renews the credentials."""
 
 
 @click.command
@@ -93,7 +93,7 @@ def command(
 
 
 def usual_kubeconfig(home: Path, environment: Mapping[str, str]) -> str:
-    """Return where kubectl looks without being told; "" in a pod, which has a service account, or without that file."""
+    """Return kubectl's default kubeconfig path. Return "" in a pod, or if that file does not exist."""
     path = home / ".kube" / "config"
     return str(path) if "KUBERNETES_SERVICE_HOST" not in environment and path.is_file() else ""
 
@@ -131,7 +131,7 @@ async def _run(namespaces: Namespaces, kubeconfig: str, unix_socket: str, *, ask
 
 
 def table_of(left: Sequence[Remainder]) -> str:
-    """Return what stays as a table. No cell is cut or folded, so that an id can be copied."""
+    """Return a table of what stays at the provider. No cell is cut or wrapped, so that ids can be copied."""
     rows = [["ZONE", "DOMAIN", "AT THE PROVIDER", "RECORD SETS"]]
     for each in left:
         data = ", ".join(f"{name}={value}" for name, value in each.data.items())

@@ -31,16 +31,16 @@ from libdnsapi.runtime.rest import RawObject
 
 CORE_FINALIZERS = frozenset({ZONE_FINALIZER, RECORDSET_FINALIZER, ZONEUNIT_FINALIZER})
 RELEASED = (RECORD_SETS, ZONES, ZONE_UNIT_SLICES, ZONE_UNITS, ZONE_CLASSES)
-"""In the order of release: claims first, so that no controller that still runs puts them into a ledger again.
+"""The kinds in the order of release. Claims go first, so that a running controller cannot add them to a ledger again.
 
 The identities follow.
 """
 
 UNREADABLE = "cannot be read"
-"""What is told in place of the domain of a ledger object that does not fit its model: look at it by hand."""
+"""Shown in place of the domain if a ledger object cannot be parsed."""
 
 Namespaces = tuple[str, ...]
-"""Distinct names. Without any, all namespaces are meant."""
+"""A set of namespace names. Empty means all namespaces."""
 T = TypeVar("T", bound=KubernetesObject)
 
 
@@ -56,7 +56,7 @@ class Remainder:
 
 @dataclass(frozen=True, slots=True)
 class Held:
-    """An object with finalizers of ours."""
+    """An object that has one of our finalizers."""
 
     resource: ResourceType
     key: ObjectKey
@@ -78,9 +78,9 @@ class Survey:
 
 
 def remainders(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], namespaces: Namespaces) -> list[Remainder]:
-    """Return what namespaces leave at the providers: zones with public data, and how many record sets.
+    """Return the zones and the number of record sets that these namespaces leave at the providers.
 
-    A unit of another namespace is in it with the record sets that their claims have there.
+    A zone of another namespace is included if these namespaces have records in it.
     """
     found = []
     for unit in sorted(units, key=lambda unit: unit.key):

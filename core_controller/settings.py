@@ -1,4 +1,4 @@
-"""What the core controller wants to know: command-line options, or environment variables with DNSAPI_CORE_."""
+"""The core controller's settings, from command-line options or environment variables that begin with DNSAPI_CORE_."""
 
 from pydantic import Field, field_validator
 from pydantic_settings import SettingsConfigDict
@@ -13,7 +13,7 @@ KNOWN_CONTROLLERS = frozenset({"zoneunit", "sources"})
 class CoreSettings(RuntimeSettings, SourcesSettings):
     """Run the core controller. Write durations as 90s or 1h30m, and lists with commas.
 
-    The command `release` is for the day of an uninstall; it has a --help of its own.
+    The command `release` removes finalizers after an uninstall; see `release --help`.
     """
 
     model_config = SettingsConfigDict(env_prefix="DNSAPI_CORE_", cli_prog_name="python -m core_controller")
@@ -21,19 +21,19 @@ class CoreSettings(RuntimeSettings, SourcesSettings):
     controllers: str = "zoneunit"
     """Which controllers run, comma-separated: zoneunit, sources."""
     workers: int = Field(16, ge=1, le=64)
-    """Units that are worked on at once."""
+    """Number of Zones that are reconciled at the same time."""
     status_workers: int = Field(5, ge=1, le=64)
-    """StatusWriter of RecordSets that are written at once; more where the API server is far away."""
+    """Number of RecordSet statuses that are written at the same time. Raise it if the API server has a high latency."""
     inline_record_sets: int = Field(100, ge=0, le=1000)
-    """Record sets in a ZoneUnit itself before slices are used."""
+    """Number of record sets that the ZoneUnit stores before slices are used."""
     record_sets_per_slice: int = Field(100, ge=1, le=1000)
-    """Record sets in one ZoneUnitSlice."""
+    """Maximum number of record sets in one ZoneUnitSlice."""
     ledger_object_bytes: int = Field(256 * 1024, ge=64 * 1024, le=1024 * 1024)
     """Largest size of one ledger object, in bytes."""
     conversion_addresses: dict[str, str] = Field(default_factory=dict)
-    """Addresses of conversion Services (namespace/name: host:port) where cluster DNS is out of reach."""
+    """Addresses of conversion Services (namespace/name: host:port), for use without cluster DNS."""
     zone_grants_owner: str = ""
-    """Keep ZoneGrants, with this ClusterRole as their owner: they are deleted with it. Empty: keep none."""
+    """Create ZoneGrants with this ClusterRole as their owner, so that they are deleted with it. Empty: create none."""
 
     @property
     def limits(self) -> LedgerLimits:

@@ -50,7 +50,7 @@ class Mappers:
         collect: Callable[[ObjectKey], None],
         clock: Clock,
     ) -> None:
-        """Keep the caches, the marks, and the queues of units and of the collector."""
+        """Store the caches, the dirty names, and the functions that queue a unit or the collector."""
         self.collector = Collector(self._names, collect, clock)
         self._caches = caches
         self._dirty = dirty
@@ -84,7 +84,7 @@ class Mappers:
             self._replaced(new)
 
     def _replaced(self, claim: RecordSet) -> None:
-        """Mark items in other units that have the key of a new claim: the claim that they were made for is gone."""
+        """Mark items in other units that have the same key as a new claim. Their own claim must have been deleted."""
         key, rooms = str(claim.key), self._caches.rooms
         units = set(self._caches.units.by_index(BY_CLAIM, key))
         for piece in self._caches.slices.by_index(BY_CLAIM, key):
@@ -153,7 +153,7 @@ class Mappers:
                 self._names(claim.zone_key, (claim.spec.name,))
 
     def _ledger(self, unit: ObjectKey, old: LedgerState, new: LedgerState) -> None:
-        """Mark the names that differ; a status entry without an item has the name of its claim."""
+        """Mark the names that differ. For a status entry without an item, use the name of its claim."""
         items, bare = changed_names(old, new)
         self._names(unit, items | {name for key in bare if (name := self._asked(key)) is not None})
 

@@ -1,4 +1,4 @@
-"""Whether the webhook looks at RecordSets. Without it, a dry run knows neither a Zone's rules nor who has a name."""
+"""Detects whether the webhook checks RecordSets. Without it, a dry run checks neither Zone rules nor conflicts."""
 
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import RequestError
@@ -8,7 +8,7 @@ ABSENT = {"name": "absent.example", "version": "v1"}
 
 
 def answers(cluster: Cluster, namespace: str) -> bool:
-    """Try a RecordSet that only the webhook refuses or warns of. True where the server refuses to try it."""
+    """Send a dry run that only the webhook objects to. Return True if it does, or if the dry run is forbidden."""
     spec = {"zoneRef": {"name": "absent"}, "provider": ABSENT, "type": "A", "name": "absent", "ttl": 60}
     spec |= {"a": {"addresses": ["192.0.2.1"]}}
     metadata = {"namespace": namespace, "generateName": "check-"}

@@ -1,4 +1,4 @@
-"""The RecordSets that the names behind `kubectl dns wait` mean. They may not exist yet, or not any more."""
+"""Resolves the arguments of `kubectl dns wait` to RecordSets, which may not exist yet or any more."""
 
 import functools
 from collections.abc import Sequence
@@ -30,7 +30,7 @@ def of_names(
 
 
 def _leaving(name: str, fitting: Sequence[ClaimedRecord]) -> list[ClaimedRecord]:
-    """Return those that are being deleted. The name may be that of an object that is gone, and others may stay."""
+    """Return the RecordSets that are being deleted. Others with the same DNS name may stay, and are not waited for."""
     if staying := ["/".join(one.owner) for one in fitting if not one.deleted]:
         output.say(
             f"Skipped, because they are not being deleted: {', '.join(staying)}. To wait for all, write {name}. with "

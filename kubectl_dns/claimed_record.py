@@ -8,7 +8,7 @@ from kubectl_dns import members
 from libdnsapi.api.states import Summary
 
 FROM_ZONE = "ZONE "
-"""How the value of an NS record set begins that follows a Zone, while the name servers of that Zone are not known."""
+"""The prefix of the value shown for `ns.fromZone` while the child Zone's name servers are unknown."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -16,7 +16,7 @@ class ClaimedRecord:
     """One RecordSet."""
 
     name: str
-    """The full name; relative to a Zone in brackets where its domain is not known."""
+    """The full name. If the domain is unknown, the relative name followed by the Zone in brackets."""
     type: str
     ttl: int | None
     values: tuple[str, ...]
@@ -50,7 +50,7 @@ class ClaimedRecord:
 
     @property
     def alias(self) -> bool:
-        """Whether it has no TTL of its own."""
+        """True for an alias, which has no TTL of its own."""
         return self.ttl is None
 
     @property

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 Document = dict[str, Any]
 ZoneKey = tuple[str, str]
 ALIAS = "ALIAS "
-"""How the value of an alias begins."""
+"""The prefix of an alias's value."""
 _WRITER = _rdata.writer(string=_quoting.display, strings=_quoting.display)
 
 
@@ -115,13 +115,13 @@ def key_of(obj: Document) -> ZoneKey:
 
 
 def named(text: str, namespace: str) -> ZoneKey:
-    """Read [NAMESPACE/]NAME, as people write it behind a command."""
+    """Parse the argument [NAMESPACE/]NAME."""
     before, slash, after = text.partition("/")
     return (before, after) if slash else (namespace, text)
 
 
 def domains(zones: Iterable[Document], listed: Iterable[Document] = ()) -> dict[ZoneKey, str]:
-    """Return the domain of each Zone; of one that may not be read, from the full names of RecordSets in it."""
+    """Return the domain of each Zone. If a Zone may not be read, derive it from the full names of its RecordSets."""
     found = {}
     for claim in listed:
         if full := (claim.get("status") or {}).get("fqdn"):
@@ -130,7 +130,7 @@ def domains(zones: Iterable[Document], listed: Iterable[Document] = ()) -> dict[
 
 
 def widest(cluster: "Cluster", resource: str, namespace: str, *, exact: bool = True) -> tuple[list[Document], bool]:
-    """Return the objects of all namespaces and True; where that is forbidden, those of one namespace and False."""
+    """List objects in all namespaces, or in one if that is forbidden. Also return whether the list is complete."""
     try:
         return cluster.list(resource, exact=exact), True
     except RequestError as error:

@@ -1,4 +1,4 @@
-"""The API server as commands see it: plain JSON in, plain JSON and warnings out."""
+"""A small client for the API server. It sends plain JSON and returns plain JSON with warnings."""
 
 import contextlib
 import re
@@ -56,10 +56,10 @@ class Cluster:
     def list(
         self, resource: str, namespace: str = "", group: str = DNS, selector: str = "", *, exact: bool = True
     ) -> list[Document]:
-        """Return all objects of a kind in a namespace, in all namespaces where that is empty.
+        """Return all objects of a kind in a namespace, or in all namespaces if it is "".
 
-        Without `exact` the server answers from its cache, which can be a moment behind: a third of the time for long
-        lists, and enough to look at.
+        Without `exact` the server answers from its cache, which can be a moment behind. For long lists that takes a
+        third of the time.
         """
         found: list[Document] = []
         query = {"limit": str(PAGE)} if exact else {"resourceVersion": "0"}
@@ -88,7 +88,7 @@ class Cluster:
         return _answer(*self._exchange(method, path, body, content_type))
 
     def text(self, path: str) -> str:
-        """Return an answer that is no JSON, such as metrics; "" where the server refuses."""
+        """Return a response that is not JSON, such as metrics, or "" if the server refuses."""
         response, content = self._exchange("GET", path, None, "application/json")
         return content.decode(errors="replace") if response.status < 400 else ""  # noqa: PLR2004 — HTTP: errors
 

@@ -1,6 +1,6 @@
-"""Completion: `kubectl_complete-dns` answers kubectl from a table, and names come from the cluster if it is quick.
+"""Shell completion for `kubectl_complete-dns`. It uses a generated table, and names from the cluster.
 
-It imports next to nothing, since it runs whenever somebody presses the tabulator key.
+It imports very little, because it runs each time somebody presses Tab.
 """
 
 import sys
@@ -20,19 +20,19 @@ LISTS = {
     "name": ("recordsets.dns.appthrust.io", "{.status.fqdn}"),
     "namespace": ("namespaces", "{.metadata.name}"),
 }
-"""What is asked of the cluster for each kind of name. After a space follows its description."""
+"""The query for each kind of name. In the result, a description follows the name after a space."""
 Options = dict[str, tuple[str, str]]
-"""What may follow an option ("" for nothing), and its help."""
+"""For each option: the kind of its value ("" for none) and its help."""
 
 
 def main() -> int:
-    """Answer kubectl."""
+    """Print the completions for kubectl."""
     sys.stdout.write(run(sys.argv[1:]) + "\n")
     return 0
 
 
 def run(typed: list[str]) -> str:
-    """Return what kubectl prints for the words after `kubectl dns`, of which the last is to be completed."""
+    """Return the completions for the last of the words after `kubectl dns`."""
     *before, last = typed or [""]
     number = next((number for number, word in enumerate(before) if not word.startswith("-")), len(before))
     command = command_in(before[number:])
@@ -53,7 +53,7 @@ def run(typed: list[str]) -> str:
 
 
 def words_of(command: str) -> tuple[dict[str, str], Options]:
-    """Return what is known of a command's arguments, by position, and of its options."""
+    """Return a command's positional arguments and options from the generated table."""
     arguments: dict[str, str] = {}
     options: Options = {}
     for line in WORDS.splitlines():
@@ -97,7 +97,7 @@ def _offered(found: dict[str, str], typed: str) -> str:
 
 
 def listed(kind: str, flags: list[str] | None = None) -> list[str]:
-    """Return the names of a kind that the cluster has, in one namespace where the others may not be read."""
+    """Return the names of a kind in the cluster. Use one namespace if the others may not be read."""
     import subprocess  # noqa: PLC0415 — a slow import that the other completions do not need
 
     resource, template = LISTS[kind]

@@ -28,7 +28,7 @@ PORT = 53
 
 @dataclass(frozen=True, slots=True)
 class DnsAnswer:
-    """The answer of one server; `problem` says why there is none."""
+    """The answer of one server. If there is none, `problem` says why."""
 
     server: str
     values: tuple[str, ...] = ()
@@ -46,10 +46,10 @@ def follow(
     live: bool,
     siblings: Sequence[ClaimedRecord] = (),
 ) -> tuple[list[Step], list[DnsAnswer]]:
-    """Follow a record set from the parent zone to this machine's resolver; with `servers` ask these alone.
+    """Query a record set at the parent zone, the Zone's name servers and the local resolver, or only at `servers`.
 
-    The resolver comes last, and only if all is right until there (`live`: so says the API): it would remember an answer
-    that came too early. `siblings` are the other members of its group.
+    The resolver is queried last, and only if all else is right and the record is `live`. Otherwise it would cache a
+    negative answer. `siblings` are the other members of the group.
     """
     named, private = servers or zone_facts.name_servers(zone), zone_facts.is_private(zone)
     heard = [ask(server, record, recursive=private) for server in named]
@@ -104,7 +104,7 @@ def _excuse(record: ClaimedRecord, answer: DnsAnswer) -> str:
 
 
 def delegation(domain: str, servers: Sequence[str], resolver: dns.resolver.Resolver | None = None) -> Step:
-    """Return whether resolvers are led to a Zone's name servers."""
+    """Return whether the parent zone delegates to a Zone's name servers."""
     wanted = {server.rstrip(".").lower() for server in servers}
     remedy = f"enter these name servers in the parent zone or at the registrar: {', '.join(sorted(wanted))}"
     try:
@@ -126,7 +126,7 @@ def caches(
     siblings: Sequence[ClaimedRecord] = (),
     private: bool = False,
 ) -> Step:
-    """Return what this machine's resolver answers, and for how many seconds it may repeat that at most."""
+    """Return the local resolver's answer, and for how many seconds it may stay cached."""
     try:
         cached = _resolved(resolver or dns.resolver.get_default_resolver(), record)
     except (OSError, dns.exception.DNSException):
@@ -145,7 +145,7 @@ def caches(
 
 
 def _resolved(resolver: dns.resolver.Resolver, record: ClaimedRecord) -> DnsAnswer:
-    """Ask a resolver; the TTL of "nothing" is that of the zone's SOA record, None where the answer has none."""
+    """Query a resolver. The TTL of a negative answer comes from the SOA record, and is None without one."""
     try:
         resolved = resolver.resolve(f"{record.name}.", record.type, raise_on_no_answer=False, lifetime=SECONDS)
         values, chain = tuple(sorted(map(_text, resolved.rrset or ()))), resolved.chaining_result
@@ -157,7 +157,7 @@ def _resolved(resolver: dns.resolver.Resolver, record: ClaimedRecord) -> DnsAnsw
 
 
 def _split(server: str) -> tuple[str, int]:
-    """Return host and port; an IPv6 address with a port stands in brackets."""
+    """Return host and port. An IPv6 address with a port must be in brackets."""
     host, _, port = server.rpartition(":")
     if port.isdigit() and (host.startswith("[") or (host and ":" not in host)):
         return host.strip("[]"), int(port)

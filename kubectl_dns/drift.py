@@ -1,4 +1,4 @@
-"""What a comparison with the provider has found, as far as Events and the statuses of RecordSets tell."""
+"""Finds the results of a comparison with the provider in Events and in the statuses of RecordSets."""
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -16,7 +16,7 @@ REASON = "ExternalResourceDrifted"
 def reported(cluster: Cluster, namespaces: Iterable[str]) -> tuple[Counter[ZoneKey], bool]:
     """Return how often Events have reported drift of each RecordSet, and whether all Events may be read.
 
-    Two counts tell what is new without comparing the clocks of two machines.
+    Comparing two counts shows the new Events, even if the clocks of two machines differ.
     """
     everywhere = _events(cluster, "")
     lists = [everywhere] if everywhere is not None else [_events(cluster, one) for one in namespaces]
@@ -41,7 +41,7 @@ def _events(cluster: Cluster, namespace: str) -> list[Document] | None:
 def differences(
     zone: Document, listed: Sequence[Document], drifted: Collection[ZoneKey]
 ) -> Iterator[tuple[ClaimedRecord, str]]:
-    """Yield each record set that the provider did not have as asked, with what dnsapi does about it."""
+    """Yield each record set that differed at the provider, with what dnsapi does about it."""
     accepted = filter(claims.accepted, listed)
     for one in claims.records(accepted, claims.domains([zone]), {claims.key_of(zone): zone}):
         state, message = one.summary.state, one.summary.message or "The change is in progress."

@@ -4,10 +4,10 @@ from enum import IntEnum
 
 
 class ExitCode(IntEnum):
-    """What a script learns from a command."""
+    """The exit codes of all commands."""
 
     DONE = 0
-    """Done, or: as asked."""
+    """The command succeeded."""
     NO = 1
     """The answer is no: refused, in conflict, not live, a failed check."""
     UNKNOWN = 2
@@ -15,14 +15,14 @@ class ExitCode(IntEnum):
     CHANGES = 3
     """`plan --exit-code`: all would be accepted, and there are changes. `migrate status`: an answer would change."""
     TIMEOUT = 4
-    """`wait`: time is up, and it may still come."""
+    """The command timed out, but the operation may still succeed."""
 
 
 class CommandError(Exception):
-    """Ends a command with one line on standard error, then what helps."""
+    """Ends a command with one error line on standard error, followed by hints."""
 
     def __init__(self, message: str, *hints: str, code: ExitCode = ExitCode.UNKNOWN) -> None:
-        """Take what happened, and lines that help."""
+        """Store the message, the hints and the exit code."""
         super().__init__(message)
         self.message = message
         self.hints = hints
@@ -33,10 +33,10 @@ FORBIDDEN, NOT_FOUND, SERVER_FAULT = 403, 404, 500
 
 
 class RequestError(CommandError):
-    """The API server refused a request; `status` is the HTTP status, `reason` the word for programs."""
+    """The API server refused a request. `status` is the HTTP status, and `reason` is the machine-readable reason."""
 
     def __init__(self, message: str, status: int, reason: str = "") -> None:
-        """Take the server's message."""
+        """Store the server's message, status and reason."""
         super().__init__(message)
         self.status = status
         self.reason = reason

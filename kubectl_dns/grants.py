@@ -5,7 +5,7 @@ from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, RequestError
 
 
 def granted(cluster: Cluster, namespace: str) -> list[Document]:
-    """Return the specs by domain. There are none if the installation keeps no grants, or is older than they are."""
+    """Return a namespace's ZoneGrant specs by domain. Empty if grants are disabled or the installation is too old."""
     try:
         found = cluster.list("zonegrants", namespace)
     except RequestError as error:

@@ -17,7 +17,7 @@ from libdnsapi import __version__
 
 
 class Commands(click.Group):
-    """Knows its commands by name and one line each, so that `--help` imports none of them."""
+    """The group of all commands. It lists them from a table, so that `--help` imports none of them."""
 
     def list_commands(self, ctx: click.Context) -> list[str]:
         """Return the names in the order of the table."""
@@ -32,7 +32,7 @@ class Commands(click.Group):
         return found
 
     def invoke(self, ctx: click.Context) -> object:
-        """Run a command; a reader that has seen enough, such as `head`, is no failure."""
+        """Run a command. A closed pipe, as with `head`, is not an error."""
         try:
             result: object = super().invoke(ctx)
             sys.stdout.flush()
@@ -50,11 +50,11 @@ class Commands(click.Group):
 @click.group(cls=Commands, context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 120})
 @click.version_option(__version__, message="dnsapi %(version)s")
 def program() -> None:
-    """See why a name is not live, what a change would do to DNS, and move existing records here."""
+    """Find out why a name is not live, preview changes to DNS, and import existing records."""
 
 
 def ordered(arguments: Sequence[str]) -> list[str]:
-    """Put options of the connection that stand before the command behind it: `dnsapi --context prod records`."""
+    """Move connection options from before the command to after it, as in `dnsapi --context prod records`."""
     before, left = list[str](), list(arguments)
     while left and left[0].startswith("-") and left[0] not in {"-h", "--help", "--version"}:
         before.append(left.pop(0))
@@ -65,7 +65,7 @@ def ordered(arguments: Sequence[str]) -> list[str]:
 
 
 def run() -> int:
-    """Run a command and return its exit code; every way out sets it here."""
+    """Run a command and return its exit code. All exit codes are decided here."""
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(errors="backslashreplace")  # a locale may lack characters that users wrote
     given = [re.sub(r"^(-[a-zA-Z])=", r"\1", one) for one in sys.argv[1:]]  # kubectl takes -o=json, click -ojson
@@ -91,7 +91,7 @@ def run() -> int:
 
 
 def _failed(arguments: Sequence[str], error: CommandError) -> int:
-    """Print an error, for scripts as an object, too."""
+    """Print an error. With JSON output, also print it as an object."""
     if any(re.fullmatch(r"(-o|--output=?)?json", one) for one in arguments):
         output.document("Error", {"code": int(error.code), "message": error.message})
     for line in (f"error: {error.message}", *error.hints):

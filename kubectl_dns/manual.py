@@ -1,4 +1,4 @@
-"""How hints name a page of the manual: by its title, because an installed program has no files of the repository."""
+"""Names pages of the manual by their titles, because an installed program has no copy of the repository."""
 
 TITLES = {
     "how-to/install.md": "Install",
@@ -12,7 +12,7 @@ TITLES = {
 
 
 def page(path: str) -> str:
-    """Return words for a page, given by its path below docs."""
+    """Return the text that refers to a page, given by its path below docs."""
     if path.startswith("runbooks/"):
         return f"the manual's runbook {path.removeprefix('runbooks/').removesuffix('.md')}"
     return f'the manual\'s page "{TITLES[path]}"'

@@ -22,7 +22,7 @@ def identifier(spec: Spec) -> str:
 
 
 def routing(spec: Spec) -> dict[str, Any]:
-    """Return the options of a member that say when it answers."""
+    """Return a member's routing options."""
     options = spec.get("options")
     if not identifier(spec) or not isinstance(options, dict):
         return {}
@@ -35,7 +35,7 @@ def described(options: Spec) -> str:
 
 
 def titled(type_: str, set_identifier: str) -> str:
-    """Return what tells a record set from the others of its name: `A`, or `A [blue]`."""
+    """Return the type with its set identifier, if there is one: `A` or `A [blue]`."""
     return f"{type_} [{set_identifier}]" if set_identifier else type_
 
 

@@ -24,21 +24,21 @@ POD_NAMESPACE = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 
 
 class Named(click.ParamType):  # type: ignore[type-arg]  # generic in new releases of click only
-    """The name of something in the cluster, which completion asks for; `kind` is one of `completion.LISTS`."""
+    """The type of an argument that names a cluster object, for completion. `kind` is one of `completion.LISTS`."""
 
     def __init__(self, kind: str) -> None:
-        """Take the kind, which help shows where an option has no other placeholder."""
+        """Store the kind. Help shows it as the default placeholder."""
         self.kind = self.name = kind
 
 
 ZONE, RECORD_SET, FULL_NAME, NAMESPACE = map(Named, ("zone", "recordset", "name", "namespace"))
 FILE = click.Path(allow_dash=True)
-"""A file, a folder or - for standard input; commands say themselves what is wrong with it."""
+"""A file, a folder or - for standard input. Each command reports its own errors about it."""
 
 
 @dataclass(frozen=True, slots=True)
 class ConnectionOptions:
-    """How to reach the cluster, as flags for kubectl, and the namespace that was asked for ("" for the context's)."""
+    """kubectl's connection flags, and the requested namespace ("" for that of the context)."""
 
     flags: tuple[str, ...]
     namespace: str = ""
@@ -80,7 +80,7 @@ def connected(command: F, namespace_help: str = "The namespace. Default: that of
 
 
 def _coloured(ctx: click.Context, param: click.Parameter, chosen: str) -> None:
-    """Set whether this command's answer has colours. None leaves it to click: on terminals only."""
+    """Set whether this command's output has colours. With None, click uses them only on terminals."""
     del param
     plain = os.environ.get("NO_COLOR") or os.environ.get("TERM") == "dumb"
     ctx.color = COLOURS[chosen] if chosen != "auto" else False if plain else None
@@ -94,7 +94,7 @@ all_namespaces = click.option("-A", "--all-namespaces", is_flag=True, help="Look
 
 
 def output(*formats: str) -> Callable[[F], F]:
-    """Add `-o` with these formats; the first is the default. YAML beside JSON is the same object."""
+    """Add `-o` with these formats. The first is the default. YAML output has the same content as JSON."""
     return click.option(
         "-o",
         "--output",
@@ -115,7 +115,7 @@ def _as_json(ctx: click.Context, param: click.Parameter, shape: str) -> str:
 
 
 def namespace_of(connection: ConnectionOptions, *, everywhere: bool = False) -> str:
-    """Return the namespace to look at, "" for all: as asked, else that of the kubeconfig context, as kubectl does."""
+    """Return the requested namespace, or else that of the kubeconfig context. "" means all namespaces."""
     if everywhere:
         return ""
     if connection.namespace:

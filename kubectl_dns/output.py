@@ -1,4 +1,4 @@
-"""What commands print: aligned columns or one JSON object on standard output, all else on standard error."""
+"""Prints results on standard output, as a table or one JSON object, and everything else on standard error."""
 
 import json
 import shutil
@@ -15,7 +15,7 @@ from libdnsapi.api.printable import printable
 API_VERSION = "cli.dns.appthrust.io/v1"
 GAP = 3
 YAML = "kubectl_dns.yaml"
-"""Key of a command's context: whether its object is written as YAML."""
+"""The key in a command's context that says whether its result is written as YAML."""
 COLOURS = {
     **dict.fromkeys(("Live", "ok", "+"), "green"),
     **dict.fromkeys(("Pending", "Held", "Leaving", "wait", "warn", "~", "?"), "yellow"),
@@ -44,7 +44,7 @@ def table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> None:
 
 
 def _too_wide(row: Sequence[str], widths: Mapping[int, int], room: int) -> list[int]:
-    """Return the widest columns, as many as must go. The first column and the state stay."""
+    """Return the widest columns that must move below their row. The first column and the state never move."""
     movable = sorted((one for one in widths if one and not isinstance(row[one], Sign)), key=widths.__getitem__)
     needed, moved = sum(widths.values()) + GAP * (len(widths) - 1), list[int]()
     while needed > room and movable:
@@ -66,7 +66,7 @@ def document(kind: str, fields: Mapping[str, Any]) -> None:
 
 
 def _json(content: Mapping[str, Any]) -> str:
-    """Return JSON with escapes for all that acts on terminals; JSON itself demands them only below the space."""
+    """Return JSON in which all terminal control characters are escaped. Plain JSON escapes only some of them."""
     with suppress(orjson.JSONEncodeError):  # it refuses long numbers, and file names that are not Unicode
         text = orjson.dumps(content, option=orjson.OPT_INDENT_2 | orjson.OPT_APPEND_NEWLINE).decode()
         if text.replace("\n", "").isprintable():
@@ -75,7 +75,7 @@ def _json(content: Mapping[str, Any]) -> str:
 
 
 def line(*parts: str) -> None:
-    """Print one line of the answer; what users wrote into it does nothing on a terminal."""
+    """Print one line of the result. Control characters in it are escaped."""
     coloured = _in_colour()
     click.echo("".join(_cell(_shown(part), 0, coloured=coloured) for part in parts))
 
@@ -88,7 +88,7 @@ def _in_colour() -> bool:
 
 
 def _shown(text: str) -> str:
-    """Return a text without what acts on terminals; a sign stays a sign."""
+    """Return a text with its control characters escaped. A Sign is returned unchanged."""
     return text if isinstance(text, Sign) else printable(text)
 
 
@@ -99,7 +99,7 @@ def _cell(text: str, width: int, *, coloured: bool) -> str:
 
 
 def say(text: str) -> None:
-    """Tell the person something that is no part of the answer, in one line."""
+    """Print one line for the user on standard error."""
     click.echo(printable(text), err=True)
 
 

@@ -1,4 +1,4 @@
-"""What needs a person. A state alone does not tell: a RecordSet with a misspelt `zoneRef` is Pending for ever."""
+"""Finds RecordSets that need attention. The state is not enough: a misspelt `zoneRef` stays Pending for ever."""
 
 from collections.abc import Mapping
 from typing import Any

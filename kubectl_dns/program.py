@@ -23,7 +23,7 @@ COMMANDS = {
     "move": "Move a RecordSet to another namespace, without a gap in DNS.",
     "release": "Remove finalizers when no controller runs any more.",
 }
-"""Each is the function `command` of `kubectl_dns.commands.NAME`, with _ behind a keyword of Python."""
+"""Each command is the function `command` in `kubectl_dns.commands.NAME`. A Python keyword gets a trailing _."""
 
 GROUPS = {
     "migrate": {
@@ -50,7 +50,7 @@ KUBECTL = (
     ("--as", "User to impersonate."),
     ("--request-timeout", "How long to wait for one request, such as 30s."),
 )
-"""kubectl's options for the connection: they are handed to it."""
+"""kubectl's connection options, which are passed on to it."""
 HANDED_OVER = {"-n", "--namespace", "--as-group", *(name for name, _ in KUBECTL)}
 
 
@@ -61,6 +61,6 @@ def command_in(words: list[str]) -> str:
 
 
 def called() -> str:
-    """Return how the program was called: help shows that."""
+    """Return the name by which the program was called, for help texts."""
     name = sys.argv[0].rpartition("/")[2]
     return "kubectl dns" if name == "kubectl-dns" else "dnsapi"

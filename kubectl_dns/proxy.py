@@ -1,7 +1,7 @@
-"""The way to the cluster: a child `kubectl proxy` on a Unix socket that only this user can open.
+"""Connects to the cluster through a child `kubectl proxy` on a Unix socket that only this user can open.
 
-So every kubeconfig works that works with kubectl. kubectl keeps our terminal, because sign-in plugins ask questions
-there. A small shell watches over kubectl: it ends it when this process ends, however that happens.
+It therefore supports every kubeconfig that kubectl supports. kubectl keeps our terminal, because sign-in plugins ask
+questions there. A small shell watches over kubectl: it ends it when this process ends, however that happens.
 """
 
 import contextlib
@@ -33,7 +33,7 @@ because only the foreground group may read from the terminal.
 """
 READY = b"Starting to serve on "
 SOCKET_PATH_LIMIT = 103
-"""In bytes, on macOS. Linux takes 107."""
+"""The maximum length of a socket path on macOS, in bytes. Linux allows 107."""
 _PREFIX, _SOCKET = "kubectl-dns-", "api"
 
 

@@ -104,7 +104,7 @@ def _key(text: str, namespace: str) -> ZoneKey:
 
 
 def _existing(cluster: Cluster, resource: str, text: str, namespace: str) -> ZoneKey | None:
-    """Return the object that has this very name. A namespace such as `zone` or `rset` comes before the kind."""
+    """Return the object that has exactly this name. A namespace called `zone` or `rset` has priority over the kind."""
     rest = without_kind(resource, text)
     own = _key(rest, namespace)
     is_namespace = rest != text and "/" not in rest and not text.startswith(("recordset/", "recordsets/"))

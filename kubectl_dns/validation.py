@@ -1,4 +1,4 @@
-"""What the API server would refuse of a RecordSet, found without asking it."""
+"""Validates a RecordSet locally, as the API server would."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any, TypeVar
@@ -21,7 +21,7 @@ ALIAS_VALIDATIONS = frozenset(
         RecordSetValidation.REQUIRE_AAAA_ADDRESSES,
     }
 )
-"""What an alias does without."""
+"""The validations that do not apply to an alias."""
 _PLAIN = {
     "missing": "is required",
     "string_type": "must be a text; write numbers and words such as `no` in quotes",
@@ -29,7 +29,7 @@ _PLAIN = {
     "dict_type": "must be an object with fields",
     "model_type": "must be an object with fields",
 }
-"""Messages in place of those that speak of Python."""
+"""Replacements for pydantic's messages that mention Python types."""
 
 
 def modelled(model: type[M], spec: Mapping[str, Any]) -> M:

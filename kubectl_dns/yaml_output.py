@@ -1,4 +1,4 @@
-"""Writes YAML in which every text is read back as that text, by kubectl too, and does nothing on a terminal."""
+"""Writes YAML in which every string stays a string, also for kubectl, and control characters are escaped."""
 
 import re
 import sys
@@ -10,7 +10,7 @@ import yaml
 _NO_TEXT_IN_GO = re.compile(
     r"[yYnN]|[-+]?(?:0[bBoOxX][0-9a-fA-F_]+|(?:\.[0-9][0-9_]*|[0-9][0-9_]*(?:\.[0-9_]*)?)(?:[eE][-+]?[0-9_]+)?)"
 )
-"""Truth values and numbers for kubectl. PyYAML takes some of them for texts, such as `n`, `089` and `1e3`."""
+"""Matches strings that kubectl reads as booleans or numbers, although PyYAML does not: `n`, `089`, `1e3`."""
 
 
 def _text(dumper: yaml.SafeDumper, value: str) -> yaml.ScalarNode:
@@ -26,7 +26,7 @@ def _dumper(kind: type) -> Any:  # noqa: ANN401 — the dumpers of PyYAML have n
 
 _FAST = _dumper(getattr(yaml, "CSafeDumper", yaml.SafeDumper))
 _TOLERANT = _dumper(yaml.SafeDumper)
-"""It also writes texts that are not valid Unicode, as names of files can be."""
+"""A dumper that also writes invalid Unicode, which file names can contain."""
 
 
 def text(document: object, *, sort_keys: bool = False, width: int = 120) -> str:

@@ -1,4 +1,4 @@
-"""What the status of a Zone says about its visibility, its name servers and what it holds back."""
+"""Reads a Zone's visibility, name servers, pause and held deletions from its status."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -16,7 +16,10 @@ def is_private(zone: Zone | None) -> bool:
 
 
 def visibility(zone: Zone) -> str:
-    """Return Public or Private, or "" until the provider has the zone: only then does the status tell."""
+    """Return Public or Private.
+
+    Return "" until the provider has the zone, because the status does not say it before.
+    """
     if is_private(zone):
         return PRIVATE
     return PUBLIC if name_servers(zone) or summarise(zone, CONDITIONS["Zone"]).state is State.LIVE else ""

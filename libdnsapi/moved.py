@@ -1,4 +1,4 @@
-"""Names of the library that moved: each can still be imported from where it was.
+"""Keeps library names that have moved importable from their old place.
 
 An entry costs nothing until somebody imports the old name. A moved module is one object under both names.
 """
@@ -68,10 +68,10 @@ for moved modules, so that mypy knows them. For a single name that left a module
 
 
 class Finder:
-    """Finds what moved; it stands before the finders of files, which would load a moved package's modules twice."""
+    """An import finder for moved names. It runs before the file finders, which would load a moved package twice."""
 
     def __init__(self, moved: Mapping[str, str]) -> None:
-        """Take a table such as MOVED."""
+        """Store a table such as MOVED."""
         self._moved = moved
         self._left: dict[str, dict[str, str]] = {}
         for old, new in moved.items():
@@ -81,7 +81,7 @@ class Finder:
     def find_spec(
         self, name: str, path: Sequence[str] | None = None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        """Answer the import system about old names, and about modules that a name has left."""
+        """Return the import spec for an old name, or for a module from which a name has moved."""
         new = self._new(name)
         if new != name:
             return ModuleSpec(name, _Alias(new))
@@ -107,15 +107,15 @@ class _Alias(Loader):
         self._name = name
 
     def create_module(self, spec: ModuleSpec) -> None:
-        """Have an empty module made, which the next step replaces."""
+        """Let Python create an empty module, which the next step replaces."""
 
     def exec_module(self, module: ModuleType) -> None:
-        """Put the module of the new name in the place of the empty one."""
+        """Replace the empty module with the module of the new name."""
         sys.modules[module.__name__] = import_module(self._name)
 
 
 class _Left(SourceFileLoader):
-    """Loads a module that some names have left, and looks these up when they are asked for."""
+    """Loads a module from which some names have moved, and resolves these on demand."""
 
     def __init__(self, name: str, path: str, names: Mapping[str, str]) -> None:
         super().__init__(name, path)
@@ -134,6 +134,6 @@ class _Left(SourceFileLoader):
 
 
 def install(moved: Mapping[str, str]) -> None:
-    """Make old names importable from now on; without any, imports are left alone."""
+    """Make old names importable. If the table is empty, imports are not changed."""
     if moved:
         sys.meta_path.insert(0, Finder(moved))

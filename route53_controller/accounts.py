@@ -1,7 +1,7 @@
-"""From a Route53Identity to Route 53 as it sees it: the adapter of identities.
+"""The adapter for Route53Identities: creates a Route 53 client for each identity.
 
-One connection a distinct credential source, one pair of budgets (requests and changes) an AWS account. A changed Secret
-or spec takes effect with the next call; what was used before closes when nobody uses it any more.
+Each distinct credential source has one connection. Each AWS account has one budget of requests and one of changes. A
+changed Secret or spec takes effect with the next call. An old connection closes when it is no longer used.
 """
 
 import random as system_random
@@ -49,23 +49,23 @@ class AwsAccounts:
         self._budgets: dict[str, Budgets] = {}
 
     def refusal(self, identity: Route53Identity) -> Verdict | None:
-        """Return why AWS or the platform's policy can never accept a spec."""
+        """Return why a spec is invalid for AWS or forbidden by the platform's policy, or None."""
         partition = self._connections.partition(identity.spec.region)
         return refusal(Claimed(identity.metadata.namespace, identity.spec, partition, self._policy))
 
     async def check(self, identity: Route53Identity) -> CheckedCredentials:
-        """Ask STS who the credentials belong to, and list hosted zones where that is wanted."""
+        """Ask STS who the credentials belong to, and list hosted zones if discovery is enabled."""
         return await checked(identity, self.route53(identity))
 
     def service(self, identity: Route53Identity, *, cleanup: bool = False) -> Route53Service:
-        """Return Route 53 as the engine sees it; raises as `route53` does."""
+        """Return the engine's `Service` for an identity. Raises the same errors as `route53`."""
         return Route53Service(self.route53(identity, cleanup=cleanup))
 
     def route53(self, identity: Route53Identity, *, cleanup: bool = False) -> AwsClient:
-        """Return an `aws.api.Route53` (and `Sts`) that acts as this identity; nothing is called yet.
+        """Return an `aws.api.Route53` (and `Sts`) for this identity. No call is made yet.
 
-        Raises ServiceError CREDENTIALS_UNAVAILABLE where its Secret has no usable keys. With `cleanup` the last good
-        keys do where the Secret is gone.
+        Raises ServiceError CREDENTIALS_UNAVAILABLE if its Secret has no usable keys. With `cleanup`, the last usable
+        keys are used if the Secret is gone.
         """
         source = self.source(identity, cleanup=cleanup)
         alias = str(identity.key)
@@ -79,7 +79,7 @@ class AwsAccounts:
         return AwsClient(self._connections.of(identity.key, source), account, self._context.clock, self._random)
 
     def source(self, identity: Route53Identity, *, cleanup: bool = False) -> CredentialSource:
-        """Return the credential source of an identity as it is now; raises as `route53` does."""
+        """Return an identity's current credential source. Raises the same errors as `route53`."""
         if not identity.secret_name:
             return credential_source(identity, None)
         found = self._context.secrets.read(
@@ -93,7 +93,7 @@ class AwsAccounts:
         self._connections.release(identity)
 
     async def aclose(self) -> None:
-        """Close all clients, each when its last call is done."""
+        """Close all clients. Each one first completes its last call."""
         await self._connections.aclose()
 
     def _shared_budgets(self, account_id: str, alias: str) -> Budgets:

@@ -17,7 +17,7 @@ from route53_controller.tags import tags_refusal
 
 
 def connect(settings: Route53Settings, context: AdapterContext) -> AwsAccounts:
-    """Return the AWS accounts of all identities; the SDK's own log lines, which name roles and keys, are kept out."""
+    """Return the adapter for all identities. The SDK's own logging is turned off, because it names roles and keys."""
     for name in ("botocore", "aiobotocore"):
         logging.getLogger(name).setLevel(logging.CRITICAL + 1)
     return AwsAccounts(context, settings.timeouts, settings.account_limits, settings.identity_policy)

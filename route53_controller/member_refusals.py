@@ -38,7 +38,7 @@ def _is_named(found: re.Match[str], identifier: str) -> bool:
 def health_check_refusals(batch: Sequence[NameChange]) -> tuple[Refusal, ...]:
     """Return the refusals for NoSuchHealthCheck, which names no record set.
 
-    If the batch has several health checks, nobody is accused, and the engine halves it.
+    If the batch has several health checks, no record set is blamed, and the engine splits the batch.
     """
     users: dict[str, dict[RecordKey, None]] = {}
     for change in batch:

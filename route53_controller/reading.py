@@ -1,8 +1,8 @@
-"""Reading record sets with as few calls as it takes, and concluding nothing from less than a whole answer.
+"""Reads record sets with as few calls as possible. An incomplete answer proves nothing.
 
-A page read from a name on shows all record sets of each name in it but perhaps of the last; a name that sorts between
-two names of a sorted page and is not in it does not exist. So neighbouring names share a call, and reading many
-names never costs more than a few calls over listing everything.
+A page has all record sets of each name in it, except perhaps the last name. If a name sorts between two names of a page
+and is missing, it does not exist. Neighbouring names therefore share a call, and reading many names costs at most a few
+calls more than a full list.
 """
 
 from collections.abc import Callable
@@ -23,7 +23,7 @@ DENSE = PAGE // 3
 
 @dataclass(slots=True)
 class NameReading:
-    """The reading of some names: `unread` shrinks, `found` grows; an absent name is found with no record sets."""
+    """The state of reading some names. Names move from `unread` to `found`. An absent name has no record sets there."""
 
     unread: set[str]
     found: Records = field(default_factory=dict)
@@ -40,7 +40,7 @@ class NameReading:
         self.unread.discard(name)
 
     def take(self, start: str, page: RecordPage) -> None:
-        """Conclude what one page from `start` on allows."""
+        """Process one page that begins at `start`."""
         runs = by_name(page.record_sets)
         complete = runs if page.next is None or not runs or page.next.name != runs[-1][0] else runs[:-1]
         if not runs or runs[0][0] != start:
@@ -66,10 +66,10 @@ class NameReading:
 async def read_names(
     route53: Route53, zone_id: str, names: set[str], known_names: int, go_on: Callable[[], bool], priority: Priority
 ) -> Records:
-    """Return the record sets of these names, an empty tuple for each that has none; may return more names.
+    """Return the record sets of these names, with an empty tuple for a name that has none.
 
-    `known_names` is about how many the zone has; where a whole list is cheaper, all names are returned. `go_on` is
-    asked before each call; where it says no, what was read until then is returned.
+    `known_names` is the approximate number of names in the zone. If a full list is cheaper, all names are returned.
+    `go_on` is called before each request. If it returns False, the names read so far are returned.
     """
     reading, whole = NameReading(set(names)), max(1, known_names // PAGE)
     while reading.unread and go_on():

@@ -1,6 +1,6 @@
-"""From Route 53's sentences about a refused batch to whom they accuse, and of what. Pure.
+"""Parses Route 53's messages about a refused batch: which record set is at fault, and why. Pure.
 
-There is one sentence a problem. Most name the record set, some only quote the value, and some name nothing.
+Each problem has one sentence. Most name the record set, some only quote the value, and some name nothing.
 """
 
 import re
@@ -22,7 +22,7 @@ _ALIAS = re.compile(
     r"alias that targets (?P<name>[^\s,]+)(?:, type (?P<type>[A-Z]+))?(?: in zone (?P<zone>[A-Z0-9]+))?"
 )
 _QUOTED = re.compile(r"encountered with '((?:[^']|'++(?![\s.\]]*+$))*+)'++[\s.\]]*+$")
-"""All but the last quotes are the value's. Nothing is tried twice: the text is made of what anybody may have sent."""
+"""Matches a quoted value, which may contain quotes. It never backtracks, because users control the text."""
 _DUPLICATE = re.compile(r"Duplicate Resource Record: '(.*)'")
 _READINGS: tuple[Callable[[str], Iterable[str]], ...] = (
     lambda value: (value,),
@@ -55,14 +55,14 @@ _CONFLICT = (
 )
 _PHRASES = (*_STALE, *_MALFORMED, *_CONFLICT)
 _QUOTE = re.compile(r"(encountered with|Duplicate Resource Record:) '.*", re.DOTALL)
-"""From here on a message has the words of whoever wrote the value."""
+"""Marks where a message starts to quote a user's value."""
 
 
 def read_refusals(batch: Sequence[NameChange], messages: Sequence[str]) -> tuple[Refusal, ...]:
-    """Return what each sentence refuses; one that nobody can be found for has no name.
+    """Return a refusal for each sentence. If its record set cannot be identified, the refusal has no name.
 
-    Where a value or set identifier of the batch reads like Route 53's own words, a sentence that quotes it could accuse
-    others: then nobody is accused.
+    If a value or set identifier in the batch looks like Route 53's own wording, a sentence that quotes it could blame
+    the wrong record set. In that case none is blamed.
     """
     sent = _Sent(batch)
     speaks = any(pattern.search(value) for value in sent.values for pattern in _SPECIFIC)
@@ -88,7 +88,7 @@ def _refusal(sent: "_Sent", key: RecordKey | None, message: str) -> Refusal:
 
 
 class _Sent:
-    """What a batch sent, by name and by value; made once for all sentences, of which there may be as many."""
+    """The content of a batch, indexed by name and by value. It is built once, because there may be many sentences."""
 
     def __init__(self, batch: Sequence[NameChange]) -> None:
         self._batch = batch
@@ -105,7 +105,7 @@ class _Sent:
         return frozenset(_values(self._batch))
 
     def accused(self, message: str) -> Iterable[RecordKey]:
-        """Return the record sets that a sentence speaks of; those of the type that it names, or all of the name."""
+        """Return the record sets that a sentence is about: those of the type that it names, or all of the name."""
         named = self._named(message)
         if named is None:
             return ()
@@ -118,7 +118,7 @@ class _Sent:
         return self._having(value[1]) if value else ()
 
     def without_values(self, key: RecordKey | None, message: str) -> str:
-        """Return a sentence without the values that it quotes, which may read like anything."""
+        """Return a sentence without the values that it quotes, because they could be mistaken for Route 53's words."""
         words = _QUOTE.sub(r"\1", message)
         suspects = self._suspects if key is None else _suspects(_values(self._changes[key.name]))
         for value in suspects:
@@ -151,9 +151,9 @@ class _Sent:
         return tuple(found for change in self._batch for found in change.after)
 
     def _having(self, text: str) -> Iterable[RecordKey]:
-        """Return the record sets that create a value, read as strictly as finds any: whole, unquoted, or a field of it.
+        """Return the record sets that create a value. Try the whole value first, then without quotes, then one field.
 
-        Ids are masked in what Route 53 says. What equals only so may be several values: then nothing is found.
+        Ids are masked in Route 53's messages. If several values match only because of that, none is returned.
         """
         for found in self._by_reading:
             if text in found:
@@ -188,12 +188,12 @@ def _values(changes: Iterable[NameChange]) -> Iterable[str]:
 
 
 def _suspects(values: Iterable[str]) -> list[str]:
-    """Return the values that have words of Route 53 in them, the longest first."""
+    """Return the values that contain Route 53's own wording, the longest first."""
     return sorted({value for value in values if any(phrase in value for phrase in _PHRASES)}, key=len, reverse=True)
 
 
 def _points_at(found: RecordSet, target: re.Match[str]) -> bool:
-    """Whether an alias points at a name; the target's type and hosted zone count where they are named."""
+    """Return True if an alias points to a name. The target's type and hosted zone are compared too, if given."""
     alias = alias_of(found)
     if alias is None or alias.dns_name != wire.name_from_wire(target["name"].lower()):
         return False

@@ -1,4 +1,4 @@
-"""Route 53 as the engine calls it: zones, pages, names and batches instead of the API's own actions."""
+"""The engine's `Service` for Route 53. It maps zones, pages, names and batches to the API's actions."""
 
 from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -30,7 +30,7 @@ _ALREADY_GONE = frozenset({"VPCAssociationNotFound", "VPCAssociationAuthorizatio
 
 
 class AwsAccount(Route53, Sts, Protocol):
-    """Route 53 and STS as one identity sees them."""
+    """The Route 53 and STS clients of one identity."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,11 +60,14 @@ class Route53Service(Service):
     async def look_up(
         self, zone_id: str, names: Collection[str], known: int, goes_on: Callable[[], bool], priority: Priority
     ) -> Mapping[str, tuple[RecordSet, ...]]:
-        """Return the record sets of these names, neighbours in one call."""
+        """Return the record sets of these names. Neighbouring names share a call."""
         return await read_names(self.aws, zone_id, set(names), known, goes_on, priority)
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
-        """Send one change batch: of each name first what goes, by its very content, then what comes."""
+        """Send one change batch.
+
+        For each name, the deletions come first, with their exact content, then the creations.
+        """
         changes = [change for name in batch for change in _changes(name)]
         try:
             return (await self.aws.change_record_sets(zone_id, changes)).id
@@ -119,11 +122,11 @@ class Route53Service(Service):
         await self.aws.change_tags(zone_id, dict(add), remove)
 
     def allowance(self, zone_id: str, waiting: int) -> Allowance:
-        """Return what the account's budgets let this hosted zone send now."""
+        """Return how many changes the account's budgets allow this hosted zone to send now."""
         return self.aws.allowance(zone_id, waiting)
 
     def reserve(self, zone_id: str, changes: int) -> bool:
-        """Take one request and so many changes from the account's budgets."""
+        """Reserve one request and this number of changes in the account's budgets."""
         return self.aws.reserve(zone_id, changes)
 
     def give_back(self, zone_id: str) -> None:
@@ -131,7 +134,7 @@ class Route53Service(Service):
         self.aws.give_back(zone_id)
 
     def hurry(self, zone_id: str) -> None:
-        """Have calls for this hosted zone that wait for the budget go with the changes of users."""
+        """Give the waiting calls of this hosted zone the same priority as changes by users."""
         self.aws.hurry(zone_id)
 
 

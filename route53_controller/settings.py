@@ -1,4 +1,4 @@
-"""What the Route 53 controller wants to know: options, or environment variables with DNSAPI_ROUTE53_."""
+"""The Route 53 controller's settings, from options or environment variables that begin with DNSAPI_ROUTE53_."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -18,7 +18,7 @@ from route53_controller.identity.acceptance import IdentityPolicy
 
 
 def _all_if_empty(values: tuple[str, ...]) -> tuple[str, ...]:
-    """Read an empty list as `*`: a setting that nobody narrowed."""
+    """Treat an empty list as `*`, which allows everything."""
     return values or ("*",)
 
 
@@ -36,29 +36,29 @@ class Route53Settings(EngineSettings):
     provider_name: ProviderName = ROUTE53_PROVIDER
 
     change_poll_initial: Duration = Field(timedelta(seconds=2), ge=timedelta(milliseconds=100))
-    """First wait before asking whether a submitted change is INSYNC."""
+    """Delay before the first poll of a submitted change."""
     change_poll_max: Duration = Field(timedelta(seconds=15), ge=timedelta(milliseconds=100))
-    """Longest wait between two such questions."""
+    """Maximum delay between two polls of a submitted change."""
 
     requests_per_second: float = Field(5.0, gt=0, le=1000)
-    """Route 53 requests a second for each AWS account; divide it where several tools share the account."""
+    """Route 53 requests per second for each AWS account. Lower it if several tools share the account."""
     request_burst: int = Field(10, ge=1, le=1000)
-    """Route 53 requests at once for each AWS account."""
+    """Burst of Route 53 requests for each AWS account."""
     changes_per_second: float = Field(90.0, gt=0, le=10000)
-    """Changes of record sets a second for each AWS account; an edited record set counts twice."""
+    """Record set changes per second for each AWS account. An edited record set counts twice."""
     change_burst: int = Field(1350, ge=100, le=100000)
-    """Changes of record sets at once for each AWS account."""
+    """Burst of record set changes for each AWS account."""
     aws_connect_timeout: Duration = Field(timedelta(seconds=3), gt=timedelta())
-    """Longest wait for a connection to AWS."""
+    """Timeout for connecting to AWS."""
     aws_read_timeout: Duration = Field(timedelta(seconds=15), gt=timedelta())
-    """Longest wait for AWS to go on with its answer."""
+    """Timeout for each read of a response from AWS."""
 
     runtime_identity_namespaces: Patterns = ("*",)
     """Namespaces whose identities may use the controller's own credentials (credentials.runtime)."""
     allowed_role_arns: Patterns = ("*",)
     """Role ARNs that identities may assume."""
     secret_namespaces: Names = ()
-    """Namespaces in which Secrets with access keys are read; the controller needs the right to do so there."""
+    """Namespaces from which Secrets with access keys are read. The controller needs the right to read them."""
 
     @property
     def account_limits(self) -> AccountLimits:
@@ -68,7 +68,7 @@ class Route53Settings(EngineSettings):
 
     @property
     def timeouts(self) -> Timeouts:
-        """How long one call to AWS may take; in all twice the longest read."""
+        """The timeouts of one call to AWS. The total is twice the read timeout."""
         return Timeouts(self.aws_connect_timeout, self.aws_read_timeout, 2 * self.aws_read_timeout)
 
     @property
@@ -78,6 +78,6 @@ class Route53Settings(EngineSettings):
 
     @property
     def zone_units(self) -> ZoneUnitSettings:
-        """What the controller of zones goes by."""
+        """The settings of the zone controller."""
         first, limit = self.change_poll_initial, self.change_poll_max
         return replace(super().zone_units, change_poll_first=first, change_poll_limit=limit)

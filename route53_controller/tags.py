@@ -19,7 +19,7 @@ _AWS_PREFIX = "aws:"
 
 
 def tags_refusal(policy: ZonePolicy) -> Verdict | None:
-    """Return why a class may not have its tags, None where it may."""
+    """Return why a class's tags are not allowed, or None."""
     reserved = _reserved_tag_problem(policy.tags)
     if reserved:
         return refused(Reason.DENIED_BY_POLICY, reserved)
@@ -28,7 +28,7 @@ def tags_refusal(policy: ZonePolicy) -> Verdict | None:
 
 
 def _reserved_tag_problem(tags: Mapping[str, str]) -> str:
-    """Return which keys belong to the controller, "" where none does."""
+    """Return a message about tag keys that are reserved for the controller, or ""."""
     reserved = sorted(RESERVED_TAG_KEYS & tags.keys())
     if not reserved:
         return ""
@@ -36,7 +36,7 @@ def _reserved_tag_problem(tags: Mapping[str, str]) -> str:
 
 
 def _tag_limit_problem(tags: Mapping[str, str]) -> str:
-    """Return the first tag that Route 53 would refuse and why, "" where it takes all."""
+    """Return a message about the first tag that Route 53 would refuse, or ""."""
     most = MAX_TAGS - len(RESERVED_TAG_KEYS)
     if len(tags) > most:
         return (

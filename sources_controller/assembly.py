@@ -64,10 +64,10 @@ def add_sources(manager: Manager, settings: SourcesSettings) -> None:
 
 
 class Assembly:
-    """Everything of one sources controller."""
+    """All components of one sources controller."""
 
     def __init__(self, manager: Manager, settings: SourcesSettings) -> None:
-        """Make the parts; nothing runs before the manager does."""
+        """Create the components. They run when the manager starts."""
         self._manager = manager
         self._settings = settings
         self.evaluations = Evaluations()
@@ -122,7 +122,7 @@ class Assembly:
         self._remarks = Remarks(self._events, self._tables.table, settings.objects()[1])
 
     def _caches(self) -> None:
-        """Make the caches that every deployment has."""
+        """Create the caches that every deployment needs."""
         inform = self._manager.informer
         self._definitions = inform(CUSTOM_RESOURCE_DEFINITIONS, CustomResourceDefinition, trim=trim_definition)
         self._namespaces = inform(NAMESPACES, Namespace).store
@@ -159,7 +159,7 @@ class Assembly:
         self._namespaces.add_listener(self._namespace_changed)
 
     def _namespace_changed(self, change: Change[Namespace]) -> None:
-        """Look at all that reads a namespace's labels: routes, and pipelines of the namespace."""
+        """Queue everything that depends on a namespace's labels: its routes and its pipelines."""
         old, new = change.old, change.new
         if old is None:
             self._references.namespace_appeared(change.key.name)
@@ -214,11 +214,11 @@ class Assembly:
         manager.controller(HOSTS, hosts, self._host_queue, workers=WORKERS)
 
     def complete(self) -> bool:
-        """Whether every source is read and evaluated, and the table of pipelines made: only then is withdrawn."""
+        """True once all sources are evaluated and the table of pipelines is built. Nothing is deleted before that."""
         return self._discovery.done and all_settled(self._sources.watches) and not self.evaluations.has_pending
 
     def _held(self) -> set[SourceKey]:
-        """Return the objects whose published records are kept, for now or until something is put right."""
+        """Return the objects whose published records are kept, for a grace time or until a mistake is corrected."""
         return {
             *filter(self._publishes, self.evaluations.held),
             *(source for _, (source, _), _ in self._withheld.running()),
@@ -229,7 +229,7 @@ class Assembly:
         return self._record_sets.count(BY_CONTRIBUTOR, str(source)) > 0
 
     def _reference(self, source: SourceKey) -> ObjectReference | None:
-        """Return how events refer to a source object."""
+        """Return the reference to a source object for Events."""
         adapter = self.adapters.get(source.kind)
         found = adapter.find(ObjectKey(source.namespace, source.name)) if adapter is not None else None
         if found is None:

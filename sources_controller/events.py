@@ -1,4 +1,4 @@
-"""Events on source objects: each finding is told once, when it first holds."""
+"""Emits Events on source objects. Each finding is reported once, when it first appears."""
 
 from collections import Counter
 from collections.abc import Callable, Iterable
@@ -12,14 +12,14 @@ from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
 
 Lookup = Callable[[SourceKey], ObjectReference | None]
-"""How a source object is referred to; None once it is gone."""
+"""A function that returns the reference to a source object, or None if it is gone."""
 
 
 class SourceEvents:
-    """What has been told about each object, by where it came from (its evaluation, or one of its host names)."""
+    """The findings already reported for each object, by origin: its evaluation or one of its host names."""
 
     def __init__(self, recorder: EventRecorder, lookup: Lookup, metrics: SourcesMetrics) -> None:
-        """Start with nothing told."""
+        """Start with no reported findings."""
         self._recorder = recorder
         self._lookup = lookup
         self._metrics = metrics
@@ -27,7 +27,7 @@ class SourceEvents:
         self._counts: Counter[tuple[str, str]] = Counter()
 
     def tell(self, source: SourceKey, origin: str, findings: Iterable[SourceFinding], action: str) -> None:
-        """Tell what is new among the findings of one origin; what no longer holds may be told again later."""
+        """Report the new findings of one origin. A finding that disappears can be reported again later."""
         origins = self._told.setdefault(source, {})
         before, now = origins.get(origin, frozenset()), frozenset(findings)
         if now:
@@ -44,7 +44,7 @@ class SourceEvents:
     def emit(
         self, source: SourceKey, finding: SourceFinding, action: str, stands: Callable[[], bool] = lambda: True
     ) -> None:
-        """Write one event, whatever was told before; a patient one if it `stands` still after a while."""
+        """Emit one Event, even if it was reported before. A patient one is emitted later, if `stands` is still true."""
         regarding = self._lookup(source)
         if regarding is None:
             return

@@ -17,16 +17,16 @@ log = structlog.get_logger(__name__)
 
 
 class FilterWarning:
-    """The runnable that looks once every source is read and evaluated, and their names are planned."""
+    """A background task that checks once, after all sources are evaluated and their names are planned."""
 
     def __init__(self, complete: Callable[[], bool], grace: Grace[HostKey, Held], clock: Clock) -> None:
-        """Keep the parts; `complete` says whether the view is full."""
+        """Store the dependencies. `complete` returns True once all sources are read."""
         self._complete = complete
         self._grace = grace
         self._clock = clock
 
     async def run(self) -> None:
-        """Wait, and warn; then wait to be cancelled."""
+        """Wait until all sources are read, log the warning, then wait to be cancelled."""
         await self._clock.sleep(PERIOD)
         while not self._complete():
             await self._clock.sleep(PERIOD)

@@ -1,4 +1,4 @@
-"""What the sources count, labelled by pipeline."""
+"""The metrics of the sources, labelled by pipeline."""
 
 from prometheus_client import CollectorRegistry, Counter, Gauge
 
@@ -7,7 +7,7 @@ class SourcesMetrics:
     """The metrics of the sources controller."""
 
     def __init__(self, registry: CollectorRegistry) -> None:
-        """Register them."""
+        """Register all metrics."""
         self.writes = Counter(
             "dnsapi_sources_recordset_writes",
             "RecordSets written, by pipeline and action.",

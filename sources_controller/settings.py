@@ -16,11 +16,11 @@ from sources_controller.templates import TemplateError, TextTemplate, parse
 
 KNOWN_SOURCES = tuple(KINDS)
 ALL_SOURCES = tuple(name for name in KINDS if name not in ON_REQUEST)
-"""Those that are read where none are named."""
+"""The sources that are read by default."""
 
 
 class SourcesSettings(BaseModel):
-    """What the sources controller wants to know; to be mixed into the settings of the process."""
+    """The settings of the sources controller. They are mixed into the settings of the process."""
 
     model_config = ConfigDict(use_attribute_docstrings=True, frozen=True)
 
@@ -62,7 +62,7 @@ class SourcesSettings(BaseModel):
     @field_validator("source", "target_net_filter", "exclude_target_net", mode="before")
     @classmethod
     def _split(cls, value: object) -> object:
-        """Take commas within an item apart, as pflag does."""
+        """Split each item at commas, as pflag does."""
         items = [value] if isinstance(value, str) else value
         if not isinstance(items, list | tuple):
             return value
@@ -100,7 +100,7 @@ class SourcesSettings(BaseModel):
 
     @property
     def naming(self) -> str:
-        """A hash of the settings that decide which names an object gives; empty where they have their defaults."""
+        """A hash of the settings that decide an object's names. Empty if they all have their defaults."""
         filters = (self.label_filter, self.annotation_filter)
         chosen = (*filters, self.fqdn_template, self.combine_fqdn_annotation, self.ignore_hostname_annotation)
         router = (self.openshift_router_name,) if self.openshift_router_name else ()  # earlier hashes stay valid

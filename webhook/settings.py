@@ -22,11 +22,11 @@ class WebhookSettings(RuntimeSettings):
     )
 
     address: str = Field("127.0.0.1:9443", pattern=r"^(\[[0-9a-fA-F:.]+\]|[^\s:\[\]]+):[0-9]{1,5}$")
-    """Host and port of the HTTPS server; port 0 takes any free one."""
+    """Host and port of the HTTPS server; port 0 chooses a free one."""
     drain: Duration = Field(timedelta(), ge=timedelta())
-    """How long requests are still taken after the signal to end, while the Service learns that this pod goes."""
+    """How long to keep accepting requests after SIGTERM, until the Service has removed this pod."""
     max_body_bytes: int = Field(1024 * 1024, ge=1024)
-    """Longest request body that is read; one about a ledger or a Provider may have 4 MiB."""
+    """Maximum size of a request body. One for a ledger or a Provider may have 4 MiB."""
 
     tls_cert_file: Path | None = None
     """PEM file with the server certificate; read again when it changes."""
@@ -34,21 +34,21 @@ class WebhookSettings(RuntimeSettings):
     """PEM file with the certificate's private key."""
 
     tls_interval: Duration = Field(timedelta(seconds=10), gt=timedelta())
-    """How often files or Secret are looked at for a new certificate."""
+    """How often to check the files or the Secret for a new certificate."""
 
     self_signed: bool = False
-    """Whether to make the certificate here, instead of reading it from files."""
+    """Create a self-signed certificate instead of reading one from files."""
     self_signed_secret: str = Field("dns-system/dnsapi-webhook-tls", pattern="^[^/]+/[^/]+$")
-    """Secret, as namespace/name, that all replicas share the self-made certificate in."""
+    """The Secret (namespace/name) in which all replicas share the self-signed certificate."""
     self_signed_names: str = "dnsapi-webhook.dns-system.svc"
-    """DNS names and addresses that the self-made certificate is for, separated by commas."""
+    """DNS names and addresses of the self-signed certificate, separated by commas."""
     webhook_configuration: str = "dnsapi-webhook"
-    """ValidatingWebhookConfiguration whose caBundle follows the self-made authority."""
+    """The ValidatingWebhookConfiguration whose caBundle is set to the self-signed CA."""
 
     controllers: str = ""
     """User names of our controllers, separated by commas: they may write ledgers and delete slices."""
     ledger_writers: str = "system:masters"
-    """Users and groups beside the controllers that may write ZoneUnits and ZoneUnitSlices, separated by commas."""
+    """Users and groups other than the controllers that may write ZoneUnits and ZoneUnitSlices, separated by commas."""
 
     leader_elect: bool = False
     """Not used: every replica serves."""

@@ -1,1 +1,1 @@
-"""Keeps a ZoneGrant for each Zone in each other namespace that it admits. No decision about records reads them."""
+"""Maintains one ZoneGrant for each Zone and each other namespace that it allows. Grants are only informative."""

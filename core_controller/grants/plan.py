@@ -1,4 +1,4 @@
-"""Which ZoneGrant a Zone gives a namespace. Pure."""
+"""Computes the ZoneGrant that a Zone gives a namespace. Pure."""
 
 import hashlib
 from collections.abc import Mapping

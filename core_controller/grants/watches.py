@@ -10,15 +10,15 @@ from libdnsapi.runtime.store import Change
 
 
 class WantedGrants:
-    """The grants that should exist. It keeps its few facts itself, so that no change parses a whole cache."""
+    """The grants that should exist. It stores the few facts that it needs, so that no change parses a whole cache."""
 
     def __init__(self, enqueue: Callable[[ObjectKey], None]) -> None:
         """Start without Zones and namespaces."""
         self._enqueue = enqueue
         self._offers: dict[str, Offer] = {}
-        """By the name of their grants."""
+        """The offers by the name of their grants."""
         self._labels: dict[str, Mapping[str, str]] = {}
-        """Of the namespaces that are not being deleted."""
+        """The labels of each namespace that is not being deleted."""
 
     def get(self, key: ObjectKey) -> ZoneGrantSpec | None:
         """Return the spec that a grant should have, or None if it should not exist."""

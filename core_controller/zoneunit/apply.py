@@ -1,6 +1,6 @@
-"""Carries a plan out with one write for each action; every answer goes into the caches.
+"""Executes a plan with one write for each action, and stores each response in the caches.
 
-The ledger is written in stages, and statuses come last: no status tells of a ledger write that failed. Within a stage,
+The ledger is written in stages, and statuses come last: no status reports a ledger write that failed. Within a stage,
 one failure does not hold up the others. Finalizers are written at the same time as the ledger.
 """
 
@@ -50,7 +50,7 @@ class CoreApplier:
         statuses: ClaimStatuses,
         permit: Callable[[], None] = lambda: None,
     ) -> None:
-        """Keep where to write; statuses of RecordSets are handed to `statuses`. `permit` raises without the lease."""
+        """Store the clients. `statuses` writes the statuses of RecordSets. `permit` raises if the lease is lost."""
         self._permit = permit
         self._client = client
         self._caches = caches
@@ -62,7 +62,7 @@ class CoreApplier:
         self._many = asyncio.Semaphore(CONCURRENT_WRITES)
 
     async def apply(self, unit: ObjectKey, plan: UnitPlan) -> None:
-        """Carry a plan out; statuses of RecordSets are only queued. Objects that are gone by now are left out.
+        """Execute a plan. Statuses of RecordSets are only queued. Objects that no longer exist are skipped.
 
         Raises PartlyFailedError for finalizers, ledger objects and statuses that could not be written, or
         LedgerRefusedError if the API server refused them. After a ConflictError the cache has the live object, so the
@@ -109,7 +109,7 @@ class CoreApplier:
         return []
 
     async def _without_refused(self, unit: ObjectKey, failures: Sequence[Failure]) -> list[Failure]:
-        """Write refused edits again without the items that the API server does not store; return what is left."""
+        """Repeat refused edits without the items that the API server refuses. Return the remaining failures."""
         left: list[Failure] = []
         for action, error in failures:
             division = divided(action, error)

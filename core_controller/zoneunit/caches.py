@@ -1,4 +1,4 @@
-"""What core has read: the stores, their indexes, and small summaries that follow their changes."""
+"""Core's caches: the stores, their indexes, and small summaries that are updated with each change."""
 
 from collections import OrderedDict
 from collections.abc import Iterable
@@ -32,7 +32,7 @@ BY_CHILD = "child"
 DELETED_BELOW = "deleted-below"
 """Zones that are being deleted, by each domain above their own."""
 REMEMBERED = 8192
-"""Claims whose last written status is remembered; forgetting one costs a pass that finds nothing to do."""
+"""How many claims have their last written status remembered. A forgotten one costs one idle pass."""
 
 
 def unit_and_name(unit: ObjectKey, name: str) -> str:
@@ -76,9 +76,9 @@ SLICE_INDEXES: Indexers[ZoneUnitSlice] = {
 
 
 def observe_claim(claims: Store[RecordSet], key: ObjectKey, answer: bytes) -> None:
-    """Store an answer of the API server, unless it is the first news of a deletion.
+    """Store a response of the API server, unless it is the first to show the claim's deletion.
 
-    That must come from the watch, which first shows a successor that was created before it.
+    The deletion must come from the watch, because the watch first shows a successor that was created earlier.
     """
     known = claims.fitting(key) if b'"deletionTimestamp"' in answer else None
     if known is None or known.metadata.deleting or not claims.parsed(key, answer).metadata.deleting:
@@ -111,7 +111,7 @@ class PublishedNames:
 class OwnStatuses:
     """Hashes of the last status that core wrote for each claim, to recognise it when the watch shows it.
 
-    A status that somebody else wrote has to be corrected; core's own was decided about already.
+    A status that somebody else wrote has to be corrected; core's own needs no further pass.
     """
 
     def __init__(self) -> None:
@@ -136,7 +136,7 @@ def _fingerprint(status: RecordSetStatus) -> int:
 
 @dataclass(frozen=True, slots=True)
 class CoreCaches:
-    """Everything that core has read."""
+    """All caches of the core controller."""
 
     providers: Store[Provider]
     namespaces: Store[Namespace]

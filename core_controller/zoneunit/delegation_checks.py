@@ -1,7 +1,7 @@
 """Asks the API server before a delegation changes and before a child's ledger is deleted.
 
-The caches of different kinds can be old by different amounts, above all after a change of leader. With an old cache,
-core could delegate to a deleted zone, withdraw the delegation of a new one, or delete a zone that is still delegated.
+The caches of different kinds can lag by different amounts, above all after a change of leader. With an old cache, core
+could delegate to a deleted zone, withdraw the delegation of a new one, or delete a zone that is still delegated.
 """
 
 from contextlib import suppress
@@ -23,14 +23,14 @@ class DelegationChecks:
     """Compares what a plan assumes about delegations with live objects, which also go into the caches."""
 
     def __init__(self, client: Kubernetes, caches: CoreCaches, ledgers: Ledgers) -> None:
-        """Keep where to read."""
+        """Store the sources of live objects."""
         self._client = client
         self._caches = caches
         self._ledgers = ledgers
         self._zones = StoredObjects(client, ZONES, caches.zones)
 
     async def confirm(self, plan: UnitPlan) -> None:
-        """Raise ConflictError if the plan rests on an old cache. Most plans need no request."""
+        """Raise ConflictError if the plan is based on a stale cache. Most plans need no request."""
         for child in plan.children:
             await self._confirm_child(child)
         if plan.undelegated is not None:

@@ -1,4 +1,4 @@
-"""Links parent and child Zones through `ns.fromZone`: finds each side's view of the other, and marks it on changes."""
+"""Links parent and child Zones through `ns.fromZone`. When one side changes, it marks the other for a new pass."""
 
 from collections.abc import Iterator
 
@@ -45,12 +45,12 @@ class Delegations:
     """Marks the claims that follow a changed child Zone, and the deleted children that wait for a changed parent."""
 
     def __init__(self, caches: CoreCaches, mark: Mark) -> None:
-        """Keep the caches; `mark` is called with the units and names to decide about again."""
+        """Store the caches. `mark` is called with the units and names that need a new pass."""
         self._caches = caches
         self._mark = mark
 
     def attach(self) -> None:
-        """Listen; call it before the informers run, so that every object is seen."""
+        """Register the listeners. Call it before the informers run, so that no object is missed."""
         self._caches.zones.add_listener(self._zone)
         self._caches.record_sets.add_listener(self._record_set)
         self._caches.units.add_listener(self._unit)

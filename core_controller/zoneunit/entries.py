@@ -18,10 +18,10 @@ from libdnsapi.ledger.edits import LedgerRef
 
 
 class LedgerEntries:
-    """The items and status entries of one unit, as the caches show them when they are first asked for."""
+    """The items and status entries of one unit. Each ledger object is read from the cache at its first use."""
 
     def __init__(self, caches: CoreCaches, unit: ObjectKey) -> None:
-        """Read nothing yet."""
+        """Store the caches. Objects are read later, on demand."""
         self._caches = caches
         self._unit = unit
         self._objects: dict[LedgerRef, _SplitObject] = {}
@@ -91,7 +91,7 @@ class _SplitObject:
         return self._by_name.keys()
 
     def claims(self) -> set[ObjectKey]:
-        """Return the keys in spec or in status."""
+        """Return the keys of all claims in spec or status."""
         return self._items.keys() | self._statuses.keys()
 
     def of_name(self, name: str) -> Iterator[PlacedItem]:
@@ -102,7 +102,7 @@ class _SplitObject:
                 yield placed
 
     def of_claim(self, key: ObjectKey) -> PlacedItem | None:
-        """Return a claim's entry; the same object each time."""
+        """Return a claim's entry. Repeated calls return the same object."""
         known = self._placed.get(key)
         if known is not None:
             return known

@@ -46,7 +46,7 @@ class CoreGatherer:
         limits: LedgerLimits,
         newest: Callable[[RecordSet], RecordSet] = lambda claim: claim,
     ) -> None:
-        """Keep the caches and the ledger's limits; `newest` adds a status that is still being written to a claim."""
+        """Store the caches and the ledger's limits. `newest` returns a claim with its pending status."""
         self._caches = caches
         self._newest = newest
         self._payloads = payloads
@@ -59,7 +59,7 @@ class CoreGatherer:
         return tuple(sorted(asked | LedgerEntries(self._caches, key).names()))
 
     async def snapshot(self, key: ObjectKey, names: Iterable[str], now: datetime) -> UnitSnapshot:
-        """Return what one pass over these owner names may look at.
+        """Return the input of one pass over these owner names.
 
         Raises UndecodableError if the Zone, the ZoneUnit or one of its slices does not fit its model.
         """
@@ -165,7 +165,7 @@ class CoreGatherer:
         return OwnerState.PRESENT if same else OwnerState.REPLACED
 
     def _claim(self, key: ObjectKey) -> RecordSet | None:
-        """Return a claim. One that fits no model counts as missing, which never removes anything."""
+        """Return a claim. One that cannot be parsed counts as missing, which never causes a deletion."""
         claim = self._caches.record_sets.fitting(key)
         return None if claim is None else self._newest(claim)
 
@@ -192,7 +192,7 @@ class CoreGatherer:
         )
 
     def _is_unreadable(self, key: ObjectKey) -> bool:
-        """Return whether a claim exists and fits no model, as after a downgrade: its item stays as it is."""
+        """Return True if a claim exists but cannot be parsed, as after a downgrade. Its item then stays unchanged."""
         try:
             self._caches.record_sets.get(key)
         except UndecodableError:

@@ -1,4 +1,4 @@
-"""Published names around a RecordSet, and which other names a change of them concerns.
+"""Tracks the published names of each Zone, and finds the other names that a change affects.
 
 A record set counts as published from the moment it has core's finalizer until the object is gone.
 """
@@ -17,19 +17,19 @@ from libdnsapi.dns.visibility import OtherZone, ancestors
 from libdnsapi.runtime.store import Change
 
 Mark = Callable[[ObjectKey, Iterable[str]], None]
-"""Has owner names of a unit decided about again."""
+"""A function that marks owner names of a unit for a new pass."""
 
 
 class Neighbours:
     """Listens to RecordSets and Zones, keeps the published names, and marks names that a change hides or shows."""
 
     def __init__(self, caches: CoreCaches, mark: Mark) -> None:
-        """Keep the caches; `mark` is called with the names whose warnings may change."""
+        """Store the caches. `mark` is called with the names whose warnings may change."""
         self._caches = caches
         self._mark = mark
 
     def attach(self) -> None:
-        """Listen; call it before the informers run, so that every object is seen."""
+        """Register the listeners. Call it before the informers run, so that no object is missed."""
         self._caches.record_sets.add_listener(self.record_set)
         self._caches.zones.add_listener(self.zone)
 
@@ -82,7 +82,7 @@ def _shown(zone: Zone | None) -> tuple[object, ...]:
 
 @dataclass(frozen=True, slots=True)
 class VisibleZone:
-    """One zone as `libdnsapi.dns.visibility` reads it, for one pass; answers are kept."""
+    """One zone in the form that `libdnsapi.dns.visibility` reads. It is valid for one pass and caches its results."""
 
     zone: Zone
     caches: CoreCaches

@@ -18,7 +18,7 @@ from libdnsapi.runtime.workqueue import WorkQueue
 
 @dataclass(slots=True)
 class ChangedNames:
-    """The owner names of a unit that changed since its last pass, in their order, or that everything did."""
+    """The owner names of a unit that changed since its last pass, in order, or a flag that all changed."""
 
     names: dict[str, None] = field(default_factory=dict)
     everything: bool = False
@@ -36,7 +36,7 @@ class DirtyNames:
         self._units: dict[ObjectKey, ChangedNames] = {}
 
     def mark(self, unit: ObjectKey, names: Iterable[str]) -> None:
-        """Mark owner names of a unit; without names only the Zone itself is looked at."""
+        """Mark owner names of a unit. Without names, the pass checks only the Zone itself."""
         self._units.setdefault(unit, ChangedNames()).names.update(dict.fromkeys(names))
 
     def mark_all(self, unit: ObjectKey) -> None:
@@ -59,7 +59,7 @@ class CoreReconciler:
         queue: WorkQueue[ObjectKey],
         clock: Clock,
     ) -> None:
-        """Keep the parts of a pass."""
+        """Store the components of a pass."""
         self._gatherer = gatherer
         self._applier = applier
         self._dirty = dirty
@@ -67,7 +67,7 @@ class CoreReconciler:
         self._clock = clock
 
     async def reconcile(self, key: ObjectKey) -> Result:
-        """Run one pass. Raises what a write raised; its names are marked again, behind all others."""
+        """Run one pass. If a write fails, raise its error and mark its names again, after all others."""
         now = self._take(key)
         try:
             snapshot = await self._gatherer.snapshot(key, now, self._clock.now())
@@ -85,7 +85,7 @@ class CoreReconciler:
         return Result(requeue_after=decided.requeue_after)
 
     async def _carry_out(self, key: ObjectKey, snapshot: UnitSnapshot, decided: UnitPlan) -> PartlyFailedError | None:
-        """Apply the plan; return what failed of it. Only the claims concerned wait for their statuses."""
+        """Apply the plan and return its failures. They delay only the statuses of the affected claims."""
         try:
             await self._applier.apply(key, decided)
         except LedgerRefusedError as refused:

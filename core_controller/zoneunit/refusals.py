@@ -1,7 +1,7 @@
-"""What follows from writes that fail: which claims wait, and what the statuses of the others may say.
+"""Decides after a failed write which claims must wait, and which statuses may still be written.
 
-The API server may refuse a ledger write for good, by a quota or because the namespace is being deleted. The statuses of
-everything else in the unit do not wait for it.
+The API server may refuse a ledger write permanently, because of a quota or a terminating namespace. The other statuses
+of the unit do not wait for it.
 """
 
 from collections.abc import Sequence
@@ -29,7 +29,7 @@ class PartlyFailedError(DnsapiError):
     def __init__(
         self, cause: DnsapiError, concerned: frozenset[ObjectKey], *, told: bool = False, head: bool = False
     ) -> None:
-        """Keep all of it."""
+        """Store the error, the affected claims and the flags."""
         super().__init__(str(cause))
         self.cause = cause
         self.concerned = concerned
@@ -41,7 +41,7 @@ class LedgerRefusedError(PartlyFailedError):
     """The API server refused each ledger write that failed: `refusals` says why, for the claims that wait."""
 
     def __init__(self, refusals: Refusals, cause: DnsapiError, concerned: frozenset[ObjectKey]) -> None:
-        """Keep all of it."""
+        """Store the failure and the refusals."""
         super().__init__(cause, concerned)
         self.refusals = refusals
 
@@ -60,7 +60,7 @@ def ledger_failed(unit: ObjectKey, failures: Sequence[Failure]) -> DnsapiError:
 
 @dataclass(frozen=True, slots=True)
 class Division:
-    """How a refused write is divided: `refused` is not tried again now, `again` is written apart."""
+    """A refused write, split in two: `refused` is not retried now, and `again` is written separately."""
 
     refused: Action | None
     again: tuple[EditLedger, ...] = ()
@@ -89,7 +89,7 @@ def divided(action: Action, error: DnsapiError) -> Division:
 
 
 def concerned(failures: Sequence[Failure]) -> frozenset[ObjectKey]:
-    """Return the claims that failed writes are about."""
+    """Return the claims that the failed writes affect."""
     return frozenset(key for action, _ in failures for key in _claims_of(action))
 
 

@@ -1,4 +1,4 @@
-"""The frozen input of one pass over one unit: everything that planning may look at, including the time."""
+"""The immutable input of one pass over one unit: everything that the planner may use, including the time."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -65,7 +65,10 @@ class PlacedItem:
     item: RecordSetItem | None
     status: RecordSetItemStatus | None
     foreign: bool = False
-    """In a slice of another ZoneUnit of the same name: its status does not count until core has adopted the slice."""
+    """True in a slice of another ZoneUnit with the same name.
+
+    Its status counts only after core has adopted the slice.
+    """
     unobserved: bool = False
     """The provider has not seen the newest version of the ledger object."""
 
@@ -90,7 +93,7 @@ class PlacedItem:
 
     @property
     def may_have_record(self) -> bool:
-        """False only if the provider's last word is that it could not publish the item, and it has no mark."""
+        """False only if the item has no mark and the provider's latest result says that it could not be published."""
         condition = (
             find_condition(self.status.conditions, ConditionType.PROGRAMMED) if self.status is not None else None
         )
@@ -120,14 +123,14 @@ class OwnerState(Enum):
     PRESENT = "present"
     """The claim exists and asks for this zone and record set."""
     MISSING = "missing"
-    """There is no claim of that key; that alone never removes anything."""
+    """There is no claim with that key. This alone never causes a deletion."""
     REPLACED = "replaced"
-    """A claim of that key asks for another record set. That never changes, so the old claim was deleted."""
+    """The claim with that key has another name or type. These are immutable, so the old claim was deleted."""
 
 
 @dataclass(frozen=True, slots=True)
 class ChildZone:
-    """What `ns.fromZone` of a claim leads to."""
+    """The Zone that a claim's `ns.fromZone` refers to."""
 
     domain: str
     """The domain that the claim delegates."""
@@ -187,7 +190,7 @@ class ObjectUsage:
     ref: LedgerRef
     items: int
     entries: int
-    """Keys in spec or in status."""
+    """The number of keys in spec or status."""
     size: int
     """Bytes of the stored object, without managedFields and the provider's state of the whole unit."""
     uid: str = ""
@@ -203,11 +206,11 @@ class LedgerLimits:
     """How much one ledger object holds."""
 
     inline: int = 100
-    """Items in the ZoneUnit itself."""
+    """The maximum number of items in the ZoneUnit itself."""
     per_slice: int = 100
-    """Items in one slice."""
+    """The maximum number of items in one slice."""
     object_bytes: int = 256 * 1024
-    """Bytes of one ledger object."""
+    """The maximum size of one ledger object, in bytes."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -245,13 +248,13 @@ class UnitSnapshot:
     """While the Zone is being deleted: claims of other Zones that may delegate to it."""
     limits: LedgerLimits = field(default_factory=LedgerLimits)
     refusals: Refusals = field(default_factory=Refusals)
-    """What the API server refused of the first plan that was made from this snapshot."""
+    """The writes that the API server refused in the first plan from this snapshot."""
     unwritable: Mapping[ObjectKey, str] = field(default_factory=dict)
     """Claims whose finalizer or item could not be written in earlier passes: the API server's reason, in one word."""
     other_zones: Mapping[ObjectKey, Zone] = field(default_factory=dict)
     """Zones below this one that the claims' visibility refers to."""
     renews: bool = False
-    """Whether this pass adds to settled statuses what an earlier release did not write."""
+    """True if this pass adds the fields that an earlier release did not write to settled statuses."""
     zone_unwritable: str = ""
     """The same as `unwritable` for the Zone's finalizer; empty if it could be written."""
 

@@ -1,4 +1,4 @@
-"""After an upgrade: adds to settled statuses what an earlier release did not write, slowly.
+"""Slowly adds the fields that an earlier release did not write to settled statuses.
 
 Without it the full name of a record set would appear only with its next change. Each claim is written at most once.
 """
@@ -19,23 +19,23 @@ from libdnsapi.runtime.errors import DnsapiError
 
 WRITTEN = b'"fqdn"'
 LOOKED_AT = 1000
-"""Claims that are looked at before other tasks run."""
+"""How many claims are checked before other tasks may run."""
 
 log = structlog.get_logger(__name__)
 
 
 class Renewal:
-    """Runs beside the controllers of the leader."""
+    """The background task that updates old statuses. It runs only in the leader."""
 
     def __init__(self, caches: CoreCaches, gatherer: CoreGatherer, applier: CoreApplier, clock: Clock) -> None:
-        """Keep the parts of a pass."""
+        """Store the components of a pass."""
         self._caches = caches
         self._gatherer = gatherer
         self._applier = applier
         self._clock = clock
 
     async def run(self) -> None:
-        """Renew every claim that needs it, then rest until cancelled."""
+        """Update every claim that needs it, then wait until cancelled."""
         await self.renew()
         await asyncio.Event().wait()
 

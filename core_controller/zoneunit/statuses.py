@@ -1,9 +1,9 @@
-"""Writes the statuses of RecordSets beside the passes that decide them.
+"""Writes the statuses of RecordSets in the background.
 
 A thousand statuses take seconds, and the next pass over the same unit must not wait for them.
 
 - Each claim has one write at a time, and only its newest status is written.
-- Planning sees a claim as if its newest status were written, so nothing is decided or told twice.
+- Planning sees a claim as if its newest status were written, so nothing is decided or reported twice.
 - Few are written at once (`--status-workers`): the ledger needs the API server's processors first.
 - Changed conditions go before a mere observedGeneration. That the provider is at work waits for a moment: most often
   the result follows, and one write tells both. In a bulk (`pacing.bulks`) even the first status of a claim waits.
@@ -36,7 +36,7 @@ from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.store import Store
 
 BULK_REASON = "RecordSetsProgress"
-"""Reason of the Events on a Zone that tell the progress of a bulk of its record sets."""
+"""Reason of the Events on a Zone that report the progress of a bulk of its record sets."""
 
 C = TypeVar("C", Zone, RecordSet)
 _KEPT_AS_JSON = RecordSetStatus()
@@ -48,11 +48,11 @@ class StatusQueue(Protocol):
     """The queue of claims whose status is to be written (`runtime.workqueue.WorkQueue`)."""
 
     def add(self, key: ObjectKey, *, urgent: bool = False) -> None:
-        """Have the claim's status written as soon as possible."""
+        """Queue a claim's status for writing as soon as possible."""
         ...
 
     def add_after(self, key: ObjectKey, delay: timedelta) -> None:
-        """Have the claim's status written after a delay."""
+        """Queue a claim's status for writing after a delay."""
         ...
 
 
@@ -130,7 +130,7 @@ class ClaimStatuses:
         self._writing: dict[ObjectKey, WriteRecordSetStatus] = {}
 
     def put(self, write: WriteRecordSetStatus) -> None:
-        """Have a status written soon, in place of an older pending one; its events are emitted after the write."""
+        """Queue a status, replacing an older pending one. Its events are emitted after the write."""
         newest = self._pending.add(write)
         if newest.zone is not None and (delay := self._bulk_delay(newest, newest.zone)) is not None:
             self._pending.put(replace(newest, events=tuple(event for event in newest.events if event.warning)))
@@ -148,7 +148,7 @@ class ClaimStatuses:
         return self._bulks.hold(key, write.key, now) if self._leaves_bulk(write) else None
 
     def _leaves_bulk(self, write: WriteRecordSetStatus) -> bool:
-        """Note that a claim has its result; return whether it was in a bulk, whose progress the Zone tells."""
+        """Note that a claim has its result. Return True if it was in a bulk."""
         if write.zone is None:
             return False
         zone = ObjectKey(write.zone.namespace, write.zone.name)
@@ -176,7 +176,7 @@ class ClaimStatuses:
         return claim.model_copy(update={"status": write.status})
 
     async def reconcile(self, key: ObjectKey) -> Result:
-        """Write the pending status of a claim; raises what the write raised, and the status stays pending."""
+        """Write a claim's pending status. If the write fails, raise its error and keep the status pending."""
         if key.namespace in self._slow and any(other.namespace == key.namespace for other in self._writing):
             self._parked.setdefault(key.namespace, {})[key] = None
             return Result()
@@ -248,7 +248,7 @@ class ClaimStatuses:
         emit(self._recorder, write.events, self._claims)
 
     def _with_seen_times(self, write: WriteRecordSetStatus) -> RecordSetStatus:
-        """Return the status with the stored transition times where readers see no transition.
+        """Keep the stored transition time of each condition whose stored status does not change.
 
         A condition may have changed and changed back between two writes.
         """

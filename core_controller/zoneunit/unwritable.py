@@ -1,7 +1,7 @@
-"""Claims that cannot be let in: the API server refuses their finalizer or their item again and again.
+"""Tracks claims that cannot be admitted, because the API server keeps refusing their finalizer or item.
 
-Core tries again in each pass over their name, but no younger claim waits for them.
-After a restart each is found anew.
+Core retries them in each pass over their name, but newer claims do not wait for them. After a restart they are detected
+again.
 """
 
 from collections import OrderedDict
@@ -23,20 +23,20 @@ from libdnsapi.runtime.errors import (
 )
 
 PATIENCE = timedelta(minutes=2)
-"""How long other errors than a refusal last before a claim counts as unwritable."""
+"""How long errors other than refusals must last before a claim counts as unwritable."""
 REMEMBERED = 1024
-"""Claims that are remembered; forgetting one costs others a pass."""
+"""The maximum number of remembered claims. A forgotten one delays others by one pass."""
 _AWAY = frozenset({0, HTTPStatus.BAD_GATEWAY, HTTPStatus.SERVICE_UNAVAILABLE, HTTPStatus.GATEWAY_TIMEOUT})
 _REFUSED = range(400, 500)
 
 
 def is_temporary(error: DnsapiError) -> bool:
-    """Return whether an error says nothing of what was written: reading again or waiting solves it."""
+    """Return True if an error does not depend on the written object, so that a retry can solve it."""
     return isinstance(error, ConflictError | NotFoundError | ThrottledError | UnauthorizedError)
 
 
 def is_refusal(error: DnsapiError) -> bool:
-    """Return whether the API server will never store this; what is too large for etcd has the status 500."""
+    """Return True if the API server will never store this object. One that is too large for etcd gives status 500."""
     if is_temporary(error) or not isinstance(error, KubernetesError):
         return False
     return error.status in _REFUSED or isinstance(error, TooLargeError)
@@ -52,7 +52,7 @@ class _Failure:
 
 
 class UnwritableClaims:
-    """What failed for which Zone or RecordSet; used from one event loop."""
+    """The failed writes of each Zone or RecordSet. Use it from one event loop only."""
 
     def __init__(self, clock: Clock) -> None:
         """Start with none."""
@@ -62,7 +62,7 @@ class UnwritableClaims:
     def note(self, resource: ResourceType, key: ObjectKey, error: DnsapiError, uid: str = "") -> None:
         """Remember that something of a claim could not be written; `uid` is empty if it is not known.
 
-        While the API server is away nothing can be written, which is no claim's fault.
+        An outage of the API server does not count against a claim.
         """
         if is_temporary(error) or not isinstance(error, KubernetesError) or error.status in _AWAY:
             return

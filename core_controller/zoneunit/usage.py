@@ -18,7 +18,7 @@ class Rooms:
         self._units: dict[ObjectKey, dict[LedgerRef, ObjectUsage]] = {}
 
     def of(self, unit: ObjectKey) -> tuple[ObjectUsage, ...]:
-        """Return a unit's rooms, the ZoneUnit first, slices by name."""
+        """Return the usage of a unit's ledger objects: the ZoneUnit first, then the slices by name."""
         rooms = self._units.get(unit, {})
         return tuple(rooms[ref] for ref in sorted(rooms, key=lambda ref: (ref.is_slice, ref.key)))
 

@@ -1,1 +1,1 @@
-"""What `kubectl dns check` looks at, and what it finds."""
+"""The checks of `kubectl dns check`."""

@@ -1,4 +1,4 @@
-"""Whether the parent zones delegate to Zones. Many are asked at once, since DNS may be blocked where this runs."""
+"""Checks whether the parent zones delegate to Zones. Queries run in parallel, because DNS may be blocked here."""
 
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
@@ -13,7 +13,7 @@ from kubectl_dns.explain.explanation import ExplanationResult, Step
 
 AT_ONCE = 32
 SECONDS = 5.0
-"""How long all of them have together."""
+"""The time limit for all queries together."""
 DELEGATED = {ExplanationResult.OK: True, ExplanationResult.FAIL: False}
 
 
@@ -35,7 +35,7 @@ def _asked(zone: Document) -> Step:
 
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
-    """Yield how many public Zones are delegated to, with what is to be done for the first that is not."""
+    """Yield how many public Zones are delegated, with advice for the first one that is not."""
     try:
         listed = cluster.list("zones")
     except RequestError as error:

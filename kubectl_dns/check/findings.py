@@ -48,7 +48,7 @@ def _api(cluster: Cluster) -> Finding:
 
 
 def _webhook(cluster: Cluster, namespace: str) -> Finding:
-    """Try a class of a Provider that does not exist: only the webhook refuses it."""
+    """Check the webhook with a dry run of a ZoneClass whose Provider does not exist. Only the webhook refuses that."""
     page = "runbooks/DnsapiWebhookAbsent.md"
     provider = {"name": "absent.example", "version": "v1"}
     spec = {"provider": provider, "controllerName": "absent.example/x", "identityRef": {"name": "absent"}}

@@ -18,7 +18,7 @@ SELECTOR = "app.kubernetes.io/name=dnsapi"
 COMPONENT, VERSION = "app.kubernetes.io/component", "app.kubernetes.io/version"
 DAY = 86400
 SHORT = 7
-"""From so many days on a certificate should have been renewed; the alert begins there, too."""
+"""Warn if a certificate is valid for fewer days than this. The alert uses the same limit."""
 _DAYS_LEFT = re.compile(r"^dnsapi_webhook_certificate_days_left (\S+)$", re.MULTILINE)
 
 
@@ -49,7 +49,7 @@ def near(one: str, other: str) -> bool:
 
 
 def authority(configurations: Sequence[Document], now: float) -> float | None:
-    """Return for how many days the API server can trust the webhook; None without an authority of its own."""
+    """Return for how many days the webhook's CA is valid, or None if the configuration has no CA."""
     hooks = (hook for one in configurations for hook in one.get("webhooks") or () if hook["name"].endswith(GROUP))
     bundle = next((found for hook in hooks if (found := hook["clientConfig"].get("caBundle"))), None)
     if bundle is None:

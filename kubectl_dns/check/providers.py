@@ -25,7 +25,7 @@ class InstalledProvider:
 
     @property
     def row(self) -> ProviderRow | None:
-        """Its row, if it is built in."""
+        """Its row in the table of built-in providers, or None."""
         return next((row for row in BUILT_IN if row.group == self.name), None)
 
     def page(self, alert: str) -> str:

@@ -10,7 +10,7 @@ from kubectl_dns.explain.explanation import ExplanationResult
 from kubectl_dns.generated.built_in import SHORT_NAMES
 
 OLDEST = (1, 31)
-"""The oldest Kubernetes that the charts take."""
+"""The oldest Kubernetes version that the charts support."""
 GROUPS = ("dns.appthrust.io", "externaldns.k8s.io")
 """Our kinds are in these groups and those below them."""
 NEEDED = {
@@ -18,12 +18,12 @@ NEEDED = {
     "rbac.authorization.k8s.io": "clusterroles",
     "admissionregistration.k8s.io": "validatingwebhookconfigurations",
 }
-"""What an installation creates for the whole cluster."""
+"""The cluster-scoped kinds that an installation creates."""
 INSTALL = "how-to/install.md"
 
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
-    """Yield whether the cluster is new enough, whether you may install, and whose short names are in the way."""
+    """Yield findings about the Kubernetes version, your right to install, and conflicts of short names."""
     version = cluster.request("GET", "/version").document
     found = tuple(int(re.sub(r"\D", "", version[part])) for part in ("major", "minor"))
     if found < OLDEST:

@@ -1,1 +1,1 @@
-"""One command a module; `main` imports a module when its command is called."""
+"""One module for each command. `main` imports a module only when its command is called."""

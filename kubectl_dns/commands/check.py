@@ -1,4 +1,4 @@
-"""`kubectl dns check`: whether an installation is whole and works."""
+"""`kubectl dns check`: whether an installation is complete and works."""
 
 import time
 from collections.abc import Iterator

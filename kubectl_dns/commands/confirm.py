@@ -81,7 +81,7 @@ def _show(deletions: dict[str, str], records: list[ClaimedRecord], zone: str, sh
 
 
 def _agreed(current: str, token: str, count: int, *, yes: bool) -> bool:
-    """Return whether exactly these deletions are to go."""
+    """Return True if the user confirms exactly these deletions."""
     if token and token != current:
         raise CommandError(
             "the held deletions have changed since this token was shown", "Look at them again with --dry-run."

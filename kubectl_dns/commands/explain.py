@@ -47,7 +47,7 @@ def command(  # noqa: PLR0913 — one argument an option
     NAME is a full name such as www.example.com, an IP address for its reverse name, or a RecordSet: rset/OBJECT or
     NAMESPACE/OBJECT.
 
-    Each Zone, type and set identifier of the name is explained by itself. Exit status: 0 all are live, 1 one is not
+    Each Zone, type and set identifier of the name is explained separately. Exit status: 0 all are live, 1 one is not
     live, 2 unknown.
     """
     namespace = namespace_of(connection)

@@ -79,7 +79,7 @@ def _advice(zone: Document, shape: str) -> Iterator[str]:
 
 
 def _not_live(records: Sequence[ClaimedRecord]) -> None:
-    """Name them. A status does not say whether a record was ever published, so they are in the backup."""
+    """List the records that are not Live. They are in the backup, because they may have been published earlier."""
     for state, number in Counter(one.summary.state for one in records).items():
         output.say(f"  {number} {state}: DNS may have other values than this backup, or none")
     for one in records[:SHOWN]:

@@ -10,7 +10,7 @@ STEPS = GROUPS["migrate"]
 
 
 class Steps(click.Group):
-    """Knows its commands by name and one line each."""
+    """The group of `migrate` commands. It lists them without importing them."""
 
     def list_commands(self, ctx: click.Context) -> list[str]:
         """Return the names in the order of a migration."""
@@ -32,4 +32,4 @@ class Steps(click.Group):
 
 @click.group("migrate", cls=Steps, no_args_is_help=False)
 def command() -> None:
-    """Move in from ExternalDNS, without a gap in DNS."""
+    """Migrate from ExternalDNS without a gap in DNS."""

@@ -74,7 +74,7 @@ def command(connection: ConnectionOptions, **options: Any) -> int:  # noqa: ANN4
 
     It reads running Deployments: those that you name, or all that it finds. With --filename it reads files instead.
 
-    A report on standard error says what became of each flag, and names the chart values, the missing rights and the
+    A report on standard error says how each flag was translated, and names the chart values, the missing rights and the
     next steps. No secret is printed. The exit status is 1 if an installation cannot be translated, if dnsapi could
     publish more than ExternalDNS did, or if an upgrade of dnsapi has not finished.
     """

@@ -20,7 +20,7 @@ from kubectl_dns.takeover.results import Result
 from libdnsapi.api.names import REMOVE_MARKERS_ANNOTATION
 
 NOT_A_MARKER = "WrittenByRecordSet"
-"""The reason of a value that only looks like a marker. It is no failure that it stays."""
+"""The reason for a value that only looks like a marker. Leaving it in place is not a failure."""
 
 
 @click.command("remove-markers")
@@ -84,7 +84,7 @@ def _check(found: Comparison, zones: Iterable[Document]) -> None:
 
 
 def _announce(found: Comparison, zones: Sequence[ZoneRemoval], shape: str) -> None:
-    """Say what a removal means, before the question."""
+    """Explain the consequences of the removal before asking for confirmation."""
     owner, due = found.pipeline["spec"]["takeOver"]["txtOwnerId"], sum(one.due for one in zones)
     if hint := report.settings_hint(found):
         output.say(f"warning: {hint}")

@@ -24,7 +24,7 @@ def command(connection: ConnectionOptions, *, pipeline: str, timeout: str, shape
 
     PIPELINE is a DNSProvider or ClusterDNSProvider. You need the right to annotate its Zones.
 
-    Exit status: 0 no answer would change (a TTL may), 3 an answer would change, 2 it cannot tell, 4 timed out.
+    Exit status: 0 no answer would change (a TTL may), 3 an answer would change, 2 unknown, 4 timed out.
     """
     until = time.monotonic() + seconds("--timeout", timeout)
     with connection.open() as cluster:

@@ -1,4 +1,4 @@
-"""`kubectl dns plan`: what manifests would do to DNS, without doing it."""
+"""`kubectl dns plan`: shows what manifests would change in DNS, without changing anything."""
 
 from collections.abc import Sequence
 
@@ -18,7 +18,7 @@ from kubectl_dns.plans.providers import ProviderContracts
 from kubectl_dns.plans.surroundings import Surroundings
 
 LIMIT = 65000
-"""Characters that GitHub takes in one comment, with some to spare."""
+"""The maximum length of a GitHub comment, minus a margin."""
 
 
 @click.command
@@ -63,8 +63,8 @@ def command(  # noqa: PLR0913 — one argument an option
     """Say what manifests would do to DNS. Nothing is written.
 
     Each change is sent to the API server as a dry run, so you need the right to make it. All changes are then judged
-    together: a deletion frees its name, and a Zone's new rules apply. Values compare by meaning, and only those
-    that differ are shown. A line with ! names the file, the field and the right form.
+    together: a deletion frees its name, and a Zone's new rules apply. Values are compared by meaning, and only those
+    that differ are shown. A line with ! names the file, the field and the correct form.
 
     Exit status: 0 all would be accepted, 1 something would be refused, 2 unknown, 3 with --exit-code: accepted, and
     there are changes.
@@ -129,7 +129,7 @@ def _online(
 def _together(
     found: Sequence[PlannedChange], pairs: PairRules, domains: texts.Domains, around: Surroundings
 ) -> list[PlannedChange]:
-    """Add what the changes mean for each other."""
+    """Evaluate how the changes affect each other."""
     owned = owners.judged(children.judged(found, domains, around), pairs, around)
     return groups.noted(delegations.noted(owned, domains, around), around)
 

@@ -99,9 +99,9 @@ def _limits(cluster: Cluster, zone: Document) -> str:
 
 
 def verdict(before: Document, now: Document, request: str) -> ExitCode | None:
-    """Return the exit code once it is clear, None to go on.
+    """Return the exit code once it is known, or None to keep waiting.
 
-    A Zone that was in trouble before may just be mended: only new trouble ends the wait.
+    A Zone that already had a problem may be about to recover, so only a new problem ends the wait.
     """
     status = now.get("status") or {}
     if status.get("handledReconcileRequest") == request:

@@ -1,4 +1,4 @@
-"""`kubectl dns records`: which names there are, whose they are, and how they are."""
+"""`kubectl dns records`: lists records with their owners and states."""
 
 from itertools import compress
 
@@ -68,7 +68,7 @@ def command(
 
 
 def _needs_zone(claim: Document) -> bool:
-    """Return True if only its Zone tells the full name of a RecordSet, or whether its deletion is held."""
+    """Return True if the Zone is needed to find a RecordSet's full name, or whether its deletion is held."""
     return "fqdn" not in (claim.get("status") or {}) or "deletionTimestamp" in claim["metadata"]
 
 

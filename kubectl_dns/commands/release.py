@@ -1,4 +1,4 @@
-"""`kubectl dns release`: runs the operator's command of core, over kubectl's connection."""
+"""`kubectl dns release`: runs core's command `release` through kubectl's connection."""
 
 import os
 import shutil

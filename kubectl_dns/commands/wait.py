@@ -1,4 +1,4 @@
-"""`kubectl dns wait`: until RecordSets are live or gone. It ends at once where time does not help."""
+"""`kubectl dns wait`: waits until RecordSets are live or gone. It ends at once if waiting cannot help."""
 
 import time
 from collections.abc import Sequence
@@ -17,11 +17,11 @@ from libdnsapi.api.states import State
 
 PAUSE_SECONDS = 1.0
 GROUP_SECONDS = 10.0
-"""The edits of a group arrive one by one. For this long, a member that does not fit the others is not final."""
+"""How long a conflict between members is tolerated, because the edits of a group arrive one by one."""
 States = dict[ZoneKey, tuple[State | None, str]]
 """Each RecordSet with its state, None where it does not exist, and a message."""
 FINAL = {State.REFUSED, State.CONFLICT, State.FAILED}
-"""States that no time mends."""
+"""States that do not change without a person's help."""
 RESULTS = {ExitCode.DONE: "met", ExitCode.NO: "refused", None: "timeout"}
 
 
@@ -59,9 +59,9 @@ def command(  # noqa: PLR0913 — one argument an option
 
     RECORDSET is NAME, NAMESPACE/NAME or rset/NAME. A full DNS name means all RecordSets of the namespace that have it.
 
-    `programmed`: the provider has them. `resolvable`: the Zone's name servers answer so, too, for a group with
-    any member. A private Zone has none, so only --name-server is asked. Exit status: 0 done, 1 waiting does not help,
-    4 timed out.
+    `programmed`: the provider has them. `resolvable`: the Zone's name servers return them too (for a group, any
+    member). For a private Zone, only --name-server is queried. Exit status: 0 done, 1 waiting does not help, 4 timed
+    out.
     """
     if [bool(names), bool(selector), bool(files)].count(True) != 1:
         raise CommandError("name the RecordSets, or give either --selector or --filename")
@@ -92,7 +92,7 @@ def command(  # noqa: PLR0913 — one argument an option
 
 
 def verdict(states: Sequence[tuple[State | None, str]], goal: str) -> ExitCode | None:
-    """Return the exit code once it is clear; None to go on. A state of None is an object that is not there."""
+    """Return the exit code once it is known, or None to keep waiting. A state of None means a missing object."""
     if goal == "gone":
         return ExitCode.DONE if all(state is None for state, _ in states) else None
     if any(state in FINAL for state, _ in states):

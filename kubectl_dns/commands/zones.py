@@ -1,4 +1,4 @@
-"""`kubectl dns zones`: domains, how their records are, and what needs a person."""
+"""`kubectl dns zones`: lists Zones with their domains, the state of their records and their problems."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -14,7 +14,7 @@ from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
 _TOLD = {WarningReason.DELETIONS_HELD, WarningReason.PAUSED}
-"""Warnings that fields of their own say better."""
+"""Warnings that are not listed, because other status fields report them in more detail."""
 HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "STATE", "RECORDS", "LIVE", "OTHER", "NOTICE")
 GRANT_HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "NAMES", "TYPES")
 
@@ -101,7 +101,7 @@ def _counts(records: Sequence[ClaimedRecord]) -> list[tuple[State, int]]:
 
 
 def notices(zone: Document) -> list[str]:
-    """Return what waits for a person, from the Zone's public status."""
+    """Return the problems of a Zone that need attention, from its status."""
     status = zone.get("status") or {}
     found = []
     if hold := status.get("heldDeletions"):

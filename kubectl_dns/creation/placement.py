@@ -16,10 +16,10 @@ _ASK = "Ask the Zone's owner, then add: --zone NAMESPACE/ZONE --domain DOMAIN --
 
 @dataclass(frozen=True, slots=True)
 class ZoneOptions:
-    """What the command line says about the Zone; "" where it says nothing."""
+    """The command-line options that describe the Zone. A missing option is ""."""
 
     namespace: str
-    """That of the new RecordSet."""
+    """The namespace of the new RecordSet."""
     zone: str = ""
     domain: str = ""
     provider: str = ""

@@ -1,4 +1,4 @@
-"""Builds a new RecordSet, sends it unless it would be refused, and follows it."""
+"""Builds a new RecordSet, sends it unless it would be refused, and waits for its result."""
 
 import re
 import time

@@ -1,4 +1,4 @@
-"""Reads a record set from the words that a shell leaves. Each argument is one value, as a zone file writes it."""
+"""Parses a record set from command-line arguments. Each argument is one value in zone-file syntax."""
 
 import re
 import shlex
@@ -42,7 +42,7 @@ def full_name(text: str) -> str:
 
 
 def read(name: str, type_: str, arguments: Sequence[str], ttl: str) -> Found:
-    """Return the record set. Raises CommandError for what is wrong, or could mean two things."""
+    """Return the record set. Raises CommandError if the input is invalid or ambiguous."""
     name, type_ = full_name(name), type_.upper()
     if type_ not in _rdata.TYPES:
         hint = f"Write NAME TYPE VALUE, and a TTL with --ttl. The types are {', '.join(_rdata.TYPES)}."

@@ -1,4 +1,4 @@
-"""Whether an answer from DNS is one that RecordSets ask for."""
+"""Checks whether a DNS answer matches the RecordSets."""
 
 from collections.abc import Sequence
 
@@ -16,7 +16,7 @@ def is_right(group: Sequence[ClaimedRecord], values: Sequence[str]) -> bool:
 
 
 def excuse(record: ClaimedRecord, values: Sequence[str]) -> str:
-    """Return the end of a sentence that says why other values are no fault, or "" if they are one."""
+    """Return the end of a sentence that explains why other values are expected here, or "" if they are an error."""
     if record.set_identifier and values:
         return ", which may come from another member, possibly in another cluster"
     return ", as it does for a location without a member" if "geolocation" in record.routing else ""

@@ -1,4 +1,4 @@
-"""Names that no RecordSet asks for: what answers instead, and whether a namespace may use them.
+"""Explains names without a RecordSet: which record answers instead, and whether a namespace may use them.
 
 A dry run asks the API server; nothing is written.
 """
@@ -26,15 +26,15 @@ SAMPLES: Mapping[str, Mapping[str, Any]] = {
     "NS": {"ns": {"nameServers": ["ns.example.net"]}},
     **{type_: {"rdata": row.body([row.example])} for type_, row in _rdata.TYPES.items() if row.example},
 }
-"""A content of each type that the server would take."""
+"""Valid sample content for each type, for the dry run."""
 
 
 SHOWN = 5
-"""How many domains are named."""
+"""The maximum number of domains in a message."""
 
 
 class Place(NamedTuple):
-    """A Zone that a name can be in, as far as one's own rights show it."""
+    """A Zone that can contain a name, with the facts that the user may read."""
 
     domain: str
     zone: ZoneKey
@@ -42,7 +42,7 @@ class Place(NamedTuple):
     private: bool = False
 
     def __str__(self) -> str:
-        """Name the Zone."""
+        """Return the Zone's name for messages."""
         return f"{'private ' * self.private}Zone {'/'.join(self.zone)}"
 
 

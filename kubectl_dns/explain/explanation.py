@@ -1,4 +1,4 @@
-"""Why a record set is live or not: the way from its Zone to the provider in steps, and who can act."""
+"""Explains why a record set is live or not: the steps from its Zone to the provider, and who can act."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -23,7 +23,7 @@ class ExplanationResult(StrEnum):
     FAIL = "fail"
     INFO = "info"
     UNKNOWN = "unknown"
-    """You may not read what decides it."""
+    """The user may not read the object that decides this step."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,7 +37,7 @@ class Step:
 
     @property
     def stops(self) -> bool:
-        """Whether the name is not live because of it."""
+        """True if this step keeps the name from being live."""
         return self.result in {ExplanationResult.FAIL, ExplanationResult.WAIT}
 
 
@@ -51,13 +51,13 @@ class Action:
 
 @dataclass(frozen=True, slots=True)
 class Explanation:
-    """One record set, in steps; `others` ask for its place in the same Zone."""
+    """The steps for one record set. `others` are RecordSets that request the same name and type in this Zone."""
 
     record: ClaimedRecord
     steps: Sequence[Step]
     others: Sequence[ClaimedRecord] = ()
     visibility: str = ""
-    """That of its Zone, "" if it is not known."""
+    """The visibility of its Zone, or "" if it is unknown."""
     answered: bool = False
     """True if a name server answers with its values."""
     paused: bool = False
@@ -77,7 +77,7 @@ class Explanation:
 
     @property
     def actions(self) -> list[Action]:
-        """Who can act, and how: for the step that stops it."""
+        """Who can fix the step that failed, and how."""
         stopped = self.stopped
         if stopped is not None and stopped.id == "answer":
             return [Action(ZONE_OWNER, self._after_an_edit)]
@@ -153,7 +153,7 @@ def _zone(record: ClaimedRecord, zone: Document | None) -> Step:
 
 
 _ABOUT_NETWORKS = {Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CONFLICT, Reason.PROVIDER_INVALID_REQUEST}
-"""What a private Zone says about a network that is not associated. Its records are live in the others."""
+"""The message of a private Zone with a network that is not associated. Its records are live in the other networks."""
 _GOOD = {
     ConditionType.ACCEPTED: "the Zone accepts it",
     ConditionType.PROGRAMMED: "the provider has the requested record",

@@ -1,4 +1,4 @@
-"""Sorts the RecordSets of one name: which are explained, and which only ask for a name that another has."""
+"""Groups the RecordSets of one name into owners, which are explained, and those that wait for the name."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -24,7 +24,7 @@ class Group:
         return next(iter(self.owners.values()))[1]
 
     def add(self, claim: Document, record: ClaimedRecord) -> None:
-        """Add a RecordSet that ranks below all earlier ones."""
+        """Add a RecordSet with a lower priority than all earlier ones."""
         if not self.owners or self._is_sibling(record):
             self.owners[record.set_identifier] = claim, record
         else:

@@ -25,7 +25,7 @@ def routing(record: ClaimedRecord, group: Sequence[ClaimedRecord]) -> Iterator[S
 
 
 def child(record: ClaimedRecord, zones: Mapping[ZoneKey, Document]) -> Iterator[Step]:
-    """Yield the Zone that an NS RecordSet follows. Its state stops nothing: the last name servers stay."""
+    """Yield the step for the child Zone of an NS RecordSet. It never blocks: the last name servers stay published."""
     if record.from_zone is None:
         return
     if (zone := zones.get(record.from_zone)) is None:

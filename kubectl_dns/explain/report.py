@@ -1,4 +1,4 @@
-"""An explanation for people and for scripts."""
+"""Prints an explanation as text or JSON."""
 
 from collections.abc import Sequence
 from dataclasses import asdict

@@ -1,4 +1,4 @@
-"""What keeps BIND from loading a zone with its default settings. One such record makes it refuse the whole file."""
+"""Finds records that BIND refuses with its default settings. One such record makes it refuse the whole file."""
 
 import re
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""What zone files and octoDNS's files share: their records, and comments for the records that they cannot have."""
+"""Code that zone files and octoDNS files share: their records, and comments for records that they cannot express."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -17,7 +17,7 @@ RECORD_MARK, ZONE_MARK = "dnsapi-record: ", "dnsapi-zone: "
 """A comment with one of these marks has JSON for `kubectl dns import`."""
 HEAD = "The records of the RecordSets of {domain}. The zone's other records are not included."
 INVALID = "it has an invalid name or value"
-"""Such an object can be stored while the webhook is off."""
+"""The reason for an invalid RecordSet. One can be stored while the webhook is down."""
 PRIVATE = "This zone is private. Do not give its records to a public name server."
 
 
@@ -52,7 +52,7 @@ class Entry:
 
     @property
     def content(self) -> Document:
-        """The fields of its spec that say what DNS has."""
+        """The fields of its spec that define the DNS record."""
         fields = ("setIdentifier", "ttl", body_field(self.record.type), "options")
         return {name: self.spec[name] for name in fields if self.spec.get(name) is not None}
 
@@ -99,7 +99,7 @@ class Written:
         self._marked(ZONE_MARK, {**zone.facts, **({"id": zone.id} if with_id else {})})
 
     def comment(self, text: str) -> None:
-        """Add a comment. It must begin with words of ours, so that no user's text passes as a mark."""
+        """Add a comment. It must begin with our own words, so that a user's text cannot be mistaken for a mark."""
         self.lines.append(f"{self.comment_sign} {printable(text)}")
 
     def as_comment(self, one: Entry, why: str) -> None:

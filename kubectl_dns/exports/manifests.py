@@ -17,7 +17,7 @@ from libdnsapi.api.names import (
 )
 
 KEPT = ("labels", "annotations")
-"""Metadata that belong to a manifest, beside the name."""
+"""The metadata fields that a manifest keeps, besides name and namespace."""
 PASSING = {
     "kubectl.kubernetes.io/last-applied-configuration",
     CONFIRM_DELETIONS_ANNOTATION,
@@ -27,7 +27,7 @@ PASSING = {
     LIST_MARKERS_ANNOTATION,
     REMOVE_MARKERS_ANNOTATION,
 }
-"""Annotations that are about one moment of an object."""
+"""Annotations for one-time requests, which a manifest must not keep."""
 PRIVATE = "This Zone is private. Before a restore, make sure that its ZoneClass has zoneType: Private."
 _ZONE_IDS = {ROUTE53_PROVIDER: (("hostedZoneID",), "hostedZoneId"), CLOUDFLARE_PROVIDER: (("zone", "id"), "zoneID")}
 """The path of a zone's id in `status.provider.data`, and its field in `spec.adoption`."""
@@ -77,7 +77,7 @@ def written_metadata(stored: Document) -> Document:
 
 
 def _manifest(stored: Document, adoption: Document | None) -> Document:
-    """Return what an author writes: no status, and nothing that the server adds."""
+    """Return an object as a manifest, without status and server-set metadata."""
     metadata = written_metadata(stored)
     spec = dict(sorted((stored["spec"] | ({"adoption": adoption} if adoption else {})).items()))
     return {"apiVersion": stored["apiVersion"], "kind": stored["kind"], "metadata": metadata, "spec": spec}

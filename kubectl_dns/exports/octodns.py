@@ -18,7 +18,7 @@ AUTO_SECONDS = 300
 """The TTL that octodns-cloudflare writes beside `auto-ttl`."""
 ROUTE53_ALIAS = "Route53Provider/ALIAS"
 _SERVICES = ("amazonaws.com.", "cloudfront.net.", "elasticbeanstalk.com.", "awsglobalaccelerator.com.")
-"""octodns-route53 takes any other target of an alias for a name in the same zone."""
+"""The AWS services that octodns-route53 knows. It reads any other alias target as a name in the same zone."""
 
 
 def write(entries: Sequence[Entry], zone: ExportedZone) -> Written:

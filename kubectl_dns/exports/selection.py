@@ -8,7 +8,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import summarise
 
 _NOT_OURS = {Reason.PROVIDER_CONFLICT, Reason.EXTERNAL_RESOURCE_MISMATCH, Reason.EXTERNAL_RESOURCE_NOT_MARKED}
-"""The provider has somebody else's record at the name."""
+"""Reasons that mean that the provider has somebody else's record at this name."""
 _NEVER_MADE = {Reason.PROVIDER_INVALID_REQUEST, Reason.INVALID_ADOPTION}
 """After an edit, these reasons leave the earlier record in place. In the first generation, there is none."""
 

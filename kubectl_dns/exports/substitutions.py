@@ -14,7 +14,7 @@ _TOKEN = re.compile(
     re.DOTALL,
 )
 _MISPLACED = re.compile(rb"(?:^|[(|$*])\*|(?:^|[(|])\||\|(?:\)|$)")
-"""In a pattern's outline: a repetition of nothing, of an anchor or of a repetition, or an empty alternative."""
+"""Matches invalid syntax: a repetition of nothing, of an anchor or of a repetition, or an empty alternative."""
 _MOST_REPETITIONS = 255
 """POSIX's RE_DUP_MAX."""
 

@@ -1,4 +1,4 @@
-"""Names and values as zone files write them (RFC 1035, section 5). Whatever they hold, each stays one field."""
+"""Names and values as zone files write them (RFC 1035, section 5). Escapes keep each one a single field."""
 
 import ipaddress
 

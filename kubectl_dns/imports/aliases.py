@@ -16,7 +16,7 @@ _NO_ZONE_ID = "it is an alias within the hosted zone; give the id of that zone w
 
 
 def as_cname(one: Found) -> Found:
-    """Return an alias as Cloudflare has it: a CNAME, for which it answers with addresses at the apex."""
+    """Return an alias as a CNAME for Cloudflare, which answers with addresses at the apex."""
     if one.type == ALIAS:
         return one.changed("ALIAS becomes a CNAME at Cloudflare", type="CNAME")
     if (alias := _alias(one)) is None:

@@ -1,4 +1,4 @@
-"""What only `kubectl dns export` writes: its JSON, and its comments in zone files and octoDNS's files."""
+"""Reads the formats that only `kubectl dns export` writes: its JSON, and its comments in other files."""
 
 import json
 import re

@@ -20,7 +20,7 @@ from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 _FAILED = re.compile(r"^;;? (?:Transfer failed|communications error).*", re.MULTILINE)
 _HEADER = re.compile(r"^;; Domain:[ \t]+(\S+)", re.MULTILINE)
 _COMMENTED_ALIAS = re.compile(r"^;.*(?:\sIN\s+(?:\w+_)?ALIAS\s|\(an alias of the provider)", re.MULTILINE)
-"""Tools write as comments what a zone file cannot hold."""
+"""Matches an alias that another tool has written as a comment."""
 
 
 def read(text: str, options: ReadOptions, includes: Includes) -> Read:
@@ -57,7 +57,7 @@ def _domain(text: str, given: str) -> dns.name.Name:
 
 
 def _own_domain(text: str) -> dns.name.Name | None:
-    """Return the name of the SOA if it comes first, else the $ORIGIN before the first record. A later one is a part."""
+    """Return the zone's domain: the SOA's name if it comes first, else the $ORIGIN before the first record."""
     header = _HEADER.search(text)
     origin = name_of(header[1], dns.name.root) if header else None
     all_entries = entries(text)

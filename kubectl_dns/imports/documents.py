@@ -11,7 +11,7 @@ from kubectl_dns.imports.includes import Includes
 from kubectl_dns.limits import DEPTH
 
 JSON = ("{", "[")
-"""How a JSON file begins."""
+"""Matches the start of a JSON file."""
 
 
 def documents(
@@ -43,7 +43,7 @@ def documents(
 
 
 def _framed(found: Any, name: str) -> Any:  # noqa: ANN401 — whatever a file has
-    """Return a list of records in the object that it was taken from."""
+    """Wrap a bare list of records in the object that it was extracted from."""
     if not isinstance(found, list):
         return found
     if all(isinstance(one, dict) and {"Name", "Type"} <= {*one} for one in found):

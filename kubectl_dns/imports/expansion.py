@@ -1,4 +1,4 @@
-"""Counts what the aliases of YAML would add, before anything is built."""
+"""Counts how much YAML aliases would expand a file, before the file is loaded."""
 
 from dataclasses import dataclass, field
 
@@ -8,7 +8,7 @@ TOO_DEEP = f"lists and objects are nested deeper than the limit of {limits.DEPTH
 
 
 class LimitError(Exception):
-    """A file passes a limit. The text says which."""
+    """A file exceeds a limit. The message says which."""
 
 
 @dataclass(slots=True)
@@ -30,7 +30,7 @@ class Expansion:
     _path: list[_Node] = field(default_factory=list)
 
     def begin_document(self) -> None:
-        """Forget the anchors. The counts go on."""
+        """Reset the anchors, but keep the counts."""
         self._anchors, self._path = {}, [_Node()]
 
     def scalar(self, anchor: str | None, text: str) -> None:
@@ -57,7 +57,7 @@ class Expansion:
         self._hold(node)
 
     def alias(self, anchor: str) -> None:
-        """Count all that an alias stands for. An unknown one is the loader's matter."""
+        """Count the nodes that an alias expands to. The loader reports unknown aliases."""
         node = self._anchors.get(anchor) or _Node()
         if node.open:
             raise LimitError(f"the alias *{anchor} is inside its own anchor, so it would expand without limit")

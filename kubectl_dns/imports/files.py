@@ -1,4 +1,4 @@
-"""Reads files with any encoding and line ends, and says what most likely keeps one from being read."""
+"""Reads files with any encoding and line endings, and suggests why a file cannot be parsed."""
 
 import codecs
 import contextlib
@@ -16,7 +16,7 @@ _MARKS = (
 )
 _SUSPECTS = {"\u00a0": "a no-break space, as in text copied from a web page", "\x1b": "terminal colour codes"}
 _QUOTED = re.compile(r'"(?>.*?"").*"')
-"""A line as spreadsheets save it where a cell has quotes."""
+"""Matches a line that a spreadsheet has put in quotes."""
 _TABLE = re.compile(r"[^\s,;:{]+([,;])[^,;]*\1")
 
 
@@ -36,7 +36,7 @@ def decoded(content: bytes) -> str:
 
 @contextlib.contextmanager
 def hints(text: str) -> Iterator[None]:
-    """Add to an error about a text what most likely causes it."""
+    """Add the likely causes to a parse error."""
     try:
         yield
     except CommandError as error:
@@ -53,7 +53,7 @@ def named(name: str) -> Iterator[None]:
 
 
 def _suspects(text: str) -> Iterator[str]:
-    """Yield what in a text most likely keeps it from being read."""
+    """Yield the likely reasons why a text cannot be parsed."""
     lines = text.split("\n")
     if text.startswith("```"):
         yield "Line 1 is a code fence of Markdown: remove it, and the one at the end."

@@ -17,7 +17,7 @@ _NO_MEMBERS = "it has a set identifier, and {} has no routing policies; write on
 
 
 def fitted(found: Sequence[Found], target: ImportTarget) -> Iterator[Found]:
-    """Yield the record sets as the provider takes them. One that it cannot take has the reason in `left`."""
+    """Yield the record sets in the form that the provider accepts. An unsupported one has the reason in `left`."""
     addresses = {(one.name, one.type) for one in found if one.type in aliases.ADDRESS_TYPES and not one.left}
     for one in found:
         if one.set_identifier and not one.left and not target.takes_members:

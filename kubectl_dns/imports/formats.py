@@ -22,7 +22,7 @@ _ZONE_FILE = re.compile(
     re.MULTILINE | re.IGNORECASE,
 )
 _YAML = re.compile(r"^[ \t]*+(?:- +)?(?:type|kind|Type): ", re.MULTILINE)
-"""No zone file has such a line, but the texts of a YAML file can look like records."""
+"""Matches a line that only YAML has. It is checked first, because YAML values can look like zone-file records."""
 _NOT_OCTODNS = re.compile(r"\b(?:kind|Type|ResourceRecordSets|terraform_version)\b[\"']?:")
 _PROGRAMS = (
     (
@@ -48,7 +48,7 @@ _READERS: Mapping[str, Callable[[Documents, ReadOptions, str], Read]] = {
 
 
 def read(content: bytes, name: str, options: ReadOptions, form: str | None = None) -> Read:
-    """Read a file of any format; `form` says which, None to look at the content."""
+    """Read a file. `form` names its format. If it is None, the format is detected."""
     text = decoded(content)
     if not text.strip():
         raise CommandError(f"{name} is empty")

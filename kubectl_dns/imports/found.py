@@ -1,4 +1,4 @@
-"""What readers find in a file, in the terms of this API."""
+"""The record sets that readers find in a file, in a form that is independent of the file's format."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -14,7 +14,7 @@ Provider = tuple[str, str]
 ALIAS = "ALIAS"
 """Not a record type: a name that answers with the addresses of another. Its body is that of a CNAME."""
 LONGEST_NAME = 1024
-"""No spelling of a name is longer. Converting a longer text to Punycode would take very long."""
+"""The maximum length of a name in any spelling. Converting a longer text to Punycode would be very slow."""
 ONE_ZONE = "Import each zone from a file of its own, so that public and private records stay apart."
 
 
@@ -49,7 +49,7 @@ class Found:
 
     @property
     def key(self) -> tuple[str, str, str]:
-        """What tells it from the other record sets of its zone."""
+        """The key that identifies it within its zone."""
         return self.name, self.type, self.set_identifier
 
     def changed(self, how: str, **fields: Any) -> Self:  # noqa: ANN401 — any field
@@ -59,7 +59,7 @@ class Found:
 
 @dataclass(frozen=True, slots=True)
 class ReadOptions:
-    """What the command line says about a file. Empty: it says nothing."""
+    """The command-line options for reading a file. A missing option is empty."""
 
     domain: str = ""
     zone: tuple[str, str] | None = None
@@ -71,7 +71,7 @@ class ReadOptions:
 
 @dataclass(frozen=True, slots=True)
 class Read:
-    """All that a file holds. `domain` is the zone's name, "" if the file does not say it."""
+    """The result of reading a file. `domain` is the zone's name, or "" if the file does not contain it."""
 
     format: str
     found: Sequence[Found]
@@ -81,7 +81,7 @@ class Read:
     zone_id: str = ""
     """The provider's id of the zone."""
     notes: Sequence[str] = ()
-    """What the reader has guessed or passed over."""
+    """Notes about what the reader guessed or skipped."""
     other_addresses: Sequence[str] = ()
     """Terraform resources with records of other zones."""
     from_cloudflare: bool = False
@@ -90,7 +90,7 @@ class Read:
 
 
 def each(entries: Iterable[T], make: Callable[[T], R], within: str = "") -> Iterator[R]:
-    """Yield what each entry of a file holds. Raises ValueError that names the first entry that is broken."""
+    """Yield the result for each entry of a file. Raises ValueError with the first broken entry."""
     for number, entry in enumerate(entries, 1):
         try:
             yield make(entry)
@@ -131,7 +131,7 @@ def own_identifier(spec: Mapping[str, Any]) -> str:
 
 
 def flag(value: object, field: str) -> bool:
-    """Return a truth value as YAML or JSON spells it; absent is false. Raises FieldError for anything else."""
+    """Parse a YAML or JSON boolean. A missing one is false. Raises FieldError for anything else."""
     word = str(value).strip().lower()
     if word not in {"true", "yes", "on", "false", "no", "off", "none", ""}:
         raise FieldError(f"`{field}` with the wrong type: write true or false")
@@ -139,7 +139,7 @@ def flag(value: object, field: str) -> bool:
 
 
 def canonical(name: str) -> str:
-    """Return a name as this API writes it: lower case, ASCII, no final dot. Raises ValueError where it is no name."""
+    """Return a name as this API writes it: lower case, ASCII, no final dot. Raises ValueError for an invalid name."""
     bare = name.strip().rstrip(".").lower()
     if bare.isascii():
         return bare

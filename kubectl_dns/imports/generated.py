@@ -18,13 +18,13 @@ _COUNTER = re.compile(r"\\.|\$\$|\$(?:\{(?P<offset>[+-]?\d+)(?:,(?P<width>\d+)(?
 
 @dataclass(slots=True)
 class Generated:
-    """What the $GENERATE lines so far would make."""
+    """The total output of the $GENERATE lines so far."""
 
     _records: int = 0
     _characters: int = 0
 
     def add(self, entry: Entry) -> None:
-        """Count a line. Raises LineError if it passes a limit."""
+        """Count a line. Raises LineError if it exceeds a limit."""
         span, words = _span(entry), entry.words[2:]
         try:
             widths = [int(width) for word in words for width in _WIDTH.findall(word)]

@@ -1,4 +1,4 @@
-"""Reads the files that a file includes. They must be below its folder, so that a file cannot show others' data."""
+"""Reads included files. They must be below the including file's folder, so that it cannot expose other data."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager

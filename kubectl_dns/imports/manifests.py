@@ -32,12 +32,12 @@ class ImportResult:
 
     manifests: list[dict[str, Any]] = field(default_factory=list)
     taken: list[Found] = field(default_factory=list)
-    """What the manifests are of, as the provider takes it."""
+    """The record sets that got manifests, in the form that the provider accepts."""
     left: list[Found] = field(default_factory=list)
 
 
 def make(found: Sequence[Found], target: ImportTarget) -> ImportResult:
-    """Return a manifest for each record set that the provider takes. Raises if the file is of another domain."""
+    """Return a manifest for each record set that the provider accepts. Raises if the file is for another domain."""
     _check_domain(found, target.domain)
     apexes = {target.domain, *(one.name for one in found if one.type == "SOA")}
     rules, result = ImportRules(target), ImportResult()
@@ -127,7 +127,7 @@ def _spec(one: Found, target: ImportTarget) -> Spec:
 
 
 def _own_metadata(one: Found) -> dict[str, Any]:
-    """Return what the author of a manifest wrote there."""
+    """Return the metadata that the manifest's author wrote."""
     given = one.manifest["metadata"] if one.manifest else {}
     return {name: given[name] for name in ("namespace", "name", "labels", "annotations") if given.get(name)}
 

@@ -18,7 +18,7 @@ from libdnsapi.dns._rdata import TYPES
 from libdnsapi.dns.names import domain_name_problem
 
 DEFAULT_TTL = 3600
-"""octoDNS's own, unless its configuration has `default_ttl`."""
+"""octoDNS's default TTL, unless its configuration sets `default_ttl`."""
 ROUTE53_ALIAS = "ROUTE53PROVIDER/ALIAS"
 _CLOUDFLARE_MIN_TTL = 120
 Record = Mapping[str, Any]

@@ -11,7 +11,7 @@ from kubectl_dns.imports.values import Spelling, aliased, record_set
 from libdnsapi.dns import _quoting
 
 _OCTAL = re.compile(r"\\(?!056)([0-3][0-7]{2})")
-"""An escaped dot stays as it is: it does not divide labels."""
+"""Matches an octal escape, except that of a dot, which must not become a label separator."""
 _ESCAPE = re.compile(r"\\([0-3][0-7]{2})|\\.", re.DOTALL)
 """An escaped backslash does not begin an escape."""
 _UNSUPPORTED = (

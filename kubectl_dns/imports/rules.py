@@ -1,4 +1,4 @@
-"""What admission and core would say of an imported RecordSet, by the rules of the built-in Providers."""
+"""Checks imported RecordSets as admission and core would, with the rules of the built-in Providers."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -31,7 +31,7 @@ class ImportRules:
         self._providers = ProviderContracts()
         self._pairs = PairRules(self._providers)
         self._names: dict[str, dict[str, dict[str, Admitted]]] = {}
-        """By name, type and set identifier."""
+        """The admitted specs by name, type and set identifier."""
 
     def admit(self, spec: Spec, namespace: str) -> Spec:
         """Return a spec as the API server stores it. Raises ValueError with the reason why it would be refused."""

@@ -1,4 +1,4 @@
-"""Writes values that a format has as objects as a zone file would."""
+"""Converts structured values, such as octoDNS's objects, to zone-file text."""
 
 import re
 from collections.abc import Callable, Mapping

@@ -1,4 +1,4 @@
-"""Tells on standard error what an import has read, guessed, changed and left out."""
+"""Prints a summary on standard error: what an import has read, guessed, changed and left out."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -9,7 +9,7 @@ from kubectl_dns.imports.manifests import ImportResult
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 
 SHOWN = 20
-"""How many changed and how many left record sets are named one by one, unless --all is given."""
+"""The maximum number of changed and of skipped record sets that are listed without --all."""
 
 
 def changes(result: ImportResult) -> list[tuple[Found, str]]:

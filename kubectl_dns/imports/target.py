@@ -30,7 +30,7 @@ class ImportTarget:
     domain: str
     zone: tuple[str, str]
     namespace: str
-    """That of --namespace, or ""."""
+    """The value of --namespace, or ""."""
     owners: Sequence[ImportOwner]
     provider: Provider
     adopt: bool = True
@@ -49,11 +49,11 @@ class ImportTarget:
         return not declared or any(one["recordSet"].get("setIdentifiers") for one in declared["spec"]["versions"])
 
     def relative(self, name: str) -> str:
-        """Return a full name as a RecordSet has it."""
+        """Return a full name relative to the zone."""
         return APEX if name == self.domain else name.removesuffix(f".{self.domain}")
 
     def namespace_of(self, relative: str, earlier: str = "") -> str:
-        """Return the first owner that has the name; `*.apps` is all below apps, and the wildcard itself.
+        """Return the namespace of the first --owner that matches a name. `*.apps` matches all names below apps.
 
         Without one, it is --namespace, then the namespace that a backup names, then the Zone's.
         """

@@ -18,7 +18,7 @@ from libdnsapi.dns._rdata import is_text
 _KEY = re.compile(r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]')
 _STEP = rf"[^\W\d][\w-]*(?:{_KEY.pattern})?"
 _ADDRESS = re.compile(rf"{_STEP}(?:\.{_STEP})+")
-"""Nothing else may get into a `removed` block, where an address is code."""
+"""Matches a valid Terraform address. Other text must not get into a `removed` block, where it would be code."""
 _RECORD = re.compile(r"(?:dns|route53|domain|zone)\w*_(?:record|rrset)|_record$")
 _REMOVED = "removed {{\n  from = {}\n  lifecycle {{\n    destroy = false\n  }}\n}}\n"
 _UNSUPPORTED = (("geoproximity_routing_policy", routing.GEOPROXIMITY), ("cidr_routing_policy", routing.CIDR))
@@ -101,7 +101,7 @@ def _content(values: Mapping[str, Any]) -> Found:
 
 
 def removed(taken: Iterable[Found], left: Iterable[Found], others: Iterable[str] = ()) -> tuple[str, list[str]]:
-    """Return the blocks that have Terraform forget resources without deleting them (Terraform 1.7 and newer).
+    """Return the blocks that make Terraform forget resources without deleting them (Terraform 1.7 and newer).
 
     A block is for all instances of a resource. So a resource gets none if an instance is left out or is among `others`.
     The addresses of such resources are returned, too.

@@ -25,7 +25,7 @@ class StateZone:
     records: list[Resource] = field(default_factory=list)
 
     def __str__(self) -> str:
-        """Return what tells it from the others."""
+        """Return a description that distinguishes it from the other zones."""
         about = self.domain or f"with {_name(self.records[0])}"
         return f"{self.id} ({about}{', private' if self.private else ''}, {count(len(self.records), 'resource')})"
 

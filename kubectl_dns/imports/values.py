@@ -116,7 +116,7 @@ def _body(type_: str, values: Iterable[str], spelling: Spelling) -> _rdata.Body:
 
 
 def _canonical(type_: str, text: str) -> str:
-    """Return the canonical text. The parser would drop a comment or a second line without a word."""
+    """Return the canonical text. The parser would drop a comment or a second line silently."""
     unquoted = _STRING.sub(" ", text.strip())
     if "@" in unquoted.split():  # the parser would read it as the root
         message = 'it has "@" as its target; write the full name'
@@ -128,7 +128,7 @@ def _canonical(type_: str, text: str) -> str:
 
 
 def _has_own_strings(value: str, spelling: Spelling) -> bool:
-    """Return True if a text is split at other places than providers get it: DNS-SD reads each string by itself."""
+    """Return True if a text is split differently than providers split it. This matters for DNS-SD."""
     if spelling.text(value) == value:
         return False
     lengths = [len(spelling.text(string)) for string in _STRING.findall(value) if string != '""']

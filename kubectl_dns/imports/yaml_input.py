@@ -50,7 +50,7 @@ def _problem(error: yaml.MarkedYAMLError) -> str:
 
 @dataclass(slots=True)
 class _Scan:
-    """Counts the events of a file before anything is built. An included file counts each time."""
+    """Counts the YAML events of a file before it is loaded. An included file counts each time it is included."""
 
     expansion: Expansion
     includes: Includes | None
@@ -120,7 +120,7 @@ def _spliced(node: yaml.Node, included: Included) -> yaml.Node:
 
 
 def _refuse_repeated_keys(document: yaml.Node) -> None:
-    """Refuse a key twice at the top of a document: a whole name or manifest would be lost in silence."""
+    """Refuse a duplicate top-level key. Otherwise a whole name or manifest would be lost silently."""
     seen: set[str] = set()
     for key, _ in document.value if isinstance(document, yaml.MappingNode) else ():
         if isinstance(key, yaml.ScalarNode) and key.tag != MERGE:

@@ -1,4 +1,4 @@
-"""Loaders that make of YAML the values that JSON has, as kubectl does."""
+"""YAML loaders that produce only JSON values, as kubectl does."""
 
 import math
 import re
@@ -11,7 +11,7 @@ from yaml.constructor import ConstructorError, SafeConstructor
 _TAG = "tag:yaml.org,2002:"
 MERGE, INCLUDE = f"{_TAG}merge", "!include"
 _LONGEST_NUMBER = 100
-"""Longer ones stay texts: converting them takes very long, or fails."""
+"""The maximum length of a number. Longer ones stay strings, because converting them is slow or fails."""
 _Safe: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 Constructor = Callable[[SafeConstructor, Any], object]
 
@@ -50,7 +50,7 @@ def _converted(convert: Constructor) -> Constructor:
 
 
 def _number(convert: Constructor) -> Constructor:
-    """Return a constructor that leaves as a text what is no number of JSON."""
+    """Return a constructor that keeps a value as a string if it is not a valid JSON number."""
 
     def construct(loader: SafeConstructor, node: yaml.ScalarNode) -> object:
         text = loader.construct_scalar(node)
@@ -81,4 +81,4 @@ _NULL = [(f"{_TAG}null", re.compile("(?:~|null|Null|NULL|)$"))]
 _PLAIN_RESOLVERS = {"<": [(MERGE, re.compile("<<$"))], **dict.fromkeys(("~", "n", "N", ""), _NULL)}
 LOADER: Any = type("JsonLoader", (_Safe,), {"yaml_constructors": _CONSTRUCTORS})
 PLAIN: Any = type("PlainLoader", (LOADER,), {"yaml_implicit_resolvers": _PLAIN_RESOLVERS})
-"""It leaves all values but null as texts."""
+"""A loader that keeps all values as strings, except null."""

@@ -16,7 +16,7 @@ _TOKEN = re.compile(
 )
 _CLASS = re.compile(r"IN|CH|HS|ANY|NONE|CLASS\d+", re.IGNORECASE)
 _OWN_TYPE = re.compile(r"[A-Z][A-Z0-9_-]+")
-"""A type that some server or provider has made up. Other words are more likely a mistake."""
+"""Matches a vendor-specific record type. Other unknown words are more likely a mistake."""
 _TAKE_A_TYPE = frozenset({"LUA", "AWS"})
 
 
@@ -24,7 +24,7 @@ class LineError(Exception):
     """A line of a zone file is wrong."""
 
     def __init__(self, line: int, problem: str, *hints: str) -> None:
-        """Take the line's number, what is wrong with it, and lines that help."""
+        """Store the line number, the message and the hints."""
         super().__init__(f"line {line}: {problem}")
         self.hints = hints
 
@@ -73,7 +73,7 @@ def entries(text: str) -> Iterator[Entry]:
 
 
 def _depth(sign: str, depth: int, line: int) -> int:
-    """Return the number of open parentheses after a sign that is not part of a word."""
+    """Return the number of open parentheses after a delimiter."""
     if sign == "(":
         return depth + 1
     if sign == ")" and depth:

@@ -20,7 +20,7 @@ class ZoneReader:
     domain: dns.name.Name
     includes: Includes
     default_ttl: int | None = None
-    """For records whose TTL the file does not say."""
+    """The TTL for records that have none in the file."""
     with_remarks: bool = False
     """True if the comments of records are Cloudflare's attributes."""
     records: list[Found] = field(default_factory=list)
@@ -108,7 +108,7 @@ class ZoneReader:
         self._soa = values
 
     def _ttl_of(self, fields: RecordFields) -> int:
-        """Return the record's own TTL, else that of $TTL, else the last one. A SOA without any sets its minimum."""
+        """Return the record's own TTL, else $TTL, else the previous TTL. A SOA without any uses its minimum field."""
         if fields.ttl is not None:
             self._last_ttl = fields.ttl
             return fields.ttl

@@ -16,7 +16,7 @@ from libdnsapi.dns import _generic, _rdata
 _CODEC = dns.name.IDNA_2008_Practical
 _STRING = re.compile(r'"(?:[^"\\]|\\.)*+"|(?:[^"\\]|\\.)++', re.DOTALL)
 _ALWAYS_CHECKED = frozenset({"A", "AAAA", "CNAME", "MX", "NS"})
-"""No server loads a file with a wrong value of these types, so it is a typo. For others, dnspython can be stricter."""
+"""Types whose invalid values are always an error. For other types, dnspython can be stricter than servers."""
 
 
 def name_of(word: str, origin: dns.name.Name) -> dns.name.Name:

@@ -16,7 +16,7 @@ _LISTS = {
     f"{SETTINGS}.source": ("sources", "source"),
     **{f"{row.name}.settings.secretNamespaces": (row.name, "secret-namespaces") for row in BUILT_IN},
 }
-"""Helm replaces a list, so these keep what the component runs with: its name, and the flag."""
+"""Chart values that are lists, each with its component and flag. Helm replaces lists, so current entries are kept."""
 _BOUNDS = {
     "fqdn-template": Fate.WIDER,
     **dict.fromkeys(("label-filter", "annotation-filter", "target-net-filter", "exclude-target-net"), Fate.REMARK),
@@ -27,7 +27,10 @@ _ROLE = "route53.aws.roleARN"
 
 
 def joined(drafts: Sequence[Draft], target: Target) -> Document:
-    """Return the values for all pipelines. Drafts get a warning about settings that would hold for others, too."""
+    """Return the values for all pipelines.
+
+    Drafts get a warning about settings that would apply to other pipelines, too.
+    """
     values: Document = reduce(merged, (one.values for one in reversed(drafts)), {})
     for path, running in _LISTS.items():
         if wanted := [value for one in drafts for value in texts(one.values, path)]:

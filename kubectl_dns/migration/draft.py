@@ -1,4 +1,4 @@
-"""A translation while it is being made."""
+"""The state of a translation that is in progress."""
 
 from dataclasses import dataclass, field
 
@@ -20,21 +20,21 @@ class Step:
 
 @dataclass(slots=True)
 class Draft:
-    """One installation, and what it becomes."""
+    """One installation of ExternalDNS and the pipeline that is being built from it."""
 
     installation: Installation
     request: Request
     name: str
-    """That of the pipeline."""
+    """The pipeline's name."""
     home: str
     """The namespace of the pipeline's Zones and Secret."""
     release_namespace: str
     """The namespace that dnsapi runs in."""
     flags: dict[str, Given] = field(default_factory=dict)
-    """Those that have an effect."""
+    """The flags that have an effect."""
     spec: Document = field(default_factory=dict)
     values: Document = field(default_factory=dict)
-    """For dnsapi's chart."""
+    """The values for dnsapi's chart."""
     notes: list[Note] = field(default_factory=list)
     rights: list[Step] = field(default_factory=list)
     steps: list[Step] = field(default_factory=list)
@@ -60,7 +60,7 @@ class Draft:
         self.notes.append(Note(fate, subject, text))
 
     def revise(self, flag: str, fate: Fate, text: str) -> None:
-        """Replace what the table says about a flag."""
+        """Replace the table's note about a flag."""
         subject = self.flags[flag].subject if flag in self.flags else f"--{flag}"
         self.notes = [one for one in self.notes if one.subject != subject]
         self.note(fate, subject, text)

@@ -11,7 +11,7 @@ from kubectl_dns.migration.table.rows import Takes
 
 PREFIX = "EXTERNAL_DNS_"
 DEFAULTS = {"policy": ["sync"], "txt-owner-id": ["default"], "managed-record-types": ["A", "AAAA", "CNAME"]}
-"""Those of ExternalDNS that dnsapi does not share. Its later versions have no default policy."""
+"""ExternalDNS's defaults that differ from dnsapi's. Its later versions have no default policy."""
 _FLAG = re.compile(r"--([a-z][a-z0-9-]{0,80})(?:[= ](.*))?", re.DOTALL)
 _TRUTH = {**dict.fromkeys(("1", "t", "true"), "true"), **dict.fromkeys(("0", "f", "false"), "false")}
 
@@ -31,14 +31,17 @@ def variable_of(flag: str) -> str:
 
 
 def flag_of(variable: str, installation: Installation) -> str | None:
-    """Return the flag that a variable stands for. One that is no known flag may exist only for `$(NAME)`."""
+    """Return the flag that a variable sets. A variable that is not a known flag may exist only for `$(NAME)`."""
     flag = variable.removeprefix(PREFIX).lower().replace("_", "-")
     is_flag = variable == variable_of(flag) and (flag in FLAGS or variable not in installation.referenced)
     return flag if is_flag else None
 
 
 def read(installation: Installation, changes: Mapping[str, Sequence[str]]) -> tuple[dict[str, Given], list[Note]]:
-    """Return the flags in force. `changes` win over arguments, also a chart's own, and these over variables."""
+    """Return the effective flags.
+
+    `changes` override arguments, including a chart's, and arguments override variables.
+    """
     notes: list[Note] = []
     arguments: dict[str, list[str]] = {}
     for name, value in _arguments(installation.arguments, notes):
@@ -67,7 +70,10 @@ def _given(name: str, values: Sequence[str], subject: str) -> Given:
 
 
 def _arguments(words: Sequence[str], notes: list[Note]) -> Iterator[tuple[str, str]]:
-    """Yield each flag with its value. A word that is no flag is named by its position, because it may be a secret."""
+    """Yield each flag with its value.
+
+    A word that is not a flag is named by its position, because it may be a secret.
+    """
     place = 0
     while place < len(words):
         word, place = words[place], place + 1

@@ -19,15 +19,15 @@ class SecretKey:
 
 @dataclass(slots=True)
 class Installation:
-    """The container of ExternalDNS and what surrounds it."""
+    """The container of ExternalDNS, with the relevant facts about its pod."""
 
     name: str
     namespace: str
-    """Empty if a file does not say it."""
+    """The namespace, or "" if the file does not name one."""
     kind: str = "Deployment"
     arguments: list[str] = field(default_factory=list)
     variables: dict[str, str] = field(default_factory=dict)
-    """A value that is in a Secret or cannot be read stays `$(NAME)`."""
+    """The environment variables. A value that is in a Secret or cannot be read stays `$(NAME)`."""
     secrets: dict[str, SecretKey] = field(default_factory=dict)
     """The variables whose values are in Secrets."""
     literals: set[str] = field(default_factory=set)
@@ -35,11 +35,11 @@ class Installation:
     referenced: set[str] = field(default_factory=set)
     """The variables that arguments or other variables use."""
     substituted: int = 0
-    """How many characters their values have added."""
+    """The number of characters that variable substitution has added."""
     unread_secrets: list[str] = field(default_factory=list)
     """Secrets of `envFrom` whose keys are not known."""
     annotations: dict[str, str] = field(default_factory=dict)
-    """Those of the pod and of its service account."""
+    """The annotations of the pod and of its service account."""
     mounts: list[str] = field(default_factory=list)
     defaults: dict[str, list[str]] = field(default_factory=dict)
     """Arguments that a chart adds for values that are not set."""
@@ -47,7 +47,7 @@ class Installation:
 
     @property
     def title(self) -> str:
-        """What the report calls it."""
+        """Its name in the report."""
         return f"{self.namespace}/{self.name}" if self.namespace else self.name
 
     @property

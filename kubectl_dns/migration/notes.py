@@ -5,7 +5,7 @@ from enum import Enum
 
 
 class Fate(Enum):
-    """What becomes of a setting. The values are the headings of the report, in its order."""
+    """The outcome for a setting. The values are the report's headings, in order."""
 
     REFUSED = "CANNOT BE TRANSLATED"
     WIDER = "WARNING: DNSAPI COULD PUBLISH MORE THAN EXTERNALDNS"

@@ -1,4 +1,4 @@
-"""The report on standard error: the fate of each setting, the rights, the chart values and the next steps. Pure."""
+"""The report on standard error: the outcome for each setting, the rights, the chart values and the next steps. Pure."""
 
 import shlex
 import textwrap

@@ -47,7 +47,7 @@ def sources(draft: Draft) -> None:
 
 
 def _gateways(draft: Draft) -> None:
-    """Use `spec.gateways` where it means the same: all flags must match, but one of its members is enough."""
+    """Use `spec.gateways` if it is equivalent. With flags all conditions must match, with `spec.gateways` only one."""
     name, namespace, labels = map(draft.one, _GATEWAYS)
     if problem := selector_problem(labels):
         draft.revise("gateway-label-filter", Fate.REFUSED, problem)

@@ -83,7 +83,7 @@ def _credentials(draft: Draft) -> object:
 
 
 def narrowness(draft: Draft) -> tuple[bool, int, int, int, bool]:
-    """Return a key that sorts the pipeline first whose Zones others can use."""
+    """Return a sort key that puts first the pipeline whose Zones others can use."""
     domains = domains_of(draft)
     return (
         "zoneIDFilter" in draft.spec,

@@ -1,4 +1,4 @@
-"""What the cluster has of dnsapi, and whether its upgrade has finished."""
+"""Reads the cluster's installation of dnsapi, and checks that its upgrade has finished."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -21,13 +21,13 @@ from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PRO
 SOURCES = "dnsapi-sources"
 """The Lease of the sources controller."""
 NAMESPACE = "dns-system"
-"""Where the manual installs dnsapi."""
+"""The namespace in which the manual installs dnsapi."""
 UNSEEN = "that dnsapi's upgrade has finished, the existing Zones and pipelines, and the API server's own rules"
 
 
 @dataclass(slots=True)
 class Target:
-    """The installation of dnsapi. Without a cluster, nothing is known of it."""
+    """The installation of dnsapi. Without a cluster, its fields are empty."""
 
     is_installed: bool = False
     pods: Sequence[Document] = ()
@@ -103,7 +103,7 @@ def _old_pods(pods: Sequence[Document]) -> Iterator[str]:
 
 
 def _old_leaders(leases: Sequence[Document]) -> Iterator[str]:
-    """Leases also show processes outside of pods, and pods whose image is older than their label."""
+    """Find old leaders by their Leases. These also cover processes outside of pods, and pods with a wrong label."""
     names, now = {CORE, SOURCES, *(row.process for row in BUILT_IN)}, datetime.now(UTC)
     for lease in (one for one in leases if text(one, "metadata.name") in names):
         name, holder = text(lease, "metadata.name"), text(lease, "spec.holderIdentity")

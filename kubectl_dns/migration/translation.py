@@ -19,7 +19,7 @@ from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
 
 API_VERSION = f"{EXTERNALDNS_GROUP}/{EXTERNALDNS_VERSION}"
 PROVIDERS = {"aws": aws.translate, "cloudflare": cloudflare.translate, "rfc2136": rfc2136.translate}
-"""By ExternalDNS's name for the provider, which is also the type of the pipeline."""
+"""The translation for each provider, by ExternalDNS's name for it. That name is also the pipeline's type."""
 
 
 def translate(draft: Draft) -> None:

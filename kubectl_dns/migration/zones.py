@@ -50,7 +50,7 @@ def use_named(draft: Draft, target: Target) -> None:
 
 
 def refuse_second_zones(draft: Draft, target: Target) -> None:
-    """Refuse a managed pipeline if Zones of others have its domains. Only the user knows whether they are the same."""
+    """Refuse a managed pipeline if other Zones have its domains. Only the user knows if they are the same zones."""
     others = (one for one in target.zones if mapping(one, "metadata.labels").get(PIPELINE_LABEL) != label_of(draft))
     if found := [_key(one) for one in others if _is_of_provider(one, draft) and _would_find(draft, one)]:
         options = " ".join(f"--zone {key}" for key in found)
@@ -59,7 +59,7 @@ def refuse_second_zones(draft: Draft, target: Target) -> None:
 
 
 def use(draft: Draft, selection: Document) -> None:
-    """Give a pipeline `spec.zones`, and take away what only a managed one has."""
+    """Set a pipeline's `spec.zones`, and remove the fields of a managed pipeline."""
     config = {key: value for key, value in draft.spec.pop("config", {}).items() if key not in _OF_IDENTITY + _OF_SERVER}
     for key in ("credentialsRef", "allowedNamespaces", "allowedRecords"):
         draft.spec.pop(key, None)
@@ -98,7 +98,7 @@ def finds_parents(draft: Draft) -> bool:
 
 
 def reach_of(draft: Draft) -> list[str]:
-    """Return `domains_of`, but as far up as a parent zone can be. A top-level domain is taken to be nobody's zone."""
+    """Return `domains_of`, extended to the highest possible parent zones. Top-level domains are not counted."""
     return [".".join(one.split(".")[-2:]) if finds_parents(draft) else one for one in domains_of(draft)]
 
 

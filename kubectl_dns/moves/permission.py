@@ -1,4 +1,4 @@
-"""Refuses a move that would lose the name on the way: nothing is touched until the Zone's rules allow both ends."""
+"""Checks a move before anything changes. The Zone must allow both the old and the new RecordSet."""
 
 from collections.abc import Sequence
 

@@ -37,7 +37,7 @@ class Move:
 
     @property
     def is_done(self) -> bool:
-        """True if only the new RecordSet exists, and it needs its adoption no more."""
+        """True if only the new RecordSet exists, and its `adoption` has been removed."""
         return self.before is None and self.after is not None and "adoption" not in self.after["spec"]
 
 

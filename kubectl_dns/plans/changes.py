@@ -13,7 +13,7 @@ from kubectl_dns.imports.found import seconds
 from kubectl_dns.plans.manifests import Key
 
 DELETIONS_AT_ONCE = 100
-"""From here on the provider controller may hold deletions of one Zone, with its default settings."""
+"""With default settings, the provider controller may hold deletions in one Zone from this number on."""
 Place = tuple[ZoneKey, str, str]
 """Zone, name and type: only one RecordSet, or the members of one group, may have them."""
 
@@ -37,7 +37,7 @@ class PlanVerdict(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Preview:
-    """What the cluster has against a RecordSet today. Other changes of the same plan can remove the causes."""
+    """The cluster's current objections to a RecordSet. Other changes in the same plan can resolve them."""
 
     refusals: tuple[str, ...] = ()
     """The reasons that concern its Zone."""
@@ -47,7 +47,7 @@ class Preview:
 
 @dataclass(frozen=True, slots=True)
 class PlannedChange:
-    """What becomes of one object; `before` and `after` are its specs."""
+    """The planned change of one object. `before` and `after` are its specs."""
 
     action: PlannedAction
     key: Key
@@ -60,7 +60,7 @@ class PlannedChange:
     stored: Document | None = None
     """The whole object before the change. Without a cluster, its old manifest."""
     preview: Preview | None = None
-    """None if the cluster did not compare it with its Zone."""
+    """The cluster's objections, or None if the cluster did not check it against its Zone."""
 
     @property
     def place(self) -> Place | None:
@@ -74,15 +74,15 @@ class PlannedChange:
         return self.verdict is PlanVerdict.REFUSED
 
     def in_file(self, file: str) -> "PlannedChange":
-        """Return it with the file of its manifest, unless it has one."""
+        """Return a copy that names the manifest's file, unless it names one already."""
         return replace(self, file=self.file or file)
 
     def refused(self, *reasons: str) -> "PlannedChange":
-        """Return it with the reasons of a refusal before its notes."""
+        """Return a refused copy, with the reasons before its notes."""
         return replace(self, verdict=PlanVerdict.REFUSED, notes=(*reasons, *self.notes))
 
     def noted(self, *notes: str) -> "PlannedChange":
-        """Return it with more notes."""
+        """Return a copy with more notes."""
         return replace(self, notes=tuple(dict.fromkeys((*self.notes, *notes))))
 
 
@@ -93,7 +93,7 @@ def place_of(key: Key, spec: Document) -> Place:
 
 
 def _claim(key: Key, spec: Document) -> Document:
-    """Return an object with the fields that place a RecordSet. A manifest is not checked yet: it may hold anything."""
+    """Return an object with the fields that identify a record set. The manifest is not validated yet."""
     reference = spec.get("zoneRef")
     zone = {field: _text(value) for field, value in reference.items()} if isinstance(reference, dict) else {}
     fields = {"zoneRef": zone, "name": _text(spec.get("name")), "type": _text(spec.get("type"))}

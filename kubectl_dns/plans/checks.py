@@ -1,4 +1,4 @@
-"""What admission says of one manifest, found without a server, by the rules that the webhook uses."""
+"""Checks one manifest without a server, with the same rules as the webhook."""
 
 from collections.abc import Iterator
 
@@ -30,7 +30,7 @@ IMMUTABLE = {
 _OPTIONAL = {"setIdentifier"}
 """Immutable fields that cannot be added later either."""
 _NEARLY_EQUAL = 0.92
-"""The names of Providers share a long ending, so only a very similar one is a misspelling."""
+"""The similarity above which a Provider name counts as misspelt. It is high, because all names share a suffix."""
 
 
 def problems(kind: str, document: Document, before: Document | None, providers: ProviderContracts) -> list[str]:

@@ -1,4 +1,4 @@
-"""What `ns.fromZone` means once the plan is applied: the child Zone must fit, and its deletion ends the delegation."""
+"""Checks `ns.fromZone` in the plan: the child Zone must match, and its deletion ends the delegation."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

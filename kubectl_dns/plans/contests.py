@@ -26,14 +26,14 @@ class Contest:
     staying: list[RecordSet] = field(default_factory=list)
     leaving: list[RecordSet] = field(default_factory=list)
     asking: list[tuple[str, RecordSet]] = field(default_factory=list)
-    """Those that do not have the name yet, each with its time of creation."""
+    """The RecordSets that do not own the name yet, each with its creation time."""
 
     def in_the_way(self, one: RecordSet, others: Iterable[RecordSet]) -> Iterator[RecordSet]:
-        """Yield those that it cannot exist beside."""
+        """Yield the RecordSets that conflict with this one."""
         return (other for other in others if other[0] != one[0] and self.rules.exclude(self.zone, other, one))
 
     def foreign(self, one: RecordSet, others: Iterable[RecordSet]) -> RecordSet | None:
-        """Return the first in its way that is of another namespace."""
+        """Return the first conflicting RecordSet of another namespace."""
         return next((other for other in self.in_the_way(one, others) if other[0][1] != one[0][1]), None)
 
     def refused_successor(self, old: RecordSet) -> str:
@@ -95,7 +95,7 @@ def _refuse(name: Contest, one: RecordSet, owner: RecordSet | None, result: dict
 
 @dataclass(frozen=True, slots=True)
 class _Claim:
-    """A RecordSet as core's rules for names take it."""
+    """A RecordSet in the form that core's ownership rules need."""
 
     key: ObjectKey
     type: RecordType

@@ -1,4 +1,4 @@
-"""What NS record sets mean for their neighbours once the plan is applied: a DS needs one, and one hides other names."""
+"""Checks how NS record sets affect others after the plan: a DS needs an NS, and an NS hides the names below it."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -106,7 +106,7 @@ def _signed(
 def _hidden(
     mine: _Member | None, zone: _Zone, planned: Mapping[Key, PlannedChange], around: Surroundings
 ) -> Iterator[str]:
-    """Yield a warning if a delegation of the plan hides a record set. The cluster warns of those that it has."""
+    """Yield a warning if a delegation of the plan hides a record set. The cluster warns about existing delegations."""
     above = visibility(mine, zone).hidden_by if mine else None
     if mine is None or above is None:
         return

@@ -1,4 +1,4 @@
-"""What differs between two specs. Values compare by meaning: their order, case and final dots change nothing in DNS."""
+"""Compares two specs. Values are compared by meaning: their order, case and final dots do not matter."""
 
 import json
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""Tries changes on the server, which checks them and writes nothing."""
+"""Sends changes to the server as dry runs."""
 
 import threading
 from collections.abc import Callable, Sequence
@@ -19,9 +19,9 @@ from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests, spec_of
 
 AT_ONCE = 8
-"""Trials that are under way together."""
+"""The number of dry runs that run in parallel."""
 ATTEMPTS = 5
-"""For an edit: a controller may write the object between our read and our trial."""
+"""The number of attempts for an edit. A controller may write the object between our read and our dry run."""
 TRY = "dryRun=All&fieldValidation=Strict"
 UNANSWERED = (
     "While the webhook does not answer, nothing can be planned or applied.",
@@ -126,7 +126,7 @@ def _tried(key: Key, call: Callable[[], ClusterAnswer]) -> tuple[str, ...]:
 
 
 def _failed(change: PlannedChange, error: RequestError, typos: Sequence[str]) -> PlannedChange:
-    """Return a change that the server did not take. Our own words for typos also give the right form."""
+    """Return a change that the server refused. For typos, use our own message, which shows the correct form."""
     if error.status == NOT_FOUND:  # the namespace
         return replace(change, verdict=PlanVerdict.UNKNOWN, notes=(error.message,))
     return change.refused(*(typos or replies.reasons(error.message)))

@@ -1,4 +1,4 @@
-"""Names that are to be created and have an answer already: most likely somebody else's record is in the way."""
+"""Warns about new names that already resolve. Most likely somebody else's record exists there."""
 
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor

@@ -48,7 +48,7 @@ def problems(kind: str, document: Document) -> list[str]:
 
 
 def head_problems(kind: str, document: Document) -> Iterator[str]:
-    """Yield the problems because of which a manifest cannot be sent to a server."""
+    """Yield the problems that prevent sending a manifest to a server."""
     for name, right in (("apiVersion", API_VERSION), ("kind", kind)):
         if document.get(name) != right:
             yield f"{name}: write {right}"

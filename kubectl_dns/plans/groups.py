@@ -1,4 +1,4 @@
-"""What the members of a group mean for each other once the plan is applied."""
+"""Checks how the members of a group affect each other after the plan."""
 
 from collections.abc import Iterator, Sequence
 

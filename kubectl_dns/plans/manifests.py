@@ -1,4 +1,4 @@
-"""Manifests from files and folders; kinds of others are counted."""
+"""Reads manifests from files and folders. Objects of other kinds are only counted."""
 
 import sys
 from collections.abc import Iterator, Mapping, Sequence

@@ -13,7 +13,7 @@ from kubectl_dns.plans.texts import TITLES, Domains, described, summary, told
 from libdnsapi.api.printable import printable
 
 FOLDED = 20
-"""Longer lists are folded."""
+"""Lists with more lines than this are folded."""
 CUT = "\n\n... The rest is cut off here: see the log.\n"
 _END = "\n\n</details>"
 _MANY_BACKTICKS = re.compile("`{16,}")

@@ -1,4 +1,4 @@
-"""Who gets each name once the whole plan is applied. A dry run sees neither the other manifests nor the deletions."""
+"""Decides who owns each name after the whole plan. A dry run alone sees neither other manifests nor deletions."""
 
 from collections.abc import Sequence
 
@@ -48,7 +48,7 @@ def _waits(stored: Document) -> bool:
 
 
 def _holds(change: PlannedChange, name: Contest, around: Surroundings) -> bool:
-    """Without a cluster, an old manifest has its name unless an earlier one is in its way."""
+    """Return True if an old manifest owns its name. Without a cluster, it does unless an earlier one conflicts."""
     if around.is_online:
         return claims.has_name(change.stored or {})
     return not any(name.in_the_way((change.key, change.before or {}), [*name.staying, *name.leaving]))

@@ -23,7 +23,7 @@ class PairRules:
     """The rules of each Provider for two record sets at one name."""
 
     def __init__(self, providers: ProviderContracts, zones: Mapping[ZoneKey, Document] | None = None) -> None:
-        """For an unknown Provider, only the rules of DNS apply."""
+        """Store the Providers. For an unknown one, only the rules of DNS apply."""
         self._providers = providers
         self._zones = zones or {}
 

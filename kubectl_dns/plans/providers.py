@@ -15,7 +15,7 @@ class ProviderContracts:
     """Compiles each Provider once, when it is needed."""
 
     def __init__(self, provider_of: Callable[[str], Document | None] = lambda _: None) -> None:
-        """Take a function that reads a Provider object, or gives None."""
+        """Store a function that returns a Provider object or None."""
         self._provider_of = provider_of
         self._contracts: dict[str, Contract | None] = {}
 

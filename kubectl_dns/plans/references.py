@@ -17,7 +17,7 @@ _NEARLY_EQUAL = 0.88
 
 @dataclass(frozen=True, slots=True)
 class Referent:
-    """An object after the plan. With neither spec nor problem, it is unknown."""
+    """An object as it is after the plan. If it has neither spec nor problem, it is unknown."""
 
     spec: Document | None = None
     problem: str = ""
@@ -25,7 +25,7 @@ class Referent:
 
 
 class References:
-    """Looks in the plan first, then in the cluster."""
+    """Finds referenced objects, first in the plan and then in the cluster."""
 
     def __init__(self, changes: Iterable[PlannedChange], around: Surroundings) -> None:
         """Take the changes with their verdicts."""

@@ -1,4 +1,4 @@
-"""Reads what the cluster says of a change: refusals, the webhook's warnings and an object's conditions."""
+"""Parses the cluster's response to a change: refusals, the webhook's warnings and an object's conditions."""
 
 import re
 from collections.abc import Sequence
@@ -24,7 +24,10 @@ def reasons(message: str) -> list[str]:
 
 
 def previewed(change: PlannedChange, warnings: Sequence[str], *, webhook: bool) -> PlannedChange:
-    """Return a change that the server takes, with what core will say. The webhook predicts that only for a new spec."""
+    """Return a change that the server accepts, with core's expected verdict.
+
+    The webhook predicts it only for new specs.
+    """
     if change.place is None:
         return change.noted(*warnings)
     missing = f"Zone {'/'.join(change.place[0])} does not exist"

@@ -1,4 +1,4 @@
-"""What the ZoneClass says of a Zone and the Zone of a RecordSet, once the whole plan is applied."""
+"""Checks Zones against their ZoneClasses, and RecordSets against their Zones, as they are after the whole plan."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -86,7 +86,7 @@ def _respelt(change: PlannedChange, references: References) -> PlannedChange:
 def _explained(
     change: PlannedChange, reasons: Sequence[str], references: References, around: Surroundings
 ) -> PlannedChange:
-    """Return a change that the cluster refuses. Whoever may read the Zone also learns the field and the right form."""
+    """Return a change that the cluster refuses. If the Zone may be read, add the field and its correct form."""
     assert change.place is not None  # noqa: S101 — only RecordSets come here
     own, zone = change, references.find(("Zone", *change.place[0]), change).spec
     with suppress(ValueError):
@@ -132,7 +132,7 @@ def _is_decided(rule: AllowedRecordSetsRule, labels: NamespaceLabels) -> bool:
 
 
 def _unseen(change: PlannedChange, around: Surroundings) -> PlannedChange:
-    """Without a cluster, nobody expects an answer about what the files do not have."""
+    """Mark a change whose Zone cannot be read. Without a cluster that is expected, so it stays as it is."""
     if not around.is_online or change.action is PlannedAction.NONE:
         return change
     return replace(change, verdict=PlanVerdict.UNKNOWN).noted(UNSEEN)

@@ -19,7 +19,7 @@ def closest(text: str, known: Collection[str], cutoff: float = 0.66) -> str:
 
 
 def meant_kind(document: Document, kinds: Collection[str]) -> str:
-    """Return which of our kinds a manifest means, or "". A typo must not make it a manifest of somebody else."""
+    """Return which of our kinds a manifest means, or "". A misspelt kind must not count as another project's."""
     kind, group = str(document.get("kind")), str(document.get("apiVersion", "")).rpartition("/")
     spec = document.get("spec")
     by_fields = next((one for field, one in _TELLING_FIELDS.items() if isinstance(spec, dict) and field in spec), "")

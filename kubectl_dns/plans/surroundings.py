@@ -1,4 +1,4 @@
-"""What a plan knows beside its manifests: the cluster, as far as the user may read it, or nothing."""
+"""The facts that a plan needs besides its manifests. They come from the cluster, if the user may read them."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -15,7 +15,7 @@ NAME_LABEL = "kubernetes.io/metadata.name"
 
 
 class Absent(Enum):
-    """Why an object is not at hand."""
+    """The reason why an object is not available."""
 
     MISSING = auto()
     UNKNOWN = auto()

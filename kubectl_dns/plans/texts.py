@@ -1,4 +1,4 @@
-"""A plan for people: lines for a terminal, and JSON."""
+"""Formats a plan as lines for a terminal, or as JSON."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -15,7 +15,7 @@ Domains = Mapping[ZoneKey, str]
 
 
 class RepeatedDomain(str):
-    """The domain of several Zones, such as a public and a private one. A name in it does not tell its Zone."""
+    """A domain that several Zones have, such as a public and a private one. A name alone does not identify its Zone."""
 
     __slots__ = ()
 

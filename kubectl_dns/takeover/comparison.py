@@ -1,4 +1,4 @@
-"""Has a pipeline's Zones compared with the provider, and waits until the pipeline and its RecordSets show it."""
+"""Requests a comparison of a pipeline's Zones, and waits until the pipeline and its RecordSets show the result."""
 
 import time
 from collections import Counter
@@ -17,15 +17,15 @@ from libdnsapi.api.states import CONDITIONS, State, summarise
 
 PAUSE_SECONDS = 1.0
 QUIET_SECONDS = 4.0
-"""How long a result must stay the same. A Zone's status can be ahead of its RecordSets', and those of their sources."""
+"""How long a result must stay the same to count. The statuses of Zones, RecordSets and sources lag each other."""
 DOUBT_SECONDS = 20.0
-"""The same for a pipeline that is not Ready or has no RecordSets, as every new one for a moment."""
+"""Replaces QUIET_SECONDS if the pipeline is not Ready or has no RecordSets. A new one is like that for a moment."""
 PROGRESS_SECONDS = 5.0
 
 
 @dataclass(frozen=True, slots=True)
 class Comparison:
-    """What is known at one moment. `waits` says what is still to come, `problems` why the result is incomplete."""
+    """The current result. `waits` says what is still pending, and `problems` says why the result is incomplete."""
 
     ref: PipelineRef
     pipeline: Document
@@ -66,14 +66,14 @@ class Comparison:
 
 
 class Progress:
-    """Tells the person what a command waits for: when that changes, and not too often."""
+    """Prints what a command is waiting for, when that changes and at a limited rate."""
 
     def __init__(self) -> None:
-        """Start without a word."""
+        """Start with nothing printed."""
         self._said, self._next_at = "", 0.0
 
     def say(self, text: str) -> None:
-        """Print a text, if it is news."""
+        """Print a text if it differs from the last one."""
         if text and text != self._said and time.monotonic() >= self._next_at:
             output.say(text)
             self._said, self._next_at = text, time.monotonic() + PROGRESS_SECONDS

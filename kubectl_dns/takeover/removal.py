@@ -1,4 +1,4 @@
-"""Has the markers of a pipeline's Zones removed, and follows the progress."""
+"""Requests the removal of markers from a pipeline's Zones, and follows its progress."""
 
 import time
 from collections.abc import Collection
@@ -16,7 +16,7 @@ from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, REMOVE_MARKERS_ANN
 
 @dataclass(frozen=True, slots=True)
 class ZoneRemoval:
-    """How far one Zone is. `report` is empty until the Zone answers."""
+    """The progress of one Zone. `report` is empty until the Zone's status has one."""
 
     key: ZoneKey
     report: Document
@@ -30,7 +30,7 @@ class ZoneRemoval:
 
     @property
     def is_done(self) -> bool:
-        """True if only markers are left that stay."""
+        """True if all remaining markers are ones that are kept."""
         return bool(self.report) and not self.due
 
 

@@ -1,4 +1,4 @@
-"""Asks Zones for a comparison and a list of markers, and takes the annotation back afterwards."""
+"""Asks Zones for a comparison and a list of markers, and removes the annotation afterwards."""
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
@@ -59,7 +59,7 @@ class ZoneRequests:
         return found if found.get("request") == self.markers else None
 
     def problem(self, key: ZoneKey, zone: Document | None) -> str | None:
-        """Return why a Zone gives no answer, however long we wait."""
+        """Return why a Zone will never answer the request."""
         called = f"Zone {'/'.join(key)}"
         if key in self.forbidden:
             return f"You may not read or annotate {called}, so it was not compared now and its markers are not listed."

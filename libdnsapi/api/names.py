@@ -37,13 +37,13 @@ ALLOW_ADOPTION_ANNOTATION = f"{GROUP}/allow-adoption"
 In a shared zone, every adoption needs it.
 """
 IGNORE_DELEGATIONS_ANNOTATION = f"{GROUP}/ignore-delegations"
-"""On a Zone: "true" lets its deletion go on while a RecordSet with `ns.fromZone` still delegates to it."""
+"""On a Zone: "true" lets its deletion continue while a RecordSet with `ns.fromZone` still delegates to it."""
 PREVIEW_ANNOTATION = f"{GROUP}/preview"
 """On a Zone: "true" says that it was made for a preview. Nothing is written at the provider, not even a tag."""
 LIST_MARKERS_ANNOTATION = f"{GROUP}/list-markers"
 """On a Zone: a pipeline's `takeOver` as JSON. `status.markers` then describes that owner's markers."""
 REMOVE_MARKERS_ANNOTATION = f"{GROUP}/remove-markers"
-"""On a Zone: the same, and that owner's markers are removed at the provider."""
+"""On a Zone: like `list-markers`, and that owner's markers are also removed at the provider."""
 
 COPIED_ANNOTATIONS = (
     RECONCILE_REQUEST_ANNOTATION,

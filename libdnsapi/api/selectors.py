@@ -46,7 +46,7 @@ class LabelSelector(WireModel):
     """All of matchLabels and all of matchExpressions must hold; an empty selector matches everything."""
 
     match_labels: dict[str, str] = Field(default_factory=dict, json_schema_extra={"maxProperties": 100})
-    """Labels that must be present with these very values."""
+    """Labels that must be present with exactly these values."""
     match_expressions: tuple[LabelSelectorRequirement, ...] = Field(default=(), max_length=100)
     """Expressions that must all hold."""
 

@@ -29,7 +29,7 @@ _UNQUOTED = {
     ")": "must not have parentheses: write the value on one line without them",
     "\\": r"must not have a backslash outside quotes: names have no escapes, and \# is not supported",
 }
-"""dnspython accepts most of these, and drops or reinterprets text without a word."""
+"""Matches text that dnspython mostly accepts, but silently drops or reinterprets."""
 
 
 def size_problem(texts: Iterable[str]) -> str | None:

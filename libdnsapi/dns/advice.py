@@ -89,7 +89,10 @@ def _texts(spec: RecordSetSpec) -> Iterator[tuple[str, str]]:
 
 
 def _rdata_targets(spec: RecordSetSpec) -> Iterator[tuple[str, str]]:
-    """Yield the names in valid values of `rdata`, with their paths. A final dot stays, for it shows what was meant."""
+    """Yield the names in valid values of `rdata`, with their paths.
+
+    A final dot is kept, because it shows the intent.
+    """
     texts = spec.rdata.values if spec.rdata and spec.type.has_rdata else ()
     for position, text in enumerate(() if _generic.size_problem(texts) else texts):
         if _generic.problem(spec.type, text) is None and (name := _generic.target(_generic.parse(spec.type, text))):

@@ -60,7 +60,7 @@ C = TypeVar("C", bound=NameClaim)
 
 @dataclass(frozen=True, slots=True)
 class NameConflict(Generic[C]):
-    """The owner because of which a RecordSet cannot have its name. `problem` is a further reason, or ""."""
+    """The owner that prevents a RecordSet from having its name. `problem` is a further reason, or ""."""
 
     owner: C
     problem: str = ""

@@ -17,7 +17,7 @@ TYPE_NOT_ALLOWED = "RecordSet type is not allowed for this RecordSet name by the
 UNDERSCORE_NOT_ALLOWED = (
     'RecordSet name has a label that begins with "_", which only the Zone\'s own namespace may use with this type'
 )
-"""Otherwise a rule that lets a team delegate names would give it `_acme-challenge`, and with that certificates."""
+"""The refusal of underscore labels. Without it, a team that may delegate names could get certificates."""
 
 
 def policy_refusal(

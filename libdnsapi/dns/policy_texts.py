@@ -25,7 +25,7 @@ OWN_NAMES = {
     "_tls": "v=tlsrptv1",
     "_bimi": "v=bimi1",
 }
-"""Below these labels, a name can have only one such record."""
+"""Labels below which a name can have only one such record."""
 _VERSION = re.compile(r"(v\s*=\s*[a-z0-9]+)\s*([;\s]|$)", re.IGNORECASE)
 _SPF_TERM = re.compile(
     r"[-+~?]?(all|(include|ip4|ip6|exists|ptr):\S+|(a|mx)([:/]\S+)?)|(redirect|exp)=\S+", re.IGNORECASE

@@ -24,7 +24,7 @@ _ADDRESSES = frozenset({RecordType.A, RecordType.AAAA})
 _PARENT_SIDE = frozenset({RecordType.NS, RecordType.DS})
 """The types at a delegated name that belong to this zone, not to the child (RFC 4035, 2.4)."""
 _REACH = _ADDRESSES | {RecordType.CNAME}
-"""Each of these types leads to a host. A name that has one of them does not need the others from a wildcard."""
+"""The types that lead to a host. A name that has one of them does not need the others from a wildcard."""
 
 
 class Published(Protocol):

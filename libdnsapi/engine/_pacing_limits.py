@@ -19,15 +19,15 @@ A_CHANGE = timedelta(seconds=0.1)
 COLLECTING = timedelta(seconds=5)
 """The longest that a batch is collected."""
 COLLECTING_EDITS = timedelta(seconds=1.5)
-"""Shorter, because DNS gives an outdated answer while an edit waits."""
+"""The longest collection time if the batch has an edit. It is shorter, because DNS is outdated until then."""
 COLLECTING_END = timedelta(seconds=1)
 """Collecting ends if nothing new has come for this long."""
 BETWEEN_EDITS = timedelta(seconds=2)
 """A pending change is replaced after this time at the earliest, so that a flapping source cannot use up the budget."""
 IMMINENT = timedelta(seconds=0.5)
-"""If a small change waits less than this for the budget, nothing else is done before it."""
+"""If a small change gets the budget within this time, no other work is done before it."""
 LONGEST_HOLD = timedelta(seconds=2)
-"""Other zones may take the budget again and again. After this time, statuses and polling get a turn."""
+"""The longest that statuses and polling wait for a small change. Other zones may keep taking the budget."""
 NEWS = timedelta(seconds=1)
 """How long after an edit the reads that it waits for have the highest priority."""
 
@@ -36,7 +36,7 @@ NEWS = timedelta(seconds=1)
 PENDING_QUIET = timedelta(seconds=3)
 """A change is reported in slices only if it has been pending for this long."""
 OVERDUE = timedelta(seconds=90)
-"""The same for the new record sets of a bulk. It must be shorter than core's `UNTOLD`."""
+"""Like PENDING_QUIET, for the new record sets of a bulk. It must be shorter than core's `UNTOLD`."""
 CONCURRENT_WRITES = 4
 """How many slices are written at the same time. Each write takes tens of milliseconds, and many may be needed."""
 HOLD_NOTICE_DELAY = timedelta(seconds=5)

@@ -199,7 +199,7 @@ class Page:
 class ZonePolicy:
     """The rules of a ZoneClass: whether zones are created and deleted, and which tags they get.
 
-    `twins` allows a new zone although another one has the same name and type.
+    With `twins`, the class allows a new zone although another one has the same name and type.
     """
 
     creates: bool = False
@@ -307,13 +307,13 @@ class Annotating(Protocol):
     """A dialect whose records can have notes for people, such as comments. Resolvers do not see these."""
 
     def without_notes(self, record_set: RecordSet) -> RecordSet:
-        """Return the record set with only what decides its answers, and its TTL."""
+        """Return the record set without its notes, so that only its answers and TTL remain."""
         ...
 
 
 @runtime_checkable
 class Advising(Protocol):
-    """A dialect that knows record sets which the provider stores but which cannot work."""
+    """A dialect that can warn about record sets that the provider stores but that cannot work."""
 
     def advice(self, record_set: RecordSet) -> Iterable[str]:
         """Return warnings for the status of a RecordSet with this content."""
@@ -437,7 +437,7 @@ class Service(Protocol):
         raise ServiceError(Failure.INVALID_REQUEST, f"the provider does not create private zones such as {domain}")
 
     async def change_network(self, zone_id: str, action: NetworkAction, network: Network) -> None:
-        """Change one network of a private zone. It is no error to remove what does not exist."""
+        """Change one network of a private zone. Removing one that does not exist is not an error."""
         raise ServiceError(Failure.INVALID_REQUEST, f"the provider has no networks for zones such as {zone_id}")
 
     async def authorizations(self, zone_id: str) -> tuple[Network, ...]:

@@ -14,7 +14,7 @@ class Recovery(StrEnum):
     """What can solve a failure. This decides when to try again."""
 
     SOON = "Soon"
-    """It passes within seconds. Try again after a short wait."""
+    """The failure usually ends within seconds. Try again after a short wait."""
     LATER = "Later"
     """It needs more time, or somebody must raise a quota, grant a permission or remove a record.
 

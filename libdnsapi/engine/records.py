@@ -46,7 +46,7 @@ def record_changes(change: NameChange, dialect: Dialect) -> list[RecordChange]:
 
 
 def _replace(old: Mapping[str, RecordSet], after: RecordSet | None, dialect: Dialect) -> Iterator[RecordChange]:
-    """Give each new value the record that already has it, else a spare one."""
+    """Give each new value the record that already has it, or else an unused record."""
     spare = dict(old)
     others = []
     if after is not None:

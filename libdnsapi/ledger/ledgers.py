@@ -46,7 +46,7 @@ class Ledgers:
     """Access to all ledgers, at the API server and in the caches."""
 
     def __init__(self, client: Kubernetes, units: Store[ZoneUnit], slices: Store[ZoneUnitSlice]) -> None:
-        """Store the parts. Nothing is read yet."""
+        """Store the dependencies."""
         self.units = StoredObjects(client, ZONE_UNITS, units)
         self.slices = StoredObjects(client, ZONE_UNIT_SLICES, slices)
         self._client = client

@@ -26,7 +26,7 @@ class StoredObjects(Generic[T]):
     """Access to the objects of one kind, at the API server and in the cache."""
 
     def __init__(self, client: Kubernetes, resource: ResourceType, store: Store[T]) -> None:
-        """Store the parts. Nothing is read yet."""
+        """Store the dependencies."""
         self.resource = resource
         self.store = store
         self._client = client

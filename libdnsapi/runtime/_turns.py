@@ -13,7 +13,7 @@ from dataclasses import dataclass
 
 @dataclass(slots=True)
 class Turn:
-    """The right of one reconcile to run."""
+    """One worker slot, which a reconcile needs in order to run."""
 
     turns: asyncio.Semaphore
     add_worker: Callable[[], None]

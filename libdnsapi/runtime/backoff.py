@@ -7,7 +7,7 @@ from datetime import timedelta
 Random = Callable[[], float]
 """Returns a number in [0, 1), as random.random does."""
 MOST_DOUBLINGS = 30
-"""More doublings exceed any limit, and finally the range of a timedelta."""
+"""The maximum number of doublings. More would exceed every limit, and finally the range of a timedelta."""
 
 
 def doubled(first: timedelta, failures: int, limit: timedelta) -> timedelta:

@@ -9,7 +9,7 @@ from typing import Protocol, TypeVar
 R = TypeVar("R")
 
 BATCH = 500
-"""Objects that are processed without a pause. This takes some milliseconds, in which leases and health checks wait."""
+"""The number of objects processed without a pause. This takes some milliseconds, while leases and probes wait."""
 
 
 class Clock(Protocol):

@@ -123,7 +123,7 @@ class HttpConversionClient:
 
 
 async def _limited(response: aiohttp.ClientResponse) -> bytes:
-    """Read the body up to the limit. A longer body is cut and is then no valid answer."""
+    """Read the body up to the limit. A longer body is cut and is then invalid."""
     body = bytearray()
     async for chunk in response.content.iter_chunked(65536):
         body += chunk

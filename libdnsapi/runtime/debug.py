@@ -26,7 +26,7 @@ SHOWN = 100
 
 
 class Shown(Protocol):
-    """A process that the debug page can show."""
+    """The interface of a process that the debug page can show."""
 
     identity: str
 

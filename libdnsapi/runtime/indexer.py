@@ -48,7 +48,7 @@ class Entry:
 
 
 class Keyed(Protocol):
-    """Anything about one object that has its key."""
+    """Any value that has an object's key."""
 
     @property
     def key(self) -> ObjectKey:
@@ -183,7 +183,7 @@ class Indexer(ABC, Generic[T, E, C]):
         return self._drop(key)
 
     def lean(self, found: RawObject) -> RawObject:
-        """Return an object from a list in the form for `replace`.
+        """Return an object from a list in the form for `replace`. It is trimmed now to save memory until the last page.
 
         It is trimmed now, because it waits for the last page.
         """

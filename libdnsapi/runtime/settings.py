@@ -25,7 +25,7 @@ _GO_DURATION = re.compile(r"(?:(\d+(?:\.\d+)?)h)?(?:(\d+(?:\.\d+)?)m)?(?:(\d+(?:
 
 
 LONGEST_DURATION = timedelta(days=366)
-"""A longer duration is a typing error. It could exceed the range of dates and of a Lease."""
+"""The maximum duration. A longer one is a typo, and could exceed the range of dates and of a Lease."""
 
 
 def read_duration(value: object) -> object:
@@ -74,7 +74,7 @@ class Environment(EnvSettingsSource):
 
 
 class RuntimeSettings(BaseSettings):
-    """What the runtime wants to know; options win over environment variables, these over the defaults."""
+    """The settings of every process. Options override environment variables, which override the defaults."""
 
     model_config = SettingsConfigDict(
         cli_kebab_case=True,
@@ -86,42 +86,42 @@ class RuntimeSettings(BaseSettings):
     )
 
     kubeconfig: str = Field("", validation_alias="kubeconfig")
-    """Path of a kubeconfig file. Without it the files in KUBECONFIG count, as for kubectl, else the pod's account."""
+    """Path of a kubeconfig file. Default: the files in KUBECONFIG, or else the pod's service account."""
     kube_context: str = ""
-    """Context of the kubeconfig; without one, its current context."""
+    """The kubeconfig context to use. Default: the current context."""
     kube_request_timeout: Duration = Field(timedelta(seconds=30), gt=timedelta())
-    """Longest wait for an answer of the API server, lists and watches left out."""
+    """Timeout for API requests, except lists and watches."""
 
     health_host: str = "0.0.0.0"  # noqa: S104 — kubelet and Prometheus call from outside the pod
     """Address on which health and metrics are served."""
     health_port: int = Field(8081, ge=0, le=65535)
-    """Port on which health and metrics are served; 0 takes any free one."""
+    """Port on which health and metrics are served; 0 chooses a free one."""
     ports_file: Path | None = None
-    """File into which the ports in use are written as JSON."""
+    """Write the ports in use to this file, as JSON."""
 
     log_level: Level = "info"
-    """Least severe level that is logged."""
+    """The minimum log level."""
     log_format: Format = "json"
-    """One JSON object a line, or lines for people."""
+    """The log format: one JSON object for each line, or plain text."""
 
     debug_page: bool = False
-    """Whether `/debug` of the health port shows queues, caches, lease, tasks and last errors, to local callers only."""
+    """Serve `/debug` on the health port, to local callers only. It shows queues, caches, lease, tasks and errors."""
 
     leader_elect: bool = True
-    """Whether to stand for a lease; without it, exactly one process may run."""
+    """Use leader election. Without it, only one process may run."""
     lease_name: str = ""
-    """Name of the lease; without one, that of the service. Two deployments in one namespace need two names."""
+    """Name of the lease. Default: the service's name. Two deployments in one namespace need different names."""
     lease_namespace: str = ""
-    """Namespace of the lease; without one, that of the pod, else `default`."""
+    """Namespace of the lease. Default: the pod's namespace, or else `default`."""
     lease_duration: Duration = timedelta(seconds=15)
     """How long others wait before they take over an unrenewed lease."""
     lease_renew_deadline: Duration = timedelta(seconds=10)
     """How long the leader may fail to renew before it stops."""
     lease_retry_period: Duration = Field(timedelta(seconds=2), gt=timedelta())
-    """How long between two tries."""
+    """Time between two attempts to acquire or renew the lease."""
 
     shutdown_grace: Duration = Field(timedelta(seconds=20), ge=timedelta())
-    """How long running reconciles may take to finish at the end."""
+    """How long running reconciles may take to finish at shutdown."""
 
     @classmethod
     def settings_customise_sources(

@@ -1,4 +1,4 @@
-"""The parts of a process: tasks that run until the process must stop. If one ends earlier, that is reported."""
+"""Supervises the tasks of a process, which must run until it stops. If one ends earlier, that is reported."""
 
 import asyncio
 from collections.abc import Awaitable

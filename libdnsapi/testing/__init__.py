@@ -1,4 +1,4 @@
-"""What authors of providers test with: a cluster and a provider in memory, and the scenarios that every adapter passes.
+"""Tools for testing providers: an in-memory cluster and provider, and scenarios that every adapter must pass.
 
-Nothing here is imported by a service. `conformance` says how an adapter is plugged in.
+No service imports this package. `conformance` explains how to plug in an adapter.
 """

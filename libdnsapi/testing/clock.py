@@ -9,7 +9,7 @@ TURNS = 25
 
 
 async def settle(turns: int = TURNS) -> None:
-    """Let all tasks run until they wait for something that is not ready."""
+    """Let all tasks run until each one is blocked."""
     for _ in range(turns):
         await asyncio.sleep(0)
 
@@ -18,13 +18,13 @@ class FakeClock:
     """A libdnsapi.runtime.clock.Clock for tests; sleepers wake when `advance` passes their time, in order."""
 
     def __init__(self, start: datetime = START) -> None:
-        """Begin at a moment, with monotonic second 0."""
+        """Start at a given time, with the monotonic clock at 0."""
         self._start = start
         self._elapsed = 0.0
         self._serial = 0
         self._sleepers: list[tuple[float, int, asyncio.Future[None]]] = []
         self.slept: list[timedelta] = []
-        """Every duration that something slept for, in order, zeros left out."""
+        """The duration of every sleep, in order, without zeros."""
 
     def now(self) -> datetime:
         """Return the fake wall-clock time."""
@@ -46,11 +46,11 @@ class FakeClock:
         await sleeper
 
     def jump(self, duration: timedelta) -> None:
-        """Move on without waking anybody: for code that only reads the time."""
+        """Advance the time without waking any sleeper. For code that only reads the time."""
         self._elapsed += duration.total_seconds()
 
     async def advance(self, duration: timedelta) -> None:
-        """Move on, waking each sleeper at its own time and letting what it started run."""
+        """Advance the time. Each sleeper wakes at its own time and runs until it blocks again."""
         target = self._elapsed + duration.total_seconds()
         await settle()
         while self._sleepers and self._sleepers[0][0] <= target:

@@ -1,4 +1,4 @@
-"""Requests as the fake API server saw them, and failures to come."""
+"""The requests that the fake API server has received, and the failures to inject."""
 
 from dataclasses import dataclass
 from typing import Literal
@@ -16,10 +16,10 @@ WRITES = frozenset({"create", "replace", "merge_patch", "json_patch", "apply", "
 
 @dataclass
 class Fault:
-    """A failure to come: `times` requests of this verb (of this kind, key, subresource; None: any) raise `error`.
+    """A failure to inject: `times` matching requests raise `error`. None in kind, key or subresource matches all.
 
-    With `applied`, a write is carried out first, as when the answer is lost. `skip` lets so many requests through
-    before the first failure.
+    With `applied`, a write is executed first, as if its response were lost. `skip` requests pass before the first
+    failure.
     """
 
     error: Exception
@@ -32,7 +32,7 @@ class Fault:
     applied: bool = False
 
     def hits(self, request: "SentRequest") -> bool:
-        """Say whether the request fails by this fault, and count it."""
+        """Return True if this fault applies to the request, and count it."""
         wanted = (self.verb, self.resource, self.key, self.subresource)
         asked = (request.verb, request.resource, request.key, request.subresource)
         if self.times < 1 or any(w is not None and w != a for w, a in zip(wanted, asked, strict=True)):
@@ -46,7 +46,7 @@ class Fault:
 
 @dataclass(frozen=True)
 class SentRequest:
-    """A request as the fake saw it."""
+    """A request that the fake has received."""
 
     verb: Verb
     resource: ResourceType
@@ -56,5 +56,5 @@ class SentRequest:
 
 
 def refused(status: int, reason: str, message: str = "refused") -> KubernetesError:
-    """Return the error that an answer with this status becomes, for use in a Fault."""
+    """Return the error for a response with this status, for use in a Fault."""
     return from_response(status, orjson.dumps({"reason": reason, "message": message}))

@@ -20,7 +20,7 @@ from libdnsapi.engine.adapter import (
 
 ResultT = TypeVar("ResultT")
 Hook = Callable[[str], Awaitable[None]]
-"""Is told the name of the call, such as submit. A ServiceError that it raises is what the engine gets."""
+"""A function that gets the name of a call, such as submit. If it raises a ServiceError, the engine gets that."""
 WRITES = frozenset({"submit", "create_zone", "delete_zone", "change_tags", "change_network"})
 
 
@@ -36,7 +36,7 @@ class Interceptor(Service):
     """
 
     def __init__(self, inner: Service) -> None:
-        """Let everything pass."""
+        """Start without hooks."""
         self.inner = inner
         self.log: list[str] = []
         """The names of all calls, in order."""
@@ -45,7 +45,7 @@ class Interceptor(Service):
         self.check_batch: Callable[[Sequence[NameChange]], None] = lambda _: None
 
     def service(self, identity: Identity, *, cleanup: bool = False) -> Service:
-        """Be the provider as every identity sees it: a `ServiceSource`."""
+        """Return this service for every identity, as a `ServiceSource` does."""
         del identity, cleanup
         return self
 
@@ -93,7 +93,7 @@ class Interceptor(Service):
         return await self._pass("look_up", lambda: self.inner.look_up(zone_id, names, known, goes_on, priority))
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
-        """Pass on what `check_batch` does not refuse."""
+        """Forward the batch, unless `check_batch` refuses it."""
 
         async def answer() -> str:
             self.check_batch(batch)

@@ -61,7 +61,7 @@ class FakeKubernetes:
     # What tests ask and say.
 
     def writes(self) -> Counter[tuple[Verb, str]]:
-        """Count the writes by verb and plural (with the subresource, as in `zones/status`); dry runs left out."""
+        """Count the writes by verb and plural (with the subresource, as in `zones/status`); dry runs do not count."""
         return Counter(
             (request.verb, "/".join(filter(None, (request.resource.plural, request.subresource))))
             for request in self.requests
@@ -69,7 +69,7 @@ class FakeKubernetes:
         )
 
     def fail(self, fault: Fault) -> Fault:
-        """Have requests fail from now on."""
+        """Inject a fault into future requests."""
         self.faults.append(fault)
         return fault
 
@@ -84,7 +84,7 @@ class FakeKubernetes:
         return self._store(resource, key, document)
 
     def read(self, resource: ResourceType, key: ObjectKey) -> JsonObject | None:
-        """Return an object without a request; None where there is none."""
+        """Return an object without a request; None if it does not exist."""
         found = self._objects.get(resource, {}).get(key)
         return deepcopy(found)
 
@@ -130,7 +130,7 @@ class FakeKubernetes:
         continue_token: str = "",
         metadata_only: bool = False,
     ) -> ListPage:
-        """Read one page; all pages show the moment of the first."""
+        """Read one page. All pages show the state at the time of the first."""
         self._begin(SentRequest("list", resource, ObjectKey(namespace, "")))
         if continue_token and continue_token not in self._pages:
             raise GoneError(410, "Expired", "The provided continue parameter is too old")
@@ -152,7 +152,7 @@ class FakeKubernetes:
         return [listed(document) for document in found if metadata_of(document)["name"] == name]
 
     async def newest_version(self, resource: ResourceType, *, namespace: str = "") -> str:
-        """Return the version that this server is at."""
+        """Return this server's current resource version."""
         self._begin(SentRequest("newest_version", resource, ObjectKey(namespace, "")))
         return str(self._version)
 
@@ -258,7 +258,7 @@ class FakeKubernetes:
         resource_version: str = "",
         propagation: Propagation = "",
     ) -> None:
-        """Delete, or mark for deletion what has finalizers."""
+        """Delete an object, or mark it for deletion if it has finalizers."""
         lost = self._begin(SentRequest("delete", resource, key))
         old = self._existing(resource, key)
         metadata = metadata_of(old)
@@ -278,7 +278,7 @@ class FakeKubernetes:
         lifetime: timedelta,
         metadata_only: bool = False,
     ) -> AsyncGenerator[WatchEvent, None]:
-        """Stream what comes after the version until the time is over or the watch is cut."""
+        """Stream the changes after a version, until the timeout or until the watch is cut."""
         self._begin(SentRequest("watch", resource, ObjectKey(namespace, "")))
         position, cuts, ends = int(resource_version), self._cuts, self.clock.monotonic() + lifetime.total_seconds()
         while cuts == self._cuts and self.clock.monotonic() < ends:
@@ -304,7 +304,7 @@ class FakeKubernetes:
                 wait.cancel()
 
     def _begin(self, request: SentRequest) -> Exception | None:
-        """Take note of a request; raise the fault that hits it, or return the one that hits after the write."""
+        """Record a request. Raise the fault that applies to it, or return one that applies after the write."""
         self.requests.append(request)
         if request.resource in self.missing:
             raise NotFoundError(404, "NotFound", "the server could not find the requested resource")

@@ -1,4 +1,4 @@
-"""A provider in memory whose promises can be switched off one by one."""
+"""An in-memory provider whose guarantees can be switched off one by one."""
 
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -29,17 +29,17 @@ PAGE = 50
 
 
 class MemoryDialect(ZoneFileDialect):
-    """Values as zone files write them; the traits are given."""
+    """A dialect with zone-file values and configurable traits."""
 
     words = Terms(provider="The memory", zone="zone", event="Memory")
 
     def __init__(self, traits: Traits) -> None:
-        """Promise this."""
+        """Store the traits."""
         self._traits = traits
 
     @property
     def traits(self) -> Traits:
-        """What may be relied on."""
+        """The provider's guarantees."""
         return self._traits
 
     def load(self, record_sets: Iterable[RecordSet]) -> tuple[int, ...]:
@@ -58,7 +58,7 @@ class MemoryDialect(ZoneFileDialect):
         return found
 
     def record_set_data(self, record_set: RecordSet) -> JsonObject | None:
-        """Show the ids of records that have some."""
+        """Return the ids of the records, if they have ids."""
         return {"ids": list(record_set.handles)} if record_set.handles else None
 
 
@@ -75,7 +75,7 @@ Records = dict[RecordKey, tuple[MemoryRecord, ...]]
 
 @dataclass(slots=True)
 class MemoryZone:
-    """One zone and all that is in it."""
+    """One zone with its content."""
 
     zone: ProviderZone
     tags: dict[str, str] = field(default_factory=dict)
@@ -84,17 +84,17 @@ class MemoryZone:
 
 
 class MemoryProvider(Service):
-    """One account. It refuses what its guard sees, and a CNAME beside other types."""
+    """One account. It refuses changes that its guard detects as stale, and a CNAME beside other types."""
 
     def __init__(self, traits: Traits) -> None:
         """Start without zones."""
         self.traits = traits
         self.keeps_tokens = True
-        """Whether zones say what they were created with."""
+        """True if zones report the token that they were created with."""
         self.refuses: Callable[[RecordSet], bool] = lambda _: False
-        """Whether a record set is bad."""
+        """A function that returns True for a record set that the provider refuses."""
         self.alters: Callable[[RecordSet], RecordSet] = lambda record_set: record_set
-        """Returns what comes to stand there for what was asked for."""
+        """A function that returns the record set that is stored in place of the requested one."""
         self.zones: dict[str, MemoryZone] = {}
         self._numbers = count(1)
         self._tokens: set[str] = set()
@@ -103,13 +103,13 @@ class MemoryProvider(Service):
     # What strangers do.
 
     def add_zone(self, domain: str, token: str = "") -> ProviderZone:
-        """Put a zone there."""
+        """Add a zone."""
         zone = ProviderZone(f"zone-{next(self._numbers)}", domain, token, name_servers=("ns1.memory.example",))
         self.zones[zone.id] = MemoryZone(zone)
         return zone
 
     def put(self, zone_id: str, record_set: RecordSet) -> None:
-        """Put a record set there; records that it had are edited in place and keep their ids."""
+        """Store a record set. Its existing records are edited in place and keep their ids."""
         zone = self.zones[zone_id]
         known = zone.records.get(record_set.key, ())
         edited = [new._replace(id=old.id) for old, new in zip(known, self._made(record_set), strict=False)]
@@ -117,7 +117,7 @@ class MemoryProvider(Service):
         zone.version += 1
 
     def add(self, zone_id: str, record_set: RecordSet) -> None:
-        """Put records beside those that stand at a name and type."""
+        """Add records to the existing ones of a name and type."""
         zone = self.zones[zone_id]
         zone.records[record_set.key] = (*zone.records.get(record_set.key, ()), *self._made(record_set))
         zone.version += 1
@@ -181,7 +181,7 @@ class MemoryProvider(Service):
         return found
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
-        """Apply a batch: as a whole, or where the provider is not atomic, as far as it goes."""
+        """Apply a batch: all or nothing, or up to the first failure if the provider is not atomic."""
         zone = self._zone(zone_id)
         before = dict(zone.records)
         zone.version += 1
@@ -220,7 +220,10 @@ class MemoryProvider(Service):
             zone.records.pop(gone.key, None)
 
     def _create(self, new: RecordSet, zone: MemoryZone) -> None:
-        """Create a record set: where one stands the guard refuses it, or it joins that, or replaces it."""
+        """Create a record set.
+
+        If one exists, the guard decides whether the new one is refused, merged or replaces it.
+        """
         if self.refuses(new):
             raise _refused(new.key, "this content is not allowed", Cause.MALFORMED)
         found, guard = zone.records.get(new.key, ()), self.traits.guard
@@ -232,14 +235,14 @@ class MemoryProvider(Service):
         return f"change-{next(self._numbers)}" if self.traits.propagates else ""
 
     async def is_over(self, zone_id: str, change_id: str, *, priority: Priority = Priority.USER) -> bool:
-        """Say no the first time."""
+        """Return False at the first call for a change, and True afterwards."""
         del zone_id, priority
         known = change_id in self._asked
         self._asked.add(change_id)
         return known
 
     async def version(self, zone_id: str, *, priority: Priority = Priority.DRIFT) -> str:
-        """Return a number that rises with each change, "" where it is not promised."""
+        """Return a number that rises with each change, or "" if the traits have no versions."""
         del priority
         return str(self._zone(zone_id).version) if self.traits.versions else ""
 

@@ -27,7 +27,7 @@ SERVER_OWNED = (
 
 @dataclass
 class StoredEvent:
-    """One change of an object, as watches are told of it; `old` is None for a new one."""
+    """One change of an object, as a watch reports it. `old` is None for a new object."""
 
     version: int
     type: EventType
@@ -37,7 +37,7 @@ class StoredEvent:
 
 
 def shown(event: StoredEvent, resource: ResourceType, namespace: str, label_selector: str) -> EventType | None:
-    """Return as what a watch shows an event: an object whose labels stop matching is shown as deleted."""
+    """Return an event's type in a watch. An object whose labels stop matching is shown as deleted."""
     if event.resource != resource:
         return None
     if event.type == "BOOKMARK":
@@ -52,7 +52,7 @@ def shown(event: StoredEvent, resource: ResourceType, namespace: str, label_sele
 
 
 def updated(old: JsonObject, new: JsonObject, subresource: str) -> JsonObject:
-    """Return what a write makes of the old object: the parts it may change, its versions checked."""
+    """Return the object after a write. Only writable parts change, and its versions are checked."""
     was, becomes = metadata_of(old), metadata_of(new)
     becomes.pop("managedFields", None)
     if becomes.get("resourceVersion") not in (None, "", was["resourceVersion"]):
@@ -75,7 +75,7 @@ def updated(old: JsonObject, new: JsonObject, subresource: str) -> JsonObject:
 
 
 def mark_deleting(metadata: JsonObject, propagation: Propagation, timestamp: str) -> None:
-    """Note the request for an object's deletion; a second one changes nothing."""
+    """Mark an object for deletion. A second call changes nothing."""
     if metadata.get("deletionTimestamp"):
         return
     if propagation == "Foreground":
@@ -110,7 +110,7 @@ def listed(document: JsonObject, *, metadata_only: bool = False) -> RawObject:
 
 
 def metadata_of(document: JsonObject) -> JsonObject:
-    """Return an object's metadata, made if there is none."""
+    """Return an object's metadata. Create it if it is missing."""
     metadata = document.setdefault("metadata", {})
     assert isinstance(metadata, dict)
     return metadata
@@ -122,10 +122,10 @@ def less(document: JsonObject, name: str) -> JsonObject:
 
 
 def number(value: JsonValue) -> int:
-    """Return an integer, 0 for anything else."""
+    """Return the value if it is an integer, otherwise 0."""
     return value if isinstance(value, int) else 0
 
 
 def strings(value: JsonValue) -> list[str]:
-    """Return the items of a list as text, none for anything else."""
+    """Return the items of a list as strings. Empty if the value is not a list."""
     return [str(item) for item in value] if isinstance(value, list) else []

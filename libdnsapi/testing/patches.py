@@ -1,4 +1,4 @@
-"""What a Kubernetes API server does to JSON objects: patches and label selectors. Pure."""
+"""Applies patches and label selectors to JSON objects, as an API server does. Pure."""
 
 from copy import deepcopy
 

@@ -26,7 +26,7 @@ class ZoneResults:
 
     @property
     def is_released(self) -> bool:
-        """Whether the provider's controller has let go of the ledger, or there is none any more."""
+        """True if the provider's controller has removed its finalizer from the ledger, or the ledger is gone."""
         found = self.kubernetes.read(ZONE_UNITS, UNIT)
         return found is None or self.names.unit_finalizer not in ZoneUnit.model_validate(found).metadata.finalizers
 
@@ -45,14 +45,14 @@ class ZoneResults:
         return str(self.state().get("hostedZoneID") or "")
 
     def item_statuses(self) -> list[RecordSetItemStatus]:
-        """Return the statuses of all items, wherever they stand."""
+        """Return the statuses of all items, from all ledger objects."""
         statuses = list(self.unit.status.record_sets)
         for key in self.kubernetes.keys(ZONE_UNIT_SLICES):
             statuses.extend(self.slice(key.name).status.record_sets)
         return statuses
 
     def item_status(self, name: str, namespace: str = "app") -> RecordSetItemStatus | None:
-        """Return the status of an item, wherever it stands."""
+        """Return the status of an item, from whichever ledger object has it."""
         return next((status for status in self.item_statuses() if status.key == ObjectKey(namespace, name)), None)
 
     def programmed(self, name: str, namespace: str = "app") -> str:
@@ -85,17 +85,17 @@ class ZoneResults:
         return _message(zone.conditions, type_) if zone else ""
 
     def held_deletions(self) -> HeldDeletions | None:
-        """Return what the zone's status says of deletions that wait for a confirmation."""
+        """Return the held deletions in the zone's status."""
         zone = self.unit.status.zone
         return zone.held_deletions if zone else None
 
     def markers(self) -> MarkerReport | None:
-        """Return what the zone's status says of ExternalDNS's markers."""
+        """Return the report about ExternalDNS's markers in the zone's status."""
         zone = self.unit.status.zone
         return zone.markers if zone else None
 
     def handled_request(self) -> str | None:
-        """Return what the zone's status says of the reconcile request that was answered last."""
+        """Return the last reconcile request that the zone's status reports as handled."""
         zone = self.unit.status.zone
         return zone.handled_reconcile_request if zone else None
 

@@ -1,4 +1,4 @@
-"""A small world for one zone: an API server in memory, caches, a clock, and core's part by hand."""
+"""A test environment for one zone: an in-memory API server, caches and a clock. Tests play the part of core."""
 
 from datetime import timedelta
 from typing import Any, Protocol
@@ -51,7 +51,7 @@ class AccountSpec(WireModel):
 
 
 class AccountIdentity(Identity):
-    """An identity that is nothing but its account."""
+    """An identity that has only an account."""
 
     spec: AccountSpec
     status: IdentityStatus = Field(default_factory=IdentityStatus)
@@ -71,11 +71,11 @@ class Cache(Protocol):
     """A store or a summary store of any kind."""
 
     def observe(self, raw: bytes) -> bool:
-        """Take an object in."""
+        """Store an object."""
         ...
 
     def keys(self) -> list[ObjectKey]:
-        """Return what it holds."""
+        """Return the keys of the stored objects."""
         ...
 
     def forget(self, key: ObjectKey) -> bool:
@@ -87,7 +87,7 @@ class PlainParameters:
     """Reads parameters that are in the storage version already."""
 
     def __init__(self, dialect: Dialect) -> None:
-        """Read as a dialect does."""
+        """Store the dialect that reads the parameters."""
         self._dialect = dialect
 
     async def read(self, zone_class: ZoneClass, provider: Provider | None) -> Parameters:
@@ -118,7 +118,7 @@ class ZoneWorld(ZoneResults):
         uid: str = "",
         metrics: ZoneMetrics | None = None,
     ) -> None:
-        """Put an accepted class, a ready identity with this spec and a ZoneUnit without records there."""
+        """Create an accepted class, a ready identity with this spec, and an empty ZoneUnit."""
         self.dialect = dialect
         self.services = services
         self.settings = settings
@@ -156,18 +156,18 @@ class ZoneWorld(ZoneResults):
         self.reconciler = ZoneUnitReconciler(means, self.settings)
 
     def emit(self, event: Event) -> None:
-        """Take an Event."""
+        """Record an Event."""
         self.events.append(event)
 
     # The surroundings.
 
     def put(self, resource: ResourceType, document: JsonObject) -> None:
-        """Put an object there, in the API server and in the cache."""
+        """Store an object in the API server and in the cache."""
         self.kubernetes.seed(resource, document)
         self.sync()
 
     def put_class(self, parameters: JsonObject, **spec: object) -> None:
-        """Put the ZoneClass there."""
+        """Store the ZoneClass."""
         document: JsonObject = {
             "metadata": {"namespace": CLASS.namespace, "name": CLASS.name, "generation": 1},
             "spec": {
@@ -191,9 +191,9 @@ class ZoneWorld(ZoneResults):
         judged: int = 1,
         **spec: object,
     ) -> None:
-        """Put the identity there with these conditions; "" leaves one out. `reason` is that of Ready.
+        """Store the identity with these conditions. "" omits a condition. `reason` is the reason of Ready.
 
-        `judged` is the generation that the conditions are of.
+        `judged` is the observed generation of the conditions.
         """
         conditions = [
             {
@@ -245,7 +245,7 @@ class ZoneWorld(ZoneResults):
         self.sync()
 
     async def set_items(self, *items: JsonObject, resource: ResourceType = ZONE_UNITS, key: ObjectKey = UNIT) -> None:
-        """Have a ledger object hold these items."""
+        """Set the items of a ledger object."""
         await self.edit(resource, key, {"spec": {"recordSets": list(items)}})
 
     async def annotate(self, **annotations: str | None) -> None:
@@ -259,13 +259,13 @@ class ZoneWorld(ZoneResults):
         self.sync()
 
     async def delete_zone(self) -> None:
-        """Delete the Zone and its RecordSets: core marks all items, and waits for them with the ledger."""
+        """Delete the Zone and its RecordSets. As in core, all items are marked, and the ledger waits for them."""
         items = [{**item.to_json(), "deletionRequested": True} for item in self.unit.spec.record_sets]
         await self.set_items(*items)
         await self.delete_unit()
 
     def claim(self, name: str, namespace: str = "app", *, deleting: bool = False) -> None:
-        """Put a RecordSet's metadata there."""
+        """Store a RecordSet's metadata."""
         metadata: JsonObject = {"namespace": namespace, "name": name}
         if deleting:
             metadata |= {"deletionTimestamp": "2026-01-01T00:00:00Z", "finalizers": ["x/y"]}
@@ -289,7 +289,7 @@ class ZoneWorld(ZoneResults):
         raise AssertionError("the controller does not settle")
 
     async def pass_time(self, duration: timedelta) -> None:
-        """Let time pass and reconcile until at rest."""
+        """Advance the time and reconcile until nothing is left to do."""
         self.clock.jump(duration)
         await self.run()
 

@@ -19,7 +19,7 @@ ErrorReader = Callable[[int, tuple[ApiProblem, ...]], ServiceError]
 
 
 class Paging(msgspec.Struct, frozen=True):
-    """Where in a list an answer stands; Cloudflare may give shorter pages than it was asked for."""
+    """The position of a response in a list. Cloudflare may return shorter pages than requested."""
 
     page: int = 1
     per_page: int = 0
@@ -36,7 +36,7 @@ class Paging(msgspec.Struct, frozen=True):
 
 
 class ApiAnswer(msgspec.Struct, Generic[ResultT], frozen=True):
-    """A good answer."""
+    """A successful response."""
 
     result: ResultT
     result_info: Paging | None = None

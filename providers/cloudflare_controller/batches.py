@@ -17,16 +17,16 @@ from libdnsapi.engine.records import RecordChange, RecordOperation, in_calls, se
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 
 SMALL_BATCH = 200
-"""Records in one call on the free plan."""
+"""The maximum number of records in one call on the free plan."""
 _LISTS = {"deletes": RecordOperation.DELETE, "patches": RecordOperation.UPDATE, "posts": RecordOperation.CREATE}
 
 
 class PerhapsTooLargeError(ServiceError):
-    """A large batch was refused with a code that no record is known to cause."""
+    """A large batch was refused with an error code that is not known to come from any single record."""
 
 
 async def send(api: RestClient, zone_id: str, batch: Sequence[NameChange], limit: int) -> None:
-    """Send a batch in calls of at most so many records."""
+    """Send a batch in calls with a limited number of records."""
     await send_in_order(in_calls(batch, DIALECT, limit), partial(_send, api, zone_id))
 
 

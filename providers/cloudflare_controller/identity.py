@@ -1,4 +1,4 @@
-"""The identities of the Cloudflare provider: their tokens, the check of these, and services that act with them."""
+"""The identities of the Cloudflare provider: reads and checks their tokens, and creates a service for each."""
 
 from collections import defaultdict
 from collections.abc import Awaitable
@@ -31,7 +31,7 @@ ACTIVE = "active"
 
 
 class Token(msgspec.Struct, frozen=True):
-    """What Cloudflare says of the token that asks."""
+    """The status of the calling token at Cloudflare."""
 
     id: str
     status: str
@@ -45,12 +45,12 @@ class CloudflareIdentities(RestIdentities[CloudflareIdentity]):
     metrics_prefix = "cloudflare"
 
     def __init__(self, settings: CloudflareSettings, context: AdapterContext) -> None:
-        """Call nobody yet."""
+        """Store the dependencies. No call is made."""
         super().__init__(settings, context)
         self._zones: defaultdict[str, KnownZone] = defaultdict(KnownZone)
 
     def service(self, identity: CloudflareIdentity, *, cleanup: bool = False) -> CloudflareService:
-        """Return Cloudflare as this identity sees it; raises ServiceError where token or account are not known."""
+        """Return the service for this identity. Raises ServiceError if its token or account is unknown."""
         api = self.client(identity, identity.spec.access_token.secret_ref.key, cleanup=cleanup)
         if not identity.account:
             message = "the account is not known yet: see the status of the CloudflareIdentity"
@@ -101,7 +101,7 @@ async def _as_user(answer: Awaitable[ResultT]) -> ResultT | None:
 
 
 async def _account(api: RestClient, wanted: str | None) -> Account | Verdict:
-    """Return the account to act in, or why there is none. Without a list of accounts, the zones show some of them."""
+    """Return the account to use, or why there is none. If accounts cannot be listed, find them through the zones."""
     listed = await _as_user(_listed_accounts(api, wanted))
     # A token that may not ask for accounts belongs to one, which any of its zones shows.
     by_id = listed or await _accounts_of_zones(api, all_pages=listed is not None and wanted is None)

@@ -20,11 +20,11 @@ from libdnsapi.dns.presentation import caa_parts, caa_text
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 
 AUTOMATIC = 1
-"""The TTL that leaves it to Cloudflare."""
+"""The TTL value that means "automatic"."""
 
 
 class Meta(msgspec.Struct, frozen=True, gc=False):
-    """What Cloudflare says of a record beside its content."""
+    """Cloudflare's metadata of a record."""
 
     read_only: bool = False
     managed_by_apps: bool = False
@@ -47,7 +47,7 @@ class ApiRecord(msgspec.Struct, frozen=True):
 
 
 class Attributes(NamedTuple):
-    """What a record has beside content and TTL, as `RecordSet.extra`."""
+    """A record's attributes other than content and TTL, stored in `RecordSet.extra`."""
 
     proxied: bool = False
     comment: str = ""
@@ -55,7 +55,7 @@ class Attributes(NamedTuple):
 
     @property
     def meaning(self) -> Hashable:
-        """Equal for attributes that Cloudflare treats as the same."""
+        """A value that is equal for attributes that Cloudflare treats as the same."""
         return self.proxied, self.comment, frozenset(map(meaning, self.tags))
 
     @property
@@ -66,7 +66,7 @@ class Attributes(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Mixed:
-    """As `RecordSet.extra`: the TTL and attributes of each record, where they are not the same in all."""
+    """The TTL and attributes of each record, if they differ within the record set. Stored in `RecordSet.extra`."""
 
     parts: tuple[tuple[int, Attributes], ...]
 
@@ -75,7 +75,7 @@ PLAIN = Attributes()
 
 
 def record_sets(records: Iterable[ApiRecord]) -> tuple[RecordSet, ...]:
-    """Return the record sets that these records make; all records of their names must be there."""
+    """Group records into record sets. All records of their names must be included."""
     found: defaultdict[RecordKey, list[ApiRecord]] = defaultdict(list)
     for record in records:
         found[RecordKey(sys.intern(record.name.lower().removesuffix(".")), sys.intern(record.type))].append(record)

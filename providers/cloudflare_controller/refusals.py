@@ -1,8 +1,8 @@
 """What Cloudflare's error codes mean: one table. Pure.
 
-There is no complete official list. What stands here comes from the published API schema, the documentation and reports
-of users. An unknown code counts by its HTTP status, and the call is tried again later: its cause may pass. Messages of
-ours hold no ids, tokens or account names.
+There is no complete official list. This table comes from the published API schema, the documentation and reports of
+users. An unknown code counts by its HTTP status, and the call is tried again later: its cause may pass. Our messages
+contain no ids, tokens or account names.
 """
 
 import re
@@ -33,7 +33,7 @@ _ADVICE = {
 }
 _CHECK_TOKEN = "check the token in Cloudflare's dashboard"  # noqa: S105 — a message
 _BAD_CONTENT = frozenset({9000, 9002, 9004, 9005, 9006, 9007, 9015, 9021, 9100})
-"""Only an edit solves these. Codes that depend on the plan or on other records, such as 9300 for tags, are not here."""
+"""Codes that only an edit can solve. Those that depend on the plan or other records, such as 9300, are not here."""
 _WORKER = 81062
 _GONE = frozenset({81044})
 _IN_THE_WAY = {
@@ -45,7 +45,7 @@ _IN_THE_WAY = {
     81058: "the same record exists already",
 }
 OF_RECORDS = frozenset(map(str, (*_GONE, *_IN_THE_WAY, *_BAD_CONTENT, _WORKER, QUOTA)))
-"""Codes, as `ServiceError` has them, that a batch is refused with for its records and never for its size."""
+"""The error codes that mean a problem with a batch's records, and never with its size."""
 _FULL = "the zone is full: its Cloudflare plan allows no more records (error 81045, record quota exceeded)"
 _NOT_A_TOKEN = "Cloudflare does not accept the API token: it is mistyped, expired, revoked or a global API key"  # noqa: S105 — a message
 _SECRETS = re.compile(r"\b[0-9a-f]{32}\b|\b[A-Za-z0-9_-]{37,}\b|\S+@\S+")
@@ -72,12 +72,12 @@ class ApiProblem(msgspec.Struct, frozen=True):
 
     @property
     def innermost(self) -> "ApiProblem":
-        """What is behind a general code such as 1004."""
+        """The specific error inside a general one such as 1004."""
         return self.error_chain[0].innermost if self.error_chain else self
 
 
 def call_error(status: int, problems: Sequence[ApiProblem], *, in_zone: bool) -> ServiceError:
-    """Return what an error answer means; `in_zone`: the call was for one zone."""
+    """Return the ServiceError for an error response. `in_zone` is True if the call was for one zone."""
     code = problems[0].code if problems else 0
     if not in_zone and code in _NO_NEW_ZONE:
         failure, text = _NO_NEW_ZONE[code]
@@ -150,7 +150,7 @@ def _words(problem: ApiProblem) -> tuple[Cause, str]:
 
 
 def said(problems: Sequence[ApiProblem], status: int) -> str:
-    """Return Cloudflare's own words without ids, tokens and addresses of people."""
+    """Return Cloudflare's own message without ids, tokens and email addresses."""
     if not problems:
         return f"Cloudflare refused the request with HTTP {status}"
     inner = problems[0].innermost

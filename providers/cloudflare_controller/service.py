@@ -1,4 +1,4 @@
-"""Cloudflare as one identity sees it: the engine's `Service`."""
+"""The engine's `Service` for one Cloudflare identity."""
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
@@ -18,12 +18,12 @@ from libdnsapi.engine.rest.client import ApiRequest
 from libdnsapi.engine.rest.service import RestService
 
 PER_PAGE = 5000
-"""Records that are asked for at once; an answer may hold fewer."""
+"""The requested page size. A response may contain fewer records."""
 
 
 @dataclass(slots=True)
 class KnownZone:
-    """What calls have shown of a zone: how many records it has, whether it takes small batches only, its domain."""
+    """The known facts about a zone: its number of records, whether it accepts only small batches, and its domain."""
 
     records: int = 0
     takes_little: bool = False
@@ -70,7 +70,7 @@ class CloudflareService(RestService):
     async def look_up(
         self, zone_id: str, names: Collection[str], known: int, goes_on: Callable[[], bool], priority: Priority
     ) -> Mapping[str, tuple[RecordSet, ...]]:
-        """Return all record sets of these names, and of others where one list took fewer calls."""
+        """Return all record sets of these names. Other names are included if one list needs fewer calls."""
         if len(names) > self.known[zone_id].records // PER_PAGE + 1:
             return await super().look_up(zone_id, names, known, goes_on, priority)
         return {name: await self._read(zone_id, priority, name) for name in names if goes_on()}
@@ -105,8 +105,8 @@ class CloudflareService(RestService):
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
         """Change these names in one call.
 
-        Where the plan allows fewer records in a call than the batch has, it goes in several; if a later one fails, the
-        outcome is unknown.
+        If the batch is too large for the zone's Cloudflare plan, it is split into several calls. If a later one fails,
+        the outcome is unknown.
         """
         known = self.known[zone_id]
         try:
@@ -121,13 +121,13 @@ class CloudflareService(RestService):
         return ""
 
     async def create_zone(self, domain: str, token: str) -> CreatedZone:
-        """Create a zone. An account has one of a name at most, so that no token is needed."""
+        """Create a zone. No token is needed, because an account can have only one zone of a name."""
         del token
         request = ApiRequest("CreateZone", "POST", "/zones", body=new_zone(domain, self.account_id))
         return CreatedZone(provider_zone((await call(self.api, request, ApiZone)).result))
 
     async def delete_zone(self, zone_id: str) -> str:
-        """Delete a zone that has no records any more; raises ZONE_NOT_EMPTY, for Cloudflare would delete them too."""
+        """Delete an empty zone. Raises ZONE_NOT_EMPTY if it has records, because Cloudflare would delete them too."""
         if await self._list(zone_id, Priority.USER):
             raise ServiceError(Failure.ZONE_NOT_EMPTY, "the zone still holds records that are not managed here")
         request = ApiRequest("DeleteZone", "DELETE", f"/zones/{zone_id}", zone=zone_id)

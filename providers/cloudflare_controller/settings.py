@@ -1,4 +1,4 @@
-"""What the Cloudflare controller wants to know: options, or environment variables with DNSAPI_CLOUDFLARE_."""
+"""The Cloudflare controller's settings, from options or environment variables that begin with DNSAPI_CLOUDFLARE_."""
 
 from typing import ClassVar
 
@@ -21,5 +21,5 @@ class CloudflareSettings(RestSettings):
     controller_name: ControllerName = CLOUDFLARE_CONTROLLER
     provider_name: ProviderName = CLOUDFLARE_PROVIDER
     requests_per_second: float = Field(3.0, gt=0, le=100)
-    """Cloudflare requests a second for each API token; Cloudflare allows a user four, dashboard included."""
+    """Requests per second for each API token. Cloudflare allows each user four, including the dashboard's."""
     api_url: ApiUrl = API_URL

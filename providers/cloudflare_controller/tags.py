@@ -1,4 +1,4 @@
-"""When two tags of a record mean the same. Pure.
+"""Compares the tags of records by meaning. Pure.
 
 The case of a name does not matter, and `name` is the same as `name:`. Sources: Cloudflare's "Record attributes" and
 "Import and export records". Cloudflare drops repeated tags.

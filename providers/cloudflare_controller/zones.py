@@ -53,7 +53,7 @@ def new_zone(domain: str, account_id: str) -> JsonObject:
 def provider_zone(zone: ApiZone) -> CloudflareZone:
     """Return a zone as the engine sees it.
 
-    A pending zone is as good as an active one: its name servers are known and answer, delegation is up to its owner.
+    A pending zone counts as active: its name servers are known and answer, and delegating to them is its owner's task.
     """
     unfit = _UNFIT.get(zone.status, "")
     if zone.type != FULL:

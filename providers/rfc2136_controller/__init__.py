@@ -1,1 +1,1 @@
-"""Keeps zones of DNS servers that take dynamic updates (RFC 2136): BIND, Knot DNS, PowerDNS and others."""
+"""Manages zones on DNS servers that accept dynamic updates (RFC 2136): BIND, Knot DNS, PowerDNS and others."""

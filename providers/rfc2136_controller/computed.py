@@ -11,7 +11,7 @@ import dns.rdatatype
 ALIAS, LUA, APP = "ALIAS", "LUA", "APP"
 NAMES = {65280: "ANAME", 65282: APP, 65305: "ANAME", 65357: ALIAS, 65401: ALIAS, 65402: LUA}
 GUARDED = {ALIAS: "TYPE65401", LUA: "TYPE65402"}
-"""The types that an update demands to be absent. Each makes a message longer, so these are the tested ones only."""
+"""The types that an update requires to be absent. Each makes the message longer, so only tested ones are listed."""
 ADDRESSES = frozenset({"A", "AAAA"})
 _LIKE_ADDRESSES = frozenset({*NAMES.values(), f"{LUA} A", f"{LUA} AAAA"})
 

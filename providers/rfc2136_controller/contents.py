@@ -1,4 +1,4 @@
-"""What a transfer has shown of a zone, as the engine's record sets. Pure."""
+"""The content of a zone transfer, as the engine's record sets. Pure."""
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
@@ -15,7 +15,7 @@ from libdnsapi.engine.adapter import RecordKey, RecordSet
 from rfc2136_controller import computed
 
 _SIGNING = frozenset({"RRSIG", "NSEC", "NSEC3", "NSEC3PARAM", "DNSKEY", "CDS", "CDNSKEY", "TYPE65534"})
-"""What a server that signs a zone adds by itself."""
+"""The types that a server adds itself when it signs a zone."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,7 +21,7 @@ from rfc2136_controller.sizes import MAX_MESSAGE, MAX_OWN, guarded_octets, octet
 
 
 class Rfc2136Dialect(ZoneFileDialect):
-    """DNS as DNS servers themselves write it."""
+    """The dialect of DNS servers, which use standard zone-file syntax."""
 
     words = Terms(
         provider="the DNS server", zone="zone", event="Rfc2136", change="UpdateZone", account="server or key name"
@@ -41,7 +41,7 @@ class Rfc2136Dialect(ZoneFileDialect):
         return record_set
 
     def digest(self, record_set: RecordSet) -> str:
-        """Return 16 hex digits for what a record set means. They are stored: the same content has them for ever."""
+        """Return a digest of 16 hex digits for a record set's meaning. Clusters store it, so it must never change."""
         return compact_digest(self.content(record_set)[:-1])
 
     def excludes(self, one: str, other: str) -> bool:
@@ -53,7 +53,7 @@ class Rfc2136Dialect(ZoneFileDialect):
         return (sum(map(guarded_octets, record_sets)),)
 
     def policy(self, parameters: JsonObject) -> ZonePolicy:
-        """Read the parameters of a ZoneClass: zones are the server administrator's to make and to remove."""
+        """Read the parameters of a ZoneClass. Only the server's administrator creates and deletes zones."""
         return ZonePolicy(shared=parsed(Rfc2136ZoneClassParameters, parameters).shared_with == "Others")
 
     def adoption(self, payload: JsonObject) -> Adoption:

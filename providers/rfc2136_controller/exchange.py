@@ -1,8 +1,7 @@
-"""Signed messages over TCP to one server, and what can go wrong with them in the engine's closed set of failures.
+"""Sends signed messages to one server over TCP, and translates errors into the engine's kinds of failure.
 
-Servers differ in how they refuse (BIND 9.18, Knot 3.2, PowerDNS 4.7): a wrong key comes as a TSIG error or as an
-unsigned NOTAUTH, a zone that is not served as an unsigned REFUSED, too. An unsigned answer proves nothing good, so only
-its error is heeded.
+Servers refuse in different ways (BIND 9.18, Knot 3.2, PowerDNS 4.7). A wrong key gives a TSIG error or an unsigned
+NOTAUTH. A zone that is not served can give an unsigned REFUSED. An unsigned answer is trusted only if it is an error.
 """
 
 import asyncio
@@ -39,20 +38,20 @@ class Server:
 
 
 class RefusedError(Exception):
-    """The server refused a message; `signed`: with a valid signature."""
+    """The server refused a message. `signed` is True if the refusal has a valid signature."""
 
     def __init__(self, rcode: Rcode, *, signed: bool) -> None:
-        """Keep the code."""
+        """Store the response code."""
         super().__init__(dns.rcode.to_text(rcode))
         self.rcode = rcode
         self.signed = signed
 
 
 class KeyRefusedError(ServiceError):
-    """The server does not know the key, or has another secret or algorithm for it. PowerDNS: or another time."""
+    """The server does not know the key, or has another secret or algorithm for it. At PowerDNS, also clock skew."""
 
     def __init__(self) -> None:
-        """Say so."""
+        """Set the message and the advice."""
         advice = "compare its name, algorithm and secret with the server's, and check the clocks of server and node"
         super().__init__(Failure.ACCESS_DENIED, "the DNS server does not accept the TSIG key", advice=advice)
 
@@ -89,10 +88,11 @@ async def connected(server: Server, ahead: int = _LONGEST_MESSAGE) -> AsyncItera
 async def ask(
     server: Server, query: dns.message.Message, permit: Callable[[], None] = lambda: None
 ) -> dns.message.Message:
-    """Send a signed message and return the answer, whose signature is valid. `permit` is called right before it goes.
+    """Send a signed message and return the answer, whose signature is valid.
 
-    Raises RefusedError for a code other than NOERROR. Raises ServiceError: UNKNOWN_OUTCOME where the message may have
-    arrived without a usable answer, ACCESS_DENIED where the key is not accepted.
+    `permit` is called right before it is sent. Raises RefusedError for a code other than NOERROR. Raises ServiceError:
+    UNKNOWN_OUTCOME where the message may have arrived without a usable answer, ACCESS_DENIED where the key is not
+    accepted.
     """
     async with connected(server) as connection:
         wire = await asyncio.to_thread(query.to_wire)
@@ -118,7 +118,7 @@ def read(wire: bytes, query: dns.message.Message) -> dns.message.Message:
 
 
 def failure(error: dns.exception.DNSException, wire: bytes) -> ServiceError | RefusedError:
-    """Return what it means that an answer is not accepted."""
+    """Return the ServiceError for an answer that is not accepted."""
     if isinstance(error, dns.tsig.PeerBadTime | dns.tsig.BadTime):
         message = "the clocks of the DNS server and of this controller differ by minutes"
         return ServiceError(Failure.ACCESS_DENIED, message, advice="correct the time on the server or on the node")

@@ -35,7 +35,7 @@ ROOT = "."
 
 @dataclass(slots=True)
 class _Account:
-    """What is remembered of a server and key: copies of zones, by their ids."""
+    """The state for one server and key: the copies of its zones, by id."""
 
     name: str
     copies: dict[str, ZoneCopy] = field(default_factory=dict, repr=False)
@@ -45,7 +45,7 @@ class Accounts(IdentityAdapter[Rfc2136Identity]):
     """The services of all identities."""
 
     def __init__(self, settings: Rfc2136Settings, context: AdapterContext) -> None:
-        """Start without any."""
+        """Start without services."""
         self._network = Network(AllowedServers.parse(settings.allowed_servers), settings.workers)
         self._limits = settings.transfer_limits
         self._context = context
@@ -62,7 +62,7 @@ class Accounts(IdentityAdapter[Rfc2136Identity]):
         return None
 
     async def check(self, identity: Rfc2136Identity) -> CheckedCredentials:
-        """Ask the server something, signed with the key."""
+        """Test the key with a signed query."""
         service = self.service(identity)
         domain = next((copy.domain for copy in service.copies.values()), ROOT)
         query = dns.message.make_query(domain, RdataType.SOA, flags=0)
@@ -79,7 +79,7 @@ class Accounts(IdentityAdapter[Rfc2136Identity]):
         return CheckedCredentials(ready(message), IdentityStatus())
 
     def service(self, identity: Rfc2136Identity, *, cleanup: bool = False) -> Rfc2136Service:
-        """Return the server as this identity sees it. Raises ServiceError CREDENTIALS_UNAVAILABLE."""
+        """Return the service for this identity. Raises ServiceError CREDENTIALS_UNAVAILABLE."""
         tsig = identity.spec.tsig
         (secret,) = self._context.secrets.read(identity, (tsig.secret_ref.key,), cleanup=cleanup, compact=True).values()
         key = dns.tsig.Key(dns.name.from_text(tsig.key_name), _octets(secret, identity), tsig.algorithm or ALGORITHM)

@@ -15,7 +15,7 @@ from libdnsapi.engine.adapter import RecordSet
 
 _LIMITED_TYPES = frozenset({"CERT", "HTTPS", "LOC", "SVCB"})
 _UNREADABLE = frozenset(b'";()')
-"""PowerDNS stores these in a parameter without escapes, and cannot read the record again."""
+"""Characters that PowerDNS stores in a parameter without escapes, after which it cannot read the record."""
 _MOST_CENTIMETRES = 4e9
 """PowerDNS keeps the sizes of a LOC in 32 bits."""
 

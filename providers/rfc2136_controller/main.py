@@ -1,4 +1,4 @@
-"""The controller of DNS servers: what tells it from those of other providers."""
+"""The process of the controller for DNS servers: the engine with the RFC 2136 dialect and identities."""
 
 from collections.abc import Sequence
 from functools import partial

@@ -1,4 +1,4 @@
-"""What is counted about DNS servers: requests by what they ask for and how they end.
+"""The metrics of requests to DNS servers, by action and outcome.
 
 Identities are named `namespace/name`; no label holds an address or a key.
 """
@@ -16,7 +16,7 @@ class Rfc2136Metrics:
     """The metrics of all identities in one registry."""
 
     def __init__(self, registry: CollectorRegistry | None = None) -> None:
-        """Register everything, in a registry of its own unless one is given."""
+        """Register all metrics. Without a registry, create one."""
         self._calls = CallMetrics(registry or CollectorRegistry(), "rfc2136_request", "DNS servers")
 
     @contextmanager

@@ -1,4 +1,4 @@
-"""Opens connections, to allowed servers only. A server that is slow uses nothing that other servers need."""
+"""Opens connections, only to allowed servers. A slow server does not delay the others."""
 
 import asyncio
 import socket
@@ -15,14 +15,14 @@ from rfc2136_controller.allowed import AllowedServers, as_address
 CONNECT_SECONDS = 5.0
 ASK_FOR_IT = "ask the platform team to add it to --allowed-servers"
 _LOOKUPS = ThreadPoolExecutor(max_workers=1024, thread_name_prefix="lookup")
-"""A lookup blocks its thread and cannot be cancelled. A few slow names would fill the event loop's own pool."""
+"""A separate thread pool for lookups. They block and cannot be cancelled, so they could fill the event loop's pool."""
 
 Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
 @dataclass(frozen=True, slots=True)
 class Network:
-    """The way to all servers."""
+    """Opens the connections to all servers."""
 
     allowed: AllowedServers = field(default_factory=AllowedServers)
     connections: int = 32

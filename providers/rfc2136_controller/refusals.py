@@ -23,7 +23,7 @@ _MALFORMED = {
     "HTTPS": _DOH_PATH,
     "SVCB": _DOH_PATH,
 }
-"""What BIND checks in a value, and dnspython does not."""
+"""The checks of a value that BIND makes and dnspython does not."""
 _HOST_OWNERS = frozenset({"A", "AAAA", "MX"})
 _HOST_FIELDS = {"NS": 0, "PTR": 0, "MX": 1, "HTTPS": 1, "SVCB": 1, "SRV": 3}
 """Where BIND's check-names demands a host name: as the owner, and in this field of a value."""

@@ -1,4 +1,4 @@
-"""A DNS server as one identity sees it: the engine's `Service`."""
+"""The engine's `Service` for one DNS server and key."""
 
 import asyncio
 from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
@@ -27,7 +27,7 @@ VIEW_DIGITS = 12
 
 
 Watch = Callable[[str], AbstractContextManager[None]]
-"""Counts a request, by its action, that is made within."""
+"""A context manager that counts the request made inside it, by its action."""
 
 
 @dataclass(slots=True)
@@ -38,11 +38,11 @@ class Rfc2136Service(Service):
     """The account: server and key."""
     server: Server
     source: Server
-    """Where zones are transferred from: the same server, or one that follows it."""
+    """The server for zone transfers: the same server or a secondary."""
     permit: Callable[[], None]
     watch: Watch
     copies: dict[str, ZoneCopy] = field(default_factory=dict, repr=False)
-    """By domain; shared by all services of an identity."""
+    """The copies of zones by domain. All services of an identity share them."""
     limits: TransferLimits = field(default_factory=TransferLimits)
 
     async def account(self) -> str:
@@ -50,9 +50,9 @@ class Rfc2136Service(Service):
         return self.name
 
     def zone_id(self, domain: str) -> str:
-        """Return the id of a zone: its domain, and digits for server and key, for a server may show keys other views.
+        """Return a zone's id: its domain and a hash of server and key, because each key may get another view.
 
-        Ids stand in statuses and Events of tenants, so they do not name the server.
+        Tenants see ids in statuses and Events, so an id does not name the server.
         """
         return f"{domain}@{sha256(self.name.encode()).hexdigest()[:VIEW_DIGITS]}"
 
@@ -144,7 +144,7 @@ class Rfc2136Service(Service):
         return content
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
-        """Change all names, or none where one is not as it was read."""
+        """Apply all changes, or none if any name has changed since it was read."""
         domain = self._domain(zone_id)
         read, check_zone = partial(self._read, domain), partial(self._serial, domain)
         await ZoneUpdate(domain, self.server.key, batch, self._send, read, check_zone).run()
@@ -165,7 +165,7 @@ ALLOW_TRANSFERS = "allow them at the server: allow-transfer (BIND), acl (Knot DN
 
 
 def _no_answer(error: RefusedError) -> ServiceError:
-    """Return why a question about a zone's apex was refused."""
+    """Return why a query for a zone's apex was refused."""
     if error.rcode == Rcode.NOTAUTH and not error.signed:
         return KeyRefusedError()
     if error.rcode == Rcode.SERVFAIL:

@@ -1,4 +1,4 @@
-"""What the controller of DNS servers wants to know: options, or environment variables with DNSAPI_RFC2136_."""
+"""The settings of the controller for DNS servers, from options or environment variables (DNSAPI_RFC2136_...)."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -26,7 +26,10 @@ class Rfc2136Settings(EngineSettings):
     controller_name: ControllerName = RFC2136_CONTROLLER
     provider_name: ProviderName = RFC2136_PROVIDER
     serial_interval: Duration = Field(timedelta(seconds=30), ge=timedelta(seconds=1))
-    """How often a zone's serial is asked for, to see edits of others; ZoneClasses with sharedWith Nobody go without."""
+    """How often to query a zone's serial to notice edits by others.
+
+    Not used for ZoneClasses with sharedWith: Nobody.
+    """
     allowed_servers: Names = ()
     """Servers that identities may name, such as ns1.example.net, *.example.net or 10.0.0.0/8:5353. Default: all."""
     transfer_timeout: Duration = Field(_LIMITS.time, ge=timedelta(seconds=1))
@@ -49,5 +52,5 @@ class Rfc2136Settings(EngineSettings):
 
     @property
     def zone_units(self) -> ZoneUnitSettings:
-        """What the controller of zones goes by."""
+        """The settings of the zone controller."""
         return replace(super().zone_units, version_interval=self.serial_interval)

@@ -1,4 +1,4 @@
-"""How much of an UPDATE message a change takes, never less than it will. Pure.
+"""Calculates an upper bound for the size of a change in an UPDATE message. Pure.
 
 Source: RFC 1035, 4.2.2 (a message over TCP has at most 65,535 octets) and 3.2.1; RFC 2136, 2.4 and 2.5.
 """
@@ -12,21 +12,21 @@ from libdnsapi.engine.adapter import RecordSet
 from rfc2136_controller.computed import ADDRESSES, GUARDED
 
 MAX_MESSAGE = 64_500
-"""Octets of a message, without its header, zone and signature."""
+"""The maximum size of a message in octets, without its header, zone and signature."""
 MAX_OWN = 30_000
-"""Of one record set of ours, so that its old and its new content fit into one message."""
+"""The maximum size of one of our record sets, so that its old and new content fit into one message."""
 _RECORD = 12
-"""A record without its data: a pointer to its owner name, type, class, TTL and length."""
+"""The size of a record without its data: a pointer to its owner name, type, class, TTL and length."""
 _LONGEST_FIXED = 16
 """The data of an IPv6 address, whose text may be shorter."""
 OTHER_TYPES = len(RecordType)
-"""Prerequisites of a new CNAME: none of our other types may stand at its name, and no DNAME."""
+"""The number of prerequisites of a new CNAME: its name must have none of our other types, and no DNAME."""
 _CONDITIONS = {"CNAME": OTHER_TYPES, "DS": 3}
 """The types with more than two prerequisites. A DS also needs its NS."""
 
 
 def octets(record_set: RecordSet) -> int:
-    """Return what a record set takes at most, as one that must stand and goes, or as one that comes."""
+    """Return the maximum size of a record set in a message, whether it is required and deleted, or added."""
     owner = len(record_set.key.name) + 2
     data = sum(_RECORD + _data(record_set.key.type, value) for value in record_set.values)
     return owner + data + _CONDITIONS.get(record_set.key.type, 2) * _RECORD
@@ -41,7 +41,7 @@ def _data(type_: str, value: str) -> int:
 
 @lru_cache(maxsize=16_384)  # each pass asks again about every change that still waits
 def _wire_size(type_: str, value: str) -> int:
-    """Return the size of a value. Its text says little: hex is longer than its data, and an IPv6 hint shorter."""
+    """Return the size of a value on the wire. Its text can be longer (hex) or shorter (an IPv6 hint)."""
     return len(_generic.parse(type_, value).to_wire() or b"")
 
 

@@ -1,4 +1,4 @@
-"""Copies of zones, kept up to date by zone transfers: IXFR where the server has one, else AXFR.
+"""Copies of zones, kept up to date by zone transfers: IXFR if the server supports it, else AXFR.
 
 Messages are parsed in a thread, one at a time: ten thousand record sets take more than a second.
 """
@@ -24,7 +24,7 @@ from rfc2136_controller.exchange import ANSWER_SECONDS, RefusedError, Server, Se
 
 BROKEN_OFF = "the DNS server aborted a zone transfer"
 _ANSWER_COUNT = slice(6, 8)
-"""Where the header of a message has the number of its records (RFC 1035, 4.1.1)."""
+"""The position of the record count in a message's header (RFC 1035, 4.1.1)."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,7 +37,7 @@ class TransferLimits:
 
 
 class TooLargeError(ServiceError):
-    """A transfer has passed a limit of size."""
+    """A transfer has exceeded a size limit."""
 
     def __init__(self, limit: str, option: str) -> None:
         """Name the limit and its setting."""
@@ -48,7 +48,7 @@ class TooLargeError(ServiceError):
 
 @dataclass(slots=True)
 class ZoneCopy:
-    """What a zone holds, as it was transferred last."""
+    """A zone's content at the last transfer."""
 
     domain: str
     limits: TransferLimits = field(default_factory=TransferLimits)
@@ -56,12 +56,12 @@ class ZoneCopy:
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     records: int = 0
     octets: int = 0
-    """Both count all transfers since the copy was empty, so that many IXFRs cannot pass the limits together."""
+    """The counters include all transfers since the copy was empty, so that many IXFRs cannot exceed the limits."""
 
     async def refresh(self, server: Server, *, whole: bool = False) -> ZoneContent:
-        """Bring the copy up to date and return it; with `whole`, transfer everything anew.
+        """Bring the copy up to date and return it; with `whole`, transfer everything again.
 
-        Raises ServiceError, and RefusedError where the server refuses the transfer.
+        Raises ServiceError, and RefusedError if the server refuses the transfer.
         """
         async with stepped_aside(), self.lock:
             if self.zone is not None and not whole:
@@ -116,7 +116,7 @@ class ZoneCopy:
 def _take(
     wire: bytes, query: dns.message.Message, inbound: dns.xfr.Inbound, context: dns.tsig.HMACTSig | None
 ) -> tuple[bool, dns.tsig.HMACTSig | None]:
-    """Take one message of a transfer in; return whether it was the last one."""
+    """Process one message of a transfer. Return True if it was the last one."""
     try:
         message = dns.message.from_wire(
             wire,

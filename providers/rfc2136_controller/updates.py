@@ -1,6 +1,6 @@
 """UPDATE messages: a batch of changes, with prerequisites that name exactly what was read. Pure.
 
-All prerequisites hold or nothing is done (RFC 2136, 3.2). They do not look at TTLs.
+If a prerequisite fails, nothing is changed (RFC 2136, 3.2). Prerequisites ignore TTLs.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -18,7 +18,7 @@ from rfc2136_controller.computed import ADDRESSES, GUARDED, stored_type
 from rfc2136_controller.sizes import OTHER_TYPES
 
 NEIGHBOURS = ("DNAME", *(type_.value for type_ in RecordType if type_ != CNAME))
-"""Types that must be absent where a CNAME comes to a name that has something else."""
+"""The types that must be absent when a CNAME is added to a name that has other records."""
 assert len(NEIGHBOURS) <= OTHER_TYPES  # noqa: S101 — sizes count on it
 
 
@@ -44,7 +44,7 @@ EXACT = Terms()
 def message(
     domain: str, batch: Sequence[NameChange], key: dns.tsig.Key, terms: Terms = EXACT
 ) -> dns.update.UpdateMessage:
-    """Return the message that makes a batch of changes, or none of them."""
+    """Return the message that applies a batch of changes atomically."""
     update = probe(domain, batch, key, terms)
     for change in batch:
         name = dns.name.from_text(change.name)
@@ -66,7 +66,7 @@ def probe(domain: str, batch: Iterable[NameChange], key: dns.tsig.Key, terms: Te
 
 
 def _require(update: dns.update.UpdateMessage, change: NameChange, terms: Terms) -> None:
-    """Demand that what was read stands as it was read, and that nothing new is in the way."""
+    """Add the prerequisites: the records that were read are unchanged, and no new record conflicts."""
     name = dns.name.from_text(change.name)
     for standing in change.before:
         update.present(name, standing.key.type, *(() if standing.key in terms.loose else standing.values))
@@ -86,7 +86,7 @@ def _needs_delegation(change: NameChange) -> bool:
 
 
 def _absent_types(change: NameChange) -> list[str]:
-    """Return the types that must not stand at a name at which something stands."""
+    """Return the types that must be absent at a name that has records."""
     known = {stored_type(record_set.key.type) for record_set in (*change.before, *change.beside)}
     new = {record_set.key.type for record_set in change.after}
     wanted = {*NEIGHBOURS, CNAME} if CNAME in new else {*new, CNAME} if new else set()
@@ -96,7 +96,7 @@ def _absent_types(change: NameChange) -> list[str]:
 
 
 def stale(batch: Sequence[NameChange], standing: Mapping[str, Collection[RecordSet]]) -> list[NameChange]:
-    """Return the changes whose prerequisites do not hold: the server says only that there is one."""
+    """Return the changes whose prerequisites no longer hold. The server does not say which ones they are."""
     return [
         change
         for change in batch

@@ -19,13 +19,13 @@ from rfc2136_controller.refusals import NOT_AS_TRANSFERRED, read_again, refused
 from rfc2136_controller.updates import EXACT, Terms, message, probe, stale
 
 _UNMET = frozenset({Rcode.YXDOMAIN, Rcode.YXRRSET, Rcode.NXRRSET, Rcode.NXDOMAIN})
-"""What a server answers if a prerequisite does not hold."""
+"""The response codes for a failed prerequisite."""
 _NOT_UNDERSTOOD = frozenset({Rcode.FORMERR, Rcode.NOTIMP})
 
 
 @dataclass(slots=True)
 class ZoneUpdate:
-    """One batch on its way to a zone."""
+    """One batch that is being sent to a zone."""
 
     domain: str
     key: dns.tsig.Key
@@ -73,7 +73,7 @@ class ZoneUpdate:
             raise read_again(self.batch, error.message) from None
 
     async def _terms_for_spellings(self) -> Terms:
-        """Return terms for record sets that are as they were read, but that the server does not recognise.
+        """Return terms for record sets that are unchanged, but that the server does not recognise.
 
         PowerDNS compares a prerequisite with the text that it stores, and may send another spelling. A secondary that
         lags looks the same, but its SOA is not the primary's. So the SOA replaces the values in the prerequisites.
@@ -88,7 +88,7 @@ class ZoneUpdate:
         return terms
 
     async def _unchanged(self, *, whole: bool) -> ZoneContent:
-        """Transfer the zone. Raises BATCH_REFUSED with the names that are not as they were read."""
+        """Transfer the zone. Raises BATCH_REFUSED with the names that have changed since they were read."""
         content = await self.read(whole=whole)
         changed = stale(self.batch, content.of_names({change.name for change in self.batch}))
         if changed:

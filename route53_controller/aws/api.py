@@ -14,7 +14,7 @@ from typing import Protocol
 from libdnsapi.engine.adapter import Allowance, Network, NetworkAction, Priority, RecordKey, RecordSet
 
 ACCOUNT_WIDE = "*"
-"""Replaces the hosted zone for calls without one, so that they take turns with hosted zones."""
+"""A placeholder hosted zone for account-wide calls, so that they take turns with the real hosted zones."""
 VPC_ACTIONS = {
     NetworkAction.ASSOCIATE: "AssociateVPCWithHostedZone",
     NetworkAction.DISASSOCIATE: "DisassociateVPCFromHostedZone",

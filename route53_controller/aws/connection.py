@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 WHO_AM_I = "sts:GetCallerIdentity"
 _DOUBTED = "doubted"
-"""Replaces the access key id if the account must be checked again."""
+"""A placeholder for the access key id while the account must be checked again."""
 _MESSAGES_EVENT = "before-parse.route-53.ChangeResourceRecordSets"
 
 

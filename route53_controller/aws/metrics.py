@@ -14,7 +14,7 @@ from libdnsapi.engine.calls import CallMetrics, CountedCall
 from libdnsapi.engine.errors import Failure
 
 LIMITED = ("CreateHostedZone", "ChangeResourceRecordSets")
-"""Calls that may reach a quota of the account."""
+"""Calls that may exceed a quota of the account."""
 _SHOWN: Mapping[str, str] = {
     Failure.NO_SUCH_ZONE: "NoSuchHostedZone",
     Failure.ZONE_TOKEN_USED: "HostedZoneAlreadyExists",

@@ -1,1 +1,1 @@
-"""What only a Route53Identity has: regions, roles and who may use them, the account, and the list of hosted zones."""
+"""The parts specific to a Route53Identity: regions, roles and their policy, the account, and zone discovery."""

@@ -1,4 +1,4 @@
-"""Whether an identity's spec can be accepted, without asking AWS: an ordered list of small checks. Pure."""
+"""Checks whether an identity's spec can be accepted, without calling AWS. The first failed check decides. Pure."""
 
 import re
 from collections.abc import Callable
@@ -21,7 +21,7 @@ class IdentityPolicy:
 
 @dataclass(frozen=True, slots=True)
 class Claimed:
-    """What an identity asks for; `partition` is the AWS partition of its region, None where there is no such region."""
+    """The input of the checks. `partition` is the AWS partition of the identity's region, or None if it is unknown."""
 
     namespace: str
     spec: Route53IdentitySpec
@@ -30,7 +30,7 @@ class Claimed:
 
 
 def refusal(claimed: Claimed) -> Verdict | None:
-    """Return what the first check that objects says, None where none does."""
+    """Return the result of the first check that fails, or None."""
     return next((objection for check in _CHECKS if (objection := check(claimed)) is not None), None)
 
 

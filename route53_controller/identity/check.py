@@ -1,4 +1,4 @@
-"""The live check: who STS says we are, and, where asked for, which hosted zones the account has."""
+"""Tests an identity's credentials with STS, and lists the account's hosted zones if discovery is enabled."""
 
 from collections.abc import Callable
 from typing import Protocol
@@ -19,7 +19,7 @@ from route53_controller.aws.api import HostedZone
 
 
 class IdentityClient(Protocol):
-    """What the check calls."""
+    """The AWS calls that the check needs."""
 
     async def caller_account(self) -> str:
         """Return the account id of the credentials."""
@@ -37,7 +37,7 @@ class IdentityClient(Protocol):
 
 
 async def checked(identity: Route53Identity, client: IdentityClient) -> CheckedCredentials:
-    """Check the credentials of an identity; raises ServiceError where AWS says nothing of their account."""
+    """Test the credentials of an identity. Raises ServiceError if AWS does not return their account."""
     account = await client.caller_account()
     status = Route53IdentityStatus(account_id=account)
     if account != identity.account:
@@ -56,7 +56,7 @@ async def checked(identity: Route53Identity, client: IdentityClient) -> CheckedC
 
 
 async def _discovered(client: IdentityClient, discovery: HostedZoneDiscovery) -> Route53IdentityStatus:
-    """List the hosted zones once. Unwanted private ones are noted on the way and do not count towards the limit."""
+    """List the hosted zones once. Private ones that are not wanted are noted, but do not count towards the limit."""
     private: list[HostedZone] = []
 
     def is_wanted(zone: HostedZone) -> bool:

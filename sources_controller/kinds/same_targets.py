@@ -13,7 +13,7 @@ def at_targets(
     findings: tuple[SourceFinding, ...] = (),
     through: Through | None = None,
 ) -> SourceEvaluation:
-    """Return the endpoints of the names, or the hold that keeps what is published; `findings` are about the names."""
+    """Return the endpoints of the names, or the hold that keeps the published records. `findings` concern the names."""
     findings += claimant.options()[1]
     if not names:
         return claimant.evaluation(findings=findings)

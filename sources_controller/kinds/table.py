@@ -29,7 +29,7 @@ KINDS: Mapping[str, Callable[[SourceWatches], Adapter[Any] | tuple[Adapter[Any],
     "openshift-route": openshift_routes,
 }
 ON_REQUEST = frozenset({"istio-gateway", "istio-virtualservice", "traefik-proxy", "openshift-route"})
-"""Read only where `--source` names them."""
+"""Sources that are read only if `--source` names them."""
 
 
 def adapters_of(name: str, sources: SourceWatches) -> tuple[Adapter[Any], ...]:

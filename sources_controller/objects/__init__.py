@@ -1,1 +1,1 @@
-"""From one source object to its endpoints: what all kinds of sources share."""
+"""Turns one source object into endpoints. All kinds of sources share this code."""

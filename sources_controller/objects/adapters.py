@@ -1,4 +1,4 @@
-"""From caches to evaluations: what decides about an object is gathered and handed to the pure part of its kind."""
+"""Gathers the input for an object's evaluation from the caches, and passes it to the pure code of its kind."""
 
 from collections.abc import Callable, Container
 from dataclasses import replace
@@ -18,26 +18,26 @@ from sources_controller.objects.watches import Watch
 T = TypeVar("T", bound=KubernetesObject)
 
 SOLVER_LABEL = "acme.cert-manager.io/http01-solver"
-"""On the Ingresses, routes and Services of cert-manager that live for the minutes of an ACME HTTP-01 challenge."""
+"""The label on cert-manager's temporary Ingresses, routes and Services for an ACME HTTP-01 challenge."""
 NOT_READ = SourceHold(
     "AddressesNotRead", "the object that provides the addresses cannot be read; published records are kept", quiet=True
 )
 
 
 class Claimants:
-    """Makes the part of a view that all kinds share."""
+    """Builds the part of a view that all kinds share."""
 
     def __init__(self, references: References, rules: Rules, filters: tuple[LabelSelector, LabelSelector]) -> None:
-        """Keep what the settings say."""
+        """Store the settings."""
         self.rules = rules
         self._references = references
         self._labels, self._annotations = filters
         self._takes_solvers = any(one.key == SOLVER_LABEL for one in self._labels.match_expressions)
 
     def admits(self, source: KubernetesObject) -> bool:
-        """Whether the filters let an object through; one on its way out publishes nothing more.
+        """Return True if an object passes the filters and is not being deleted.
 
-        What cert-manager makes to answer a challenge is left out, unless the label filter speaks of it.
+        cert-manager's challenge solvers are skipped, unless the label filter mentions their label.
         """
         meta = source.metadata
         if meta.labels.get(SOLVER_LABEL) == "true" and not self._takes_solvers:
@@ -53,7 +53,7 @@ class Claimants:
         lapsed: Container[SourceHold],
         legacy_ingress: bool = False,
     ) -> Claimant:
-        """Return the shared part; what the object refers to is looked at here."""
+        """Return the shared part of a view. This resolves the object's references."""
         annotations = Annotations(source.metadata.annotations)
         document = template_data(key.kind, source, rest.read_object(raw)) if self._templated and raw else {}
         return Claimant(
@@ -70,7 +70,7 @@ class Claimants:
     def declared(
         self, key: SourceKey, annotations: Annotations, namespace: str, *, legacy_ingress: bool = False
     ) -> Targets | SourceHold | None:
-        """Return the targets that annotations give; relative references are to `namespace`."""
+        """Return the targets from annotations. References without a namespace use `namespace`."""
         return declared_targets(
             annotations,
             lambda reference: self._references.look(key, namespace, reference),
@@ -79,7 +79,7 @@ class Claimants:
         )
 
     def begin(self, key: SourceKey) -> None:
-        """Begin an evaluation: only what it looks at stays watched."""
+        """Begin an evaluation. Afterwards only the references that it uses stay watched."""
         self._references.begin(key)
 
     @property
@@ -99,9 +99,9 @@ class Adapter(Generic[T]):
         *,
         legacy_ingress: bool = False,
     ) -> None:
-        """Keep the parts; nothing can be said of any object before all objects of the kinds that it `needs` are known.
+        """Store the dependencies. No object is evaluated before the kinds in `needs` are completely listed.
 
-        `legacy_ingress` says that the annotation `ingress` gives targets.
+        With `legacy_ingress`, the annotation `ingress` provides targets.
         """
         self.kind = watch.kind.kind
         self._watch = watch
@@ -112,19 +112,19 @@ class Adapter(Generic[T]):
 
     @property
     def watch_seen(self) -> bool:
-        """Whether all objects of the kind are known, and those that it needs."""
+        """True if this kind and the kinds that it needs are completely listed."""
         return self._watch.seen and self._is_ready()
 
     def _is_ready(self) -> bool:
         return all(watch.seen for watch in self._needs)
 
     def find(self, key: ObjectKey) -> PartialObject | None:
-        """Return the metadata of an object in the cache, of one that does not fit its model, too."""
+        """Return the metadata of a cached object, even if it does not fit its model."""
         raw = self._watch.raw(key)
         return None if raw is None else PartialObject.model_validate_json(raw)
 
     def evaluate(self, key: ObjectKey, *, lapsed: Container[SourceHold]) -> SourceEvaluation | None:
-        """Return what an object comes to; None where it does not exist or is filtered out.
+        """Return an object's evaluation, or None if it does not exist or is filtered out.
 
         `lapsed` are holds whose grace time is over.
         """

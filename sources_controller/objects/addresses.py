@@ -1,4 +1,4 @@
-"""The addresses that source objects are published with: what the networks of pipelines choose from."""
+"""Tracks the addresses of all source objects, which the network filters of pipelines select from."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
@@ -7,21 +7,21 @@ from sources_controller.objects.endpoints import ALIAS_TYPES, SourceEndpoint
 
 
 class Addresses:
-    """Each address of each namespace, and how many endpoints have it: work follows the change."""
+    """Counts the endpoints for each address of each namespace. An update costs only as much as the change."""
 
     def __init__(self) -> None:
-        """Start with none; `changes` grows whenever one comes or goes."""
+        """Start empty. `changes` increases whenever an address appears or disappears."""
         self._counts: Counter[tuple[str, str]] = Counter()
         self.changes = 0
 
     def add(self, endpoints: Iterable[SourceEndpoint]) -> None:
-        """Count those of an object."""
+        """Add the addresses of an object."""
         for one in _addresses(endpoints):
             self.changes += one not in self._counts
             self._counts[one] += 1
 
     def remove(self, endpoints: Iterable[SourceEndpoint]) -> None:
-        """Count those of an object no more."""
+        """Remove the addresses of an object."""
         for one in _addresses(endpoints):
             self._counts[one] -= 1
             if not self._counts[one]:
@@ -29,7 +29,7 @@ class Addresses:
                 self.changes += 1
 
     def within(self, namespace: str) -> Iterator[str]:
-        """Yield those that a pipeline of a namespace may publish; without one, all."""
+        """Yield the addresses of one namespace, or of all if none is given."""
         return (address for home, address in self._counts if namespace in ("", home))
 
 

@@ -36,7 +36,7 @@ KNOWN = frozenset(
         *(ANNOTATION + name for name in SETTINGS),
     }
 )
-"""What is read under either prefix, on one kind or another."""
+"""The supported annotation names, under either prefix."""
 DUALSTACK = (
     ("alb.ingress.kubernetes.io/ip-address-type", ("dualstack", "dualstack-without-public-ipv4")),
     ("service.beta.kubernetes.io/aws-load-balancer-ip-address-type", ("dualstack",)),
@@ -50,21 +50,21 @@ CHOICES = {
     "cloudflare-proxied": YES_OR_NO,
     "dualstack": YES_OR_NO,
 }
-"""What options may say, in any case; all else has no effect."""
+"""The valid values of each option, in upper or lower case. Other values have no effect."""
 TTL_MAX = 2147483647
 NOTE_MAX_LENGTH = 500
 _DURATION = re.compile(r"(?P<number>\d+(?:\.\d*)?|\.\d+)(?P<unit>ns|us|µs|ms|s|m|h)")
 _LONGEST_TTL = 64
-"""Characters: the longest text that is read as a TTL; longer ones say nothing that a TTL can be."""
+"""The maximum length of a text that is parsed as a TTL. No valid TTL is longer."""
 _SECONDS = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1.0, "m": 60.0, "h": 3600.0}
 
 
 @dataclass(frozen=True, slots=True)
 class SourceFinding:
-    """Something to tell about a source object: `reason` is an event's reason, `note` a sentence for people.
+    """Something to report about a source object. `reason` is the Event's reason, and `note` is its message.
 
-    `pipelines` names the pipelines that it is about, for the metric; a quiet one is only counted there. A patient one
-    is told only if it still is so some seconds later.
+    `pipelines` are the affected pipelines, for the metric. A quiet finding is only counted there. A patient one is
+    reported only if it still applies some seconds later.
     """
 
     reason: str
@@ -78,7 +78,7 @@ class SourceFinding:
 class Annotations:
     """One object's annotations by their names without prefix; the first prefix wins.
 
-    What is blank, as charts write what nobody set, counts as not written.
+    A blank value counts as not set, because charts write blanks for unset values.
     """
 
     def __init__(self, annotations: Mapping[str, str]) -> None:
@@ -86,16 +86,16 @@ class Annotations:
         self._annotations = annotations
 
     def get(self, name: str) -> str | None:
-        """Return a value without white space around it, None where none or a blank one stands under any prefix."""
+        """Return a value without surrounding white space, or None if it is missing or blank under all prefixes."""
         found = (self._annotations.get(prefix + name, "").strip() for prefix in ANNOTATION_PREFIXES)
         return next((text for text in found if text), None)
 
     def written(self, name: str) -> str | None:
-        """Return a value as it is written, a blank one too; None where there is none under any prefix."""
+        """Return a value unchanged, even a blank one. None if it is missing under all prefixes."""
         return next((self._annotations[p + name] for p in ANNOTATION_PREFIXES if p + name in self._annotations), None)
 
     def even_blank(self, name: str) -> str | None:
-        """Return a value as `get` does, but a blank one where no other is written."""
+        """Like `get`, but return a blank value if there is no other."""
         return self.get(name) or self.written(name)
 
     def items(self, name: str) -> tuple[str, ...]:
@@ -104,11 +104,11 @@ class Annotations:
         return tuple(dict.fromkeys(item for item in found if item))
 
     def flag(self, name: str) -> bool | None:
-        """Return a yes or no, None where neither was said."""
+        """Return a boolean annotation, or None if it is neither true nor false."""
         return yes_or_no(self.get(name))
 
     def disagreements(self) -> tuple[SourceFinding, ...]:
-        """Name the annotations whose two prefixes say different things."""
+        """Report the annotations that have different values under the two prefixes."""
         first, second = ANNOTATION_PREFIXES
         given = {key: text.strip() for key, text in self._annotations.items() if text.strip()}
         names = sorted(key.removeprefix(first) for key in given if key.startswith(first))
@@ -122,14 +122,14 @@ class Annotations:
         )
 
     def unsupported(self) -> tuple[SourceFinding, ...]:
-        """Name the annotations under our prefixes that have no meaning here."""
+        """Report the annotations under our prefixes that are not supported."""
         keys = (key for key in self._annotations if key.startswith(ANNOTATION_PREFIXES))
         unknown = sorted(key for key in keys if key.partition("/")[2] not in KNOWN)
         note = f"not supported, ignored: {', '.join(unknown)}"
         return (SourceFinding(UNSUPPORTED, note[:NOTE_MAX_LENGTH]),) if unknown else ()
 
     def meaningless(self) -> tuple[SourceFinding, ...]:
-        """Name the options whose values mean nothing."""
+        """Report the options that have invalid values."""
         given = ((name, self.get(name)) for name in CHOICES)
         return tuple(found for name, text in given if text is not None and (found := choice_problem(name, name, text)))
 
@@ -151,18 +151,21 @@ class Annotations:
 
     @property
     def is_for_us(self) -> bool:
-        """Whether the `controller` annotation leaves the object to us; a blank one does not, as ExternalDNS has it."""
+        """Return True if the `controller` annotation assigns the object to us.
+
+        As in ExternalDNS, a blank one does not.
+        """
         named = self.written("controller")
         return named is None or named.strip() == CONTROLLER
 
 
 def yes_or_no(text: str | None) -> bool | None:
-    """Read a yes or no; None where it is neither."""
+    """Parse a boolean. Return None for any other text."""
     return {"true": True, "false": False}.get(text.strip().lower()) if text is not None else None
 
 
 def choice_problem(shown: str, option: str, text: str) -> SourceFinding | None:
-    """Say when a value of an option means nothing; `shown` is what its writer calls it."""
+    """Return a message if an option's value is invalid. `shown` is the option's name as the user wrote it."""
     choices = CHOICES[option]
     if text.strip().lower() in map(str.lower, ("", *choices)):
         return None
@@ -172,7 +175,7 @@ def choice_problem(shown: str, option: str, text: str) -> SourceFinding | None:
 
 
 def ttl_seconds(text: str) -> int | None:
-    """Read a TTL: whole seconds, or a Go duration such as 1m30s; None for anything that is no TTL."""
+    """Read a TTL: whole seconds, or a Go duration such as 1m30s; None for anything else."""
     text = text.strip()
     if len(text) > _LONGEST_TTL:
         return None

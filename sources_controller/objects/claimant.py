@@ -38,12 +38,12 @@ LEFT_OUT_ANNOTATION = WithheldCause(
     LEFT_OUT_BY_FILTER, "--ignore-hostname-annotation leaves out the annotation that names it", quiet=True
 )
 UNNAMED = frozenset({INVALID_HOSTNAME, TEMPLATE_FAILED})
-"""Reasons for names that are unknown, so that any of the object's published names may be meant."""
+"""The reasons for names that cannot be determined. Any of the object's published names may be affected."""
 
 CLUSTER_DOMAIN = "cluster.local"
-"""The domain of the cluster's own Services where nothing else is known."""
+"""The default domain of the cluster's own Services."""
 ANNOTATION_ONLY, DEFINED_HOSTS_ONLY = PICKED = ("annotation-only", "defined-hosts-only")
-"""What `gateway-hostname-source` and `ingress-hostname-source` may say; all else has no effect."""
+"""The valid values of `gateway-hostname-source` and `ingress-hostname-source`. Others have no effect."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +55,7 @@ class GatewayFilters:
     labels: LabelSelector = field(default_factory=LabelSelector)
 
     def admit(self, key: ObjectKey, gateway: KubernetesObject | None) -> bool:
-        """Whether a Gateway counts; one that is not there has no labels to compare."""
+        """Return True if a Gateway passes the filters. The labels of a missing one are not checked."""
         if self.namespace not in ("", key.namespace) or self.name not in ("", key.name):
             return False
         return gateway is None or self.labels.matches(gateway.metadata.labels)
@@ -80,9 +80,9 @@ class Rules:
 class Claimant:
     """One source object, seen at one moment.
 
-    `declared` are the targets that its annotations give; None leaves them to the source. `document` is the whole
-    object, for the fqdn template. `lapsed` are the holds that have lasted their grace time, `ignored` the names
-    of annotations that are not to be read.
+    `declared` are the targets that its annotations give; with None, the source provides them. `document` is the whole
+    object, for the fqdn template. `lapsed` are the holds that have lasted their grace time, `ignored` the names of
+    annotations to skip.
     """
 
     key: SourceKey
@@ -96,7 +96,7 @@ class Claimant:
 
     @property
     def dismissed(self) -> SourceEvaluation | None:
-        """The evaluation of an object that is not for us; None for all others."""
+        """The evaluation of an object that belongs to another controller, or None."""
         return None if self.annotations.is_for_us else SourceEvaluation(self.key)
 
     def evaluation(
@@ -132,7 +132,7 @@ class Claimant:
     def picked_names(
         self, picker: str, own: Iterable[str], rules: Rules
     ) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
-        """Return the names of those origins that an annotation such as `ingress-hostname-source` picks."""
+        """Return the names from the origins that an annotation such as `ingress-hostname-source` selects."""
         picked = (self.annotations.get(picker) or "").lower()
         if picked == ANNOTATION_ONLY:
             return self.names((), rules)
@@ -149,7 +149,7 @@ class Claimant:
         return hold.expires and hold in self.lapsed
 
     def settled(self, targets: Targets | SourceHold) -> Targets | SourceHold:
-        """Return nothing for a hold whose grace time is over."""
+        """Drop a hold whose grace time is over."""
         return Targets() if isinstance(targets, SourceHold) and self.is_over(targets) else targets
 
     def publish(
@@ -157,7 +157,7 @@ class Claimant:
     ) -> tuple[SourceEndpoint, ...]:
         """Return the endpoints of names and their targets, without addresses that may not be published.
 
-        `written` says that an annotation of what the object is reached through gives the targets.
+        `written` is True if the targets come from an annotation on a parent, such as the Gateway.
         """
         options, _ = self.options()
         is_written = written or self.declared is not None
@@ -178,7 +178,7 @@ class Claimant:
     def left_out(
         self, wanted: Mapping[str, Targets], rules: Rules, through: Through | None = None
     ) -> tuple[SourceEndpoint, ...]:
-        """Return what the networks leave out of names and their targets."""
+        """Return the endpoints that the network filters exclude."""
         out = {name: left for name, targets in wanted.items() if (left := rules.nets.without(targets))}
         return tuple(
             one for name, left in out.items() for one in self.withheld((name,), LEFT_OUT_BY_NETWORK, through, left)
@@ -187,7 +187,7 @@ class Claimant:
     def withheld(
         self, names: Iterable[str], cause: WithheldCause, through: Through | None = None, targets: Targets | None = None
     ) -> tuple[SourceEndpoint, ...]:
-        """Return endpoints that say why the object does not get these names; with the targets where they are known."""
+        """Return endpoints that say why the object does not get these names. They include the targets, if known."""
         options, _ = self.options()
         made: list[SourceEndpoint] = []
         for name in names:
@@ -196,7 +196,7 @@ class Claimant:
         return tuple(made)
 
     def without_target(self, wanted: Mapping[str, Targets], rules: Rules, hint: str = "") -> tuple[SourceFinding, ...]:
-        """Tell the names that lead nowhere, where the object asks for DNS; what networks leave out is meant so."""
+        """Report names without a target if the object requests DNS. Exclusion by a network filter is not reported."""
         options, _ = self.options()
         return tuple(
             SourceFinding(
@@ -221,7 +221,7 @@ def _names_are_lost(findings: Iterable[SourceFinding]) -> bool:
 
 
 def _is_illegal(endpoint: SourceEndpoint) -> bool:
-    """Whether a name is one of other types only, as `_a` is; that is told where the zone is known."""
+    """Return True if a name such as `_a` is valid only for other types. That is reported once the zone is known."""
     return endpoint.type in ALIAS_TYPES and bool(endpoint.values) and "_" in endpoint.name
 
 

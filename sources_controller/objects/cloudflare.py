@@ -1,4 +1,4 @@
-"""ExternalDNS's settings for Cloudflare: what they say, and the record sets that follow from it. Pure."""
+"""Reads ExternalDNS's settings for Cloudflare, and applies them to record sets. Pure."""
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
@@ -9,7 +9,7 @@ from libdnsapi.api.meta import JsonObject
 from sources_controller.objects.annotations import yes_or_no
 
 PROXIED, COMMENT, TAGS = "cloudflare-proxied", "cloudflare-record-comment", "cloudflare-tags"
-"""Names of the annotations, and of the flags where there is one."""
+"""The names of the annotations, and of the flags that exist for them."""
 PROXIABLE = frozenset({RecordType.A, RecordType.AAAA, RecordType.CNAME})
 AUTOMATIC_TTL = 1
 """Cloudflare's API, and therefore ExternalDNS, writes the TTL Auto as 1."""
@@ -17,7 +17,7 @@ AUTOMATIC_TTL = 1
 
 @dataclass(frozen=True, slots=True)
 class CloudflareWish:
-    """What an object or a pipeline says of its records at Cloudflare; None and empty: nothing."""
+    """The Cloudflare settings of an object or a pipeline. None and empty mean "not set"."""
 
     proxied: bool | None = None
     comment: str = ""
@@ -30,7 +30,7 @@ class CloudflareWish:
         return cls(yes_or_no(get(PROXIED)), (get(COMMENT) or "").strip(), tuple(dict.fromkeys(filter(None, tags))))
 
     def over(self, other: "CloudflareWish") -> "CloudflareWish":
-        """Return this wish, with the other one where this says nothing."""
+        """Return these settings, with unset ones taken from the other."""
         proxied = other.proxied if self.proxied is None else self.proxied
         return CloudflareWish(proxied, self.comment or other.comment, self.tags or other.tags)
 
@@ -39,9 +39,9 @@ NOTHING = CloudflareWish()
 
 
 def with_options(type_: RecordType, fields: JsonObject, wishes: Iterable[CloudflareWish]) -> JsonObject:
-    """Return the fields of a record set with its options; earlier wishes win.
+    """Return the fields of a record set with its options; earlier settings have priority.
 
-    Cloudflare itself sets the TTL of what it proxies.
+    Cloudflare itself sets the TTL of proxied records.
     """
     wish = NOTHING
     for one in wishes:

@@ -1,4 +1,4 @@
-"""The domain of the cluster's own Services, as the pod's resolver has it (Kubernetes, DNS for Services and Pods)."""
+"""Reads the domain of the cluster's own Services from the pod's resolver configuration."""
 
 from pathlib import Path
 
@@ -9,7 +9,7 @@ _SERVICES = "svc."
 
 
 def cluster_domain(resolver: Path = RESOLVER) -> str:
-    """Return the domain, cluster.local where the resolver does not tell."""
+    """Return the domain, or cluster.local if the resolver's configuration does not have it."""
     try:
         lines = resolver.read_text().splitlines()
     except (OSError, UnicodeError):

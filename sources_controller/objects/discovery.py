@@ -1,4 +1,4 @@
-"""Follows which kinds the cluster serves and has the watches follow."""
+"""Tracks which kinds the cluster serves, and starts and stops the watches accordingly."""
 
 import asyncio
 from collections.abc import Callable
@@ -18,7 +18,7 @@ class KindDiscovery:
         watches: list[Watch[Any]],
         changed: Callable[[KindTable], None],
     ) -> None:
-        """Keep the parts; `changed` hears of every new table."""
+        """Store the dependencies. `changed` is called with each new table."""
         self.table = KindTable()
         self._definitions = definitions
         self._watches = watches
@@ -28,11 +28,11 @@ class KindDiscovery:
 
     @property
     def done(self) -> bool:
-        """Whether the watches follow a complete list of what is served."""
+        """True once the watches are based on a complete list of the served kinds."""
         return self._definitions.synced.is_set() and not self._events.is_set()
 
     async def run(self) -> None:
-        """Follow until cancelled."""
+        """Track the served kinds until cancelled."""
         await self._definitions.synced.wait()
         self._events.set()
         while True:

@@ -27,7 +27,7 @@ _CLUSTER_ONLY = ("svc", "localhost")
 
 @dataclass(frozen=True, slots=True)
 class SourceKey:
-    """Which object; `str` is `kind/namespace/name`, as in the contributors annotation."""
+    """Identifies a source object. Its `str` is `kind/namespace/name`, as in the contributors annotation."""
 
     kind: str
     namespace: str
@@ -39,19 +39,19 @@ class SourceKey:
 
     @property
     def api_kind(self) -> str:
-        """The kind as the API server calls it; `kind` has `.group` after it where two groups have the same kind."""
+        """The kind's name at the API server. `kind` also has `.group` if two groups have the same kind."""
         return self.kind.partition(".")[0]
 
     @classmethod
     def parse(cls, text: str) -> Self:
-        """Read what `str` wrote; raises ValueError for a text of fewer than three parts."""
+        """Parse the result of `str`. Raises ValueError for a text with fewer than three parts."""
         kind, namespace, name = text.split("/", 2)
         return cls(kind, namespace, name)
 
 
 @dataclass(frozen=True, slots=True)
 class Wish:
-    """Which pipelines an object names; no names at all leave it to the domain filters."""
+    """The pipelines that an object names. If it names none, the domain filters decide."""
 
     providers: tuple[str, ...] = ()
     cluster_providers: tuple[str, ...] = ()
@@ -64,10 +64,10 @@ class Wish:
 
 @dataclass(frozen=True, slots=True)
 class EndpointOptions:
-    """What annotations say about the records of one object; `asked` says whether it asks for DNS at all.
+    """The options from one object's annotations. `asked` is True if it requests DNS at all.
 
-    `alias_types` are the types of the aliases that a host name target becomes; empty leaves them to the target.
-    `metadata` is what pipelines select the object by.
+    `alias_types` are the types of the aliases for a host name target. If it is empty, the target decides. `metadata` is
+    what pipelines select the object by.
     """
 
     ttl: int | None = None
@@ -85,10 +85,10 @@ class EndpointOptions:
 
 @dataclass(frozen=True, slots=True)
 class WithheldCause:
-    """Why an object does not get a name that it asks for, though its owner changed nothing.
+    """Why an object does not get a name that it requests, although its owner changed nothing.
 
-    `note` names who or what is responsible; `ended` is its text where the name was published before. An `over` cause
-    has no grace time left; a quiet one is intended. One that is no `warning` may be intended.
+    `note` names who or what is responsible. `ended` replaces it if the name was published before. With `over`, no grace
+    time is left. A quiet cause is intended, and one without `warning` may be intended.
     """
 
     reason: str
@@ -151,13 +151,13 @@ class SourceHold:
     patient: bool = False
 
     def as_cause(self) -> WithheldCause:
-        """Return it as the cause for which a name is withheld; the hold itself has the grace time."""
+        """Return this hold as the cause for withholding a name. The hold itself tracks the grace time."""
         return WithheldCause(self.reason, self.note, over=True)
 
 
 @dataclass(frozen=True, slots=True)
 class SourceEvaluation:
-    """What to publish for one object, or a hold, and what to tell about it.
+    """The result for one object: its endpoints or a hold, and the findings to report.
 
     `withheld` endpoints are not published, each for its cause. `borrows_names` says that the object names nothing
     itself and has the names of its listeners. `metadata` is None where the object was not read.
@@ -173,12 +173,12 @@ class SourceEvaluation:
 
 
 def interchangeable(type_: RecordType) -> tuple[RecordType, ...]:
-    """Return the types under which an object may have published what it now asks for as this type."""
+    """Return the record types that this type can replace when an object's targets change."""
     return TARGET_TYPES if type_ in TARGET_TYPES else (type_,)
 
 
 def read_options(annotations: Annotations) -> tuple[EndpointOptions, tuple[SourceFinding, ...]]:
-    """Return the options that annotations give, and what is wrong with them."""
+    """Return the options from the annotations, and their problems."""
     findings = [*annotations.disagreements(), *annotations.unsupported(), *annotations.meaningless()]
     text = annotations.get("ttl")
     ttl = ttl_seconds(text) if text is not None else None
@@ -203,14 +203,14 @@ def read_options(annotations: Annotations) -> tuple[EndpointOptions, tuple[Sourc
 
 
 def alias_wish(text: str | None) -> tuple[bool | None, frozenset[RecordType]]:
-    """Read what ExternalDNS takes for `alias`: yes, no, or the one type of which an alias is wanted."""
+    """Parse ExternalDNS's `alias` value: true, false, or the one record type to create an alias for."""
     asked = (text or "").strip().lower()
     types = frozenset(type_ for type_ in ALIAS_TYPES if type_.lower() == asked)
     return True if types else yes_or_no(asked), types
 
 
 def legal_hostnames(names: Iterable[str]) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
-    """Return the names in canonical form, each once, and a finding for each that is no host name."""
+    """Return the names in canonical form, each once, and a finding for each that is not a valid host name."""
     legal: dict[str, None] = {}
     findings = []
     for name in names:
@@ -237,12 +237,12 @@ class Targets:
         return bool(self.ipv4 or self.ipv6 or self.names)
 
     def __or__(self, other: "Targets") -> "Targets":
-        """Return both, united."""
+        """Return the union of both."""
         return Targets(_united(self.ipv4, other.ipv4), _united(self.ipv6, other.ipv6), _united(self.names, other.names))
 
 
 def outside(targets: Targets, cluster_domain: str) -> Targets:
-    """Return the targets without names that only the cluster's own resolver knows: they are no address for others."""
+    """Return the targets without cluster-internal names, which cannot be resolved from outside."""
     own = (cluster_domain, *_CLUSTER_ONLY)
     return replace(targets, names=tuple(name for name in targets.names if not any(is_subdomain(name, o) for o in own)))
 
@@ -275,14 +275,14 @@ def unpublished(
 
 
 def endpoints_of(like: SourceEndpoint, targets: Targets) -> tuple[SourceEndpoint, ...]:
-    """Return an endpoint with these targets: one for each type that they have."""
+    """Return one endpoint for each record type in these targets."""
     typed = ((RecordType.A, targets.ipv4), (RecordType.AAAA, targets.ipv6), (RecordType.CNAME, targets.names))
     return tuple(replace(like, type=type_, values=values) for type_, values in typed if values)
 
 
 @dataclass(frozen=True, slots=True)
 class TargetNets:
-    """Which addresses may be published: in one of `included` (any where empty), and in none of `excluded`."""
+    """The network filters. An address must be in one of `included`, unless that is empty, and in none of `excluded`."""
 
     included: tuple[ipaddress.IPv4Network | ipaddress.IPv6Network, ...] = ()
     excluded: tuple[ipaddress.IPv4Network | ipaddress.IPv6Network, ...] = ()

@@ -1,6 +1,6 @@
 """The evaluations of all source objects, by object and by host name.
 
-Used from one event loop. Each start begins without any, and nothing is deleted before every object has one.
+Used from one event loop. After a start, nothing is deleted until every object has been evaluated.
 """
 
 from collections.abc import Iterable
@@ -22,7 +22,7 @@ class Evaluations:
 
     @property
     def held(self) -> list[SourceKey]:
-        """The objects whose published records, if there are any, are held."""
+        """The objects that currently keep their published records unchanged."""
         return [key for key, evaluation in list(self._evaluations.items()) if evaluation.hold is not None]
 
     @property
@@ -31,7 +31,7 @@ class Evaluations:
         return bool(self._fresh)
 
     def expect(self, key: SourceKey) -> None:
-        """Note that an object is there and waits for its evaluation."""
+        """Note that an object exists and has not been evaluated yet."""
         if key not in self._evaluations:
             self._fresh.add(key)
 
@@ -40,7 +40,7 @@ class Evaluations:
         return self._evaluations.get(key)
 
     def put(self, evaluation: SourceEvaluation) -> set[HostKey]:
-        """Keep an evaluation and return the host names that the object published before or publishes now."""
+        """Store an evaluation. Return the host names that the object published before or publishes now."""
         key = evaluation.source
         before = self.remove(key)
         self._evaluations[key] = evaluation
@@ -74,7 +74,7 @@ class Evaluations:
         return list(self._by_host)
 
     def endpoints(self, host: HostKey) -> tuple[SourceEndpoint, ...]:
-        """Return the endpoints of a host name, those that are withheld too, in the order of their objects."""
+        """Return the endpoints of a host name, including withheld ones, in the order of their objects."""
         sources = sorted(self._by_host.get(host, ()), key=str)
         return tuple(
             endpoint
@@ -92,7 +92,7 @@ class Evaluations:
 
 
 def _asked(evaluation: SourceEvaluation) -> tuple[SourceEndpoint, ...]:
-    """Return all that an object asks for, whether it gets it or not."""
+    """Return all endpoints that an object requests, including withheld ones."""
     return (*evaluation.endpoints, *evaluation.withheld)
 
 

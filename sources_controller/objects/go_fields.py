@@ -1,6 +1,6 @@
-"""Fields of objects under the names that they have in Go: FQDN templates of ExternalDNS are written with these. Pure.
+"""Adds the Go names of fields to objects, because ExternalDNS's FQDN templates use these names. Pure.
 
-`spec.clusterIP` is also found as `Spec.ClusterIP`. Maps whose keys people choose stay as they are.
+`spec.clusterIP` is also available as `Spec.ClusterIP`. Maps with user-chosen keys are not changed.
 """
 
 import re
@@ -20,7 +20,7 @@ def go_name(key: str) -> str:
 
 
 def with_go_fields(value: JsonValue) -> JsonValue:
-    """Return a value in which each field has its name in Go beside its own, at all depths."""
+    """Return a value in which each field, at any depth, is also available under its Go name."""
     match value:
         case dict():
             made: dict[str, JsonValue] = {}

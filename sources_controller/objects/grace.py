@@ -27,7 +27,7 @@ class End:
 
 
 class Grace(Generic[K, C]):
-    """Grace times by key and cause. They begin anew with each process."""
+    """The grace times by key and cause. They restart with each process."""
 
     def __init__(self, clock: Clock, length: timedelta) -> None:
         """Start with none."""
@@ -36,7 +36,7 @@ class Grace(Generic[K, C]):
         self._since: dict[K, dict[C, tuple[float, datetime]]] = {}
 
     def ends(self, key: K, causes: Iterable[C]) -> dict[C, End]:
-        """Return when the grace time of each of these causes ends; all other causes of the key are over with."""
+        """Return when the grace time of each of these causes ends. All other causes of the key are dropped."""
         before = self._since.pop(key, {})
         now = self._clock.monotonic(), self._clock.now()
         since = {cause: before.get(cause, now) for cause in causes}

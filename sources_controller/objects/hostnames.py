@@ -1,4 +1,4 @@
-"""Host names as sources give them: made canonical, checked, intersected (Gateway API, hostname intersection). Pure.
+"""Canonicalises, checks and intersects the host names of sources (Gateway API, hostname intersection). Pure.
 
 Canonical is lower-case ASCII without a final dot; a wildcard is a whole first label.
 """
@@ -14,7 +14,7 @@ LABEL_MAX_LENGTH = 63
 
 
 def canonical(text: str) -> str:
-    """Return the name in lower-case ASCII without a final dot; what cannot be encoded comes back as it is."""
+    """Return the name in lower-case ASCII without a final dot; a name that cannot be encoded is returned unchanged."""
     bare = text.strip().removesuffix(".")
     if bare.isascii():
         return bare.lower()
@@ -62,7 +62,7 @@ def intersection(one: str, other: str) -> str | None:
 
 
 def _is_below(name: str, suffix: str) -> bool:
-    """Whether all that a name stands for lies below a suffix."""
+    """Return True if everything that a name covers is below a suffix."""
     bare = name.removeprefix(WILDCARD)
     return is_subdomain(bare, suffix) and (bare != suffix or name.startswith(WILDCARD))
 

@@ -1,7 +1,7 @@
 """Which kinds the cluster serves, and in which version: from its CustomResourceDefinitions and the built-in kinds.
 
-`KindTable` is pure. A CustomResourceDefinition on its way out counts as gone, so that the deletion of all its objects
-withdraws nothing.
+`KindTable` is pure. A CustomResourceDefinition that is being deleted counts as gone, so that the deletion of its
+objects deletes no records.
 """
 
 import re
@@ -33,7 +33,7 @@ _STAGES = {"alpha": 0, "beta": 1, None: 2}
 
 
 class Names(WireModel):
-    """How a kind is called."""
+    """The names of a kind."""
 
     plural: str = ""
     kind: str = ""
@@ -78,7 +78,7 @@ class KindTable:
 
     kinds: dict[tuple[str, str], ResourceType] = field(default_factory=dict)
     defined: frozenset[tuple[str, str]] = frozenset()
-    """The kinds that have a definition, also one on its way out."""
+    """The kinds that have a definition, including those that are being deleted."""
 
     def resolve(self, group: str, plural: str) -> ResourceType | None:
         """Return a kind in the version that clients prefer, None where the cluster does not serve it."""
@@ -86,7 +86,7 @@ class KindTable:
 
 
 def kind_table(definitions: Iterable[CustomResourceDefinition]) -> KindTable:
-    """Return the built-in kinds and those that are defined and not on their way out."""
+    """Return the built-in kinds and the defined ones that are not being deleted."""
     kinds = {(kind.group, kind.plural): kind for kind in BUILT_IN}
     defined = set()
     for definition in definitions:

@@ -1,6 +1,6 @@
-"""Names that an object lost, though its owner changed nothing: their records stay for the grace time.
+"""Tracks names that an object lost without a change by its owner. Their records stay for the grace time.
 
-They are those that other settings gave it, and those of listeners, which the object never named itself.
+These are names that came from earlier settings of the controller, and names that came from listeners.
 """
 
 from collections.abc import Callable, Mapping
@@ -30,14 +30,14 @@ class LostNames:
     """The names that objects lost; used from one event loop."""
 
     def __init__(self, naming: str) -> None:
-        """Start with none; `naming` is the hash of the settings that decide about names."""
+        """Start empty. `naming` is the hash of the settings that decide about names."""
         self._naming = naming
         self._lost: dict[SourceKey, dict[str, WithheldCause]] = {}
 
     def with_lost(
         self, evaluation: SourceEvaluation, before: SourceEvaluation | None, published: Published
     ) -> SourceEvaluation:
-        """Return an evaluation that asks for the object's lost names too; `published` looks up all that it has."""
+        """Return an evaluation that also requests the object's lost names. `published` returns its published names."""
         key = evaluation.source
         if _keeps_all(evaluation):
             return evaluation
@@ -65,5 +65,5 @@ class LostNames:
 
 
 def _keeps_all(evaluation: SourceEvaluation) -> bool:
-    """Whether an object keeps all that it has published."""
+    """Return True if an object keeps all its published records."""
     return evaluation.hold is not None and not evaluation.hold.lost_names

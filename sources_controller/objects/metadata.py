@@ -1,4 +1,4 @@
-"""The labels and annotations of a source object, as far as a pipeline's selectors can tell them apart. Pure."""
+"""The labels and annotations of a source object, reduced to what a pipeline's selectors can match. Pure."""
 
 import sys
 from collections.abc import Mapping
@@ -8,7 +8,7 @@ from typing import Self
 from libdnsapi.api._labels import PART_MAX_LENGTH
 
 _LONG = "\0"
-"""Replaces values that are too long for a selector. No selector can name it either."""
+"""A placeholder for values that are too long for a selector. No selector can match it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,7 +20,10 @@ class SourceMetadata:
 
     @classmethod
     def read(cls, labels: Mapping[str, str], annotations: Mapping[str, str]) -> Self:
-        """Keep little: annotations can hold whole documents, and many objects have the same keys."""
+        """Store the metadata compactly.
+
+        Annotations can contain whole documents, and many objects have the same keys.
+        """
         return cls(_pairs(labels), _pairs(annotations))
 
 

@@ -1,4 +1,4 @@
-"""One source object: evaluated, its holds timed, its host names handed on."""
+"""Reconciles one source object: evaluates it, times its holds and queues its host names."""
 
 from collections.abc import Callable, Collection, Mapping
 from datetime import timedelta
@@ -20,7 +20,7 @@ from sources_controller.objects.remarks import Remarks
 from sources_controller.records.recordsets import HostKey
 
 WITHDRAWAL_DELAY = timedelta(seconds=1)
-"""How long the names of a vanished object wait: the watch that says that its whole kind goes may lag behind its own."""
+"""How long the names of a deleted object wait. The news that its whole kind was removed may arrive later."""
 
 FAULT = SourceHold("EvaluationFailed", "the object could not be evaluated; published records are kept", quiet=True)
 
@@ -28,7 +28,7 @@ log = structlog.get_logger(__name__)
 
 
 class SourceReconciler:
-    """Keeps the board's evaluation of each object up to date."""
+    """Keeps the stored evaluation of each object up to date."""
 
     def __init__(  # noqa: PLR0913 — the parts of the controller, each by keyword
         self,
@@ -42,7 +42,7 @@ class SourceReconciler:
         grace: timedelta,
         naming: str = "",
     ) -> None:
-        """Keep the parts; `enqueue` has a host name planned after a while, `naming` is as for the HostReconciler."""
+        """Store the dependencies. `enqueue` queues a host name after a delay. `naming` is as for the HostReconciler."""
         self._adapters = adapters
         self._evaluations = evaluations
         self._remarks = remarks
@@ -52,7 +52,7 @@ class SourceReconciler:
         self._lost = LostNames(naming)
 
     async def reconcile(self, key: SourceKey) -> Result:
-        """Evaluate an object and have its host names planned, those that it published before among them."""
+        """Evaluate an object and queue its host names, including those that it published before."""
         try:
             evaluation, ends = self._evaluate(key)
         except Exception:
@@ -82,8 +82,7 @@ class SourceReconciler:
     def _evaluate(self, key: SourceKey) -> tuple[SourceEvaluation | None, dict[SourceHold, End]]:
         """Return the evaluation and when the grace time of each cause that holds the object ends.
 
-        Each cause, those behind the first too, has its own: what has been missing for long does not shorten that of
-        what goes now.
+        Each cause has its own grace time, so an old cause does not shorten that of a new one.
         """
         evaluation = found = self._look(key, frozenset())
         causes: list[SourceHold] = []
@@ -110,7 +109,7 @@ class SourceReconciler:
     def _findings(
         self, evaluation: SourceEvaluation, ends: Mapping[SourceHold, End], *, published: bool
     ) -> list[SourceFinding]:
-        """Return what to tell, an eventful hold among it: until when it lasts, where it keeps something."""
+        """Return the findings to report. A hold that causes an Event is included, with its end if it keeps records."""
         hold = evaluation.hold
         if hold is None or (hold.quiet and not (hold.expires and published)):
             return [*evaluation.findings]

@@ -1,7 +1,7 @@
-"""The objects that target-from refers to: read lazily, one informer per kind and namespace.
+"""Reads the objects that target-from refers to, on demand, with one informer for each kind and namespace.
 
-An informer starts at the first reference and stops some time after the last. Where listing is forbidden the objects
-are read one by one, on an interval. What cannot be read is said so, and holds what is published.
+An informer starts at the first reference and stops some time after the last. If listing is forbidden, the objects are
+polled one by one. An unreadable object is reported, and the published records stay.
 """
 
 import asyncio
@@ -57,7 +57,7 @@ class References:
         changed: Callable[[SourceKey], None],
         has_namespace: Callable[[str], bool],
     ) -> None:
-        """Start without any; `changed` receives the objects whose references changed."""
+        """Start empty. `changed` is called with the objects whose references changed."""
         self._manager = manager
         self._tasks = tasks
         self._poll = poll
@@ -78,14 +78,14 @@ class References:
                     self._changed(source)
 
     def namespace_appeared(self, name: str) -> None:
-        """Have objects look again that refer into a namespace that was not there."""
+        """Re-evaluate the objects that refer to a namespace that has just appeared."""
         for (place, key), sources in list(self._sources.items()):
             if place is None and key.namespace == name:
                 for source in list(sources):
                     self._changed(source)
 
     def begin(self, source: SourceKey) -> None:
-        """Forget what an object referred to; its evaluation then looks at what it refers to now."""
+        """Forget an object's references. Its next evaluation records the current ones."""
         for target in self._targets.pop(source, set()):
             sources = self._sources.get(target, set())
             sources.discard(source)
@@ -94,7 +94,7 @@ class References:
                 self._expire(target[0])
 
     def look(self, source: SourceKey, namespace: str, reference: Reference) -> View:
-        """Return what is known of the object that a reference in this namespace names."""
+        """Return the state of the object that a reference in this namespace names."""
         resource = self._table.resolve(reference.group, reference.resource)
         key = ObjectKey(reference.namespace or namespace, reference.name)
         if resource is None:
@@ -131,7 +131,7 @@ class References:
     # In the background.
 
     async def _follow(self, place: ReferencePlace, reader: _PlaceReader) -> None:
-        """Find out how the place can be read, then watch it or read it again and again."""
+        """Find out how a kind can be read in a namespace, then watch or poll it."""
         while True:
             try:
                 await self._manager.client.list_page(place.resource, namespace=place.namespace, limit=1)
@@ -168,7 +168,7 @@ class References:
             reader.informer = None
 
     async def _read_each(self, place: ReferencePlace, reader: _PlaceReader) -> None:
-        """Read the objects that are referred to, once each, and wait for the next time."""
+        """Read each referenced object once, then wait for the next poll."""
         for known, key in list(self._sources):
             if known != place:
                 continue
@@ -189,7 +189,7 @@ class References:
             return Unseen.FAILED
 
     def _expire(self, place: ReferencePlace | None) -> None:
-        """Stop reading a place some time after its last reference."""
+        """Stop reading a kind in a namespace some time after its last reference."""
         if place is None or place in self._ending or any(known == place for known, _ in self._sources):
             return
         self._ending.add(place)

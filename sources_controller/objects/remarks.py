@@ -1,6 +1,7 @@
 """Reports what is wrong with source objects, as far as it matters to a pipeline.
 
-An object that no pipeline reads gets no such Event, and an annotation that a filter selects by is no mistake.
+An object that no pipeline reads gets no such Event, and an annotation that a filter selects by is not reported as a
+mistake.
 """
 
 from collections.abc import Callable, Iterable
@@ -38,7 +39,7 @@ class Remarks:
         self._events.forget(source)
 
     def pipelines_changed(self) -> None:
-        """Report the findings that matter now and did not before."""
+        """Report the findings that have become relevant through a change of the pipelines."""
         for source, (metadata, findings) in self._found.items():
             self._tell(source, metadata, findings)
 

@@ -1,4 +1,4 @@
-"""ExternalDNS's settings for routing policies: what an object says, and the options that follow from it. Pure."""
+"""Reads ExternalDNS's settings for routing policies, and converts them to RecordSet options. Pure."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -10,7 +10,7 @@ from pydantic import JsonValue
 from libdnsapi.api.meta import JsonObject
 
 ANNOTATION, PROPERTY = "aws-", "aws/"
-"""What stands before a setting's name in an annotation, and in a property of a DNSEndpoint."""
+"""The prefix of a setting's name in an annotation, and in a property of a DNSEndpoint."""
 _CONTINENT, _COUNTRY, _SUBDIVISION = (f"geolocation-{part}-code" for part in ("continent", "country", "subdivision"))
 _MULTIVALUE, _HEALTH_CHECK = "multi-value-answer", "health-check-id"
 _IDENTIFIER_MAX_LENGTH = 128
@@ -18,7 +18,7 @@ _IDENTIFIER_MAX_LENGTH = 128
 
 @dataclass(frozen=True, slots=True)
 class _Setting:
-    """Where a setting goes in a RecordSet's options, and what it may say, in any case."""
+    """A setting's place in a RecordSet's options, and its valid values in upper or lower case."""
 
     option: str
     pattern: str
@@ -41,7 +41,7 @@ _UNSUPPORTED = tuple(f"geoproximity-{part}" for part in ("region", "bias", "coor
 
 
 class RoutingWishError(ValueError):
-    """The settings make no member. The text is for the object's owner."""
+    """The settings do not describe a valid member. The text is for the object's owner."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +60,7 @@ class RoutingWish:
         return cls(identifier, tuple((name, text) for name, text in settings if text or name == _MULTIVALUE), prefix)
 
     def over(self, other: "RoutingWish") -> "RoutingWish":
-        """Return this wish, with the other one where this says nothing."""
+        """Return these settings, with unset ones taken from the other."""
         if not self.identifier and not self.settings:
             return other
         settings = dict(other.settings) | dict(self.settings)
@@ -68,7 +68,7 @@ class RoutingWish:
 
     @property
     def written(self) -> list[str]:
-        """The settings that ask for something, as the object's owner calls them."""
+        """The settings that are set, under the names that the object's owner used."""
         return [self.prefix + name for name in self._given()]
 
     def options(self) -> JsonObject:
@@ -87,8 +87,8 @@ class RoutingWish:
     def _given(self) -> dict[str, str]:
         """Return the settings that count.
 
-        ExternalDNS documents a blank `multi-value-answer`, but charts write blanks for all that is not set. So it
-        counts only for a member that has no other policy.
+        ExternalDNS documents a blank `multi-value-answer`, but charts write blanks for unset values. So it counts only
+        for a member that has no other policy.
         """
         given = dict(self.settings)
         multivalue = given.pop(_MULTIVALUE, "false")
@@ -108,7 +108,7 @@ class RoutingWish:
 
     @property
     def identifier_name(self) -> str:
-        """What the object's owner calls the set identifier."""
+        """The name of the set identifier setting, as the object's owner writes it."""
         return "set-identifier" if self.prefix == ANNOTATION else "setIdentifier"
 
     def _identifier_problem(self) -> str | None:

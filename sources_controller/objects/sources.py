@@ -1,4 +1,4 @@
-"""The kinds of sources that take part: their watches, and which of their objects are evaluated again."""
+"""The enabled kinds of sources: their watches, and which of their objects are evaluated again."""
 
 from collections.abc import Callable, Iterable
 from typing import Any, TypeVar
@@ -14,7 +14,7 @@ T = TypeVar("T", bound=KubernetesObject)
 
 
 class SourceWatches:
-    """The watches of all kinds, and the way to have objects evaluated again."""
+    """The watches of all kinds, with methods that queue objects for evaluation."""
 
     def __init__(
         self,
@@ -26,7 +26,7 @@ class SourceWatches:
         add: Callable[[SourceKey], None],
         all_hosts: Callable[[], None],
     ) -> None:
-        """Keep the parts; `make` makes a watch, `add` has an object evaluated, `all_hosts` has every name planned."""
+        """Store the dependencies. `make` creates a watch, `add` queues an object, and `all_hosts` queues every name."""
         self.claimants = claimants
         self.namespaces = namespaces
         self.watches: list[Watch[Any]] = []
@@ -37,7 +37,7 @@ class SourceWatches:
         self._relabelled: list[Callable[[str], None]] = []
 
     def watch(self, kind: WatchedKind[T]) -> Watch[T]:
-        """Return the watch of a kind: the same one for all that ask."""
+        """Return the watch of a kind. All callers share it."""
         known = next((one for one in self.watches if one.kind is kind), None)
         if known is None:
             known = self._make(kind)
@@ -52,20 +52,20 @@ class SourceWatches:
         return watch
 
     def evaluate(self, watch: Watch[Any], keys: Iterable[ObjectKey]) -> None:
-        """Have these objects evaluated again."""
+        """Queue these objects for evaluation."""
         for key in keys:
             self._add(SourceKey(watch.kind.kind, *key))
 
     def evaluate_all(self, watch: Watch[Any]) -> None:
-        """Have all objects of a watch evaluated again."""
+        """Queue all objects of a watch for evaluation."""
         self.evaluate(watch, watch.keys())
 
     def on_relabelled(self, look: Callable[[str], None]) -> None:
-        """Tell of each namespace that comes, goes or gets other labels."""
+        """Register a listener for namespaces that are created, deleted or relabelled."""
         self._relabelled.append(look)
 
     def relabelled(self, namespace: str) -> None:
-        """Tell the kinds that read the labels of namespaces."""
+        """Notify the kinds that read the labels of namespaces."""
         for look in self._relabelled:
             look(namespace)
 
@@ -76,9 +76,10 @@ class SourceWatches:
         self._add(source)
 
     def seen(self, kind: str, keys: Iterable[ObjectKey]) -> None:
-        """Look at the objects of a kind of which no change was told, and at all published names.
+        """Queue the objects of a kind for which no event arrived, and all published names.
 
-        They vanished unseen, or do not fit their model; one of these is waited for, too, and holds its records.
+        Such objects were deleted unnoticed, or do not fit their model. One that does not fit is waited for, and keeps
+        its records.
         """
         there = {SourceKey(kind, *key) for key in keys}
         known = set(self._evaluations.sources(kind))

@@ -1,7 +1,7 @@
 """target-from: a field of another object as the target. Pure.
 
-An unresolved reference never falls through to other targets. What cannot be seen holds what is published; what is
-seen to be gone or empty holds for the grace time; a reference that is wrong in itself holds and says so.
+An unresolved reference never falls through to other targets. If the object cannot be read, the published records stay.
+If it is gone or empty, they stay for the grace time. If the reference is invalid, they stay and an Event reports it.
 """
 
 import re
@@ -22,12 +22,12 @@ from sources_controller.templates.values import as_value
 
 UNRESOLVED = "TargetFromUnresolved"
 REFUSED_RESOURCES = frozenset({"secrets", "namespaces"})
-"""Never read, whatever RBAC says: a template could publish their content as names.
+"""Resources that are never read, whatever RBAC allows, because a template could publish their content.
 
-Secrets, and what the account reads for itself and not as a source: namespaces, and whole groups as below.
+These are Secrets and what the controller reads for its own use: namespaces, and the groups below.
 """
 REFUSED_GROUPS = ("dns.appthrust.io", EXTERNALDNS_GROUP, "apiextensions.k8s.io")
-"""Groups that are refused with all groups below them: identities and pipelines hold account ids and roles."""
+"""Groups that are refused with all their subgroups. Identities and pipelines contain account ids and roles."""
 _RESOURCE = re.compile(r"[a-z][a-z0-9]*")
 _NAME = re.compile(r"[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?")
 _GRAMMAR = "<resource>[.<group>]/[<namespace>/]<name>#<template>"
@@ -36,12 +36,12 @@ _INGRESS_TEMPLATE = (
     '{{ range .status.loadBalancer.ingress }}{{ with index . "ip" }}{{ . }},{{ else }}'
     '{{ with index . "hostname" }}{{ . }},{{ end }}{{ end }}{{ end }}'
 )
-"""What the annotation `ingress` of Istio's kinds stands for."""
+"""The template that the annotation `ingress` of Istio's kinds is equivalent to."""
 
 
 @dataclass(frozen=True, slots=True)
 class Reference:
-    """One parsed reference; `namespace` is empty where the annotation names none."""
+    """One parsed reference. `namespace` is empty if the annotation names none."""
 
     resource: str
     group: str
@@ -56,7 +56,7 @@ class Reference:
 
 
 class Unseen(Enum):
-    """Why the object cannot be looked at."""
+    """Why the object cannot be read."""
 
     UNKNOWN_KIND = "is of a kind that the cluster does not serve"
     NOT_SYNCED = "is not read yet"
@@ -77,7 +77,7 @@ class Misused:
 
 
 View = JsonObject | Gone | Unseen | Misused
-"""What is known of the referenced object."""
+"""The state of the referenced object."""
 
 
 @lru_cache(maxsize=_PARSED)
@@ -102,7 +102,7 @@ def parse_reference(text: str) -> Reference | SourceHold:
 
 
 def scope_problem(reference: Reference, kind: ResourceType) -> Misused | None:
-    """Say when a namespace is given for a kind that has none."""
+    """Return a message if a namespace is given for a cluster-scoped kind."""
     if reference.namespace and not kind.namespaced:
         problem = f"names a namespace, but {reference.kind_name} is cluster-scoped: leave the namespace out"
         return Misused(_wrong(problem))
@@ -116,10 +116,10 @@ def declared_targets(
     namespace: str = "",
     legacy_ingress: bool = False,
 ) -> Targets | SourceHold | None:
-    """Return what an object's own annotations say about its targets; None leaves it to the source.
+    """Return the targets from an object's own annotations, or None if the source must provide them.
 
-    A literal `target` wins over `target-from`, and this over `ingress`, which only Istio's kinds have. `dereference`
-    looks at an object; it also checks the scope. `namespace` is that of references that name none.
+    The order of priority is `target`, `target-from`, then `ingress`, which only Istio's kinds have. `dereference` reads
+    an object and checks its scope. `namespace` is the default for references.
     """
     literal = annotations.items("target")
     if literal:

@@ -1,6 +1,6 @@
 """Where the sources allow underscores and slashes in the names of A, AAAA, TXT, CNAME, MX, CAA and NS. Pure.
 
-RecordSets allow more. The sources do not, because an object with such a name would else be published by an upgrade.
+RecordSets allow more. The sources do not, because an upgrade would otherwise start to publish objects with such names.
 """
 
 import re

@@ -1,7 +1,6 @@
-"""Watches of kinds that may be installed or not: started when the cluster serves a kind, kept while it does.
+"""Watches kinds that may or may not be installed. A watch runs while the cluster serves its kind.
 
-A kind is *seen* when a complete list of it is in its store and it is still served; only what is seen may withdraw
-anything.
+A kind is *seen* if its store has a complete list and it is still served. Only a seen kind can cause deletions.
 """
 
 import asyncio
@@ -32,18 +31,18 @@ class WatchedKind(Generic[T]):
     indexers: Indexers[T] = field(default_factory=dict)
     trim: Trim | None = None
     aggregated_version: str = ""
-    """The version to try where no CRD defines the kind, because an aggregated API server may serve it."""
+    """The version to try if no CRD defines the kind, because an aggregated API server may serve it."""
 
 
 class Tasks:
-    """Background tasks of one part; all end with its `run`."""
+    """The background tasks of one component. They all end when its `run` ends."""
 
     def __init__(self) -> None:
         """Start with none."""
         self._tasks: set[asyncio.Task[None]] = set()
 
     def start(self, name: str, work: Awaitable[None]) -> asyncio.Task[None]:
-        """Run something until it ends or is cancelled; its log lines are not those of a reconcile that starts it."""
+        """Run a task until it ends or is cancelled. Its log lines do not carry the context of the calling reconcile."""
         task = asyncio.create_task(_awaited(work), name=name, context=Context())
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
@@ -60,10 +59,10 @@ class Tasks:
 
 
 class Watch(Generic[T]):
-    """The watch of one kind; without an informer while the kind is not served."""
+    """The watch of one kind. It has no informer while the kind is not served."""
 
     def __init__(self, kind: WatchedKind[T], manager: Manager, tasks: Tasks) -> None:
-        """Prepare; nothing is watched before `follow`."""
+        """Prepare the watch. It starts with `follow`."""
         self.kind = kind
         self.resource: ResourceType | None = None
         self._manager = manager
@@ -93,7 +92,10 @@ class Watch(Generic[T]):
 
     @property
     def _is_aggregated(self) -> bool:
-        """Never after a CRD: the objects that go with a deleted CRD must not withdraw anything."""
+        """Return True if the kind may be aggregated.
+
+        Never after it had a CRD, whose deletion must delete no records.
+        """
         return bool(self.kind.aggregated_version) and not self._had_definition
 
     @property
@@ -122,7 +124,7 @@ class Watch(Generic[T]):
         return self.store.by_index(name, value) if self.store is not None else []
 
     def add_listener(self, listener: Listener[T]) -> None:
-        """Tell of every change, whichever informer it comes from; add it before `follow`."""
+        """Register a listener for all changes, also across informers. Call it before `follow`."""
         self._listeners.append(listener)
 
     def on_seen(self, tell: Callable[[], None]) -> None:
@@ -130,7 +132,7 @@ class Watch(Generic[T]):
         self._seen_listeners.append(tell)
 
     def follow(self, table: KindTable) -> None:
-        """Watch the kind in the version that the cluster prefers; stop looking while it serves none."""
+        """Watch the kind in the version that the cluster prefers. Stop while it is not served."""
         kind = self.kind
         self._had_definition |= (kind.group, kind.plural) in table.defined
         resource = table.resolve(kind.group, kind.plural)

@@ -1,1 +1,1 @@
-"""DNSProviders and ClusterDNSProviders: where endpoints go, and what managed ones need."""
+"""DNSProviders and ClusterDNSProviders: routes endpoints to Zones, and creates the objects of managed pipelines."""

@@ -28,9 +28,9 @@ _NAME_LENGTH = 200
 
 @dataclass(frozen=True, slots=True)
 class ManagedObject:
-    """An object that shall exist; its labels say which pipeline it is of. None in its spec means an absent field.
+    """An object that should exist. Its labels name its pipeline. None in its spec means an absent field.
 
-    One that is kept is not made again where it is gone, and its spec holds only what is to be brought up to date.
+    A kept object is not created again if it is gone, and its spec has only the fields to update.
     """
 
     resource: ResourceType
@@ -39,9 +39,9 @@ class ManagedObject:
     spec: JsonObject
     is_kept: bool = False
     annotations: JsonObject = field(default_factory=dict)
-    """Those that the pipeline decides about; None means absent."""
+    """The annotations that the pipeline controls. None means absent."""
     first_annotations: JsonObject = field(default_factory=dict)
-    """Those that it gets only when it is made."""
+    """The annotations that are set only at creation."""
 
     def body(self) -> JsonObject:
         """Return the object to create."""
@@ -80,7 +80,7 @@ def found_zones(source: PipelineObject, identity: Identity | None) -> list[Found
 
 
 def without_lost(zones: Iterable[Zone], found: Iterable[FoundZone]) -> list[Zone]:
-    """Leave out the Zones that are not found at the provider any more, if one of their domain and visibility is."""
+    """Drop the Zones whose zone is gone at the provider, if another one of the same domain and visibility exists."""
     known, adoptions = list(zones), [one.adoption for one in found]
     there = {zone.key for zone in known if zone.spec.adoption in adoptions}
     served = {(zone.spec.domain_name, managed_visibility(zone)) for zone in known if zone.key in there}
@@ -90,7 +90,7 @@ def without_lost(zones: Iterable[Zone], found: Iterable[FoundZone]) -> list[Zone
 def managed_objects(
     source: PipelineObject, pipeline: Pipeline, home: str, found: Iterable[FoundZone], zones: Iterable[ObjectKey] = ()
 ) -> list[ManagedObject]:
-    """Return what shall exist in the home namespace for a pipeline without a spec problem.
+    """Return the objects that should exist in the home namespace for a pipeline without a spec problem.
 
     `zones` are the Zones that were made for it until now.
     """
@@ -113,7 +113,7 @@ def managed_objects(
 
 
 def _kept(source: PipelineObject, labels: dict[str, str], zones: Iterable[ObjectKey]) -> list[ManagedObject]:
-    """Return the Zones that are not found any more: who may publish and take over there follows the pipeline too."""
+    """Return the Zones whose zone is no longer found. Their rules and permissions still follow the pipeline."""
     spec: JsonObject = {"allowedRecordSets": _admission(source)} if isinstance(source, ClusterDNSProvider) else {}
     return [
         ManagedObject(ZONES, key, labels, spec, is_kept=True, annotations=_zone_annotations(source))
@@ -122,7 +122,7 @@ def _kept(source: PipelineObject, labels: dict[str, str], zones: Iterable[Object
 
 
 def _zone_annotations(source: PipelineObject) -> JsonObject:
-    """Return the permission to take over while the pipeline needs it, and the end of a preview.
+    """Return a Zone's annotations: `allow-adoption` while the pipeline needs it, and the removal of `preview`.
 
     In a zone that clusters share, the Zone's own namespace needs the permission too. A preview never pauses a Zone that
     exists already.
@@ -167,7 +167,7 @@ def _admission(source: ClusterDNSProvider) -> list[JsonValue]:
 
 
 def is_wanted(pipeline: Pipeline, domain: str) -> bool:
-    """Whether a zone can hold names that the pipeline is responsible for."""
+    """Whether a zone can contain names that the pipeline is responsible for."""
     if any(is_subdomain(domain, suffix) for suffix in pipeline.exclude):
         return False
     return not pipeline.include or any(

@@ -1,4 +1,4 @@
-"""Pipelines as routing sees them: one frozen table of all DNSProviders and ClusterDNSProviders. Pure."""
+"""One immutable table of all DNSProviders and ClusterDNSProviders, in the form that routing needs. Pure."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -41,20 +41,20 @@ PipelineObject = DNSProvider | ClusterDNSProvider
 Policy = Literal["sync", "upsert-only", "create-only"]
 Labels = Mapping[str, str]
 PROVIDERS = {type_: row.group for type_, row in PIPELINE_PROVIDERS.items()}
-"""Whose Zones a pipeline of a type uses; all others use any."""
+"""The provider whose Zones each type of pipeline uses. Other types use any Zone."""
 ROUTING_POLICIES = "aws-routing-policies"
 
 
 @dataclass(frozen=True, slots=True)
 class TargetZone:
-    """A Zone that a pipeline publishes into; `hosted_zone_id` is the one at Route 53, "" where there is none yet."""
+    """A Zone that a pipeline publishes into. `hosted_zone_id` is its id at Route 53, or "" if it has none yet."""
 
     key: ObjectKey
     domain: str
     provider: ProviderRef
     hosted_zone_id: str = ""
     visibility: Visibility | None = Visibility.PUBLIC
-    """None while it is not known."""
+    """Public or private. None while it is unknown."""
 
     @property
     def is_route53(self) -> bool:
@@ -109,12 +109,12 @@ class Pipeline:
 
     @property
     def full_name(self) -> str:
-        """What annotations and metrics name it by: kind and key."""
+        """Its name in annotations and metrics: kind and key."""
         return pipeline_name(self.key)
 
     @property
     def label(self) -> str:
-        """What labels name it by: a hash of its full name."""
+        """Its name in labels: a hash of its full name."""
         return hashed(self.full_name)
 
     def covers(self, name: str) -> bool:
@@ -137,7 +137,7 @@ class Pipeline:
         return not type_.has_rdata or type_ in self.rdata_types
 
     def leads_into(self, zone: TargetZone, name: str) -> bool:
-        """Whether a name lies in this Zone, and in none of the pipeline's Zones of the same visibility below it."""
+        """Return True if a name is in this Zone, and not in a deeper Zone of the pipeline with the same visibility."""
         return (zone,) in self.longest_zones(name).values()
 
     def zones_of(self, name: str) -> tuple[TargetZone, ...]:
@@ -145,7 +145,7 @@ class Pipeline:
         return tuple(dict.fromkeys(zone for zones in self.longest_zones(name).values() for zone in zones))
 
     def longest_zones(self, name: str) -> dict[Visibility, tuple[TargetZone, ...]]:
-        """Return for each visibility the Zones of the longest domain that a name lies in, if there are any."""
+        """Return for each visibility the Zones with the longest domain that contains a name."""
         found = {}
         for visibility in self.visibilities:
             if fitting := self.zones_around(name, visibility):
@@ -154,7 +154,7 @@ class Pipeline:
         return found
 
     def zones_around(self, name: str, visibility: Visibility) -> list[TargetZone]:
-        """Return the Zones that a name lies in, and that have this visibility or may turn out to have it."""
+        """Return the Zones that contain a name, and whose visibility is this one or still unknown."""
         bare = name.removeprefix(WILDCARD)
         return [one for one in self.zones if one.visibility in (visibility, None) and is_subdomain(bare, one.domain)]
 
@@ -175,7 +175,7 @@ class PipelineTable:
         return tuple(sorted(usable, key=lambda one: one.key))
 
     def ignores(self, source: SourceKey, metadata: SourceMetadata) -> bool:
-        """Whether an object has pipelines within reach, and all of them filter it out."""
+        """Return True if an object has pipelines that it could use, and all of them filter it out."""
         usable = self.candidates(source.namespace)
         return bool(usable) and all(one.selection.objects.rejecting_field(source, metadata) for one in usable)
 
@@ -187,10 +187,10 @@ def pipeline_of(
     home: str,
     running: RunningSources | None = None,
 ) -> Pipeline:
-    """Read a pipeline's object; `zones` are all Zones, of which it takes those that it may and shall use.
+    """Build a pipeline from its object. It selects its Zones from `zones`, which has all Zones.
 
-    A managed pipeline uses the Zones that carry its label in the namespace where they are made: its own, or `home` for
-    a cluster-scoped one; the label on a Zone elsewhere is anybody's. `namespaces` maps names to labels.
+    A managed pipeline uses the Zones with its label in the namespace where it creates them: its own, or `home` for a
+    cluster-scoped one. Elsewhere anybody could set that label. `namespaces` maps names to labels.
     """
     spec = source.spec
     filters, config = spec.domain_filter, spec.config or {}

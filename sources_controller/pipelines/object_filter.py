@@ -18,7 +18,7 @@ RunningSources = Mapping[str, frozenset[str]]
 
 @dataclass(frozen=True, slots=True)
 class ObjectFilter:
-    """None admits all. `not_running` are the sources that the pipeline names and the controller does not read."""
+    """The filters of a pipeline. None allows all. `not_running` are sources that it names but the controller lacks."""
 
     kinds: frozenset[str] | None = None
     namespaces: frozenset[str] | None = None

@@ -26,7 +26,7 @@ from sources_controller.records.patches import replacing
 from sources_controller.records.reconciler import BY_PIPELINE
 
 TABLE = ObjectKey("", "")
-"""The key that has the table rebuilt."""
+"""The queue key that triggers a rebuild of the table."""
 CHECK = timedelta(minutes=10)
 
 
@@ -46,9 +46,9 @@ class PipelineReconciler:
         home: str,
         idle: Callable[[Pipeline], str | None],
     ) -> None:
-        """Keep the parts; `changed` hears which pipelines differ, `home` is the controller's own namespace.
+        """Store the dependencies. `changed` is called with the pipelines that changed.
 
-        `idle` says which member of a pipeline's spec selects nothing.
+        `home` is the controller's own namespace. `idle` returns which field of a pipeline's spec selects nothing.
         """
         self._idle = idle
         self._client = client
@@ -60,7 +60,7 @@ class PipelineReconciler:
         self._clock = clock
         self._home = home
         self._permitted: dict[ObjectKey, set[ObjectKey]] = {}
-        """For each pipeline that takes over, the Zones that it gave the permission."""
+        """For each pipeline with takeOver, the Zones on which it has set `allow-adoption`."""
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Rebuild the table, or bring one pipeline's objects and status up to date."""
@@ -120,7 +120,7 @@ class PipelineReconciler:
     # Managed pipelines.
 
     async def _manage(self, source: PipelineObject, pipeline: Pipeline) -> str | None:
-        """Make what a managed pipeline needs; return what the API does not let us make."""
+        """Create the objects that a managed pipeline needs. Return what the API server refused."""
         home = source.metadata.namespace or self._home
         found = matching_zones(source, pipeline, found_zones(source, self._tables.identity(source, pipeline)))
         zones = [
@@ -140,7 +140,7 @@ class PipelineReconciler:
         return None
 
     async def _end_take_over(self, pipeline: ObjectKey) -> None:
-        """Take the permission back, also from the Zones of a pipeline that is gone or no longer manages them."""
+        """Remove `allow-adoption`, also from Zones whose pipeline is gone or no longer manages them."""
         patch: JsonObject = {"metadata": {"annotations": {ALLOW_ADOPTION_ANNOTATION: None}}}
         for zone in sorted(self._permitted.get(pipeline, ())):
             with contextlib.suppress(NotFoundError):
@@ -148,7 +148,7 @@ class PipelineReconciler:
         self._permitted.pop(pipeline, None)
 
     async def _ensure(self, wanted: ManagedObject) -> bool:
-        """Create an object, or bring its spec up to date; say False of one that others made, which is left alone.
+        """Create an object or update its spec. Return False if somebody else created it; it is then left unchanged.
 
         Raises NotFoundError where its namespace or its kind does not exist.
         """

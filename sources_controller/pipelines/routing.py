@@ -1,9 +1,9 @@
-"""Which pipelines and Zones an endpoint goes to. Pure.
+"""Decides which pipelines and Zones get an endpoint. Pure.
 
-Each endpoint is routed alone, before the endpoints of a name are merged. A pipeline that an annotation names wins; else
-the domain filters must match exactly one. One that selects other Gateways, classes or networks does not match, so that
-several pipelines can publish one route, each with the addresses that it selects. Pipelines that all say which objects
-they read are separate deployments: each publishes into its own Zone.
+Each endpoint is routed alone, before the endpoints of a name are merged. A pipeline that an annotation names has
+priority. Otherwise exactly one domain filter must match. A pipeline that selects other Gateways, classes or networks
+does not match, so several pipelines can publish one route, each with its own addresses. Pipelines that all have object
+filters count as separate deployments, and each publishes into its own Zone.
 """
 
 from dataclasses import dataclass, replace
@@ -25,7 +25,7 @@ _NAMING = frozenset(prefix + name for prefix in ANNOTATION_PREFIXES for name in 
 
 @dataclass(frozen=True, slots=True)
 class ZonePlacement:
-    """A pipeline and the Zone of it that a name lies in."""
+    """A pipeline and its Zone that contains a name."""
 
     pipeline: Pipeline
     zone: TargetZone
@@ -33,13 +33,13 @@ class ZonePlacement:
 
 @dataclass(frozen=True, slots=True)
 class Routing:
-    """Where an endpoint goes.
+    """The result of routing one endpoint.
 
-    `held` says that what its object has published under the name is to be left as it is; `kept` that it is not to be
-    withdrawn, for a pipeline that the object names cannot take it. `unselected` are the pipelines that would have the
-    name, and select nothing of the endpoint. `unlisted` says that a pipeline does not publish the type; what it has
-    published of that type stays. The `frozen` Zones may be meant too, but get nothing now. What they have stays;
-    without any placement, so does what the object has elsewhere.
+    With `held`, the object's published records at this name stay unchanged. With `kept`, they are not deleted, because
+    a pipeline that the object names cannot take the name. `unselected` are pipelines that cover the name but select
+    nothing of the endpoint. With `unlisted`, a pipeline does not publish this type, and its existing records of the
+    type stay. `frozen` Zones may also be the right ones, but get nothing now. Their records stay. Without any
+    placement, the object's other records stay too.
     """
 
     placements: tuple[ZonePlacement, ...] = ()
@@ -52,7 +52,7 @@ class Routing:
 
 
 def route(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
-    """Return where one endpoint is published, and what to tell about it."""
+    """Return where one endpoint is published, and the findings to report."""
     if endpoint.type.has_rdata and _nobody_lists(endpoint, table.candidates(endpoint.source.namespace)):
         return _unlisted(endpoint, "the pipeline")
     wish = endpoint.options.wish
@@ -128,18 +128,18 @@ def _unrouted(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
 
 
 def _may_cover(pipeline: Pipeline) -> bool:
-    """Whether a pipeline may cover more names in a moment: it covers those of its Zones, and has not made all yet."""
+    """Return True if a pipeline may soon cover more names, because it has not created all its Zones yet."""
     return pipeline.is_starting and not pipeline.include
 
 
 def _are_separate(pipelines: list[Pipeline], name: str) -> bool:
-    """Whether each pipeline says which objects it reads, and no two would publish a name into one Zone."""
+    """Return True if each pipeline has an object filter, and no two would publish a name into the same Zone."""
     zones = [zone.key for one in pipelines for zone in choose_zones(one, name).chosen]
     return all(one.selection.objects.fields for one in pipelines) and len(zones) == len(set(zones))
 
 
 def _meet(values: list[set[str]]) -> bool:
-    """Whether several pipelines take the same value, or one without known values."""
+    """Return True if several pipelines select the same value, or if the values are unknown."""
     known = set().union(*values)
     return len(values) > 1 and (not known or sum(map(len, values)) > len(known))
 
@@ -178,7 +178,7 @@ def _listed(pipelines: list[Pipeline]) -> str:
 
 
 def _joined(routes: list[Routing]) -> Routing:
-    """Return all routes as one: a pipeline that cannot take the name keeps what is its own, and holds up no other."""
+    """Merge the routes. A pipeline that cannot take the name keeps its own records and does not block the others."""
     placements = tuple(placement for one in routes for placement in one.placements)
     is_held = any(one.held for one in routes)
     return Routing(

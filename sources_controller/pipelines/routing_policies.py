@@ -14,7 +14,7 @@ _HELD = "Published records stay as they are"
 
 
 def policy_refusal(endpoint: SourceEndpoint, pipeline: Pipeline, zone: TargetZone) -> SourceFinding | None:
-    """Say why a Zone gets nothing of an endpoint. A faulty member is never published as a simple record."""
+    """Return why an endpoint is not published in a Zone. An invalid member is never published as a simple record."""
     wish = endpoint.options.routing
     if not wish.identifier and not (pipeline.routing_policies and wish.written):
         return None
@@ -33,7 +33,7 @@ def policy_refusal(endpoint: SourceEndpoint, pipeline: Pipeline, zone: TargetZon
 
 
 def ignored_settings(endpoint: SourceEndpoint, pipeline: Pipeline) -> tuple[SourceFinding, ...]:
-    """Name the routing settings of an endpoint that is published as a simple record."""
+    """Report the routing settings that are ignored because the endpoint is published as a simple record."""
     wish = endpoint.options.routing
     if wish.identifier or pipeline.routing_policies or not wish.settings or not wish.written:
         return ()

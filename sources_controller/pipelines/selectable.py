@@ -1,4 +1,4 @@
-"""The Gateways, Ingresses and addresses that pipelines select from: one that selects nothing says so in its status."""
+"""Tracks the Gateways, Ingresses and addresses that pipelines select from, to report selectors that match nothing."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -31,7 +31,10 @@ class Selectable:
         complete: Callable[[], bool],
         clock: Clock,
     ) -> None:
-        """Keep the parts; `look` has a pipeline looked at after a while, `complete` says whether the view is full."""
+        """Store the dependencies.
+
+        `look` queues a pipeline after a delay. `complete` is True once all sources are read.
+        """
         self._addresses = addresses
         self._complete = complete
         self._clock = clock
@@ -41,13 +44,13 @@ class Selectable:
         self._look = look
 
     def listen(self) -> None:
-        """Look at pipelines that select whenever something appears that they may select, or goes."""
+        """Queue the pipelines with selectors whenever an object that they may select appears or disappears."""
         for watch in self._watches:
             if watch.kind in (GATEWAYS, INGRESSES):
                 watch.add_listener(lambda change: self._changed(is_new=change.old is None or change.new is None))
 
     def idle(self, pipeline: Pipeline) -> str | None:
-        """Return which member of a pipeline's spec selects nothing; None while the sources are not read."""
+        """Return which field of a pipeline's spec selects nothing. None while the sources are not read."""
         selection = pipeline.selection
         gateways = self._seen(GATEWAYS) if selection.gateways is not None else None
         if gateways is not None and not any(selection.admits(through(one)) for one in gateways.objects()):
@@ -62,7 +65,7 @@ class Selectable:
         return None
 
     async def run(self) -> None:
-        """Look at pipelines whose networks begin or cease to admit an address, until cancelled."""
+        """Queue the pipelines whose network filters start or stop matching any address, until cancelled."""
         before: tuple[PipelineTable, int] | None = None
         idle: set[ObjectKey] = set()
         while True:
@@ -80,7 +83,10 @@ class Selectable:
             idle = now
 
     def _admits_nothing(self, pipeline: Pipeline) -> bool:
-        """Whether networks exclude every address; before there is any, exclusions alone are fine."""
+        """Return True if the network filters exclude every address.
+
+        Without any addresses, mere exclusions do not count.
+        """
         nets = pipeline.selection.nets
         if not self._evaluated or not (nets.included or nets.excluded):
             return False

@@ -15,7 +15,7 @@ from sources_controller.pipelines.object_filter import ObjectFilter, RunningSour
 
 @dataclass(frozen=True, slots=True)
 class PipelineSelection:
-    """What a pipeline takes; None takes all. `home` is the namespace of references that name none."""
+    """What a pipeline selects. None selects all. `home` is the default namespace of references."""
 
     gateways: GatewaySelection | None = None
     ingress_classes: frozenset[str] | None = None
@@ -34,7 +34,7 @@ class PipelineSelection:
         return self.ignores_tls and endpoint.through is not None and endpoint.through.tls_only
 
     def taken(self, endpoint: SourceEndpoint) -> SourceEndpoint | None:
-        """Return an endpoint with the values that the pipeline takes of it; None where there are none."""
+        """Return an endpoint with only the values that the pipeline selects, or None if there are none."""
         if not self.reads(endpoint) or self.ignores_name(endpoint):
             return None
         if endpoint.through is not None and not self.admits(endpoint.through):
@@ -45,7 +45,7 @@ class PipelineSelection:
         return replace(endpoint, values=values) if values else None
 
     def admits(self, through: Through) -> bool:
-        """Whether what is reached through a Gateway or an Ingress is published."""
+        """Return True if the pipeline selects this Gateway or class of Ingress."""
         if through.gateway is not None:
             return self.gateways is None or self._selects(self.gateways, through.gateway, through)
         return self.ingress_classes is None or through.ingress_class in self.ingress_classes

@@ -28,11 +28,11 @@ _AUTHENTICATION = frozenset({Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER
 
 @dataclass(frozen=True, slots=True)
 class PipelineState:
-    """All that decides about a pipeline's status at one moment.
+    """All input for a pipeline's status.
 
-    `older_owner` is an older pipeline with its owner id; `refusal` says what the controller may not make for it;
-    `zones` are the objects of its Zones; `idle` says which member of its spec selects nothing; `private` are the
-    private zones at the provider that match its filters and that it leaves out by default.
+    `older_owner` is an older pipeline with the same owner id. `refusal` says what the controller may not create for it.
+    `zones` are its Zone objects. `idle` names the field of its spec that selects nothing. `private` are private zones
+    that match its filters but are skipped by default.
     """
 
     source: PipelineObject
@@ -48,7 +48,7 @@ class PipelineState:
 
 
 def status_of(state: PipelineState) -> PipelineStatus:
-    """Return the status; the same input but for the time gives the same status."""
+    """Return the status. The same input gives the same status, except for the time."""
     source, pipeline, old = state.source, state.pipeline, state.source.status
     zones = tuple(
         PipelineZone(ref=FullRef(namespace=zone.key.namespace, name=zone.key.name), domain_name=zone.domain)
@@ -69,7 +69,7 @@ def status_of(state: PipelineState) -> PipelineStatus:
 
 
 def owner_problem(source: PipelineObject) -> str | None:
-    """Say when a namespace's pipeline claims an owner id that is not its namespace's."""
+    """Return a message if a DNSProvider claims an owner id that does not belong to its namespace."""
     owner = source.spec.registry.txt_owner_id if source.spec.registry is not None else None
     prefix = f"{source.metadata.namespace}/"
     if isinstance(source, DNSProvider) and owner is not None and not owner.startswith(prefix):
@@ -78,7 +78,7 @@ def owner_problem(source: PipelineObject) -> str | None:
 
 
 def owner_conflicts(sources: Iterable[PipelineObject], owners: Mapping[ObjectKey, str]) -> dict[ObjectKey, ObjectKey]:
-    """Return, for each pipeline whose owner id an older one has, that older one."""
+    """Map each pipeline to the older pipeline that has the same owner id, if there is one."""
     first: dict[str, ObjectKey] = {}
     owner_conflicts: dict[ObjectKey, ObjectKey] = {}
     for source in sorted(sources, key=_age):
@@ -105,7 +105,7 @@ def _verdict(state: PipelineState) -> Verdict:
 
 
 def _identity_verdict(state: PipelineState) -> Verdict | None:
-    """Return what a managed pipeline's identity says against it."""
+    """Return the Ready condition that results from a problem of a managed pipeline's identity."""
     if not state.source.spec.is_managed:
         return None
     conditions = state.identity.status.conditions if state.identity is not None else ()
@@ -139,7 +139,7 @@ def _zone_verdict(state: PipelineState) -> Verdict:
 
 
 def _zone_problem(zone: Zone) -> Verdict | None:
-    """Return what a Zone that is not accepted, or that the provider could not make, says against its pipelines."""
+    """Return the problem that a Zone causes for its pipelines: it is not accepted, or could not be created."""
     for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED):
         condition = find_condition(zone.status.conditions, type_)
         if condition is not None and condition.is_false and condition.reason not in PASSING:

@@ -1,4 +1,4 @@
-"""What a pipeline's Ready message adds, so that nothing is left out in silence. Pure."""
+"""Notes for a pipeline's Ready message, so that nothing is skipped silently. Pure."""
 
 from collections.abc import Iterator, Sequence
 
@@ -10,7 +10,7 @@ ZONES_SHOWN = 5
 
 
 def left_out(pipeline: Pipeline, private: Sequence[FoundZone]) -> Iterator[str]:
-    """Yield what the spec asks for and the pipeline does not serve."""
+    """Yield the parts of the spec that the pipeline cannot serve."""
     if missing := pipeline.selection.objects.not_running:
         yield f"the controller does not read {', '.join(missing)} of spec.sources: add it to the controller's --source"
     if private:

@@ -1,4 +1,4 @@
-"""The table of pipelines, made anew when a pipeline, a Zone or a namespace's labels change."""
+"""The table of pipelines. It is rebuilt when a pipeline, a Zone or a namespace's labels change."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
@@ -25,10 +25,10 @@ class PipelineStores:
     zones: Store[Zone]
     namespaces: Store[Namespace]
     identities: Mapping[str, Store[Identity]]
-    """By the type of pipeline."""
+    """The caches of identities, by type of pipeline."""
 
     def get(self, key: ObjectKey) -> PipelineObject | None:
-        """Return a pipeline's object, None also where it does not fit its model."""
+        """Return a pipeline's object, or None if it is missing or does not fit its model."""
         return self.pipelines.fitting(key) if key.namespace else self.cluster_pipelines.fitting(key)
 
     def objects(self) -> list[PipelineObject]:
@@ -43,7 +43,7 @@ class PipelineStores:
 
 
 class PipelineTables:
-    """Holds the current table. A pipeline that must not act stays in it without Zones, so that it withdraws nothing."""
+    """Holds the current table. A pipeline that must not act stays in it without Zones, so that it deletes nothing."""
 
     def __init__(self, stores: PipelineStores, home: str, running: Callable[[], RunningSources]) -> None:
         """Start with an empty table; `home` is where the Zones of managed ClusterDNSProviders are made."""
@@ -62,13 +62,13 @@ class PipelineTables:
         return self._users.get(zone, ())
 
     def table(self) -> PipelineTable:
-        """Return the current table, made now where it was never made."""
+        """Return the current table. Build it first if there is none yet."""
         if not self._built:
             self.rebuild()
         return self.current
 
     def pipeline(self, source: PipelineObject) -> Pipeline:
-        """Return a pipeline as the table has it; one that is newer than the table has no Zones yet."""
+        """Return a pipeline from the table. One that is newer than the table has no Zones yet."""
         return self.current.get(source.key) or pipeline_of(source, (), {}, self._home, self._running())
 
     def identity(self, source: PipelineObject, pipeline: Pipeline) -> Identity | None:
@@ -79,7 +79,7 @@ class PipelineTables:
         return store.fitting(ObjectKey(source.metadata.namespace or self._home, managed_name(source, pipeline)))
 
     def rebuild(self) -> frozenset[ObjectKey]:
-        """Make the table anew and return the keys of the pipelines that differ from before."""
+        """Rebuild the table and return the keys of the pipelines that changed."""
         objects = self._stores.objects()
         zones = self._stores.all_zones()
         labels = {one.metadata.namespace: self._labels(one.metadata.namespace) for one in objects}
@@ -99,7 +99,7 @@ class PipelineTables:
         return _changed(before, self.current)
 
     def _made(self, source: PipelineObject, zones: list[Zone], labels: Mapping[str, Labels]) -> Pipeline:
-        """Return a pipeline; a managed one without the Zones whose zone at the provider was replaced by another."""
+        """Build a pipeline. A managed one loses the Zones whose zone at the provider was replaced by another."""
         made = pipeline_of(source, zones, labels, self._home, self._running())
         if not source.spec.is_managed:
             return made
@@ -122,7 +122,10 @@ class PipelineTables:
 
 
 def _awaits_zones(source: PipelineObject, starting: Pipeline) -> bool:
-    """Whether a pipeline selects the Zones that another is about to make. A namespace's own holds up only its own."""
+    """Return True if a pipeline selects Zones that another is about to create.
+
+    A DNSProvider delays only its namespace.
+    """
     selector = source.spec.zones.selector if source.spec.zones is not None else None
     if selector is None or starting.key.namespace not in ("", source.metadata.namespace):
         return False

@@ -12,7 +12,7 @@ def unselected(endpoint: SourceEndpoint, pipeline: Pipeline) -> SourceEndpoint:
 
 
 def _cause(endpoint: SourceEndpoint, pipeline: Pipeline) -> WithheldCause:
-    """Return the cause. Filters of objects and types leave out much on purpose, so theirs are no warnings."""
+    """Return the cause. Object and type filters exclude much on purpose, so their causes are not warnings."""
     shown, selection = f"{pipeline.kind} {pipeline.key.name}", pipeline.selection
     if field := selection.objects.rejecting_field(endpoint.source, endpoint.options.metadata):
         note = f"{field} of {shown} does not select this object"

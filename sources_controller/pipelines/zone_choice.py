@@ -16,7 +16,10 @@ class ZoneChoice:
 
 
 def choose_zones(pipeline: Pipeline, name: str) -> ZoneChoice:
-    """Choose the Zones for a name. A Zone whose visibility is not known gets it only if it would in any case."""
+    """Choose the Zones for a name.
+
+    A Zone of unknown visibility is chosen only if it would be with either visibility.
+    """
     longest = pipeline.longest_zones(name)
     single = [zones[0] for zones in longest.values() if len(zones) == 1]
     chosen = tuple(dict.fromkeys(one for one in single if one.visibility is not None or single.count(one) > 1))

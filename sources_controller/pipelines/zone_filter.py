@@ -11,7 +11,7 @@ from sources_controller.pipelines.model import Pipeline, PipelineObject
 
 
 def admits_domain(source: PipelineObject, pipeline: Pipeline, domain: str) -> bool:
-    """Whether the regular expressions admit a zone. ExternalDNS applies them to the zones that it lists, too."""
+    """Whether the regular expressions match a zone. ExternalDNS applies them to the zones that it lists, too."""
     account = ACCOUNT_TYPES.get(source.spec.type)
     return account is None or not account.matches_zone_names(source.spec) or pipeline.regex.admits(domain)
 
@@ -35,7 +35,7 @@ def private_zones(source: PipelineObject, pipeline: Pipeline, identity: Identity
 
 
 def is_listing(identity: Identity | None) -> bool:
-    """Whether the provider's controller has still to check this version of an identity, and to list its zones."""
+    """Return True if the provider's controller has not yet checked this version of an identity and listed its zones."""
     if identity is None:
         return True
     accepted, ready = (

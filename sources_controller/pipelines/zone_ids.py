@@ -7,12 +7,12 @@ from pydantic import JsonValue
 from libdnsapi.api.meta import JsonObject
 
 _PLACES = {("hostedZoneId",): "/hostedzone/", ("hostedZoneID",): "/hostedzone/", ("zoneID",): "", ("zone", "id"): ""}
-"""Where an adoption or a Zone's provider data has the id, and what the provider's API writes before it."""
+"""The path of the zone id in an adoption or in a Zone's provider data, and the id's prefix in the provider's API."""
 
 
 @dataclass(frozen=True, slots=True)
 class ZoneIDFilter:
-    """Without entries, all zones pass."""
+    """A filter for zone ids. Without entries, all zones pass."""
 
     entries: tuple[str, ...] = ()
 

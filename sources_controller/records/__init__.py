@@ -1,1 +1,1 @@
-"""From the endpoints of a host name to its RecordSets."""
+"""Turns the endpoints of a host name into RecordSets."""

@@ -29,9 +29,9 @@ _UNKNOWN = datetime.min.replace(tzinfo=UTC)
 def with_additions(
     existing: RecordSet, wanted: DesiredRecordSet, contributors: tuple[SourceKey, ...], ages: Mapping[str, datetime]
 ) -> DesiredRecordSet | None:
-    """Return a RecordSet with its present and the wanted values; None if it cannot have both.
+    """Return a RecordSet with its current and the wanted values; None if it cannot have both.
 
-    `contributors` are all its objects; `ages` are their creation times where known.
+    `contributors` are all its objects; `ages` are their creation times if known.
     """
     spec = _added_spec(existing, wanted)
     if _has_one_value(existing.spec.to_json()) and _has_one_value(wanted.spec):
@@ -56,7 +56,7 @@ def _has_one_value(spec: JsonObject) -> bool:
 
 
 def _added_spec(existing: RecordSet, wanted: DesiredRecordSet) -> JsonObject | None:
-    """Return the spec with the values of both, None where there is none that the API would take."""
+    """Return the spec with the values of both, or None if the API would refuse it."""
     now = existing.spec.to_json()
     body = _united(existing.spec.type, now, wanted.spec)
     if body is None:
@@ -71,7 +71,7 @@ def _added_spec(existing: RecordSet, wanted: DesiredRecordSet) -> JsonObject | N
 
 
 def _united(type_: RecordType, now: JsonObject, wanted: JsonObject) -> JsonObject | None:
-    """Return a body with the values of both, those that stand first; None where a type has one value only."""
+    """Return a body with the values of both, the existing ones first. None if the type allows only one value."""
     bodies = now.get(type_.body), wanted.get(type_.body)
     if type_ is RecordType.CNAME or not all(isinstance(body, dict) for body in bodies):
         return None

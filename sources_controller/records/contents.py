@@ -1,6 +1,6 @@
 """The content of the record sets of one name: the endpoints of one pipeline and Zone, merged. Pure.
 
-Targets of one type are combined. A name has a CNAME or other records, never both: what is live wins (`precedence`),
+Targets of one type are combined. A name has a CNAME or other records, never both: the live record wins (`precedence`),
 otherwise other records win, as in ExternalDNS. Of several host names the oldest object's is used.
 """
 
@@ -59,7 +59,7 @@ class Content:
 
 @dataclass(slots=True)
 class Merged:
-    """The record sets of one name in one Zone, findings, and what objects ask for that cannot be published."""
+    """The record sets of one name in one Zone, the findings, and the requests that cannot be published."""
 
     contents: list[Content] = field(default_factory=list)
     findings: list[tuple[SourceKey, SourceFinding]] = field(default_factory=list)
@@ -68,11 +68,11 @@ class Merged:
     """The RecordSets that exist at the name. Their values may stay, even if a new RecordSet could not have them."""
 
     def tell(self, sources: Iterable[SourceKey], reason: str, note: str) -> None:
-        """Note a finding for each of these objects."""
+        """Add a finding for each of these objects."""
         self.findings += [(source, SourceFinding(reason, note)) for source in dict.fromkeys(sources)]
 
     def refuse(self, sources: Iterable[SourceKey], type_: RecordType, reason: str, note: str) -> None:
-        """Note that objects ask for a record set that cannot be made; what they have instead of it is to be kept."""
+        """Note that a requested record set cannot be created. The objects keep the records that it would replace."""
         refused = tuple(sources)
         self.tell(refused, reason, note)
         self.refused |= {(source, one) for source in refused for one in interchangeable(type_)}
@@ -83,7 +83,7 @@ def merge(
 ) -> Merged:
     """Return the record sets of a relative name; all endpoints have that name and one set identifier.
 
-    They go to this placement. `live` are the RecordSets that stand there now.
+    They go to this placement. `live` are the RecordSets that exist there now.
     """
     merged = Merged(live=tuple(live))
     by_type: dict[RecordType, list[SourceEndpoint]] = {}
@@ -109,7 +109,7 @@ def _fitting(
 ) -> list[SourceEndpoint]:
     """Return the endpoints whose values fit into one record set, those of older objects first; others are refused.
 
-    One object's mistake, or one value too many, takes nothing from the others. Where none fits, all are returned.
+    One object's mistake, or one value too many, does not affect the others. If none fits, all are returned.
     """
     by_source: dict[SourceKey, list[SourceEndpoint]] = {}
     for one in same:
@@ -138,7 +138,7 @@ def _fields(type_: RecordType, same: list[SourceEndpoint], pipeline: Pipeline) -
 
 
 def _can_stand(name: str, placement: ZonePlacement, one: SourceEndpoint) -> bool:
-    """Whether a host name target can be published at a name: at the apex only as an alias."""
+    """Return True if a host name target can be published at a name. At the apex, it must be an alias."""
     if _mistyped_zone(placement, one.options) is not None:
         return False
     target = one.values[0]
@@ -163,7 +163,7 @@ def _is_able(merged: Merged, name: str, placement: ZonePlacement, one: SourceEnd
 
 
 def _leading_elsewhere(merged: Merged, own: str, hosts: list[SourceEndpoint]) -> list[SourceEndpoint]:
-    """Return the host name targets without the name itself, under which nobody would ever find an address."""
+    """Return the host name targets without the name itself, which would be a loop."""
     loops = [one.source for one in hosts if own in one.values]
     if loops:
         merged.refuse(loops, RecordType.CNAME, "TargetIsItself", f"{own} is not published with itself as its target")
@@ -212,7 +212,7 @@ def _add_cname(
 
 
 def _mistyped_zone(placement: ZonePlacement, options: EndpointOptions) -> str | None:
-    """Return the annotated hosted zone of an alias if it is no valid id."""
+    """Return the annotated hosted zone of an alias if it is not a valid id."""
     given = options.alias_hosted_zone_id
     if given is None or options.alias is False or not placement.zone.is_route53:
         return None
@@ -232,9 +232,9 @@ def _chosen(merged: Merged, hosts: list[SourceEndpoint]) -> tuple[str, list[Sour
 
 
 def _alias(name: str, placement: ZonePlacement, options: EndpointOptions, target: str) -> AliasZone | None:
-    """Return the hosted zone where the target becomes an alias, None where it stays a CNAME.
+    """Return the hosted zone if the target becomes an alias, or None if it stays a CNAME.
 
-    A pipeline that prefers CNAMEs has an alias where it is asked for, and at the apex, where nothing else can stand.
+    A pipeline that prefers CNAMEs creates an alias only on request and at the apex, where a CNAME is not allowed.
     """
     if not placement.zone.is_route53 or options.alias is False:
         return None
@@ -261,9 +261,9 @@ def _add_aliases(
     chosen: tuple[str, AliasZone, list[SourceEndpoint]],
     others: set[RecordType],
 ) -> None:
-    """Add an A alias, and an AAAA one where the target answers with IPv6 too or an object asks for it.
+    """Add an A alias, and an AAAA alias if the target has IPv6 addresses or an object requests it.
 
-    An object that says of which type its alias is gets no other.
+    An object that names the type of its alias gets only that type.
     """
     target, zone, same = chosen
     asked = next((o.options.evaluate_target_health for o in same if o.options.evaluate_target_health is not None), None)
@@ -294,7 +294,7 @@ def _add_aliases(
 
 
 def _left_ipv6(name: str, target: str) -> SourceFinding:
-    """Tell what a take-over leaves: ExternalDNS makes an AAAA alias beside each A alias, whatever the target has."""
+    """Report the AAAA alias that a takeover leaves behind. ExternalDNS creates one beside every A alias."""
     note = (
         f"{name}: only the A alias to {target} is taken over. The AAAA alias of that name is not updated: take it "
         'over with the annotation external-dns.kubernetes.io/dualstack: "true", or delete it'

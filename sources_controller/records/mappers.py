@@ -1,4 +1,4 @@
-"""Which names and pipelines are looked at again when RecordSets, pipelines, Zones or identities change."""
+"""Queues the affected names and pipelines when RecordSets, pipelines, Zones or identities change."""
 
 from datetime import timedelta
 from functools import partial
@@ -49,7 +49,7 @@ class PublicationMappers:
         pipelines: WorkQueue[ObjectKey],
         recorder: EventRecorder,
     ) -> None:
-        """Keep the parts."""
+        """Store the dependencies."""
         self._evaluations = evaluations
         self._record_sets = record_sets
         self._tables = tables
@@ -64,18 +64,18 @@ class PublicationMappers:
         return {host: settings_of(one) for one in found if one is not None and (host := host_of(one)) is not None}
 
     def all_hosts(self, delay: timedelta = timedelta()) -> None:
-        """Plan every name anew: those that are wanted, and those that are published."""
+        """Queue every name that is wanted or published."""
         for host in self._evaluations.hosts():
             self._hosts.add_after(host, delay)
         for value in self._record_sets.index_values(BY_HOST):
             self._hosts.add_after(HostKey.parse(value), delay)
 
     def all_hosts_soon(self) -> None:
-        """Plan every name anew in a moment: at a start one kind after the other asks for it."""
+        """Queue every name after a short delay. At startup, each kind requests this in turn."""
         self.all_hosts(SEEN_DELAY)
 
     def record_set_changed(self, change: Change[RecordSet], events: SourceEvents) -> None:
-        """Plan the host again where more than the status changed; tell the sources what became of the record."""
+        """Queue the host name if more than the status changed. Report the record's result to its source objects."""
         old, new = change.old, change.new
         if old is not None and new is not None and same_but_status(old, new):
             self._tell_outcome(old, new, events)
@@ -99,9 +99,9 @@ class PublicationMappers:
         return still_stands(finding, self._record_sets.get(key))
 
     def _progressed(self, old: RecordSet, new: RecordSet) -> None:
-        """Plan a host again when core says something new about one of several RecordSets: another may wait for it.
+        """Queue a host name when core's verdict on one of its RecordSets changes, because another may wait for it.
 
-        The same holds when the provider has, or no longer has, an alias to take over.
+        Also queue it when an alias to take over appears or disappears at the provider.
         """
         host = host_of(new)
         if host is None:
@@ -111,10 +111,10 @@ class PublicationMappers:
             self._hosts.add(host)
 
     def pipeline_changed(self, change: Change[Any]) -> None:
-        """Make the table anew and look at the pipeline; of one that is gone, say what becomes of its records.
+        """Rebuild the table and queue the pipeline. For a deleted one, report what happens to its records.
 
-        Its status, which we write ourselves, changes nothing: it is looked at after a while. Looked at at once, a
-        pipeline whose RecordSets are being made by the hundred would be written as fast as the API server can.
+        A change of only its status is queued with a delay. Otherwise a pipeline that creates hundreds of RecordSets
+        would write its status as fast as the API server allows.
         """
         old, new = change.old, change.new
         if old is not None and new is not None and same_but_status(old, new) and old.spec == new.spec:
@@ -126,13 +126,13 @@ class PublicationMappers:
             self._recorder.emit(deletion_notice(change.old))
 
     def pipelines_differ(self, keys: frozenset[ObjectKey]) -> None:
-        """Look at these pipelines, which the new table has differently, and at all names."""
+        """Queue these pipelines, which changed in the new table, and all names."""
         for key in keys:
             self._pipelines.add(key)
         self.all_hosts()
 
     def zone_changed(self, change: Change[Zone]) -> None:
-        """Make the table anew; where only conditions changed, look at the pipelines that use the Zone."""
+        """Rebuild the table. If only conditions changed, queue the pipelines that use the Zone."""
         old, new = change.old, change.new
         if old is None or new is None or not same_but_status(old, new) or _facts(old) != _facts(new):
             self._pipelines.add(TABLE)
@@ -140,7 +140,7 @@ class PublicationMappers:
             self._pipelines.add_after(key, STATUS_DELAY)
 
     def identity_changed(self, change: Change[Identity]) -> None:
-        """Look at the pipelines of a managed identity again; what it finds decides which Zones they use."""
+        """Queue the pipelines of a managed identity, because its discovered zones decide which Zones they use."""
         label = next((one.metadata.labels.get(PIPELINE_LABEL) for one in (change.new, change.old) if one), None)
         for key, pipeline in self._tables.current.pipelines.items():
             if pipeline.label == label:
@@ -149,7 +149,7 @@ class PublicationMappers:
 
 
 def _facts(zone: Zone) -> tuple[object, ...]:
-    """Return all that the table reads of a Zone's status."""
+    """Return the parts of a Zone's status that the table depends on."""
     return zone.status.provider, zone.status.visibility
 
 

@@ -2,7 +2,7 @@
 
 Endpoints with the same identifier are merged, and the oldest object's routing policy is used. A simple record set and
 members of its type exclude each other, as do a CNAME and other types. Then the published one wins, otherwise the oldest
-object's. The other objects keep what they have, so a name changes over when its last object asks for that.
+object's. The other objects keep what they have, so a name switches only when all its objects ask for that.
 """
 
 from collections.abc import Iterable, Sequence

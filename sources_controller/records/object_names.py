@@ -1,7 +1,8 @@
 """The object names of our RecordSets. Pure.
 
-A name is made of the host name, the type and a hash of owner id, Zone and Provider. So two writers collide instead of
-doubling, and another Zone or owner is another object. A set identifier enters both parts, if there is one.
+A name is made of the host name, the type and a hash of owner id, Zone and Provider. Two writers therefore conflict
+instead of creating duplicates, and another Zone or owner gives another name. A set identifier is included in both
+parts.
 
 A deleted RecordSet keeps its name while its successor cannot be published. If it is wanted again in that time, deleting
 the successor first would remove the record. So it comes back under a spare name, and keeps that.
@@ -38,7 +39,7 @@ class RecordIdentity:
     identifier: str = ""
 
     def names(self) -> list[str]:
-        """Return the usual name, then the spare ones: readable first, then the hash that makes each unique."""
+        """Return the usual name, then the spare ones. Each has a readable part followed by a hash."""
         identity = f"{self.owner}|{self.zone}|{self.provider}|{self.hostname}|{self.type}"
         readable = _NOT_IN_NAMES.sub("", self.hostname.replace("*", "any").replace("_", "")).strip(".-") or "record"
         words = [self.type.value.lower()]
@@ -65,7 +66,7 @@ def object_name(identity: RecordIdentity, existing: Iterable[RecordSet]) -> str:
 
 
 def has_own_name(record_set: RecordSet) -> bool:
-    """Whether a RecordSet has a name that we give; a copy has another."""
+    """Return True if a RecordSet has a name that we generate. A user's copy has a different name."""
     annotations, spec = record_set.metadata.annotations, record_set.spec
     hostname, owner = annotations.get(HOSTNAME_ANNOTATION, ""), annotations.get(OWNER_ANNOTATION, "")
     identity = RecordIdentity(hostname, spec.type, owner, record_set.zone_key, spec.provider, spec.set_identifier or "")

@@ -11,7 +11,7 @@ PASSING = frozenset({Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFE
 
 
 def outcome_findings(old: RecordSet, new: RecordSet) -> list[SourceFinding]:
-    """Return what to tell about a change of status: refused, failed at the provider, or live."""
+    """Return the findings to report after a change of status: refused, failed at the provider, or live."""
     findings = []
     for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED):
         now = find_condition(new.status.conditions, type_)
@@ -31,12 +31,12 @@ def outcome_findings(old: RecordSet, new: RecordSet) -> list[SourceFinding]:
 
 
 def still_stands(finding: SourceFinding, now: RecordSet | None) -> bool:
-    """Whether a finding still holds: a change of type is a conflict for a moment."""
+    """Return True if a finding still applies. A change of type causes a conflict only for a moment."""
     return now is not None and any(one.is_false and one.reason == finding.reason for one in now.status.conditions)
 
 
 def _is_news(before: Condition | None, now: Condition) -> bool:
-    """Whether a condition is news: it changed, or is about a new generation."""
+    """Return True if a condition has changed or belongs to a new generation."""
     if before is None or changed(before, now):
         return True
     edited = before.observed_generation != now.observed_generation

@@ -1,10 +1,10 @@
-"""Merge patches that replace: what a merge patch must say so that nothing of the old value stays. Pure."""
+"""Builds merge patches that replace a value completely. Pure."""
 
 from pydantic import JsonValue
 
 
 def replacing(old: JsonValue, new: JsonValue) -> JsonValue:
-    """Return what a merge patch must say so that the new value replaces the old one, members that go included."""
+    """Return the merge patch that replaces the old value with the new one, and removes the fields that are gone."""
     if not isinstance(old, dict) or not isinstance(new, dict):
         return new
     replaced: dict[str, JsonValue] = dict.fromkeys(old.keys() - new.keys())

@@ -34,7 +34,7 @@ from sources_controller.records.succession import Succession
 from sources_controller.records.withholding import Held, held_by, unpublished, why_gone
 
 HELD_SHOWN = 3
-"""Held objects that a note names at most."""
+"""The maximum number of held objects that a note names."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,14 +60,14 @@ class HostSnapshot:
 
 @dataclass(frozen=True, slots=True)
 class Create:
-    """Make a RecordSet."""
+    """Create a RecordSet."""
 
     desired: DesiredRecordSet
 
 
 @dataclass(frozen=True, slots=True)
 class Update:
-    """Merge a patch into a RecordSet of ours, of this very version."""
+    """Apply a merge patch to one of our RecordSets, if it still has this version."""
 
     key: ObjectKey
     patch: JsonObject
@@ -85,7 +85,7 @@ class Orphan:
 
 @dataclass(frozen=True, slots=True)
 class Delete:
-    """Delete a RecordSet of ours, of this very identity and version, if its `successors` still exist."""
+    """Delete one of our RecordSets if it still has this uid and version, and its `successors` still exist."""
 
     key: ObjectKey
     uid: str
@@ -191,7 +191,7 @@ def _plan_wanted(
 def _waiting(
     wanted: DesiredRecordSet, in_the_way: Iterable[RecordSet], kept: Collection[str]
 ) -> list[tuple[SourceKey, SourceFinding]]:
-    """Tell objects that wait for a held one what they wait for; all of them are of one namespace."""
+    """Report to objects that they wait for a held object. All of them are in one namespace."""
     keepers = sorted({one for record_set in in_the_way for one in contributors_of(record_set) if one in kept})
     note = (
         f"{wanted.shown} waits for {', '.join(keepers[:HELD_SHOWN])}, whose record of this"
@@ -208,13 +208,13 @@ def _takes_out(existing: RecordSet, wanted: DesiredRecordSet, lasting: Collectio
 
 
 def _all_contributors(existing: RecordSet, wanted: DesiredRecordSet, kept: Collection[str]) -> tuple[SourceKey, ...]:
-    """Return the objects that ask for a RecordSet, and those of its own that are to keep their share in it."""
+    """Return the objects that request a RecordSet, and its current contributors that must keep their values."""
     staying = {SourceKey.parse(one) for one in contributors_of(existing) if one in kept}
     return tuple(sorted({*wanted.contributors, *staying}, key=str))
 
 
 def difference(existing: RecordSet, wanted: DesiredRecordSet) -> JsonObject:
-    """Return the merge patch that makes a RecordSet what it shall be; empty where it is that."""
+    """Return the merge patch that gives a RecordSet its wanted state. Empty if it has that state."""
     patch: JsonObject = {}
     spec = existing.spec.to_json()
     changed: JsonObject = {key: value for key, value in wanted.spec.items() if spec.get(key) != value}
@@ -270,7 +270,10 @@ def _unwanted(
 
 
 def _is_as_made(record_set: RecordSet) -> bool:
-    """Whether a RecordSet is no copy: a copy has another name, or contributors in another namespace."""
+    """Return True unless a RecordSet is a user's copy.
+
+    A copy has another name, or contributors in another namespace.
+    """
     named = CONTRIBUTORS_ANNOTATION in record_set.metadata.annotations
     is_elsewhere = named and not contributors_of(record_set)
     return has_own_name(record_set) and not is_elsewhere
@@ -282,7 +285,7 @@ def _excludes(pinned: RecordSet, wanted: DesiredRecordSet) -> bool:
 
 
 def _lasting(record_set: RecordSet, wanted: Desired, pipeline: ObjectKey | None) -> set[str]:
-    """Return the objects that ask for something instead, of this type or of this pipeline, and cannot get it."""
+    """Return the objects that request a replacement, of this type or in this pipeline, and cannot get it."""
     kept = {str(source) for source, type_ in wanted.kept if type_ is record_set.spec.type}
     place = record_set.spec.type, record_set.zone_key
     kept |= {str(source) for source, type_, zone in wanted.frozen if (type_, zone) == place}
@@ -304,9 +307,9 @@ def in_order(actions: Iterable[Action]) -> list[Action]:
 
 
 def _order(action: Action) -> tuple[int, bool, ObjectKey]:
-    """Return what actions are sorted by. A host name takes over from the last claim that goes: that is the A's.
+    """Return the sort key of an action. The A record is deleted last, because a CNAME takes over after it.
 
-    Each deletion is a write of its own, and whoever asks for IPv6 alone asks for IPv4 too.
+    Each deletion is a separate write, and clients that query IPv6 also query IPv4.
     """
     match action:
         case Create():

@@ -13,7 +13,7 @@ Findings = list[tuple[SourceKey, SourceFinding]]
 
 
 def rejoined(endpoints: list[SourceEndpoint]) -> list[SourceEndpoint]:
-    """Put together again what one object has at several Gateways: its values, sorted and each once."""
+    """Merge the endpoints that one object has at several Gateways. The values are sorted and unique."""
     joined: dict[SourceEndpoint, list[SourceEndpoint]] = {}
     for one in endpoints:
         key = one if one.through is None else replace(one, values=(), through=None, written=None)
@@ -32,9 +32,9 @@ def precedence(
     live: tuple[RecordSet, ...],
     unable: Container[SourceEndpoint] = (),
 ) -> tuple[tuple[SourceEndpoint, ...], Findings]:
-    """Return the endpoints of a full name that count, and what to tell the objects of the others.
+    """Return the endpoints of a full name that win, and findings for the objects of the others.
 
-    Those that are `unable` to stand at the name take nothing from others.
+    Endpoints that are `unable` to be published at the name displace no others.
     """
     writers = {one.source for one in endpoints if one.written and one not in unable}
     written, findings = _written_first(name, endpoints, live, writers)
@@ -45,9 +45,9 @@ def precedence(
 def _written_first(
     name: str, endpoints: tuple[SourceEndpoint, ...], live: tuple[RecordSet, ...], writers: set[SourceKey]
 ) -> tuple[tuple[SourceEndpoint, ...], Findings]:
-    """Leave out addresses from the status of objects where another object names a target for the name.
+    """Drop addresses that come from an object's status if another object annotates a target for the name.
 
-    A host name that is new takes the place of no live addresses and of no alias, whoever wrote it.
+    A new host name target never replaces live addresses or an alias, even if it is annotated.
     """
     left_out = [one for one in endpoints if writers and one.written is False and one.source not in writers]
     addresses = [one for one in live if one.spec.type is not RecordType.CNAME]
@@ -63,7 +63,7 @@ def _written_first(
 def _without_newcomers(
     name: str, endpoints: tuple[SourceEndpoint, ...], live: tuple[RecordSet, ...]
 ) -> tuple[tuple[SourceEndpoint, ...], Findings]:
-    """Leave out records of other objects that would take the place of a live CNAME or alias."""
+    """Drop the records of other objects that would replace a live CNAME or alias."""
     leads = [one for one in live if target_of(one) is not None]
     hosts = {one.source for one in endpoints if one.type is RecordType.CNAME}
     holders = {source for source in hosts if any(comes_from(one, source) for one in leads)}

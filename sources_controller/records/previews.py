@@ -1,7 +1,7 @@
 """Plans the RecordSets of previews beside those that are published. Pure.
 
 A preview must change nothing. So the other pipelines are planned as if it did not exist, and it never touches a
-RecordSet that is no preview. Its own RecordSets have no record, so no policy and no grace time keeps them.
+RecordSet that is not a preview. Its own RecordSets have no record, so no policy and no grace time keeps them.
 """
 
 from dataclasses import replace
@@ -51,7 +51,7 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
 
 
 def _stuck(wanted: DesiredRecordSet) -> list[tuple[SourceKey, SourceFinding]]:
-    """Tell objects that their record was published before the pipeline was created again as a preview."""
+    """Report to objects that their record was published before the pipeline was recreated as a preview."""
     note = (
         f"{wanted.shown} is published, but is not updated from this object while "
         f"{wanted.pipeline.kind} {wanted.pipeline.key.name} is a preview. Remove preview from it"
@@ -60,7 +60,7 @@ def _stuck(wanted: DesiredRecordSet) -> list[tuple[SourceKey, SourceFinding]]:
 
 
 def _onto(creation: Create, preview: RecordSet | None) -> Action | None:
-    """Return what gives a RecordSet its wanted content, if a preview of this key may exist already."""
+    """Return the actions that give a RecordSet its wanted content, when a preview with this key may already exist."""
     if preview is None:
         return creation
     patch = {} if preview.metadata.deleting else difference(preview, creation.desired)

@@ -1,4 +1,4 @@
-"""Carries out the plan of a host name: one write an action, in the plan's order."""
+"""Executes the plan of a host name, with one write for each action, in order."""
 
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, ORPHANED_LABEL
@@ -32,16 +32,16 @@ class Publication:
     def __init__(
         self, client: Kubernetes, record_sets: Store[RecordSet], events: SourceEvents, metrics: SourcesMetrics
     ) -> None:
-        """Keep the parts; what is written is fed back into the store."""
+        """Store the dependencies. Each written object is also put into the store."""
         self._client = client
         self._record_sets = record_sets
         self._events = events
         self._metrics = metrics
 
     async def carry_out(self, plan: HostPlan) -> Refusals:
-        """Write what is planned; return what the API refused. Other failures are raised, to be tried again.
+        """Execute the plan and return what the API server refused. Other failures are raised for a retry.
 
-        After a refused creation or change nothing is deleted: what it would replace stays.
+        After a refused creation or update, nothing is deleted, so the old records stay.
         """
         refusals: Refusals = []
         for action in plan.actions:
@@ -90,7 +90,7 @@ class Publication:
         return []
 
     async def _meet(self, desired: DesiredRecordSet) -> Refusals:
-        """Read the RecordSet that has the name already: ours, and newer than the cache, or somebody else's."""
+        """Read the RecordSet that already has the name. It is ours and newer than the cache, or somebody else's."""
         raw = await self._client.get(RECORD_SETS, desired.key)
         found = RecordSet.model_validate_json(raw)
         self._record_sets.observe(raw)
@@ -102,7 +102,7 @@ class Publication:
         return _for_all(desired, "RecordSetExists", note)
 
     async def _reclaim(self, found: RecordSet, desired: DesiredRecordSet) -> Refusals:
-        """Put the annotations of a RecordSet of ours right whose host name somebody edited: it was not found by it."""
+        """Restore the annotations of our RecordSet after somebody edited its host name, which hid it from the index."""
         annotations: JsonObject = {**desired.annotations}
         await self._patch(found.key, {"metadata": {"annotations": annotations}}, found.metadata.resource_version)
         self._count(desired.pipeline, "update")
@@ -118,7 +118,7 @@ class Publication:
     async def _exists(self, key: ObjectKey) -> bool:
         """Ask the API server whether a RecordSet exists and is not being deleted; the cache may be behind.
 
-        If the cache is, it is corrected, and that has the name planned again.
+        A stale cache is corrected, which queues the name again.
         """
         try:
             raw = await self._client.get(RECORD_SETS, key)

@@ -20,21 +20,21 @@ from sources_controller.objects.endpoints import SourceKey
 
 
 class SetKey(NamedTuple):
-    """What tells the record sets of one name apart. A simple record set has the empty identifier."""
+    """Identifies a record set among those of its name. A simple record set has an empty identifier."""
 
     type: RecordType
     identifier: str = ""
 
     def __str__(self) -> str:
-        """Return it for messages."""
+        """Return the key as a text for messages."""
         return f"{self.type} member {self.identifier!r}" if self.identifier else str(self.type)
 
     def at(self, name: str) -> str:
-        """Return it with a record name, for messages."""
+        """Return the key with a record name, as a text for messages."""
         return f"{self.type} {name} (member {self.identifier!r})" if self.identifier else f"{self.type} {name}"
 
     def excludes(self, other: "SetKey") -> bool:
-        """Whether two different record sets cannot stand together: a CNAME and another type, or simple and member."""
+        """Return True if two record sets exclude each other: a CNAME and another type, or a simple one and a member."""
         return self != other and RecordSetKey(*self).conflicts_with(RecordSetKey(*other))
 
 
@@ -73,8 +73,8 @@ def competes(record_set: RecordSet, zone: ObjectKey, key: SetKey) -> bool:
 def contributors_of(record_set: RecordSet) -> tuple[str, ...]:
     """Return the objects that a RecordSet of ours comes from, as `kind/namespace/name`.
 
-    They are all of its own namespace. Whoever may write RecordSets there may also write this annotation, so what names
-    objects elsewhere, or no object, is not believed.
+    They are all of its own namespace. Anybody who may write RecordSets there can edit this annotation, so invalid
+    entries and those of other namespaces are ignored.
     """
     text = record_set.metadata.annotations.get(CONTRIBUTORS_ANNOTATION, "")
     return tuple(part for part in text.split(",") if _is_object_of(part, record_set.metadata.namespace))

@@ -1,4 +1,4 @@
-"""One host name of one namespace: planned and carried out."""
+"""Plans and writes the RecordSets of one host name in one namespace."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
@@ -30,7 +30,7 @@ AGAIN_AFTER_REFUSAL = timedelta(minutes=5)
 
 
 class HostReconciler:
-    """Makes the RecordSets of a host name what its source objects ask for."""
+    """Makes the RecordSets of a host name match what its source objects request."""
 
     def __init__(  # noqa: PLR0913 — the parts of the controller, each by keyword
         self,
@@ -47,7 +47,7 @@ class HostReconciler:
         frozen: dict[HostKey, set[SourceKey]],
         naming: str = "",
     ) -> None:
-        """Keep the parts; `complete` says whether all sources are read and evaluated, `wait` waits until they are.
+        """Store the dependencies. `complete` is True once all sources are evaluated, and `wait` waits for that.
 
         `naming` is the hash of the settings that decide about names. `frozen` gets the objects whose records stay.
         """
@@ -65,7 +65,7 @@ class HostReconciler:
         self._told: dict[HostKey, frozenset[SourceKey]] = {}
 
     async def reconcile(self, key: HostKey) -> Result:
-        """Plan a host name and write what has to be written; deletions wait for a full view."""
+        """Plan a host name and write the changes. Deletions wait until all sources are read."""
         snapshot = self._gather(key)
         plan = plan_host(snapshot)
         ends = self._grace.ends(key, plan.held)
@@ -86,7 +86,7 @@ class HostReconciler:
         return Result(requeue_after=min((end.left for end in waits.values()), default=None))
 
     def _kept(self, key: HostKey, holding: Held, end: End) -> tuple[SourceKey, SourceFinding]:
-        """Tell an object that its record stays for a while, why, and until when."""
+        """Report to an object why its record stays, and until when."""
         source, cause = holding
         note = f"{key.hostname}: {cause.ended or cause.note}; its record is kept {self._grace.until(end)}"
         return source, SourceFinding(cause.reason, note)
@@ -116,14 +116,14 @@ class HostReconciler:
         return self._evaluations.is_held(source, host)
 
     def _made(self, contributor: str) -> datetime | None:
-        """Return when an object was made; None where it is not there."""
+        """Return an object's creation time, or None if it does not exist."""
         source = SourceKey.parse(contributor)
         adapter = self._adapters.get(source.kind)
         found = adapter.find(ObjectKey(source.namespace, source.name)) if adapter is not None else None
         return found.metadata.creation_timestamp if found is not None else None
 
     def _tell(self, key: HostKey, plan: HostPlan, refused: list[tuple[SourceKey, SourceFinding]]) -> None:
-        """Tell each object what its host name came to; those that no longer have anything are cleared."""
+        """Report the result for this host name to each object. Clear the findings of objects that have none left."""
         by_source: dict[SourceKey, list[SourceFinding]] = {}
         for source, finding in (*plan.findings, *refused):
             by_source.setdefault(source, []).append(finding)

@@ -1,4 +1,4 @@
-"""The RecordSets that one name of one namespace shall have. Pure.
+"""The RecordSets that one name of one namespace should have. Pure.
 
 A RecordSet lives in the namespace of its source objects.
 """
@@ -49,14 +49,14 @@ class HostKey:
 
     @classmethod
     def parse(cls, text: str) -> Self:
-        """Read what `str` wrote."""
+        """Parse the result of `str`."""
         namespace, _, hostname = text.partition("/")
         return cls(namespace, hostname)
 
 
 @dataclass(frozen=True, slots=True)
 class DesiredRecordSet:
-    """A RecordSet as it shall be."""
+    """The desired state of a RecordSet."""
 
     key: ObjectKey
     pipeline: Pipeline
@@ -78,7 +78,7 @@ class DesiredRecordSet:
 
     @property
     def shown(self) -> str:
-        """What messages call it."""
+        """Its name in messages."""
         return self.set_key.at(str(self.spec["name"]))
 
     def body(self) -> JsonObject:
@@ -94,13 +94,13 @@ class DesiredRecordSet:
 
 @dataclass(slots=True)
 class Desired:
-    """All that a name shall have, and what to tell whom.
+    """The desired RecordSets of a name, and the findings to report.
 
-    `held` are the objects whose published records are to be left as they are; `kept` says of which objects those of
-    which type are not to be withdrawn, because what the objects ask for instead cannot be published. `placed` are the
-    pipelines that take the name of an object of which others that it names cannot: it is kept in all but these.
-    `given` says which objects get the name in which pipelines, `withheld` what objects ask for and do not get: of one
-    pipeline, or None where it is so of all. `frozen` is like `kept`, for one Zone only.
+    `held` are the objects whose published records stay unchanged. `kept` are objects and types whose records are not
+    deleted, because their replacement cannot be published. `placed` are the pipelines that take an object's name while
+    others that it names cannot: its records are kept in all but these. `given` says which objects get the name in which
+    pipelines. `withheld` is what objects request but do not get, for one pipeline or, with None, for all. `frozen` is
+    like `kept`, for one Zone only.
     """
 
     record_sets: list[DesiredRecordSet] = field(default_factory=list)
@@ -153,7 +153,7 @@ def desired(
 
 
 def _note(result: Desired, endpoint: SourceEndpoint, found: Routing) -> None:
-    """Note what routing has to tell about an endpoint, and what is kept because pipelines do not take it."""
+    """Record the findings from routing an endpoint, and which records stay because no pipeline takes it."""
     result.findings += [(endpoint.source, finding) for finding in found.findings]
     if found.unlisted:
         result.kept.add((endpoint.source, endpoint.type))
@@ -184,7 +184,7 @@ def _of_selected_types(
 
 
 def _live(placement: ZonePlacement, existing: Iterable[RecordSet]) -> tuple[RecordSet, ...]:
-    """Return the RecordSets of a pipeline in a Zone that are not on their way out."""
+    """Return the RecordSets of a pipeline in a Zone that are not being deleted."""
     pipeline, zone = placement.pipeline.key, placement.zone.key
     return tuple(
         one for one in existing if not one.metadata.deleting and pipeline_key(one) == pipeline and one.zone_key == zone

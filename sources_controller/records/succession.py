@@ -1,7 +1,7 @@
 """Decides when a RecordSet may be deleted in favour of its successors. Pure.
 
-In its own Zone a successor cannot be published beside the old record. So the old RecordSet is deleted when core has
-found nothing against the successor but that conflict; from then on core keeps the record until it can be replaced. A
+In its own Zone a successor cannot be published beside the old record. So the old RecordSet is deleted when that
+conflict is core's only objection to the successor; from then on core keeps the record until it can be replaced. A
 successor in another Zone must be live. RecordSets of other namespaces are never successors: anybody could make one, and
 keep a name pointing to an address that its owner has given up.
 
@@ -41,7 +41,7 @@ class Succession:
         return self._in_its_zone(old) + self._renamed(old) + self._in_other_zones(old)
 
     def may_go(self, old: RecordSet) -> bool:
-        """Whether the successors of a RecordSet are far enough for its deletion."""
+        """Return True if the successors of a RecordSet are ready, so that it may be deleted."""
         near = self._in_its_zone(old)
         if not all(one.key in self.existing or one.key in self.created for one in near):
             return False
@@ -70,7 +70,7 @@ class Succession:
         return findings
 
     def kept_by_policy(self, old: RecordSet) -> list[tuple[SourceKey, SourceFinding]]:
-        """Tell objects that changed their set identifier that the pipeline's policy keeps the old RecordSet."""
+        """Report to objects with a changed set identifier that the pipeline's policy keeps the old RecordSet."""
         findings = []
         for one in () if old.metadata.deleting else self._in_its_zone(old) + self._renamed(old):
             pipeline, is_changed = one.pipeline, one.set_key.identifier != set_key(old).identifier
@@ -83,7 +83,7 @@ class Succession:
         return findings
 
     def left_behind(self, old: RecordSet) -> list[tuple[SourceKey, SourceFinding]]:
-        """Tell objects that a RecordSet of theirs stays in a Zone which their pipeline has stopped using."""
+        """Report to objects that their RecordSet stays in a Zone that their pipeline no longer uses."""
         own = (one for one in self.wanted if one.pipeline.key == pipeline_key(old) and not old.metadata.deleting)
         moved = (one for one in own if old.zone_key not in {zone.key for zone in one.pipeline.zones})
         sources = {source for one in moved for source in one.contributors if comes_from(old, source)}
@@ -97,7 +97,7 @@ class Succession:
         return [one for one in self.wanted if one.key != old.key and competes(old, one.zone, one.set_key)]
 
     def _renamed(self, old: RecordSet) -> list[DesiredRecordSet]:
-        """Return the members that an old member's objects ask for instead; those that need its place, if any do."""
+        """Return the members that replace an old member. If some of them conflict with it, return only these."""
         own = set_key(old)
         group = (one for one in self.wanted if own.identifier and (one.zone, one.type) == (old.zone_key, own.type))
         later = [
@@ -120,7 +120,10 @@ class Succession:
         return [one for one in self.wanted if one.zone != old.zone_key and self._moved_to(one, old)]
 
     def _moved_to(self, one: DesiredRecordSet, old: RecordSet) -> bool:
-        """Whether an object asked for a RecordSet later than for the old one. If not, it only leaves one of two."""
+        """Return True if an object requested a RecordSet after the old one.
+
+        Otherwise it had both, and only leaves one.
+        """
         if not has_record(old) or not any(comes_from(old, source) for source in one.contributors):
             return False
         found = self.existing.get(one.key)
@@ -135,7 +138,7 @@ class Succession:
 
 
 def _needs_place_of(one: DesiredRecordSet, old: RecordSet) -> bool:
-    """Whether two members do not fit into one group."""
+    """Return True if two members cannot be in one group."""
     (policy, place), (old_policy, old_place) = _policy(one.spec), _policy(old.spec.to_json())
     return policy != old_policy or (place == old_place and (place is not None or one.spec.get("ttl") != old.spec.ttl))
 
@@ -155,20 +158,20 @@ def _of_same_visibility(old: RecordSet, wanted: list[DesiredRecordSet]) -> list[
 
 
 def progress(record_set: RecordSet) -> tuple[object, ...]:
-    """Return all that `Succession` reads of what core writes; when it changes, the name must be planned again."""
+    """Return the parts of core's results that `Succession` reads. When they change, the name is planned again."""
     cause = _obstacle(record_set)
     reason = cause and (cause.reason, cause.message)
     return has_record(record_set), _is_admitted(record_set), is_live(record_set), reason
 
 
 def _is_admitted(record_set: RecordSet | None) -> bool:
-    """Whether a RecordSet is accepted, or lacks only its name: core checks that last."""
+    """Return True if a RecordSet is accepted, or refused only for a name conflict, which core checks last."""
     accepted = find_condition(record_set.status.conditions, ConditionType.ACCEPTED) if record_set else None
     return accepted is not None and (accepted.is_true or accepted.reason == Reason.RECORD_SET_CONFLICT)
 
 
 def _obstacle(record_set: RecordSet | None) -> Condition | None:
-    """Return the condition that says why a RecordSet is not published, unless that ends by itself."""
+    """Return the condition that says why a RecordSet is not published, unless the cause is temporary."""
     conditions = record_set.status.conditions if record_set else ()
     both = (find_condition(conditions, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED))
     return next((one for one in both if one is not None and not one.is_true and one.reason not in PASSING), None)

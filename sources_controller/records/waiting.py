@@ -1,7 +1,7 @@
-"""Host names whose records can be deleted only once all sources are read.
+"""Tracks host names whose records can be deleted only after all sources are read.
 
-One check serves them all: while a right is missing this may take days, and thousands of names that each check every
-second would keep a processor busy.
+They share one check. If a right is missing the wait can take days, and thousands of separate checks each second would
+keep a processor busy.
 """
 
 from collections.abc import Callable
@@ -17,18 +17,18 @@ class WaitingHosts:
     """The names that wait; used from one event loop."""
 
     def __init__(self, complete: Callable[[], bool], add: Callable[[HostKey], None], clock: Clock) -> None:
-        """Start with none; `complete` says whether the view is full, `add` has a name planned."""
+        """Start empty. `complete` returns True once all sources are read, and `add` queues a name."""
         self._complete = complete
         self._add = add
         self._clock = clock
         self._hosts: set[HostKey] = set()
 
     def put(self, host: HostKey) -> None:
-        """Have a name planned again once the view is full."""
+        """Queue a name once all sources are read."""
         self._hosts.add(host)
 
     async def run(self) -> None:
-        """Ask until cancelled."""
+        """Check regularly whether all sources are read, until cancelled."""
         while True:
             await self._clock.sleep(PERIOD)
             if self._hosts and self._complete():

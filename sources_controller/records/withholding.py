@@ -1,4 +1,4 @@
-"""Names that objects ask for and somebody else's change withholds: their records stay for the grace time. Pure."""
+"""Handles requested names that somebody else's change withholds. Their records stay for the grace time. Pure."""
 
 from collections.abc import Iterable
 
@@ -15,9 +15,9 @@ Held = tuple[SourceKey, WithheldCause]
 
 
 def held_by(record_set: RecordSet, wanted: Desired, table: PipelineTable) -> set[Held]:
-    """Return for whom a RecordSet stays until their grace time is over.
+    """Return the objects for which a RecordSet stays until their grace time is over.
 
-    Where an object still gets the name, that is for the values that it lost; else for the whole RecordSet.
+    If an object still gets the name, this covers the values that it lost. Otherwise it covers the whole RecordSet.
     """
     key = pipeline_key(record_set)
     pipeline = table.get(key) if key is not None else None
@@ -48,7 +48,7 @@ def why_gone(record_set: RecordSet, wanted: Desired) -> str:
 def unpublished(
     name: str, wanted: Desired, existing: Iterable[RecordSet], table: PipelineTable
 ) -> list[tuple[SourceKey, SourceFinding]]:
-    """Tell each object that has nothing under a full name, and asks for it, why it does not."""
+    """Report to each object why a name that it requests is not published."""
     first: dict[SourceKey, SourceEndpoint] = {}
     for one, _ in wanted.withheld:
         if one.withheld is not None and (one.source not in first or _rank(first[one.source]) > _rank(one)):
@@ -78,6 +78,6 @@ def _reasons(name: str, one: SourceEndpoint, table: PipelineTable) -> Iterable[S
 
 
 def _rank(one: SourceEndpoint) -> int:
-    """Rank what one pipeline leaves out on purpose last, so that it does not hide why another publishes nothing."""
+    """Rank a pipeline's intended exclusions last, so that they do not hide why another pipeline publishes nothing."""
     cause = one.withheld
     return cause.quiet + (not cause.warning) if cause is not None and cause.reason == NOT_SELECTED else 0

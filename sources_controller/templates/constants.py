@@ -1,4 +1,4 @@
-"""Go's constants as they stand in templates: numbers, characters and strings."""
+"""Parses Go's constants in templates: numbers, characters and strings."""
 
 import re
 
@@ -14,7 +14,7 @@ _MAX_CODE_POINT, _SURROGATES, _MAX_BYTE = 0x10FFFF, range(0xD800, 0xE000), 0xFF
 
 
 def number(text: str) -> int | float:
-    """Read a number: an int where it is written as one, else a float; raises ValueError."""
+    """Parse a number as an int if it is written as one, otherwise as a float. Raises ValueError."""
     sign, digits = (text[0], text[1:]) if text[0] in "+-" else ("", text)
     if _SEPARATED.search(digits):
         raise ValueError("misplaced underscore")
@@ -43,7 +43,7 @@ def character(text: str) -> int:
 
 
 def _unescape(text: str, *, forbidden: str) -> str:
-    """Resolve escapes. Bytes given as such are read as UTF-8, which is all that a DNS name can use."""
+    """Resolve escapes. Byte escapes are decoded as UTF-8, which covers everything that a DNS name can use."""
     parts = bytearray()
     at = 0
     for found in _ESCAPE.finditer(text):

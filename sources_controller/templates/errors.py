@@ -1,11 +1,11 @@
-"""What can be wrong with a template. The texts are for the people who wrote it and hold none of the data's values."""
+"""The errors of templates. Their texts are for the template's author and never contain values from the data."""
 
 
 class TemplateError(Exception):
     """A template that cannot be used; `line` and `column` count from 1, and columns count characters."""
 
     def __init__(self, message: str, line: int = 0, column: int = 0) -> None:
-        """Keep the sentence and the place; line 0 means no particular place."""
+        """Store the message and the position. Line 0 means no particular position."""
         self.message = message
         self.line = line
         self.column = column
@@ -13,7 +13,7 @@ class TemplateError(Exception):
 
 
 class ParseError(TemplateError):
-    """The text is no template, or uses something that is not supported."""
+    """The text is not a valid template, or uses an unsupported feature."""
 
 
 class EvaluationError(TemplateError):

@@ -1,6 +1,6 @@
-"""From nodes and data to text, by the rules of Go's text/template.
+"""Renders nodes and data to text, by the rules of Go's text/template.
 
-The values of one evaluation live on a stack of variables; `break` and `continue` travel as exceptions of this module.
+The variables of one evaluation are on a stack. `break` and `continue` are implemented as exceptions.
 """
 
 from collections.abc import Callable, Iterable
@@ -31,7 +31,7 @@ from sources_controller.templates.values import MAX_OUTPUT, NOTHING, Nothing, Re
 
 
 class MissingKey(Enum):
-    """What a field that a map lacks is: an error (target-from), or nothing (fqdn templates)."""
+    """The result of a missing map key: an error (target-from), or an empty value (fqdn templates)."""
 
     ERROR = "error"
     NOTHING = "default"
@@ -42,7 +42,7 @@ class _BreakError(Exception):
 
 
 class _ContinueError(Exception):
-    """Go on with its next element."""
+    """Continue with the next element of the innermost range."""
 
 
 class Rendering:
@@ -58,7 +58,7 @@ class Rendering:
         self._size = 0
 
     def run(self, nodes: tuple[Node, ...]) -> str:
-        """Return the output; raises EvaluationError, LimitError among them."""
+        """Return the output. Raises EvaluationError, which includes LimitError."""
         self._walk_all(nodes, self._variables[0][1])
         return "".join(self._output)
 
@@ -120,7 +120,7 @@ class Rendering:
         del self._variables[mark:]
 
     def _elements(self, value: Value, pipeline: TemplatePipeline) -> list[tuple[Value, Value]]:
-        """Return index and element of all that a range goes over; maps go by sorted key."""
+        """Return the index and element of each item in a range. Maps are sorted by key."""
         match value:
             case list():
                 pairs: list[tuple[Value, Value]] = list(enumerate(value))
@@ -137,7 +137,7 @@ class Rendering:
         return pairs
 
     def _bind(self, pipeline: TemplatePipeline, at: Value, element: Value) -> None:
-        """Give the range's variables their values: the last one the element, the one before it the index."""
+        """Assign the range's variables: the element to the last one, and the index to the one before it."""
         values = (at, element)[-len(pipeline.variables) :] if pipeline.variables else ()
         for name, value in zip(pipeline.variables, values, strict=True):
             self._assign(name, value, pipeline.offset)

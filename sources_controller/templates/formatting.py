@@ -94,7 +94,7 @@ def print_format(layout: str, values: list[Value], budget: RenderBudget) -> str:
 
 
 def bounded(text: str, budget: RenderBudget) -> str:
-    """Return the text after paying for it; raises LimitError where it is too long."""
+    """Charge a text to the budget and return it. Raises LimitError if it is too long."""
     budget.text(len(text))
     return text
 

@@ -1,6 +1,6 @@
 """The functions that templates may call: Go's built-in ones and ExternalDNS's.
 
-`and` and `or` stand in `evaluation`: they look at no more arguments than they need.
+`and` and `or` are in `evaluation`, because they short-circuit.
 """
 
 import ipaddress
@@ -36,7 +36,7 @@ class Callee:
 
 
 def _index(values: list[Value], budget: RenderBudget) -> Value:
-    """Return `index x 1 "a"`, which is x[1]["a"]; a missing key gives nothing, a wrong place is an error."""
+    """Return `index x 1 "a"`, which is x[1]["a"]; a missing key gives nothing, an invalid index is an error."""
     item = values[0]
     if is_nil(item):
         raise EvaluationError("index of untyped nil")
@@ -105,7 +105,7 @@ def _replace(values: list[Value], budget: RenderBudget) -> Value:
 
 
 def _from_json(values: list[Value], budget: RenderBudget) -> Value:
-    """Parse JSON; every number is a float, as in Go. What is no JSON is an error, never an empty value."""
+    """Parse JSON; every number is a float, as in Go. Invalid JSON is an error, never an empty value."""
     text = text_of(values[0], "fromJson")
     budget.text(len(text))
     budget.spend(len(text) // 8)
@@ -169,7 +169,7 @@ def _compared(work: Callable[[list[Value]], bool], most: int | None = 2) -> Call
 
 
 def _lower(text: str) -> str:
-    """Lower each character by itself, as Go's strings.ToLower does."""
+    """Convert each character to lower case separately, as Go's strings.ToLower does."""
     return "".join(c.lower() if len(c.lower()) == 1 else c.lower()[0] for c in text)
 
 

@@ -1,4 +1,4 @@
-"""From text to tokens, by the lexical rules of Go's text/template."""
+"""Splits a template into tokens, by the lexical rules of Go's text/template."""
 
 import re
 from collections.abc import Iterator
@@ -14,7 +14,7 @@ MAX_SOURCE = 16 * 1024
 
 
 class TokenKind(Enum):
-    """What a token is."""
+    """The kind of a token."""
 
     TEXT = auto()
     OPEN = auto()
@@ -77,7 +77,7 @@ _TERMINATORS = " \t\r\n.,|:()="
 
 
 def tokens(source: str) -> Iterator[TemplateToken]:
-    """Yield the tokens of a template, an END last; raises ParseError at the first character that fits nowhere."""
+    """Yield the tokens of a template, followed by END. Raises ParseError at the first invalid character."""
     if len(source) > MAX_SOURCE:
         raise ParseError(f"the template is longer than {MAX_SOURCE} characters")
     offset, trim_start = 0, False
@@ -139,7 +139,7 @@ def _comment_end(source: str, inside: int) -> tuple[int, bool]:
 
 
 def _action(source: str, at: int) -> Iterator[TemplateToken]:
-    """Yield the tokens of one action; the last one is a CLOSE whose text is all that closes it."""
+    """Yield the tokens of one action. The last one is a CLOSE with the whole closing delimiter."""
     depth = 0
     while True:
         if _has_right_trim(source, at):
@@ -173,7 +173,7 @@ def _token(source: str, at: int) -> TemplateToken:
 
 
 def _space(source: str, at: int, text: str) -> str:
-    """Leave to the closing delimiter the space that belongs to its trim marker."""
+    """Scan white space, except the space that belongs to the closing delimiter's trim marker."""
     end = at + len(text)
     return text[:-1] if len(text) > 1 and source.startswith("-" + CLOSE, end) else text
 

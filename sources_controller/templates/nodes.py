@@ -29,7 +29,7 @@ class Nil:
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """`.a.b` on the dot; no names at all is the dot itself."""
+    """`.a.b` on the dot. Without names, it is the dot itself."""
 
     names: tuple[str, ...]
     offset: int
@@ -72,7 +72,7 @@ class Command:
 
     @property
     def offset(self) -> int:
-        """Where it begins."""
+        """Its offset in the source."""
         return self.operands[0].offset
 
 

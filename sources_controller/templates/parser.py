@@ -1,4 +1,4 @@
-"""From tokens to nodes: recursive descent over the grammar of Go's text/template, with what we leave out refused."""
+"""Parses tokens into nodes by recursive descent over Go's text/template grammar. Unsupported parts are refused."""
 
 from collections.abc import Callable
 from typing import TypeVar
@@ -67,7 +67,7 @@ class _TemplateParser:
     # Blocks.
 
     def _nodes(self) -> tuple[tuple[Node, ...], TemplateToken | None]:
-        """Parse up to END, `{{end` or `{{else`; the word is returned and what follows it is still to be read."""
+        """Parse up to END, `{{end` or `{{else`. Return that word, and leave the tokens after it unread."""
         nodes: list[Node] = []
         while True:
             token = self._next()
@@ -103,7 +103,7 @@ class _TemplateParser:
         return Break() if word.text == "break" else Continue()
 
     def _control(self, word: TemplateToken) -> Node:
-        """Parse `if`, `with` or `range` after its word, up to and with its end."""
+        """Parse `if`, `with` or `range` from after the keyword up to and including its `end`."""
         known = len(self._variables)
         pipeline = self._pipeline(word.text, TokenKind.CLOSE, is_range=word.text == "range")
         self._ranges += word.text == "range"
@@ -193,7 +193,7 @@ class _TemplateParser:
             raise self._error(token, f'undefined variable "${unknown[0]}"')
 
     def _command(self, start: TemplateToken, *, first: bool) -> Command:
-        """Parse operands up to a pipe, which is consumed, or to what ends the pipeline, which is not."""
+        """Parse operands up to a pipe or the end of the pipeline. Only the pipe is consumed."""
         operands: list[Operand] = []
         while True:
             self._skip_space()

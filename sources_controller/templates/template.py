@@ -1,4 +1,4 @@
-"""A parsed template: made once, rendered with any data."""
+"""A parsed template, which can be rendered with any data."""
 
 from functools import lru_cache, partial
 
@@ -13,18 +13,18 @@ PARSED_TEMPLATES = 1024
 
 
 class TextTemplate:
-    """A template that parsed."""
+    """A successfully parsed template."""
 
     def __init__(self, source: str, nodes: tuple[Node, ...]) -> None:
-        """Keep the source, to say where an evaluation failed, and the nodes."""
+        """Store the nodes, and the source for the positions in errors."""
         self.source = source
         self._nodes = nodes
 
     def render(self, data: Value, missing: MissingKey = MissingKey.ERROR) -> str:
         """Return the output over JSON data.
 
-        Raises EvaluationError where template and data do not fit, LimitError where it takes too many steps or
-        makes a value or an output of more than 64 KiB.
+        Raises EvaluationError if template and data do not fit, and LimitError if it takes too many steps or makes a
+        value or an output of more than 64 KiB.
         """
         return Rendering(data, missing, partial(position, self.source)).run(self._nodes)
 

@@ -1,4 +1,4 @@
-"""The values that templates work on, and what Go thinks of them: kinds, truth, length.
+"""The values that templates work on, with Go's rules for their kinds, truth and length.
 
 A value is None (a null, or nothing at all), bool, int (Go's int64), float, str, list or dict with str keys: what JSON
 gives. In Go a null inside of data and a missing value differ in one place only, which `NOTHING` marks: a field of a
@@ -29,27 +29,27 @@ NOTHING: Final = Nothing()
 
 
 def as_value(document: JsonObject) -> Value:
-    """Take a JSON object for the value that it is."""
+    """Return a JSON object as a template value."""
     return cast("Value", document)
 
 
 class RenderBudget:
-    """What one evaluation may still do. A step takes about a microsecond."""
+    """The remaining steps of one evaluation. A step takes about a microsecond."""
 
     __slots__ = ("_left",)
 
     def __init__(self, steps: int = MAX_STEPS) -> None:
-        """Start with all of it."""
+        """Start with the full budget."""
         self._left = steps
 
     def spend(self, steps: int = 1) -> None:
-        """Take steps off; raises LimitError when none are left."""
+        """Use up steps. Raises LimitError if none are left."""
         self._left -= steps
         if self._left < 0:
             raise LimitError(f"the template takes more than {MAX_STEPS} steps")
 
     def text(self, size: int) -> None:
-        """Pay for a string of this size before it is made; raises LimitError where it is too long."""
+        """Charge a string of this size before it is created. Raises LimitError if it is too long."""
         if size > MAX_VALUE:
             raise LimitError(f"a value is longer than {MAX_VALUE} characters")
         self.spend(1 + size // CHARACTERS_PER_STEP)
@@ -76,12 +76,12 @@ def is_nil(value: Value) -> bool:
 
 
 def is_true(value: Value) -> bool:
-    """Whether `if` takes the value for true: not false, zero, nil or empty."""
+    """Return True if `if` treats the value as true: it is not false, zero, nil or empty."""
     return not is_nil(value) and bool(value)
 
 
 def length(value: Value) -> int:
-    """Return what `len` does: bytes of a string, else items; raises EvaluationError."""
+    """Return the result of `len`: the bytes of a string, or the number of items. Raises EvaluationError."""
     match value:
         case str():
             return len(value.encode())

@@ -78,7 +78,7 @@ class KnownRecordSets:
         """By Zone: the names of all record sets that have a record."""
 
     def move(self, before: KnownRecordSet | None, after: KnownRecordSet | None) -> None:
-        """Replace the stored data of a RecordSet. None stands for a new RecordSet before, or a deleted one after."""
+        """Replace the stored data of a RecordSet. The old data is None for a new one, the new for a deleted one."""
         if before is not None:
             self._forget(before)
             if before.held:

@@ -1,4 +1,4 @@
-"""Creates an own certificate authority and server certificates (RFC 5280). The time is an argument."""
+"""Creates a private certificate authority and server certificates (RFC 5280). The time is an argument."""
 
 import ipaddress
 from collections.abc import Sequence

@@ -62,7 +62,7 @@ class SelfMadeSource:
     def __init__(
         self, client: Kubernetes, secret: ObjectKey, names: Sequence[str], trust: TrustPublisher, clock: Clock
     ) -> None:
-        """Store the parts. Nothing is read before `read`."""
+        """Store the dependencies. Nothing is read before `read`."""
         self._client = client
         self._secret = secret
         self._names = tuple(names)

@@ -28,7 +28,7 @@ _LEFT = {
     (False, True): " that come from no Ingress",
     (True, True): " that come from neither a route nor an Ingress",
 }
-"""Which names are left to both if their Gateways, or their classes of Ingresses, exclude each other."""
+"""The names that both pipelines still publish if their Gateways or classes of Ingresses exclude each other."""
 
 
 @dataclass(frozen=True, slots=True)

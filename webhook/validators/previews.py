@@ -80,7 +80,7 @@ def preview_record_set(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
 
 
 def _with_way_out(refusal: str, spec: RecordSetSpec, known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> str:
-    """Return a policy's refusal with what helps: the relative name, a new rule, or both."""
+    """Return a policy's refusal with advice: the relative name, a new rule, or both."""
     told, meant = explained_refusal(refusal, spec, zone.spec.domain_name), meant_name(spec, zone.spec.domain_name)
     if meant is not None and _allows(zone, replace(known, name=meant), snapshot):
         return f"{told}."

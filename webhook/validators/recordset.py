@@ -65,7 +65,7 @@ def _preview_problems(review: Review, spec: RecordSetSpec) -> Iterator[Problem]:
 
 
 def _proxy_advice(spec: RecordSetSpec) -> Iterator[str]:
-    """Yield at once what Cloudflare's controller would write into the status."""
+    """Yield the warnings that Cloudflare's controller would later write into the status."""
     if spec.provider.name == CLOUDFLARE_PROVIDER and spec.cname is not None:
         yield from proxy_advice(spec.name, spec.cname.target, proxied=(spec.options or {}).get("proxied") is True)
 

@@ -1,4 +1,4 @@
-"""Restricts who may write a ledger. With a false ledger, a user could bypass every policy."""
+"""Restricts who may write a ledger. With a forged ledger, a user could bypass every policy."""
 
 from webhook.answer import ALLOWED, AdmissionAnswer, forbidden
 from webhook.review import Review, User

@@ -1,4 +1,4 @@
-"""Rules for ZoneGrants. A false one would lead `kubectl dns create` to another Zone."""
+"""Rules for ZoneGrants. A forged one would lead `kubectl dns create` to another Zone."""
 
 from libdnsapi.api.dns._zonegrant import ZoneGrant
 from webhook.answer import ALLOWED, AdmissionAnswer

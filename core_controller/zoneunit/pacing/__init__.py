@@ -1,1 +1,1 @@
-"""What waits under load, so that DNS changes reach the ledger first. `limits` has all numbers."""
+"""Delays less urgent work under load, so that DNS changes reach the ledger first. The numbers are in `limits`."""

@@ -36,10 +36,13 @@ class _Bulk:
     joined_at: float = 0.0
     told_at: float = 0.0
     held: dict[ObjectKey, float] = field(default_factory=dict)
-    """Claims whose results wait, in their order, and since when. The first one looks for the end of the bulk."""
+    """Claims whose results wait, in order, with the start of each wait.
+
+    The first one checks for the end of the bulk.
+    """
 
     def is_over(self, now: float) -> bool:
-        """Return whether forgetting this changes no decision."""
+        """Return True if this state has no more effect and can be dropped."""
         return now - self.changed_at >= (ABANDONED.total_seconds() if self.open or self.held else IDLE)
 
 
@@ -81,7 +84,7 @@ class Bulks:
         return True
 
     def progress(self, zone: ObjectKey, now: float) -> str:
-        """Return the progress of a Zone's bulk if it is time to tell it, else ""."""
+        """Return the progress of a Zone's bulk if a report is due, else ""."""
         bulk = self._zones.get(zone)
         if bulk is None or (bulk.open and now - bulk.told_at < PROGRESS_INTERVAL.total_seconds()):
             return ""
@@ -89,7 +92,7 @@ class Bulks:
         return f"{bulk.size - len(bulk.open)} of {bulk.size} record sets that changed together are done."
 
     def hold(self, zone: ObjectKey, claim: ObjectKey, now: float) -> timedelta:
-        """Return how long the result of a claim waits; no time if its bulk grows no more."""
+        """Return how long to delay a claim's result. Zero if its bulk has stopped growing."""
         bulk = self._zones[zone]
         if not self._grows(bulk, claim, now):
             return timedelta()
@@ -114,7 +117,7 @@ class Bulks:
         return others
 
     def _sweep(self, now: float) -> None:
-        """Forget Zones and namespaces that are at rest, for they may be gone."""
+        """Forget idle Zones and namespaces, because they may have been deleted."""
         if now - self._swept_at >= IDLE:
             self._swept_at = now
             self._zones = {zone: bulk for zone, bulk in self._zones.items() if not bulk.is_over(now)}

@@ -26,20 +26,21 @@ class _Series:
 
 
 class Collector:
-    """Hands a few new names on at once, and many by turns, one unit at a time.
+    """Passes a few new names on at once. If there are many, it passes them on in turns, one unit at a time.
 
-    It is a reconciler, keyed by Namespace. What it holds is lost with the process: every unit starts with a full pass.
+    It is a reconciler, keyed by Namespace. Its state is lost at a restart, which is safe: every unit starts with a full
+    pass.
     """
 
     def __init__(self, mark: Mark, look: Callable[[ObjectKey], None], clock: Clock) -> None:
-        """Start with nothing; `look` has `reconcile` called."""
+        """Start empty. `look` schedules a call of `reconcile`."""
         self._mark = mark
         self._look = look
         self._clock = clock
         self._series: dict[str, _Series] = {}
 
     def add(self, namespace: str, unit: ObjectKey, name: str) -> None:
-        """Take the owner name of a new RecordSet."""
+        """Add the owner name of a new RecordSet."""
         if namespace not in self._series:
             self._series[namespace] = _Series()
             self._look(ObjectKey("", namespace))
@@ -52,7 +53,7 @@ class Collector:
         series.latest.append(now)
 
     async def reconcile(self, key: ObjectKey) -> Result:
-        """Hand on the names of the unit that has waited longest, or of all units if no more names come."""
+        """Pass on the names of the unit that has waited longest, or of all units if no more names come."""
         series = self._series.get(key.name)
         if series is None:
             return Result()

@@ -1,4 +1,4 @@
-"""What a pass may do: `apply` carries each action out with one write."""
+"""The actions that a pass can plan. `apply` executes each with one write."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -13,7 +13,7 @@ from libdnsapi.ledger.edits import EditLedger, LedgerRef
 
 @dataclass(frozen=True, slots=True)
 class EmitEvent:
-    """Tell people what changed."""
+    """Emit a Kubernetes Event about a change."""
 
     regarding: ObjectReference
     warning: bool
@@ -21,7 +21,7 @@ class EmitEvent:
     message: str
     related: ObjectReference | None = None
     waits_for: Condition | None = None
-    """For news that may be over in a moment: the condition that must still be the same some seconds later."""
+    """If set, the Event is delayed by some seconds and emitted only if this condition is still the same."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,7 +34,7 @@ class SetFinalizers:
     resource_version: str
     uid: str
     unplaced: bool = False
-    """Whether the claim is released because the caches show no item, or no ledger: the API server is asked before."""
+    """True if the claim is released because the caches show no item or no ledger. The API server is checked first."""
     events: tuple[EmitEvent, ...] = ()
     """To be emitted once the finalizers are written."""
 
@@ -77,13 +77,13 @@ class WriteRecordSetStatus:
     urgent: bool
     """Whether a condition changed, not merely an observedGeneration."""
     passing: bool = False
-    """Whether the only news is that the provider is at work: a result follows soon."""
+    """True if the status only says that the change is in progress. A result follows soon."""
     events: tuple[EmitEvent, ...] = ()
     """To be emitted once the status is written."""
     zone: ObjectReference | None = None
     """The claim's Zone, if there is one."""
     under_way: bool = False
-    """Whether there is no result yet: in a bulk of changes nobody is told."""
+    """True if there is no result yet. In a bulk, such a status is delayed."""
 
 
 Action = SetFinalizers | CreateUnit | EditLedger | DeleteLedger | WriteZoneStatus | WriteRecordSetStatus
@@ -96,8 +96,8 @@ class UnitPlan:
     actions: tuple[Action, ...] = ()
     requeue_after: timedelta | None = None
     awaiting: tuple[str, ...] = ()
-    """Owner names to decide about again with the next event of the unit, whatever that is about."""
+    """Owner names to process again at the unit's next watch event of any kind."""
     children: tuple[Zone, ...] = ()
-    """Child Zones whose delegation this pass changes: the API server is asked before whether they are still so."""
+    """Child Zones whose delegation this pass changes. They are first compared with the live objects."""
     undelegated: Zone | None = None
-    """The Zone whose ledger this pass deletes: the API server is asked before whether it has a delegation after all."""
+    """The Zone whose ledger this pass deletes. The API server is first checked for a remaining delegation."""

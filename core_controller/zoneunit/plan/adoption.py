@@ -34,7 +34,10 @@ def lacks_permission(snapshot: UnitSnapshot, facts: ClaimFacts, item: RecordSetI
 
 
 def as_permitted(snapshot: UnitSnapshot, facts: ClaimFacts, item: RecordSetItem) -> RecordSetItem:
-    """Return an item without its adoption if that is over and no longer permitted. The record stays the claim's."""
+    """Remove `adoption` from an item if the adoption is finished and no longer permitted.
+
+    The claim keeps the record.
+    """
     is_over = not is_preview(item.adoption) and any(place.is_marked for place in facts.placed)
     return item.model_copy(update={"adoption": None}) if is_over and lacks_permission(snapshot, facts, item) else item
 

@@ -33,7 +33,7 @@ def placed_servers(facts: ClaimFacts) -> tuple[str, ...]:
 def child_verdict(facts: ClaimFacts) -> Verdict | None:
     """Return why a claim gets no name servers from its child Zone. None if it does, or names no child.
 
-    Of another namespace's Zone, a claim learns nothing unless that Zone fits.
+    The message reveals nothing about another namespace's Zone unless it has the right domain.
     """
     child, key = facts.child, facts.claim.child_key
     if child is None or key is None or child_servers(facts):

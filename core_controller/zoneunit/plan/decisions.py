@@ -17,9 +17,9 @@ from libdnsapi.api.verdicts import accepted, refused, undecided
 
 @dataclass(frozen=True, slots=True)
 class ClaimDecision:
-    """What one claim gets: its verdict, the place that its result is read from, and a finalizer change.
+    """The decision about one claim: its verdict, the place of its result, and a change of finalizers.
 
-    `verdict` is None while there is nothing to say: the finalizer is written first.
+    `verdict` is None if there is nothing to report yet, because the finalizer is written first.
     """
 
     facts: ClaimFacts
@@ -31,22 +31,22 @@ class ClaimDecision:
     unseen: bool = False
     """The claim had an item, and its ledger object is missing: the Programmed condition stays as it is."""
     programmed: Verdict | None = None
-    """Core's own word in place of the provider's: why a deletion does not reach the provider yet."""
+    """A Programmed condition from core that replaces the provider's. It says why a deletion is not passed on yet."""
 
     @property
     def awaits_finalizer(self) -> bool:
-        """Whether the claim is let in as soon as it has its finalizer."""
+        """True if the claim enters the ledger as soon as it has its finalizer."""
         return self.finalizers is not None and self.verdict is None and not self.facts.claim.metadata.deleting
 
 
 @dataclass(frozen=True, slots=True)
 class NameState:
-    """What all decisions about the claims of one owner name share; `owners` and `placement` change with each."""
+    """The state that all decisions about one owner name share. Each decision can change `owners` and `placement`."""
 
     snapshot: UnitSnapshot
     zone: ZoneVerdicts
     owners: list[ItemOwner]
-    """Who owns the name. A claim that is let in joins them at once, so that the next claims see it."""
+    """The owners of the name. An admitted claim is added at once, so that the next claims see it."""
     placement: ItemPlacement
 
     def owners_but(self, claim: ObjectKey) -> list[ItemOwner]:
@@ -79,7 +79,7 @@ def _set(
 
 
 def finalizer_refused(reason: str) -> Verdict:
-    """Return the verdict on a claim that the API server does not let core write; `reason` is the server's word."""
+    """Return the verdict on a claim whose finalizer the API server refuses. `reason` is the server's reason."""
     return undecided(
         Reason.RECONCILE_ERROR,
         f"The API server refuses core's finalizer on this object ({reason}), so nothing is published. Core tries again "

@@ -23,7 +23,7 @@ NORMAL_REASONS = PREVIEW_REASONS.union(
     {Reason.ACCEPTED, Reason.PROGRAMMED, Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED}
 )
 SILENT_REASONS = frozenset({Reason.RECONCILING})
-"""That a claim is being looked at is no news."""
+"""Reasons that cause no Event, because they only say that the claim is being processed."""
 PATIENT_REASONS = frozenset(
     {
         Reason.ZONE_NOT_RESOLVED,
@@ -34,7 +34,7 @@ PATIENT_REASONS = frozenset(
         Reason.OWNER_STATE_NOT_RESOLVED,
     }
 )
-"""Something is missing that may still come with the same `kubectl apply`: the Event waits a few seconds."""
+"""Reasons that mean a missing object. It may come with the same `kubectl apply`, so the Event waits a few seconds."""
 NAMES_ITSELF = frozenset({Reason.ACCEPTED, Reason.RECORD_SET_CONFLICT})
 """Reasons of a RecordSet whose messages begin with its type and name."""
 RETAINED = "ExternalResourceRetained"
@@ -104,7 +104,7 @@ def record_set_events(
 
 
 def arrival_events(snapshot: UnitSnapshot, facts: ClaimFacts, status: RecordSetStatus) -> tuple[EmitEvent, ...]:
-    """Return the Events for a claim that is published for the first time: what it hides, and which wildcard it ends."""
+    """Return the Events for a newly published claim: which records it hides, and which wildcard no longer applies."""
     zone, old = snapshot.zone, facts.claim.status.conditions
     comes = _is_true(status.conditions, ConditionType.ACCEPTED) and not any(
         _is_true(old, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED)
@@ -117,7 +117,7 @@ def arrival_events(snapshot: UnitSnapshot, facts: ClaimFacts, status: RecordSetS
 
 
 def _wildcard_events(zone: Zone, facts: ClaimFacts) -> Iterable[EmitEvent]:
-    """Yield Events for owners of a wildcard that no longer answers a name; only neighbours learn who ended it."""
+    """Yield Events for the owners of a wildcard that no longer answers a name. Only those allowed to know learn why."""
     ends = facts.visibility.ends
     for record in ends.records if ends is not None else ():
         if ends is not None and isinstance(record, PublishedClaim):
@@ -142,7 +142,7 @@ def retained(snapshot: UnitSnapshot, claim: RecordSet) -> EmitEvent:
 
 
 def news(old: Sequence[Condition], new: Sequence[Condition]) -> list[Condition]:
-    """Return the conditions whose status or reason changed, except those that are no news."""
+    """Return the conditions whose status or reason changed, except those with a silent reason."""
     return [condition for condition in changed_conditions(old, new) if condition.reason not in SILENT_REASONS]
 
 
@@ -186,7 +186,7 @@ def _without_identity(snapshot: UnitSnapshot, message: str) -> str:
 
 
 def _name_of(identity: ObjectReference) -> re.Pattern[str]:
-    """Return what finds the identity's name, but no object of another kind and no longer name."""
+    """Return a pattern that matches the identity's name, but not a longer name or an object of another kind."""
     others = "".join(f"(?<!{kind})" for kind in ("Zone", "ZoneClass", "ZoneUnit", "RecordSet"))
     return re.compile(rf"{others} {re.escape(f'{identity.namespace}/{identity.name}')}(?![-\w]|\.\w)")
 

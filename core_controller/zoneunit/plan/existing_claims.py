@@ -1,4 +1,4 @@
-"""Decides about claims that have an item: it follows the claim, stays as it is, or is deleted."""
+"""Decides about claims that have an item: the item is updated, stays unchanged, or is deleted."""
 
 from dataclasses import replace
 
@@ -46,7 +46,7 @@ def decide_holder(name: NameState, facts: ClaimFacts, place: PlacedItem, group: 
 
 
 def decide_evicted(name: NameState, facts: ClaimFacts) -> ClaimDecision:
-    """Say who owns the name of a live claim whose item is being deleted."""
+    """Return the decision for a live claim whose item is being deleted. It names the new owner of the name."""
     lost = name_conflict(name.snapshot, desired_item(facts), name.owners_but(facts.claim.key))
     if lost is None:
         return ClaimDecision(facts, earlier_claim_leaves(facts))
@@ -77,7 +77,7 @@ def _decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: Re
 
 
 def _lost_by_preview(name: NameState, item: RecordSetItem, wanted: RecordSetItem) -> LostName | None:
-    """Return who has taken the name of a preview. It owned nothing, so it must win the name when it ends."""
+    """Return the conflict if another claim has taken a preview's name. A preview owns nothing until it ends."""
     if not is_preview(item.adoption):
         return None
     lost = name_conflict(name.snapshot, wanted, name.owners_but(wanted.key))
@@ -139,7 +139,7 @@ def _decide_deleted(
 
 
 def _own_places(facts: ClaimFacts) -> tuple[PlacedItem, ...]:
-    """Return where a claim's item is, without items of an earlier claim of its key that had another record set."""
+    """Return the places of a claim's item. Skip items of an earlier claim with this key and another record set."""
     return tuple(place for place in facts.placed if place.item is not None and is_item_of(place.item, facts.claim))
 
 

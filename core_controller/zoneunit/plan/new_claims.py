@@ -1,4 +1,4 @@
-"""Decides about claims that have no item: let them in, refuse them, or let them go."""
+"""Decides about claims that have no item: admits, refuses or releases them."""
 
 from core_controller.zoneunit.plan.adoption import adoption_verdict
 from core_controller.zoneunit.plan.decisions import (
@@ -25,7 +25,7 @@ from libdnsapi.api.verdicts import undecided
 
 
 def decide_newcomer(name: NameState, facts: ClaimFacts) -> ClaimDecision:
-    """Decide about a claim without an item; if it is let in, it joins the owners of the name."""
+    """Decide about a claim without an item. If it is admitted, it becomes an owner of the name."""
     snapshot = name.snapshot
     if facts.claim.metadata.deleting:
         return _release(snapshot, facts)
@@ -49,7 +49,7 @@ def decide_newcomer(name: NameState, facts: ClaimFacts) -> ClaimDecision:
 def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDecision:
     """Add the finalizer in this pass and the item in the next: a claim in the ledger cannot vanish unnoticed.
 
-    A claim whose finalizer cannot be written keeps nobody else from the name.
+    A claim whose finalizer cannot be written does not block the name for others.
     """
     snapshot = name.snapshot
     if snapshot.unit is not None and snapshot.unit.metadata.deleting:
@@ -77,10 +77,10 @@ def _place(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDeci
 
 
 def _release(snapshot: UnitSnapshot, facts: ClaimFacts) -> ClaimDecision:
-    """Let a deleted claim go that has no item, unless its ledger object is missing.
+    """Release a deleted claim that has no item, unless its ledger object is missing.
 
-    A claim that retains its record set can go all the same. Before any finalizer is removed, the API server is asked
-    whether there is an item after all.
+    A claim that retains its record set is released in that case too. Before a finalizer is removed, the API server is
+    checked for an item.
     """
     if not _had_item(snapshot, facts):
         return ClaimDecision(facts, None, finalizers=without_finalizer(facts))

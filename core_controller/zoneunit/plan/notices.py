@@ -1,6 +1,6 @@
 """What a claim's status says besides its conditions: full name, warnings, a pause, held deletions.
 
-Each new warning is also told by one Event: GitOps tools do not show warnings of an admission.
+Each new warning also causes one Event, because GitOps tools do not show admission warnings.
 """
 
 from collections.abc import Iterator, Sequence
@@ -26,17 +26,17 @@ from libdnsapi.dns.visibility_advice import abandoned_advice, lasting_advice
 from libdnsapi.dns.zone_advice import zone_advice
 
 TOLD_ELSEWHERE = frozenset({WarningReason.PAUSED, WarningReason.DELETIONS_HELD, WarningReason.ALIAS_LEFT_BEHIND})
-"""Whoever pauses a Zone knows it, and the provider controller emits Events about held deletions.
+"""Warnings for which core emits no Event.
 
-The sources take an alias over that was left behind, or tell its object.
+The user who pauses a Zone knows about it. The provider controller reports held deletions. The sources take over or
+report an alias that was left behind.
 """
 
 
 def with_notices(snapshot: UnitSnapshot, facts: ClaimFacts, status: RecordSetStatus) -> RecordSetStatus:
     """Return a RecordSet's status with its full name and warnings.
 
-    A settled status of a release that knew neither stays as it is until something else in it changes or the backfill
-    reaches it.
+    A settled status from an earlier release gets these fields only with its next change, or from the backfill.
     """
     claim = facts.claim
     was = claim.status
@@ -101,7 +101,10 @@ def _delegation(facts: ClaimFacts) -> Delegation | None:
 
 
 def _named(condition: Condition, claim: RecordSet, name: str | None) -> Condition:
-    """Return the stored condition if it is True and only its message would change; name the record in a new one."""
+    """Add the record's name to a new Programmed message.
+
+    Keep a stored True condition if only its message would change.
+    """
     before = find_condition(claim.status.conditions, condition.type)
     if not condition.is_true:
         return condition

@@ -22,7 +22,7 @@ from libdnsapi.dns.ownership import conflict, displaced, group_advice, seniority
 
 @dataclass(frozen=True, slots=True)
 class ItemOwner:
-    """An owner of the name: an item of the ledger, or a claim that was let in by this pass."""
+    """An owner of the name: an item of the ledger, or a claim that was admitted by this pass."""
 
     item: RecordSetItem
     state: OwnerState = OwnerState.PRESENT
@@ -55,14 +55,14 @@ class ItemOwner:
 
 @dataclass(frozen=True, slots=True)
 class LostName:
-    """Why a claim cannot have its name, and whose it is."""
+    """The reason why a claim cannot have its name, and the current owner."""
 
     verdict: Verdict
     owner: ObjectKey
 
 
 def age(facts: ClaimFacts) -> tuple[object, ObjectKey]:
-    """Return what claims without an item are sorted by, the oldest first."""
+    """Return the sort key of claims without an item: the oldest comes first."""
     return seniority(facts.claim.metadata.creation_timestamp, facts.claim.key)
 
 
@@ -130,7 +130,7 @@ def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[Obj
 
 
 def _goes(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
-    """Return whether a claim is being deleted and its record set with it, or it has none to retain."""
+    """Return True if a deleted claim gives up its name: its record set is deleted, or it has none to retain."""
     if not facts.claim.metadata.deleting:
         return False
     wish = fate(snapshot, facts.claim)
@@ -141,7 +141,7 @@ def _goes(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
 def displaced_items(snapshot: UnitSnapshot, group: NameGroup) -> list[PlacedItem]:
     """Return the items that lose their name to another item; this happens after a ledger was restored or edited.
 
-    The published record set has the better right, then the older claim. An item without its claim keeps its name.
+    The published record set has priority, then the older claim. An item without its claim keeps its name.
     """
     claims = {facts.claim.key: facts for facts in group.claims if not facts.claim.metadata.deleting}
     owners = [

@@ -43,7 +43,7 @@ from libdnsapi.ledger.edits import EditLedger, LedgerRef
 
 CONVERSION_RETRY = timedelta(seconds=30)
 NO_RESULT = UNDER_WAY | {Reason.PROVIDER_CHANGE_DEFERRED}
-"""Reasons of a claim that is being worked on."""
+"""The reasons that mean that a claim is still in progress."""
 
 Decided = list[tuple[NameGroup, ClaimDecision]]
 
@@ -130,7 +130,7 @@ def _merged(edits: tuple[EditLedger, ...]) -> tuple[EditLedger, ...]:
 
 
 def _both(one: EditLedger, other: EditLedger) -> EditLedger:
-    """Return one edit that does what two of the same object do; removing the finalizer wins over adding it."""
+    """Merge two edits of the same object. Removing the finalizer wins over adding it."""
     removes = one.remove_finalizer or other.remove_finalizer
     return EditLedger(
         one.ref,
@@ -203,9 +203,10 @@ def _result(decision: ClaimDecision) -> RecordSetItemStatus | ItemResult | None:
 
 
 def _is_passing(before: RecordSetStatus, after: RecordSetStatus) -> bool:
-    """Return whether the only news of a claim is that the provider is at work.
+    """Return True if the new status only says that the change is in progress.
 
-    The end of a refusal is told at once, and so is the first Programmed: it shows that the claim has an item.
+    Two changes are never delayed: the end of a refusal, and the first Programmed, which shows that the claim has an
+    item.
     """
     programmed = find_condition(after.conditions, ConditionType.PROGRAMMED)
     if programmed is None or find_condition(before.conditions, ConditionType.PROGRAMMED) is None:
@@ -215,7 +216,7 @@ def _is_passing(before: RecordSetStatus, after: RecordSetStatus) -> bool:
 
 
 def _is_under_way(before: RecordSetStatus, after: RecordSetStatus) -> bool:
-    """Return whether a claim was let in, was not refused before, and has no result yet."""
+    """Return whether a claim was admitted, was not refused before, and has no result yet."""
     old, new = (
         {type_: find_condition(found.conditions, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED)}
         for found in (before, after)
@@ -228,9 +229,9 @@ def _is_under_way(before: RecordSetStatus, after: RecordSetStatus) -> bool:
 
 
 def _waits_for_a_person(claim: RecordSet, after: RecordSetStatus) -> bool:
-    """Return whether a deferred change may never end by itself, so that no bulk must delay its status.
+    """Return True if a deferred change may need a person, so that a bulk must not delay its status.
 
-    That is so if it follows Programmed=True without an edit, which is then untrue, and for a DS, which needs its NS.
+    This applies if the stored status says Programmed=True for the same generation, and to a DS that waits for its NS.
     """
     old, new = (find_condition(found.conditions, ConditionType.PROGRAMMED) for found in (claim.status, after))
     if new is None or new.reason != Reason.PROVIDER_CHANGE_DEFERRED:
@@ -240,7 +241,7 @@ def _waits_for_a_person(claim: RecordSet, after: RecordSetStatus) -> bool:
 
 
 def _requeue(core: Verdict | None, decided: Decided) -> timedelta | None:
-    """Return when to try a conversion service again that did not answer: no event tells that it is back."""
+    """Return when to retry a conversion service that did not answer. No watch event shows that it is back."""
     away = Reason.PROVIDER_CONVERSION_UNAVAILABLE
     reasons = {d.verdict.reason for _, d in decided if d.verdict is not None} | ({core.reason} if core else set())
     return CONVERSION_RETRY if away in reasons else None

@@ -84,7 +84,7 @@ class ItemPlacement:
             self.rooms[placed.ref] = replace(room, items=room.items - 1, size=room.size - item_bytes(placed.item))
 
     def actions(self) -> tuple[EditLedger, ...]:
-        """Return one edit for each object, the ZoneUnit first; slices without items lose core's finalizer."""
+        """Return one edit for each object, the ZoneUnit first. Empty slices lose core's finalizer."""
         ordered = sorted(self.edits.items(), key=lambda pair: (pair[0].is_slice, pair[0].key))
         return tuple(
             EditLedger(

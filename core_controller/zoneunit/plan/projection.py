@@ -30,7 +30,7 @@ WAITING = "Waiting for the provider controller."
 HELD_BACK = "The last accepted version stays published until this one is accepted."
 UNTOUCHED = "The record set stays published until it is clear whether to delete or retain it."
 UNDER_WAY = frozenset({Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING})
-"""Reasons of a Programmed condition that is no result yet."""
+"""The reasons of a Programmed condition that mean "no result yet"."""
 _NO_ZONE = frozenset({Reason.ZONE_NOT_RESOLVED, Reason.INVALID_ZONE_REF})
 
 
@@ -221,7 +221,7 @@ def compose(core: Verdict, provider: Verdict | None, current: Condition | None) 
     """Return a claim's Accepted, made of core's verdict and the provider's; None leaves the condition as it is.
 
     `provider` is the verdict at the claim's present generation, None while there is none. If core refuses, that counts;
-    else the provider's verdict does. Until the provider has spoken, a claim that was accepted stays accepted.
+    else the provider's verdict does. Until the provider has a verdict, a claim that was accepted stays accepted.
     """
     if not core.is_true:
         return core
@@ -243,7 +243,7 @@ def _programmed(provider: Verdict | None, current: Condition | None, core: Verdi
 
 
 def removal(condition: Condition | None) -> Verdict:
-    """Return Programmed of a deleted claim: what keeps the provider from the deletion, else that it is pending.
+    """Return Programmed for a deleted claim: the provider's reason for not deleting it yet, or else "pending".
 
     `condition` is the provider's, of any generation: the deletion raises the generation, but not that of the item.
     """

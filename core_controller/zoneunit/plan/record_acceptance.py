@@ -1,4 +1,4 @@
-"""Whether core accepts a RecordSet, apart from who owns its name: a chain of checks, the first finding decides.
+"""Checks whether core accepts a RecordSet, except for name conflicts. The first failed check decides.
 
 The Zone's policy comes before every check that could tell who owns a name.
 """
@@ -37,7 +37,7 @@ from libdnsapi.dns.policy import zone_refusal
 
 @dataclass(frozen=True, slots=True)
 class ZoneVerdicts:
-    """The Zone's Accepted: core's own verdict, and the one that takes in the provider's."""
+    """The Zone's Accepted condition twice: core's own verdict, and that verdict combined with the provider's."""
 
     core: Verdict
     composed: Verdict
@@ -45,7 +45,7 @@ class ZoneVerdicts:
 
 @dataclass(frozen=True, slots=True)
 class RecordCheck:
-    """What the checks look at."""
+    """The input of the checks."""
 
     snapshot: UnitSnapshot
     zone: ZoneVerdicts
@@ -68,7 +68,7 @@ class RecordCheck:
 def record_verdict(
     snapshot: UnitSnapshot, zone: ZoneVerdicts, facts: ClaimFacts, *, unchanged: bool = False
 ) -> Verdict | None:
-    """Return why core does not accept a claim now; None: it depends only on who owns the name."""
+    """Return why core refuses a claim, or None if only the ownership of the name remains to be checked."""
     check = RecordCheck(snapshot, zone, facts, unchanged)
     for step in RECORD_CHECKS:
         finding = step(check)
@@ -78,7 +78,7 @@ def record_verdict(
 
 
 def rules_verdict(snapshot: UnitSnapshot, facts: ClaimFacts) -> Verdict | None:
-    """Return what the Provider's rules say against a claim that is new or was edited, or None.
+    """Return the violations of the Provider's rules by a new or edited claim, or None.
 
     Admission checks them, too; core does it for claims that were stored while no webhook ran. Unchanged items were
     checked before, so a settled zone costs no rule.
@@ -91,7 +91,7 @@ def rules_verdict(snapshot: UnitSnapshot, facts: ClaimFacts) -> Verdict | None:
 def zone_refuses(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
     """Return whether the Zone's policy refuses a claim, whatever else is wrong with the claim or the Zone.
 
-    Not while the labels of its namespace are unknown, nor in a ledger that belongs to another Zone.
+    Return False while the labels of its namespace are unknown, and if the ledger belongs to another Zone.
     """
     zone, unit, labels = snapshot.zone, snapshot.unit, facts.namespace_labels
     if zone is None or (unit is not None and not keeps(unit, zone)):

@@ -34,7 +34,7 @@ def fate(snapshot: UnitSnapshot, claim: RecordSet) -> DeletionDecision | Verdict
 
 
 def fate_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> DeletionDecision | Verdict:
-    """Return the same for a claim of any Zone. `zone` is None if the Zone with this key does not exist."""
+    """Like `fate`, for a claim of any Zone. `zone` is None if the Zone with this key does not exist."""
     if zone is not None and _is_kept(zone, claim):
         return DeletionDecision.STAYS
     asked = claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION, DELETE)

@@ -91,7 +91,10 @@ def _has_unseen_members(name: NameState, facts: ClaimFacts, place: PlacedItem, g
 
 
 def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem, group: NameGroup) -> bool:
-    """Nothing waits in a namespace or Zone that is being deleted, without a record, or with a deleted child Zone."""
+    """Return True if a deleted claim may wait for a successor.
+
+    It may not if its namespace, Zone or child Zone is being deleted, or if it has no record.
+    """
     snapshot = name.snapshot
     if facts.namespace_deleting or snapshot.zone is None or snapshot.zone.metadata.deleting:
         return False

@@ -24,7 +24,7 @@ from libdnsapi.ledger.edits import EditLedger, LedgerRef, UnitHead
 
 PROVIDER_FINALIZER_SUFFIX = "/zoneunit-finalizer"
 NAMED = 5
-"""RecordSets that one message names."""
+"""The maximum number of RecordSets that one message names."""
 
 
 def create_unit(snapshot: UnitSnapshot, zone: Zone) -> CreateUnit | None:
@@ -44,7 +44,7 @@ def create_unit(snapshot: UnitSnapshot, zone: Zone) -> CreateUnit | None:
 
 
 def unit_edits(snapshot: UnitSnapshot, core: Verdict | None) -> tuple[EditLedger, ...]:
-    """Return the changes of the ledger objects that no single record set asks for."""
+    """Return the changes of ledger objects that do not concern a single record set."""
     head = _head_edit(snapshot, core)
     return (*((head,) if head is not None else ()), *_orphan_edits(snapshot), *_slice_repairs(snapshot))
 
@@ -195,7 +195,7 @@ def _ownerless_slices(snapshot: UnitSnapshot) -> tuple[Action, ...]:
 
 
 def _emptied_slices(snapshot: UnitSnapshot) -> tuple[Action, ...]:
-    """Return the deletion of slices that hold nothing any more, and then their release."""
+    """Return the actions that delete empty slices and then remove their finalizers."""
     empty = [room for room in snapshot.slices if not room.items and not room.entries]
     return (
         *(DeleteLedger(room.ref, room.uid, room.resource_version) for room in empty if not room.deleting),

@@ -1,4 +1,4 @@
-"""Whether core accepts a Zone: a chain of small checks, the first finding decides."""
+"""Checks whether core accepts a Zone. The first failed check decides."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -29,7 +29,7 @@ NO_PROVIDER = "The Provider does not exist; install its package."
 
 @dataclass(frozen=True, slots=True)
 class ZoneCheck:
-    """What the checks look at; `zone_class` is there once the first checks have passed."""
+    """The input of the checks. `zone_class` is available once the first checks have passed."""
 
     snapshot: UnitSnapshot
     zone: Zone
@@ -72,7 +72,7 @@ def _reference_is_legal(check: ZoneCheck) -> Verdict | None:
 
 
 def _domain_is_canonical(check: ZoneCheck) -> Verdict | None:
-    """Refuse what the definition refuses too: two spellings of one zone would be two zones."""
+    """Refuse a domain that is not canonical, as the CRD does. Two spellings of one domain would give two zones."""
     problem = domain_name_problem(check.zone.spec.domain_name)
     return refused(Reason.DENIED_BY_POLICY, f"spec.domainName: {problem}") if problem else None
 
@@ -85,12 +85,12 @@ def _class_exists(check: ZoneCheck) -> Verdict | None:
 
 
 def namespace_hint(reference: LocalRef, path: str) -> str:
-    """Return where a reference without a namespace points to: whoever leaves it out may not know."""
+    """Return a hint that says which namespace a reference without a namespace means."""
     return "" if reference.namespace is not None else f" {path}.namespace is not set, so this namespace is searched."
 
 
 def _class_stays(check: ZoneCheck) -> Verdict | None:
-    """Refuse a new Zone if the class is kept only for the cleanup of others."""
+    """Refuse a new Zone if its class is being deleted and only waits for the cleanup of other Zones."""
     zone_class = check.zone_class
     if not zone_class.metadata.deleting or check.snapshot.unit is not None:
         return None
@@ -183,7 +183,7 @@ def _ledger_is_of_this_zone(check: ZoneCheck) -> Verdict | None:
 def _rules_hold(check: ZoneCheck) -> Verdict | None:
     """Check the Provider's rules, as admission does, for Zones that were stored while no webhook ran.
 
-    A Zone that is in the ledger as it is was checked before: newer rules do not evict it.
+    A Zone that is in the ledger unchanged was checked before, so newer rules do not evict it.
     """
     snapshot, zone, contract = check.snapshot, check.zone, check.snapshot.contract
     if snapshot.unit is not None and snapshot.unit.spec.zone == zone_target(snapshot, zone):

@@ -44,7 +44,10 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
 
 
 def _parents(draft: Draft) -> None:
-    """ExternalDNS uses no zone above a domain that begins with a dot, which the pipeline has only as an expression."""
+    """Warn about parent zones.
+
+    ExternalDNS skips them for a domain that begins with a dot, but the pipeline does not.
+    """
     if not draft.one(MATCH_PARENT):
         return
     is_listed = not (draft.one("regex-domain-filter") or draft.one("regex-domain-exclusion"))

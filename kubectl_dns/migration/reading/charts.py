@@ -8,7 +8,7 @@ from kubectl_dns.migration.request import BITNAMI, OFFICIAL
 
 @dataclass(frozen=True, slots=True)
 class Chart:
-    """What a chart does with its values."""
+    """How a chart turns its values into flags."""
 
     title: str
     flags: Mapping[str, str]

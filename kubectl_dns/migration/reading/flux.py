@@ -17,7 +17,7 @@ from kubectl_dns.migration.reading.surroundings import Surroundings, parsed
 from kubectl_dns.migration.request import BITNAMI, OFFICIAL, Request
 
 _VARIABLE = re.compile(r"\$\{([A-Za-z_]\w*)(?::?[-=][^{}]{0,200})?\}")
-"""A default does not resolve a variable: a Kustomization that is not among the files may set it."""
+"""Matches a variable. Its default is not used, because a Kustomization outside these files may set it."""
 _DEEPEST_PATH = 16
 
 

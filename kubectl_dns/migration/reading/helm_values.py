@@ -1,4 +1,4 @@
-"""Makes from Helm values the Deployment that the chart would make, as far as it decides about DNS."""
+"""Builds the Deployment that the chart would render from Helm values. Only the parts that affect DNS are built."""
 
 import re
 from collections.abc import Iterator
@@ -16,7 +16,7 @@ from kubectl_dns.migration.request import BITNAMI, OFFICIAL, Request
 
 NAME = "external-dns"
 _SCIENTIFIC = 1_000_000
-"""Helm writes numbers from here on as 1e+06."""
+"""Helm writes numbers of this size or more in scientific notation, such as 1e+06."""
 _QUOTED_TEMPLATE = re.compile(r'\{\{ *(?:`([^`]*)`|"([^"]*)") *\}\}')
 
 
@@ -27,7 +27,7 @@ def unwrapped(values: Document) -> Document:
 
 
 def are_values(document: Document) -> bool:
-    """Return True if a document is no Kubernetes object and has a key that one of the charts reads."""
+    """Return True if a document is not a Kubernetes object and has a key that one of the charts reads."""
     keys = unwrapped(document).keys()
     return "kind" not in document and any(keys & chart.keys for chart in CHARTS.values())
 

@@ -1,4 +1,4 @@
-"""Takes values of an expected shape out of documents. Errors name the place, never the value."""
+"""Extracts values of an expected type from documents. Errors name the path, never the value."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -42,7 +42,7 @@ def texts(document: object, path: str) -> list[str]:
 
 
 def as_text(value: object, path: str) -> str:
-    """Return a text, number or truth value as a text."""
+    """Return a string, number or boolean as a string."""
     if isinstance(value, dict | list):
         raise CommandError(f"{path} has a list or an object where a text belongs", "Quote texts that contain `: `.")
     return "" if value is None else str(value).lower() if isinstance(value, bool) else str(value)

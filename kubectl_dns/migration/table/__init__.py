@@ -1,1 +1,1 @@
-"""What becomes of each flag and variable of ExternalDNS. The reference page is generated from it."""
+"""The table that says how each flag and variable of ExternalDNS is translated. It generates the reference page."""

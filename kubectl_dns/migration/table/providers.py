@@ -1,4 +1,4 @@
-"""The flags of single providers, and the variables that are no flags."""
+"""The flags of single providers, and the variables that are not flags."""
 
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.table.rows import Row, Takes, coded
@@ -96,7 +96,7 @@ OTHER_PROVIDERS = (
     *("godaddy-", "google-", "ibmcloud-", "infoblox-", "inmemory-", "ns1-", "oci-", "ovh-", "pdns-", "pihole-"),
     *("plural-", "tencent-cloud-", "transip-", "webhook-provider-", "zone-name-filter"),
 )
-"""How the flags of providers begin that dnsapi does not have."""
+"""The flag prefixes of providers that dnsapi does not support."""
 OF_ANOTHER = Row("", _NOT_NEEDED, "only for a provider that dnsapi does not have", MANY)
 UNKNOWN = Row("", Fate.WIDER, "not known here, so it may restrict what ExternalDNS publishes", MANY)
 

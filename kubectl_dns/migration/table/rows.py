@@ -7,7 +7,7 @@ from kubectl_dns.migration.notes import Fate
 
 
 class Takes(Enum):
-    """What follows a flag."""
+    """The kind of value that a flag takes."""
 
     NOTHING = auto()
     ONE = auto()
@@ -16,18 +16,18 @@ class Takes(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """Flags or variables that share a fate."""
+    """Flags or variables with the same outcome."""
 
     names: str
-    """Separated by spaces, without dashes."""
+    """Their names, separated by spaces and without leading dashes."""
     fate: Fate
     text: str
     """For a translated flag: the field of the pipeline (`spec.`) or the chart value. Otherwise: what it means."""
     takes: Takes = Takes.ONE
     only: str = ""
-    """It has an effect only with this provider, or with a source whose name begins so."""
+    """If set, the flag has an effect only with this provider, or with a source whose name has this prefix."""
     idle: tuple[str, ...] = ()
-    """Values that change nothing. So does an empty value, and a switch that is off unless this names "true"."""
+    """Values without effect. An empty value never has one. A switch that is off has none, unless this lists "true"."""
     remark: str = ""
     is_copied: bool = False
     """True if the value goes to the field as it is. Code translates the others."""

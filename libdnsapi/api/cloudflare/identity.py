@@ -1,4 +1,4 @@
-"""CloudflareIdentity: an API token, the account that it acts in, and whether that works."""
+"""CloudflareIdentity: an API token, its account, and whether the token works."""
 
 from datetime import datetime
 
@@ -23,7 +23,7 @@ class AccessToken(WireModel):
 
 
 class CloudflareIdentitySpec(WireModel):
-    """Which token, and which account where it sees several."""
+    """The API token and, if it can access several accounts, the account to use."""
 
     access_token: AccessToken
     """An API token that may read zones and edit DNS."""
@@ -34,33 +34,33 @@ class CloudflareIdentitySpec(WireModel):
         pattern=ID_PATTERN,
         json_schema_extra=spoken(ID_PATTERN, ACCOUNT_ID_WORDS),
     )
-    """The account to act in; may be omitted where the token sees only one."""
+    """The account to use. Optional if the token can access only one."""
     zone_discovery: ZoneDiscovery | None = None
     """Listing of the account's zones; off when omitted."""
 
 
 class CloudflareAccount(WireModel):
-    """The account that is acted in."""
+    """The account that the token uses."""
 
     id: str = Field(max_length=64)
     """The account's id."""
     name: str | None = Field(default=None, max_length=512)
-    """The account's name, where the token may read it."""
+    """The account's name, if the token may read it."""
     type: str | None = Field(default=None, max_length=64)
-    """What kind of account it is, where the token may read it."""
+    """The account's type, if the token may read it."""
 
 
 class AccessTokenStatus(WireModel):
-    """What Cloudflare says of the token."""
+    """The token's status at Cloudflare."""
 
     id: str = Field(max_length=64)
     """The token's id, as the dashboard shows it; not the token itself."""
     status: str = Field(max_length=64)
     """Whether it is active."""
     expires_on: datetime | None = None
-    """When it ends; absent where it does not."""
+    """When the token expires. Absent if it never does."""
     not_before: datetime | None = None
-    """From when on it works; absent where that is always."""
+    """When the token becomes valid. Absent if it has no start date."""
 
 
 class DiscoveredZone(WireModel):
@@ -89,9 +89,9 @@ class CloudflareIdentityStatus(IdentityStatus):
     )
 
     account: CloudflareAccount | None = None
-    """The account that is acted in."""
+    """The account that the token uses."""
     access_token: AccessTokenStatus | None = None
-    """What Cloudflare says of the token."""
+    """The token's status at Cloudflare."""
     zones: tuple[DiscoveredZone, ...] | None = Field(
         default=None, max_length=MAX_DISCOVERED, json_schema_extra=list_map("id")
     )
@@ -101,10 +101,10 @@ class CloudflareIdentityStatus(IdentityStatus):
 
 
 class CloudflareIdentity(Identity):
-    """CloudflareIdentity names an API token and the Cloudflare account that it acts in."""
+    """CloudflareIdentity names an API token and the Cloudflare account that it is used for."""
 
     spec: CloudflareIdentitySpec
-    """Which token, and which account where it sees several."""
+    """The API token and, if it can access several accounts, the account to use."""
     status: CloudflareIdentityStatus = Field(default_factory=CloudflareIdentityStatus)
     """Whether the identity works."""
 

@@ -63,17 +63,17 @@ class MarkerReport(WireModel):
     request: str = Field(max_length=MAX_REQUEST)
     """The value of the annotation that this answers."""
     removing: bool | None = None
-    """True: it answers remove-markers, and the counts follow the removal. That is done when count equals keptCount."""
+    """True if this reports on remove-markers. The removal is done when count equals keptCount."""
     count: int = Field(ge=0)
     """How many TXT record sets have a marker of this owner."""
     unmanaged: tuple[MarkedRecord, ...] | None = Field(default=None, max_length=MAX_UNMANAGED)
     """Marked record sets that no RecordSet asks for, at most 500. They are never deleted."""
     unmanaged_count: int = Field(default=0, ge=0)
-    """How many of those there are."""
+    """The total number of unmanaged record sets."""
     kept: tuple[KeptMarker, ...] | None = Field(default=None, max_length=MAX_KEPT)
     """Markers that a removal leaves in place, at most 50."""
     kept_count: int = Field(default=0, ge=0)
-    """How many of those there are."""
+    """The total number of markers that are kept."""
     waiting: str | None = Field(default=None, max_length=MAX_MESSAGE)
     """Why no marker can be removed now. For held deletions see heldDeletions."""
     other_owners: tuple[Annotated[str, Field(max_length=MAX_NAME)], ...] | None = Field(

@@ -13,7 +13,7 @@ ZONE_GRANTS = ResourceType(GROUP, VERSION, "ZoneGrant", "zonegrants")
 
 
 class ZoneGrantSpec(WireModel):
-    """A Zone, and the part of its rules that applies to this namespace; written by core alone."""
+    """A Zone, and the part of its rules that applies to this namespace; written only by core."""
 
     zone_ref: FullRef
     """The Zone."""

@@ -75,7 +75,7 @@ IPv4Address = Annotated[
     str, Field(min_length=1, max_length=64, json_schema_extra=_address(4, "192.0.2.1 (dotted quad)"))
 ]
 IPv6Address = Annotated[str, Field(min_length=1, max_length=64, json_schema_extra=_address(6, "2001:db8::1"))]
-"""Longer than any address, so that the rule reports the problem.
+"""The length limit exceeds any address, so that the rule reports the problem with its more helpful message.
 
 Its message is more helpful than one about the length.
 """

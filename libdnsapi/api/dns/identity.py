@@ -49,7 +49,7 @@ class Identity(KubernetesObject):
     """
 
     spec: WireModel
-    """Which account and how to act in it."""
+    """The account and its credentials."""
     status: IdentityStatus = Field(default_factory=IdentityStatus)
     """Whether the identity works."""
 
@@ -69,7 +69,7 @@ class Identity(KubernetesObject):
 
     @property
     def is_looked_at_again(self) -> bool:
-        """True if an older generation was accepted and the present one has not been checked yet.
+        """True if an older generation was accepted and the current one has not been checked yet.
 
         An edit creates a new generation, and so does a deletion that waits for the cleanup. The controller checks it
         after a credentials test, which takes a moment.

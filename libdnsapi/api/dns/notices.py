@@ -25,19 +25,19 @@ class Delegation(StrEnum):
 
 
 class StatusWarning(WireModel):
-    """Something that no condition says and that its author most likely did not mean."""
+    """A likely mistake that no condition reports."""
 
     reason: str = Field(min_length=1, max_length=128)
     """A CamelCase word for machines."""
     message: str = Field(max_length=WARNING_MAX_LENGTH)
-    """What is the case and what to do, for people."""
+    """The problem and what to do about it."""
 
 
 class Pause(WireModel):
-    """A pause that is in force: nothing is written at the provider."""
+    """An active pause: nothing is written at the provider."""
 
     since: datetime
-    """Since when."""
+    """When the pause began."""
 
 
 class HeldDeletions(WireModel):
@@ -46,8 +46,8 @@ class HeldDeletions(WireModel):
     count: int = Field(ge=1)
     """How many record sets are to be deleted."""
     since: datetime
-    """Since when deletions are held."""
+    """When the hold began."""
     token: str = Field(min_length=1, max_length=253)
-    """The value of the annotation dns.appthrust.io/confirm-deletions that lets exactly these go."""
+    """The value for the annotation dns.appthrust.io/confirm-deletions that confirms exactly these deletions."""
     already_deleted: int | None = Field(default=None, ge=1)
     """How many record sets were deleted without a confirmation in the ten minutes before the hold. Absent if none."""

@@ -67,11 +67,11 @@ class ValidationRule(WireModel):
     rule: str = Field(min_length=1, max_length=EXPRESSION_MAX_LENGTH)
     """A CEL expression with a boolean result; true means valid."""
     message: str | None = Field(default=None, max_length=2048)
-    """What the user reads when the rule does not hold."""
+    """The message that the user sees if the rule fails."""
 
 
 class DisableValidation(WireModel):
-    """Turns one named core validation off where an expression holds."""
+    """Turns off one core validation if an expression is true."""
 
     name: str = Field(min_length=1, max_length=63)
     """The validation's name, such as require-ttl."""
@@ -85,7 +85,7 @@ class AdditionalConditionReason(WireModel):
     condition_type: str = Field(json_schema_extra={"enum": ["Accepted", "Programmed"]})
     """Accepted or Programmed."""
     status: str = Field(json_schema_extra={"enum": ["True", "False", "Unknown"]})
-    """The status that the reason may stand with."""
+    """The condition status that this reason is used with."""
     reason: str = Field(pattern="^[A-Z][A-Za-z0-9]*$", max_length=316)
     """The reason, in CamelCase."""
     description: str = Field(min_length=1, max_length=2048)
@@ -153,7 +153,7 @@ class IdentityResource(WireModel):
     kind: str = Field(min_length=1, max_length=63)
     """The identity kind."""
     scope: str = Field(json_schema_extra={"enum": ["Namespaced"]})
-    """Always Namespaced: identities live beside their ZoneClass."""
+    """Always Namespaced: an identity is in the namespace of its ZoneClass."""
 
 
 class Identity(WireModel):
@@ -207,7 +207,7 @@ class ZoneContract(WireModel):
     schemas: ZoneSchemas | None = None
     """Payload and status schemas."""
     additional_condition_reasons: tuple[AdditionalConditionReason, ...] = Field(default=(), max_length=100)
-    """Condition reasons beside the core table."""
+    """Condition reasons in addition to those of core."""
     validation_rules: tuple[ValidationRule, ...] = Field(default=(), max_length=100)
     """CEL rules over the whole Zone (self)."""
     conversion: Conversion | None = None
@@ -241,11 +241,11 @@ class RecordSetContract(WireModel):
             rule("self.all(x, self.exists_one(y, x == y))", "a record type is listed only once")
         ),
     )
-    """The record types with a body of their own that the provider takes."""
+    """The record types with a body of their own that the provider supports."""
     rdata_types: tuple[Annotated[str, Field(min_length=1, max_length=16)], ...] | None = Field(
         default=None, max_length=64
     )
-    """The record types with the body rdata that the provider takes, such as SRV. Unknown ones are ignored."""
+    """The record types with the body rdata that the provider supports, such as SRV. Unknown ones are ignored."""
     set_identifiers: bool | None = None
     """True: RecordSets may have a setIdentifier, so that several of one name and type can exist."""
     schemas: RecordSetSchemas | None = None
@@ -253,7 +253,7 @@ class RecordSetContract(WireModel):
     validation_rules: tuple[ValidationRule, ...] = Field(default=(), max_length=100)
     """CEL rules over the whole RecordSet (self)."""
     additional_condition_reasons: tuple[AdditionalConditionReason, ...] = Field(default=(), max_length=100)
-    """Condition reasons beside the core table."""
+    """Condition reasons in addition to those of core."""
     disable_validations: tuple[DisableValidation, ...] = Field(default=(), max_length=100)
     """Core validations that this provider turns off."""
     conversion: Conversion | None = None

@@ -49,7 +49,7 @@ _KEEPS_SET_IDENTIFIER = rule(
 
 
 class RecordSetSpec(RecordContent):
-    """Which record set, in which zone, with what content."""
+    """The record set's zone, name, type and content."""
 
     model_config = ConfigDict(
         json_schema_extra=validations(*_ONLY_OWN_BODY, *_BODY_REQUIRED, _RDATA, *_DELEGATION, _KEEPS_SET_IDENTIFIER)
@@ -77,7 +77,7 @@ class ResolvedZone(WireModel):
 
 
 class RecordSetStatus(WireModel):
-    """What became of the record set."""
+    """The observed state of the record set."""
 
     observed_generation: int | None = Field(default=None, ge=0)
     """The metadata.generation that this status was computed from."""
@@ -92,18 +92,18 @@ class RecordSetStatus(WireModel):
     name_servers: tuple[DomainName, ...] | None = Field(default=None, max_length=MAX_VALUES)
     """With ns.fromZone: the name servers that were accepted last. Programmed says whether they are published."""
     conditions: tuple[Condition, ...] = Field(default=(), json_schema_extra=CONDITIONS_LIST)
-    """Accepted (may it be) and Programmed (is it so at the provider)."""
+    """Accepted (the object is valid and allowed) and Programmed (the provider matches it)."""
     warnings: tuple[StatusWarning, ...] | None = Field(default=None, max_length=MAX_WARNINGS)
-    """What no condition says and you may not have meant, such as a delegation that hides this name."""
+    """Likely mistakes that no condition reports, such as a delegation that hides this name."""
 
 
 class RecordSet(KubernetesObject):
-    """RecordSet claims one name and type in a Zone and says what stands there."""
+    """RecordSet claims one name and type in a Zone and defines its values."""
 
     spec: RecordSetSpec
-    """Which record set, in which zone, with what content."""
+    """The record set's zone, name, type and content."""
     status: RecordSetStatus = Field(default_factory=RecordSetStatus)
-    """What became of the record set."""
+    """The observed state of the record set."""
 
     @property
     def zone_key(self) -> ObjectKey:

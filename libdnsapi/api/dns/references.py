@@ -88,14 +88,14 @@ class SecretKeyRef(NameRef):
 
 
 class ProviderPublic(WireModel):
-    """What a provider publishes to people: only what helps them outside of this API."""
+    """Data that a provider publishes for users, such as ids that they need outside of this API."""
 
     data: JsonObject | None = Field(default=None, json_schema_extra=OPEN_OBJECT)
     """Provider-specific values, in the shape that the Provider version declares."""
 
 
 class ProviderOutput(ProviderPublic):
-    """Public data beside the provider controller's internal state."""
+    """Public data and the provider controller's internal state."""
 
     state: JsonObject | None = Field(default=None, json_schema_extra=OPEN_OBJECT)
-    """The provider controller's own state; never projected to a claim."""
+    """The provider controller's internal state. It is never copied to a Zone or RecordSet."""

@@ -73,11 +73,11 @@ class ZoneSpec(WireModel):
     adoption: JsonObject | None = Field(default=None, json_schema_extra=OPEN_OBJECT)
     """Provider-specific instruction to take over an existing external zone; omitted: create one."""
     allowed_record_sets: tuple[AllowedRecordSetsRule, ...] | None = Field(default=None, max_length=100)
-    """Which RecordSets of other namespaces may attach; omitted: none. The own namespace always may."""
+    """Which RecordSets of other namespaces may attach; omitted: none. Those of the Zone's namespace always may."""
 
 
 class ZoneStatus(WireModel):
-    """What became of the zone."""
+    """The observed state of the zone."""
 
     observed_generation: int | None = Field(default=None, ge=0)
     """The metadata.generation that this status was computed from."""
@@ -92,13 +92,13 @@ class ZoneStatus(WireModel):
     held_deletions: HeldDeletions | None = None
     """Present while deletions wait for the confirmation of the Zone's owner."""
     handled_reconcile_request: str | None = Field(default=None, max_length=REQUEST_MAX_LENGTH)
-    """The annotation dns.appthrust.io/reconcile-request that was answered last: the Zone has been compared since."""
+    """The last value of the annotation dns.appthrust.io/reconcile-request for which the comparison has finished."""
     markers: MarkerReport | None = None
     """Present while the annotation dns.appthrust.io/list-markers or remove-markers asks about ExternalDNS's markers."""
     conditions: tuple[Condition, ...] = Field(default=(), json_schema_extra=CONDITIONS_LIST)
-    """Accepted (may it be) and Programmed (is it so at the provider)."""
+    """Accepted (the object is valid and allowed) and Programmed (the provider matches it)."""
     warnings: tuple[StatusWarning, ...] | None = Field(default=None, max_length=MAX_WARNINGS)
-    """What no condition says and you may not have meant, such as an annotation without effect."""
+    """Likely mistakes that no condition reports, such as an annotation without effect."""
 
 
 class Zone(KubernetesObject):
@@ -107,7 +107,7 @@ class Zone(KubernetesObject):
     spec: ZoneSpec
     """What the zone is and who may write into it."""
     status: ZoneStatus = Field(default_factory=ZoneStatus)
-    """What became of the zone."""
+    """The observed state of the zone."""
 
     @property
     def class_key(self) -> ObjectKey:

@@ -78,7 +78,7 @@ class RecordSetItem(RecordContent):
 
 
 class ZoneUnitSpec(WireModel):
-    """What the provider controller shall bring about; written by core alone."""
+    """The desired state for the provider controller. Only core writes it."""
 
     model_config = ConfigDict(json_schema_extra=validations(*immutable("provider")))
 
@@ -87,7 +87,7 @@ class ZoneUnitSpec(WireModel):
     zone: ZoneTarget
     """The zone itself."""
     record_sets: tuple[RecordSetItem, ...] = Field(default=(), max_length=MAX_ITEMS, json_schema_extra=ITEMS_LIST)
-    """Accepted record sets; further ones stand in ZoneUnitSlices."""
+    """Accepted record sets; further ones are in ZoneUnitSlices."""
 
 
 class ZoneTargetStatus(WireModel):
@@ -100,7 +100,7 @@ class ZoneTargetStatus(WireModel):
     provider: ProviderOutput | None = None
     """Public data and internal state for the zone."""
     held_deletions: HeldDeletions | None = None
-    """Deletions that wait for a confirmation; core copies it to the Zone. Absent where none wait."""
+    """Deletions that wait for a confirmation; core copies it to the Zone. Absent if there are none."""
     handled_reconcile_request: str | None = Field(default=None, max_length=REQUEST_MAX_LENGTH)
     """The annotation reconcile-request, as it was when the last whole comparison began; core copies it to the Zone."""
     markers: MarkerReport | None = None
@@ -117,7 +117,7 @@ class RecordSetItemStatus(WireModel):
     record_set_name: str = Field(min_length=1, max_length=253)
     """The owner claim's name; part of the key."""
     observed_generation: int | None = Field(default=None, ge=0)
-    """The claim's generation, as it stood in the item that was observed."""
+    """The claim's generation in the item that was observed."""
     provider: ProviderOutput | None = None
     """Public data and internal state for this record set."""
     conditions: tuple[Condition, ...] = Field(default=(), json_schema_extra=CONDITIONS_LIST)
@@ -125,7 +125,7 @@ class RecordSetItemStatus(WireModel):
     deletion_completed: bool | None = None
     """True: the external record set is gone, or was never ours; core may remove the item."""
     warnings: tuple[StatusWarning, ...] | None = Field(default=None, max_length=MAX_WARNINGS)
-    """What only the provider controller can see, such as a DNAME above the name; core copies it to the RecordSet."""
+    """Warnings that only the provider controller can find, such as a DNAME above the name. Core copies them."""
 
     @property
     def key(self) -> ObjectKey:
@@ -158,6 +158,6 @@ class ZoneUnit(KubernetesObject):
     )
 
     spec: ZoneUnitSpec
-    """What the provider controller shall bring about."""
+    """The desired state for the provider controller."""
     status: ZoneUnitStatus = Field(default_factory=ZoneUnitStatus)
     """What the provider controller found and did."""

@@ -12,7 +12,7 @@ ZONE_UNIT_SLICES = ResourceType(GROUP, VERSION, "ZoneUnitSlice", "zoneunitslices
 
 
 class ZoneUnitSliceSpec(WireModel):
-    """More items of one ZoneUnit; written by core alone."""
+    """More items of one ZoneUnit. Only core writes them."""
 
     model_config = ConfigDict(json_schema_extra=validations(*immutable("zoneUnitRef")))
 

@@ -1,4 +1,4 @@
-"""How the objects that a pipeline creates name it. Pure."""
+"""The labels that link created objects to their pipeline. Pure."""
 
 import hashlib
 

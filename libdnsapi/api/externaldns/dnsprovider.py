@@ -125,7 +125,7 @@ class ZoneSelection(WireModel):
     )
 
     selector: LabelSelector | None = None
-    """Labels of Zones; an empty selector matches every Zone within reach."""
+    """Labels of Zones; an empty selector matches every Zone that the pipeline may use."""
     refs: tuple[LocalRef, ...] | None = Field(default=None, min_length=1, max_length=100)
     """Zones by name; the namespace defaults to that of the object, and must be given in a ClusterDNSProvider."""
 
@@ -146,7 +146,7 @@ class DomainFilter(WireModel):
     include: tuple[_SUFFIX, ...] | None = Field(default=None, max_length=100)
     """Domains that the pipeline serves, each with everything below it; omitted: those of its Zones."""
     exclude: tuple[_SUFFIX, ...] | None = Field(default=None, max_length=100)
-    """Domains that it does not serve although include names one above them."""
+    """Domains that the pipeline does not serve, even if they are below a domain in include."""
     regex_include: str | None = Field(default=None, min_length=1, max_length=1024)
     """An RE2 expression that must be found in a name, and in the name of a discovered zone."""
     regex_exclude: str | None = Field(default=None, min_length=1, max_length=1024)
@@ -154,7 +154,7 @@ class DomainFilter(WireModel):
 
 
 class GatewaySelection(WireModel):
-    """The routes of which Gateways a pipeline publishes: of those that match any of the members."""
+    """The Gateways whose routes a pipeline publishes. A Gateway must match at least one of the fields."""
 
     model_config = ConfigDict(
         json_schema_extra=validations(
@@ -177,7 +177,7 @@ class TargetNetFilter(WireModel):
     """Which addresses a pipeline publishes, by networks; targets that are host names are not filtered."""
 
     include: tuple[_NETWORK, ...] | None = Field(default=None, min_length=1, max_length=100)
-    """Networks such as 10.0.0.0/8 whose addresses alone are published; omitted: all."""
+    """If set, only addresses in these networks are published, such as 10.0.0.0/8."""
     exclude: tuple[_NETWORK, ...] | None = Field(default=None, min_length=1, max_length=100)
     """Networks whose addresses are not published."""
 
@@ -211,7 +211,7 @@ class Registry(WireModel):
 
 
 class PipelineDefaults(WireModel):
-    """What holds where the source object says nothing."""
+    """Defaults for values that the source object does not set."""
 
     ttl: int | None = Field(default=None, ge=1, le=2147483647)
     """Seconds; omitted: 300. At Cloudflare, 1 means Auto."""
@@ -291,7 +291,7 @@ class PipelineSpec(WireModel):
     sources: tuple[_WORD, ...] | None = Field(default=None, min_length=1, max_length=32)
     """The kinds of objects that are published, named as in --source; omitted: all that the controller reads."""
     namespaces: tuple[_WORD, ...] | None = Field(default=None, min_length=1, max_length=100)
-    """The namespaces whose objects are published; omitted: all within reach."""
+    """The namespaces whose objects are published; omitted: all that the pipeline may read."""
     label_filter: str | None = Field(default=None, min_length=1, max_length=2048)
     """A selector that the labels of an object must match, such as "dns=public"; omitted: all objects."""
     annotation_filter: str | None = Field(default=None, min_length=1, max_length=2048)
@@ -303,9 +303,9 @@ class PipelineSpec(WireModel):
     ignore_ingress_tls_spec: bool | None = Field(default=None, alias="ignoreIngressTLSSpec")
     """True: the hosts in an Ingress's spec.tls are not published."""
     gateways: GatewaySelection | None = None
-    """The routes of which Gateways are published; omitted: of all. Other kinds of sources are not restricted by it."""
+    """Publish only the routes of these Gateways; omitted: of all. It does not restrict other kinds of sources."""
     ingress_class_names: tuple[_CLASS, ...] | None = Field(default=None, min_length=1, max_length=100)
-    """Ingresses of which classes are published; omitted: of all. Other kinds of sources are not restricted by it."""
+    """Publish only Ingresses of these classes; omitted: all. It does not restrict other kinds of sources."""
     target_net_filter: TargetNetFilter | None = None
     """Which addresses are published, of all kinds of sources; omitted: all."""
     rdata_types: tuple[Annotated[str, Field(min_length=1, max_length=16)], ...] | None = Field(
@@ -321,11 +321,11 @@ class PipelineSpec(WireModel):
     registry: Registry | None = None
     """Who owns what the pipeline publishes."""
     policy: Literal["sync", "upsert-only", "create-only"] | None = None
-    """sync (when omitted) also deletes, upsert-only creates and changes, create-only creates."""
+    """sync (the default) creates, updates and deletes. upsert-only never deletes. create-only only creates."""
     defaults: PipelineDefaults | None = None
-    """What holds where the source object says nothing."""
+    """Defaults for values that the source object does not set."""
     adoption: Literal["Never", "Matching"] | None = None
-    """Matching takes over equal records that exist already, whoever made them; Never when omitted."""
+    """Matching takes over existing equal records, regardless of who created them. The default is Never."""
     take_over: MarkerSettings | None = None
     """Takes over exactly the records that this ExternalDNS deployment has marked, and corrects those that differ."""
     preview: bool | None = None
@@ -397,7 +397,7 @@ class PipelineZone(WireModel):
 
 
 class PipelineStatus(WireModel):
-    """What became of the pipeline."""
+    """The observed state of the pipeline."""
 
     observed_generation: int | None = Field(default=None, ge=0)
     """The metadata.generation that this status was computed from."""
@@ -417,7 +417,7 @@ class DNSProvider(KubernetesObject):
     spec: DNSProviderSpec
     """What is published, and where."""
     status: PipelineStatus = Field(default_factory=PipelineStatus)
-    """What became of the pipeline."""
+    """The observed state of the pipeline."""
 
 
 class ClusterDNSProvider(KubernetesObject):
@@ -426,4 +426,4 @@ class ClusterDNSProvider(KubernetesObject):
     spec: ClusterDNSProviderSpec
     """What is published, and where."""
     status: PipelineStatus = Field(default_factory=PipelineStatus)
-    """What became of the pipeline."""
+    """The observed state of the pipeline."""

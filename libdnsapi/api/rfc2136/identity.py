@@ -1,4 +1,4 @@
-"""Rfc2136Identity: a DNS server that takes dynamic updates, and the TSIG key that signs them."""
+"""Rfc2136Identity: a DNS server that accepts dynamic updates, and the TSIG key that signs them."""
 
 import re
 from collections.abc import Iterator
@@ -40,7 +40,7 @@ def address(text: str) -> Address:
 
 
 def account_of(server: str, key_name: str) -> str:
-    """Return one text for a server and a key, however they are written."""
+    """Return one canonical text for a server and a key."""
     host, port = address(server)
     return f"{f'[{host}]' if ':' in host else host}:{port}/{key_name.lower()}"
 
@@ -72,27 +72,28 @@ class Tsig(WireModel):
         pattern=KEY_NAME_PATTERN,
         json_schema_extra=spoken(KEY_NAME_PATTERN, KEY_NAME_WORDS),
     )
-    """The name of the key at the server. Its zones belong to it: rotate the secret, and keep the name."""
+    """The name of the key at the server. Zones are bound to it, so rotate only the secret and keep the name."""
     algorithm: Literal["hmac-sha256", "hmac-sha384", "hmac-sha512"] | None = None
     """The algorithm of the key; omitted: hmac-sha256."""
     secret_ref: SecretKeyRef
-    """Where the secret of the key stands, in base64 as the server's configuration has it."""
+    """The Secret with the key's secret, in base64 as in the server's configuration."""
 
 
 class Rfc2136IdentitySpec(WireModel):
-    """Which server, and with which key."""
+    """The DNS server and its key."""
 
     server: str = Field(min_length=1, max_length=255, pattern=SERVER_PATTERN, json_schema_extra=_SERVER)
-    """The primary server of the zones: a host name or address, with a port where that is not 53.
+    """The primary server of the zones: a host name or address, with a port if that is not 53.
 
-    Its zones belong to this text: an edit stops them. Prefer a name that can follow the primary when it moves.
+    Zones are bound to this exact text: after an edit they get no more updates. Prefer a name that can follow the
+    primary when it moves.
     """
     tsig: Tsig
-    """The key that signs updates, questions and zone transfers."""
+    """The key that signs updates, queries and zone transfers."""
     transfer_from: str | None = Field(
         default=None, min_length=1, max_length=255, pattern=SERVER_PATTERN, json_schema_extra=_SERVER
     )
-    """Where zones are transferred from, written as server is; omitted: from the server itself."""
+    """The server for zone transfers, in the same form as server; omitted: server."""
 
     @property
     def servers(self) -> dict[str, str]:
@@ -100,17 +101,20 @@ class Rfc2136IdentitySpec(WireModel):
         return {"spec.server": self.server} | ({"spec.transferFrom": self.transfer_from} if self.transfer_from else {})
 
     def problems(self) -> Iterator[tuple[str, str]]:
-        """Yield path and message for each name that can never work. The schema takes them, so stored objects load."""
+        """Yield path and message for each name that can never work.
+
+        The schema allows them, so that stored objects load.
+        """
         found = {path: server_problem(text) for path, text in self.servers.items()}
         found["spec.tsig.keyName"] = labels_problem(self.tsig.key_name)
         return ((path, words) for path, words in found.items() if words)
 
 
 class Rfc2136Identity(Identity):
-    """Rfc2136Identity names a DNS server that takes dynamic updates, and the TSIG key that signs them."""
+    """Rfc2136Identity names a DNS server that accepts dynamic updates, and the TSIG key that signs them."""
 
     spec: Rfc2136IdentitySpec
-    """Which server, and with which key."""
+    """The DNS server and its key."""
     status: IdentityStatus = Field(default_factory=IdentityStatus)
     """Whether the identity works."""
 

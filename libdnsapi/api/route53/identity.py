@@ -1,4 +1,4 @@
-"""Route53Identity: an AWS account, how to act in it, and whether that works."""
+"""Route53Identity: an AWS account, its credentials, and whether they work."""
 
 from typing import Literal
 
@@ -28,7 +28,7 @@ class RuntimeCredentials(WireModel):
 
 
 class Credentials(WireModel):
-    """Where the base credentials come from: exactly one of the members."""
+    """The source of the base credentials. Set exactly one field."""
 
     model_config = ConfigDict(
         json_schema_extra=validations(
@@ -77,7 +77,7 @@ class HostedZoneDiscovery(ZoneDiscovery):
 
 
 class Route53IdentitySpec(WireModel):
-    """Which account and how to act in it."""
+    """The AWS account and its credentials."""
 
     account_id: str = Field(
         alias="accountID",
@@ -152,10 +152,10 @@ class Route53IdentityStatus(IdentityStatus):
 
 
 class Route53Identity(Identity):
-    """Route53Identity names an AWS account and the credentials that act in it."""
+    """Route53Identity names an AWS account and the credentials for it."""
 
     spec: Route53IdentitySpec
-    """Which account and how to act in it."""
+    """The AWS account and its credentials."""
     status: Route53IdentityStatus = Field(default_factory=Route53IdentityStatus)
     """Whether the identity works."""
 

@@ -14,10 +14,10 @@ from libdnsapi.contract.cel.engine import CachingEngine, CelEngine
 from libdnsapi.dns.problems import Problem, all_at
 
 MAX_WORDS = 2500
-"""The maximum size of all CEL expressions of a Provider, in words and signs. Equal expressions count once.
+"""The maximum size of all CEL expressions of a Provider, in tokens. Equal expressions count once.
 
-Compiling takes 20 to 35 µs for each word or sign. The limit is six times what the Route 53 Provider needs, and small
-enough to compile during a request.
+Compiling takes 20 to 35 µs for each token. The limit is six times what the Route 53 Provider needs, and small enough to
+compile during a request.
 """
 _WORD = re.compile(r"\w+|[^\w\s]")
 

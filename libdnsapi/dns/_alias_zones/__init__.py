@@ -1,4 +1,4 @@
-"""Host names of AWS that Route 53 can alias, and the hosted zones that such aliases name. Pure."""
+"""The AWS host names that Route 53 can alias, and the hosted zone of each. Pure."""
 
 import re
 from dataclasses import dataclass
@@ -9,7 +9,7 @@ from libdnsapi.dns._alias_zones._endpoints import API_GATEWAYS, VPC_ENDPOINTS
 DUALSTACK = "dualstack"
 _API_GATEWAYS = {f"execute-api.{region}.amazonaws.com": zone for region, zone in API_GATEWAYS}
 _CUSTOM_DOMAIN = "d-"
-"""How the names of API Gateway's custom domains start. The name of an API itself answers to no other host name."""
+"""The prefix of API Gateway's custom domains. An API's own name cannot be the target of an alias."""
 _CLOUDFRONT = (CLOUDFRONT, CLOUDFRONT_CHINA)
 
 
@@ -34,7 +34,7 @@ _HOSTED_ZONE_ID = re.compile(r"Z[A-Z0-9]{1,31}")
 
 @dataclass(frozen=True, slots=True)
 class AliasZone:
-    """The hosted zone of an alias target, and what is known of the target."""
+    """The hosted zone of an alias target, and the known facts about the target."""
 
     hosted_zone_id: str
     dualstack: bool = False
@@ -42,9 +42,9 @@ class AliasZone:
 
 
 def alias_zone(hostname: str, annotated: str | None = None) -> AliasZone | None:
-    """Return the hosted zone of an alias to a canonical host name, None where it is not known.
+    """Return the hosted zone of an alias to a canonical host name, or None if it is unknown.
 
-    An annotated id wins. A target is known to answer with IPv6 too where its name says so, or is CloudFront's.
+    An annotated id wins. A target is known to answer with IPv6 too if its name says so, or is CloudFront's.
     """
     zone = _zone_of(hostname) if annotated is None else hosted_zone_id(annotated)
     if zone is None:
@@ -64,7 +64,7 @@ def _zone_of(hostname: str) -> str | None:
 
 
 def hosted_zone_id(text: str) -> str | None:
-    """Return the id of a hosted zone without its prefix, None for a text that is none."""
+    """Return the id of a hosted zone without its prefix, or None if the text is not such an id."""
     given = text.removeprefix("/hostedzone/")
     return given if _HOSTED_ZONE_ID.fullmatch(given) else None
 

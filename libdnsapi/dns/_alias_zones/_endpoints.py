@@ -1,4 +1,4 @@
-"""Canonical hosted zones of AWS endpoints that are no load balancers: region, zone.
+"""Canonical hosted zones of AWS endpoints other than load balancers: region, zone.
 
 Source: of API Gateway, AWS General Reference, "Amazon API Gateway endpoints and quotas", column "Route 53 Hosted Zone
 ID"; of interface VPC endpoints (PrivateLink), the HostedZoneId that DescribeVpcEndpoints shows in each region. A region

@@ -28,7 +28,7 @@ MANY = 10
 Route 53, for example, allows about 100 changes and ten requests a second.
 """
 MEMORY = 5.0
-"""For this many seconds, a refusal decides what the next one means."""
+"""For this many seconds after a refusal, the next refusal is attributed to the same limit."""
 UNUSED = 60.0
 """Seconds until a reservation expires. By then, the budget has refilled anyway."""
 

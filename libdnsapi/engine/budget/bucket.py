@@ -11,7 +11,7 @@ _ROUNDING = 1e-9
 
 @dataclass(frozen=True, slots=True)
 class Limits:
-    """A rate limit: so many per second on average, and so many at once."""
+    """A rate limit: an average rate per second, and a burst size."""
 
     rate: float
     burst: float
@@ -49,7 +49,7 @@ class Bucket:
         self._filled_at = now
 
     def wait(self, tokens: int = 1) -> float:
-        """Return the number of seconds until this many tokens have been available."""
+        """Return the number of seconds until this many tokens are available."""
         missing = tokens - self.tokens
         if missing <= _ROUNDING:
             return 0.0
@@ -71,7 +71,7 @@ class Bucket:
         self.tokens = min(self._limits.burst, self.tokens - tokens)
 
     def slow_down(self, now: float) -> None:
-        """Empty the bucket and halve its rate. Calls shortly after another have no effect."""
+        """Empty the bucket and halve its rate. A second call shortly after the first has no effect."""
         if now - self._halved_at < HALVING_INTERVAL:
             return
         self._halved_at = now

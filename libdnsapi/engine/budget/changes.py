@@ -29,7 +29,7 @@ A remainder of up to half this size is added to the last batch.
 """
 RESERVE = 0.1
 GRACE = 15.0
-"""A zone may ask this many seconds later than it was told."""
+"""How many seconds a zone may be late in asking again."""
 LONGEST_WAIT = 5.0
 """The longest wait in seconds before asking again. Zones with an earlier turn may need less by then."""
 SLOWEST = 1 / 4
@@ -40,7 +40,7 @@ _ROUNDING = 1e-6
 
 @dataclass(slots=True)
 class _Want:
-    """The waiting changes of one zone.
+    """The waiting changes of one zone. `least` is the smallest useful batch, and `told` is how many it may send now.
 
     `least` justifies a request, and `told` is the number that it may send now.
     """
@@ -64,7 +64,7 @@ class ChangeBudget:
         self._burst = limits.burst
         self._few: dict[str, _Want] = {}
         self._many: dict[str, _Want] = {}
-        """By zone, in the order of their turns."""
+        """The zones with many waiting changes, in the order of their turns."""
         gauges.watch(self.tokens)
 
     @property

@@ -32,7 +32,7 @@ class FairQueue:
         self._zones.setdefault(waiter.zone, deque()).append(waiter)
 
     def oldest(self) -> float | None:
-        """Return since when the longest waiting request waits. Cancelled ones do not count."""
+        """Return when the oldest waiting request arrived. Cancelled ones do not count."""
         self._drop_gone()
         return min((waiters[0].since for waiters in self._zones.values()), default=None)
 

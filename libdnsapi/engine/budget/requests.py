@@ -191,7 +191,7 @@ class RequestBudget:
         return max(wait, self._drift.wait()) if priority is Priority.DRIFT else wait
 
     def _schedule(self, wait: float | None) -> None:
-        """Schedule the time at which the next token is available. An earlier schedule is moved forward if necessary."""
+        """Schedule a wake-up for when the next token is available. Replace an existing one if it is later."""
         if wait is None:
             return
         due = self._clock.monotonic() + wait

@@ -1,6 +1,7 @@
-"""What plans hand on about ExternalDNS's markers, so that only a complete list causes a look at the whole zone. Pure.
+"""The state about ExternalDNS's markers that one plan passes to the next. Pure.
 
-A marker has no item. In stored changes, refusals and the deletion guard, a key without a namespace stands for it.
+With it, only a complete list needs a scan of the whole zone. A marker has no item, so stored changes, refusals and the
+deletion guard identify it by a key without a namespace.
 """
 
 from collections.abc import Mapping
@@ -27,11 +28,11 @@ class MarkerSurvey:
     """One owner's markers at the last complete list, without those that were removed since."""
 
     report: MarkerReport
-    """The Zone's status."""
+    """The report for the Zone's status."""
     open_keys: Mapping[str, tuple[RecordKey, ...]] = field(default_factory=dict)
     """By name: the TXT record sets whose markers are to be removed, now or when nothing is in the way."""
     due: frozenset[str] = frozenset()
-    """The names of those that no RecordSet needs. A hold or a confirmation lasts for them until they are gone."""
+    """The names whose markers no RecordSet needs. A hold or a confirmation covers them until they are gone."""
     lasting: tuple[KeptMarker, ...] = ()
     """The first of the markers that stay, at least until the next complete list."""
     lasting_count: int = 0

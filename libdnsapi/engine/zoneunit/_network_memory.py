@@ -25,7 +25,7 @@ class NetworkMemory:
     look_at: datetime | None = None
     """When to check whether another account has associated its network."""
     looks: int = 0
-    """How often in a row it had not."""
+    """How many checks in a row have found no association."""
     unanswered_until: datetime | None = None
     """Until when a call without an answer may still take effect."""
     reading: RetryState = field(default_factory=RetryState)
@@ -34,7 +34,7 @@ class NetworkMemory:
     """The inputs of the calls. When they change, everything is read and tried again at once."""
 
     def follow(self, circumstances: tuple[object, ...], now: datetime) -> None:
-        """Have the associations read again if the inputs have changed, or if it is time to look."""
+        """Schedule a new read of the associations if the inputs have changed, or if a check is due."""
         if self.circumstances and circumstances != self.circumstances:
             self.reading.clear()
             self.changing.clear()
@@ -47,7 +47,7 @@ class NetworkMemory:
             self.doubt()
 
     def doubt(self) -> None:
-        """Have associations and authorizations read again."""
+        """Schedule a new read of associations and authorizations."""
         self.in_doubt, self.authorized, self.look_at = True, None, None
 
     def associations_read(self) -> None:

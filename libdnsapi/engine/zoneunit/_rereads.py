@@ -1,4 +1,4 @@
-"""Remembers when to read names again whose last read a plan did not trust."""
+"""Schedules a second read of names whose last read a plan did not trust."""
 
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -8,7 +8,7 @@ from libdnsapi.engine.zoneunit.plan.actions import ReadAgain
 
 @dataclass(slots=True)
 class Rereads:
-    """The times by name. A further plan that asks for the same name does not put its time off."""
+    """The time of the next read for each name. A later plan does not postpone it."""
 
     _lagging: dict[str, datetime] = field(default_factory=dict)
     _absent: dict[str, datetime] = field(default_factory=dict)

@@ -17,7 +17,7 @@ class RetryState:
     failures: int = 0
 
     def note(self, error: ServiceError, now: datetime, settings: ZoneUnitSettings) -> None:
-        """Count a failure.
+        """Count a failure and double the wait. It starts at some seconds for temporary failures, else at a minute.
 
         The wait doubles, from some seconds if the failure may pass soon, otherwise from a minute.
         """

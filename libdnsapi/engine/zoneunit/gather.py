@@ -40,7 +40,7 @@ class Gatherer:
         identity_kind: str,
         settings: ZoneUnitSettings,
     ) -> None:
-        """Store the parts. Nothing is read yet."""
+        """Store the dependencies."""
         self._reader = reader
         self._identity_kind = identity_kind
         self._stores = stores

@@ -56,7 +56,7 @@ class UseKeeper:
         identities: IdentityKind[Any],
         controller_name: str,
     ) -> None:
-        """Store the parts. `controller_name` identifies our classes."""
+        """Store the dependencies. `controller_name` identifies our classes."""
         self.identities = identities
         self.finalizer = names.in_use_finalizer
         self._unit_finalizer = names.unit_finalizer
@@ -121,7 +121,7 @@ class InUseReconciler:
     """
 
     def __init__(self, keeper: UseKeeper, stores: Stores, recorder: Recorder, event: str) -> None:
-        """Store the parts. `event` is the prefix for the reasons of our Events."""
+        """Store the dependencies. `event` is the prefix for the reasons of our Events."""
         self._event = event
         self._keeper = keeper
         self._stores = stores

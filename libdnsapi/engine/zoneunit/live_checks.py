@@ -29,7 +29,7 @@ class LiveChecks:
     """Compares plans with the live ledger. What it reads also updates the caches."""
 
     def __init__(self, kubernetes: Kubernetes, stores: Stores) -> None:
-        """Store the parts. Nothing is read yet."""
+        """Store the dependencies."""
         self._ledgers = Ledgers(kubernetes, stores.units, stores.slices)
         self._stores = stores
 

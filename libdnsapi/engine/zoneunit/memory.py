@@ -47,7 +47,7 @@ class ZoneMemory:
     zone_id: str = ""
     """The zone that tags, records and changes belong to. Empty before there is one."""
     within: bool = False
-    """True if the last look got as far as the zone's content. Otherwise no read of the content is scheduled."""
+    """True if the last observation reached the zone's content. Otherwise no read of the content is scheduled."""
 
     zone: ProviderZone | None = None
     """The zone when it was last read. None: it must be read."""
@@ -58,7 +58,7 @@ class ZoneMemory:
     listed_at: datetime | None = None
     """When `same_name` was listed."""
     burned: dict[str, datetime] = field(default_factory=dict)
-    """Tokens that were already used, according to the provider, and since when we know."""
+    """Tokens that the provider reports as already used, each with the time when we learned that."""
     tried_at: datetime | None = None
     """When a zone may last have been created without our knowledge.
 
@@ -180,7 +180,7 @@ class ZoneMemory:
         self.ledger = {key: known for key, known in self.ledger.items() if key in present}
 
     def ledger_checked(self, places: Iterable[ObjectKey]) -> None:
-        """Note that these ledger objects agree with the live ledger."""
+        """Note that these ledger objects match the live ledger."""
         self.checked.update(places)
 
     def state_of(self, version: str, parse: Callable[[], UnitState]) -> UnitState:
@@ -219,7 +219,7 @@ class ZoneMemory:
     # A round
 
     def turn_to(self, zone_id: str) -> None:
-        """Forget everything about the previous zone if the unit now has another one."""
+        """Forget everything about the previous zone if the unit now uses another one."""
         if zone_id == self.zone_id:
             return
         self.zone_id, self.networks = zone_id, NetworkMemory()
@@ -283,7 +283,7 @@ class ZoneMemory:
         self.zone, self.missing = None, zone_id
 
     def zone_in_doubt(self) -> None:
-        """Have the zone read again."""
+        """Schedule a new read of the zone."""
         self.zone = None
 
     def zones_listed(self, zones: tuple[ProviderZone, ...], now: datetime) -> None:
@@ -291,7 +291,7 @@ class ZoneMemory:
         self.same_name, self.listed_at = zones, now
 
     def zones_in_doubt(self) -> None:
-        """Have the zone and the list of the domain's zones read again."""
+        """Schedule a new read of the zone and of the list of the domain's zones."""
         self.zone, self.missing, self.same_name = None, "", None
 
     def drop_old_list(self, now: datetime, settings: ZoneUnitSettings) -> None:
@@ -307,7 +307,7 @@ class ZoneMemory:
             self.same_name, self.listed_at = None, None
 
     def zone_decided(self, *, managed: bool) -> None:
-        """Note whether the zone's content is ours to read."""
+        """Note whether the zone belongs to this unit, so that its content must be read."""
         self.within = managed
 
     def zone_needs_no_look(self) -> None:
@@ -315,7 +315,7 @@ class ZoneMemory:
         self.look_again_at, self.looks = None, 0
 
     def zone_unusable(self, now: datetime, settings: ZoneUnitSettings) -> None:
-        """Set the time of the next look at a zone that cannot be used, unless one is still ahead."""
+        """Schedule the next check of a zone that cannot be used, unless one is already scheduled."""
         if self.look_again_at is None or now >= self.look_again_at:
             self.looks += 1
             self.look_again_at = now + doubled(settings.later_first, self.looks, settings.drift_interval)
@@ -330,7 +330,7 @@ class ZoneMemory:
         self.ask_at = snapshot.now + snapshot.settings.change_poll_first
 
     def creation_failed(self, token: str, error: ServiceError, now: datetime, settings: ZoneUnitSettings) -> None:
-        """Note that the call to create a zone failed. The zone may exist all the same."""
+        """Note that the call to create a zone failed. The zone may still have been created."""
         self.same_name = None
         if consequence(error).maybe_applied:
             self.tried_at = now
@@ -358,7 +358,7 @@ class ZoneMemory:
     # Reading record sets
 
     def names_in_doubt(self, names: Iterable[str]) -> None:
-        """Have these names read again."""
+        """Schedule a new read of these names."""
         self.doubtful.update(names)
 
     def names_read(self, found: Records) -> None:
@@ -473,7 +473,10 @@ class ZoneMemory:
         self.took = min(age, self.took or age)
 
     def answer_missing(self, ref: str, over_at: datetime) -> datetime:
-        """Note a change without an answer. Return when it is decided; the first time that was given stays."""
+        """Note a change without an answer, and return when it can no longer take effect.
+
+        The first time given is kept.
+        """
         return self.decided_at.setdefault(ref, over_at)
 
     def answer_not_needed(self, ref: str) -> None:
@@ -500,7 +503,7 @@ class ZoneMemory:
         return ZoneSight(self.zone, self.missing, self.same_name, dict(self.burned), self.tried_at, self.tags)
 
     def unasked(self, now: datetime) -> Observation:
-        """Return what is known if the provider cannot be asked, or need not be. No read is scheduled then."""
+        """Return the known facts when the provider cannot or need not be asked. No read is scheduled then."""
         self.within, self.look_again_at = False, None
         if not self.reading.rests(now):
             self.reading.clear()

@@ -17,7 +17,7 @@ class ClaimEvents:
     """Turns notices into Events. An object that is not in the cache gets none."""
 
     def __init__(self, recorder: Recorder, stores: Stores) -> None:
-        """Store the parts. Nothing is emitted yet."""
+        """Store the dependencies."""
         self._recorder = recorder
         self._stores = stores
 
@@ -42,9 +42,9 @@ class ClaimEvents:
 
 
 def outside_bulks(notices: Iterable[Notice]) -> list[Notice]:
-    """Leave out the notices of progress that many RecordSets of one namespace get together.
+    """Drop the progress notices that many RecordSets of one namespace get at once.
 
-    The ledger needs the API server first, and core tells the progress of a bulk on its Zone.
+    Writes of the ledger have priority at the API server, and core reports the progress of a bulk on its Zone.
     """
     found = list(notices)
     alike = Counter((one.key.namespace, one.reason) for one in found)

@@ -27,7 +27,7 @@ class Observer:
     """Updates the memory of a zone with as few calls as possible."""
 
     def __init__(self, random: Random, is_outdated: Callable[[ZoneSnapshot, ZoneMemory], bool]) -> None:
-        """Store the parts. `random` spreads drift checks and questions over time.
+        """Store the dependencies. `random` spreads drift checks and polls over time.
 
         `is_outdated` returns True if the ledger has changed since a snapshot.
         """
@@ -92,7 +92,7 @@ class Observer:
 
 
 class Look:
-    """One look at the content of a zone."""
+    """One observation of a zone's content, which may take several calls."""
 
     def __init__(self, is_outdated: Callable[[], bool]) -> None:
         """Start without a call."""

@@ -21,7 +21,7 @@ from libdnsapi.engine.zoneunit.state import (
 from libdnsapi.runtime.backoff import Random
 
 JITTER = 1 / 3
-"""The longest pause is shorter by up to this part, so that zones which began together do not ask together."""
+"""The longest pause is randomly shortened by up to this fraction, so that zones do not all poll at the same time."""
 
 
 async def see_changes(
@@ -29,7 +29,7 @@ async def see_changes(
 ) -> bool:
     """Ask about the pending changes, the oldest first, until one is not complete. They end roughly in this order.
 
-    Return False if questions are left because an edit waits. It waits for one question at most.
+    Return False if polling stopped early because an edit waits. An edit waits for one poll at most.
     """
     _count_lost_answers(snapshot, memory)
     if memory.ask_at is not None and snapshot.now < memory.ask_at:

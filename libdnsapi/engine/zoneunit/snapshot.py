@@ -42,7 +42,7 @@ class ConditionValue(NamedTuple):
     generation: int
 
     def says(self, other: "ConditionValue | None") -> bool:
-        """Return True if `other` need not be written over this fact.
+        """Return True if `other` says the same, so that it need not be written.
 
         A condition that stays True is not written again only because its message is different.
         """
@@ -120,7 +120,7 @@ class Item:
     allowed: bool = True
     leaving: bool = False
     successor: ObjectKey | None = field(default=None, kw_only=True)
-    """Of a leaving item: the item in another ledger object that replaces it."""
+    """For an item that is being deleted: the item in another ledger object that replaces it."""
     zones_own: bool = False
     """True for the zone's own NS records. They are never ours to delete, whatever the ledger says."""
     facts: ItemFacts = ItemFacts()
@@ -211,9 +211,9 @@ class ZoneUnitSettings:
     drift_jitter: float = 0.2
     """The maximum random part added to `drift_interval`, so that zones are not all listed at the same time."""
     change_poll_first: timedelta = timedelta(seconds=2)
-    """The time from sending a change to the first question whether it is complete. Later waits are longer."""
+    """The time from sending a change to the first poll of its state. Later waits are longer."""
     change_poll_limit: timedelta = timedelta(seconds=15)
-    """The longest wait between two of these questions."""
+    """The longest time between two polls of a pending change."""
     pending_quiet: timedelta = PENDING_QUIET
     """A change is reported in slices only if it has been pending for this long."""
     unconfirmed_wait: timedelta = timedelta(seconds=30)
@@ -342,7 +342,7 @@ class ZoneSight:
     """The id of a zone that does not exist."""
     same_name: tuple[ProviderZone, ...] | None = None
     burned: Mapping[str, datetime] = field(default_factory=dict)
-    """Tokens that were already used to create a zone, and since when we know."""
+    """Tokens that were already used to create a zone, each with the time when we learned that."""
     tried_at: datetime | None = None
     """The latest time at which a zone may have been created without our knowledge."""
     tags: Mapping[str, str] | None = None
@@ -423,7 +423,7 @@ class Observation:
     reading: RetryAfter | None = None
     """The error that stopped reading."""
     writing: RetryAfter | None = None
-    """The error because of which nothing is written now."""
+    """The error that currently prevents writing."""
     tagging: RetryAfter | None = None
     sent_at: datetime | None = None
     """When the last batch was sent."""

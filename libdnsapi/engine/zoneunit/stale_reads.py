@@ -19,7 +19,7 @@ Owned = Container[tuple[str, RecordSetKey]]
 def doubtful_claims(snapshot: ZoneSnapshot, records: Records) -> set[str]:
     """Return the names of new items that the known records would refuse, or that would adopt them.
 
-    With them come the names of the markers that decide about an adoption.
+    The names of the markers that decide about an adoption are included.
     """
     items = _doubtful_items(snapshot, records)
     return {name for item in items for name in (item.name, *needed_markers(item, records, snapshot.dialect))}
@@ -32,9 +32,9 @@ def waiting_adoptions(snapshot: ZoneSnapshot, records: Records) -> set[str]:
 
 
 def were_read(newest: ZoneSnapshot, observed: ZoneSnapshot, records: Records) -> bool:
-    """Return True if the reads for the `observed` snapshot also serve the newest one.
+    """Return True if the reads for the `observed` snapshot are also valid for the newest one.
 
-    They do not serve an item that came meanwhile, even if its name was read for another item.
+    They are not valid for an item that arrived in the meantime, even if its name was read for another item.
     """
     late, read = (
         {(item.key, item.generation) for item in _doubtful_items(each, records)} for each in (newest, observed)
@@ -60,7 +60,7 @@ def _doubtful_items(snapshot: ZoneSnapshot, records: Records) -> list[Item]:
 
 
 def _may_adopt(item: Item, content: bytes, records: Records, dialect: Dialect) -> bool:
-    """Return True if an item with a stored change may still adopt: that may be an earlier RecordSet's change."""
+    """Return True if an item with a stored change may still adopt. The change may belong to an earlier RecordSet."""
     if not item.adopts or item.name not in records:
         return False
     observed = same_set(item, records[item.name])

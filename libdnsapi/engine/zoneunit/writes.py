@@ -21,7 +21,7 @@ class LedgerWriter:
     """Writes the status and finalizers of ZoneUnits and slices."""
 
     def __init__(self, kubernetes: Kubernetes, stores: Stores, finalizer: str) -> None:
-        """Store the parts. `finalizer` is our finalizer on ledger objects."""
+        """Store the dependencies. `finalizer` is our finalizer on ledger objects."""
         self._finalizer = finalizer
         self._ledgers = Ledgers(kubernetes, stores.units, stores.slices)
 

@@ -1,4 +1,4 @@
-"""DNSEndpoint objects of ExternalDNS: record sets in its own form, normalised. Pure."""
+"""Evaluates ExternalDNS's DNSEndpoint objects, which list record sets in its own format. Pure."""
 
 from dataclasses import replace
 
@@ -27,13 +27,13 @@ from sources_controller.objects.routing_wish import PROPERTY, SETTINGS, RoutingW
 ADDRESS_TYPES = frozenset({"", "A", "AAAA", "CNAME"})
 TYPES = frozenset(RecordType)
 CLOUDFLARE = "external-dns.alpha.kubernetes.io/"
-"""What ExternalDNS puts before the names of Cloudflare's properties."""
+"""ExternalDNS's prefix for Cloudflare's properties."""
 OPTIONS = {
     "alias": "alias",
     "aws/evaluate-target-health": "aws-evaluate-target-health",
     CLOUDFLARE + PROXIED: PROXIED,
 }
-"""Properties that say what annotations of these names say."""
+"""Properties that have the same meaning as the annotations with these names."""
 PROPERTIES = frozenset(
     {
         *OPTIONS,
@@ -87,7 +87,7 @@ def _entry(
 
 
 def _left_out(claimant: Claimant, source: DNSEndpoint, rules: Rules) -> tuple[SourceEndpoint, ...]:
-    """Return the addresses that the networks leave out, by name."""
+    """Return the addresses that the network filters exclude, by name."""
     wanted: dict[str, Targets] = {}
     for entry in source.spec.endpoints:
         if entry.record_type in ADDRESS_TYPES:
@@ -99,7 +99,7 @@ def _left_out(claimant: Claimant, source: DNSEndpoint, rules: Rules) -> tuple[So
 def _untold(
     claimant: Claimant, source: DNSEndpoint, endpoints: list[SourceEndpoint], options: EndpointOptions
 ) -> list[SourceEndpoint]:
-    """Return endpoints that keep existing records of the types of entries whose names are mistyped."""
+    """Return endpoints that keep the existing records of entries whose names are invalid."""
     nameless = [entry for entry in source.spec.endpoints if not legal_hostnames((entry.dns_name,))[0]]
     lost = {type_ for entry in nameless for type_ in _types(entry)}
     covered = {(one.name, one.type) for one in endpoints}
@@ -111,14 +111,14 @@ def _untold(
 
 
 def _types(entry: EndpointEntry) -> tuple[RecordType, ...]:
-    """Return the types under which an entry may have been published; a mistyped one may have been of any."""
+    """Return the types that an entry may have been published as. If its type is invalid, that is any type."""
     if entry.record_type in ADDRESS_TYPES:
         return TARGET_TYPES
     return (RecordType(entry.record_type),) if entry.record_type in TYPES else tuple(RecordType)
 
 
 def _fits(endpoint: SourceEndpoint, entry: EndpointEntry) -> bool:
-    """Whether targets are of the entry's type; an address record that is an alias has a host name for its target."""
+    """Return True if the targets match the entry's type. An address record that is an alias has a host name."""
     if endpoint.type is RecordType.CNAME and endpoint.options.alias_types:
         return True
     return entry.record_type in ("", endpoint.type)
@@ -136,7 +136,7 @@ def _refusal(entry: EndpointEntry) -> SourceFinding | None:
 
 
 def _remarks(entry: EndpointEntry) -> tuple[SourceFinding, ...]:
-    """Name what of an entry has no effect: a TTL that is none, and properties that mean nothing here."""
+    """Report the parts of an entry that have no effect: an invalid TTL, and unsupported properties."""
     shown = entry.dns_name[:80]
     found = []
     if not 0 <= entry.record_ttl <= TTL_MAX:
@@ -165,7 +165,7 @@ def _misfits(entry: EndpointEntry, misfits: list[SourceEndpoint]) -> tuple[Sourc
 
 
 def _options(entry: EndpointEntry, options: EndpointOptions) -> EndpointOptions:
-    """Return the object's options with the entry's own above them."""
+    """Return the object's options, overridden by the entry's own."""
     properties = {one.name: one.value for one in entry.provider_specific}
     health = yes_or_no(properties.get("aws/evaluate-target-health"))
     alias, typed = alias_wish(properties.get("alias"))
@@ -192,7 +192,7 @@ def _texts(type_: RecordType, targets: tuple[str, ...]) -> tuple[str, ...]:
 
 
 def _text(type_: RecordType, target: str) -> str:
-    """Return name servers and valid `rdata` in canonical form, so that two spellings of a value are one."""
+    """Return name servers and valid `rdata` in canonical form, so that two spellings of a value are equal."""
     if type_.has_rdata and _generic.problem(type_, target) is None:
         return _generic.canonical(type_, target)
     return canonical(target) if type_ is RecordType.NS else target

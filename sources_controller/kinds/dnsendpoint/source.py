@@ -11,5 +11,5 @@ DNS_ENDPOINTS = WatchedKind("DNSEndpoint", EXTERNALDNS_GROUP, "dnsendpoints", DN
 
 
 def dns_endpoints(sources: SourceWatches) -> Adapter[DNSEndpoint]:
-    """Return the source of DNSEndpoints: they need nothing beside them."""
+    """Return the source for DNSEndpoints. They depend on no other kind."""
     return Adapter(sources.watch_sources(DNS_ENDPOINTS), sources.claimants, evaluate_dns_endpoint)

@@ -35,9 +35,9 @@ from sources_controller.objects.endpoints import SourceHold, WithheldCause
 
 @dataclass(frozen=True, slots=True)
 class Attachment:
-    """One Gateway and the listeners through which it serves the route, and the ListenerSet that they are of.
+    """One Gateway, the listeners through which it serves the route, and their ListenerSet.
 
-    With a `cause` it is one that the route asks for and does not get.
+    With a `cause`, the route requests this attachment but does not get it.
     """
 
     gateway: Gateway
@@ -48,9 +48,10 @@ class Attachment:
 
 @dataclass(frozen=True, slots=True)
 class Attached:
-    """Where a route is attached. `holds` keep what it has published elsewhere, or all of it, each for a while.
+    """The attachments of a route.
 
-    `withheld` is where it wants to be attached, and is not by the word of somebody else.
+    Each of `holds` keeps some or all of its published records for a while. `withheld` are attachments that the route
+    requests and that another object refuses.
     """
 
     attachments: tuple[Attachment, ...] = ()
@@ -59,7 +60,7 @@ class Attached:
 
 
 def attached(route: GatewayRoute, kind: str, around: Surroundings) -> Attached:
-    """Return where the route is attached, and why what it publishes is to be kept for now."""
+    """Return a route's attachments, and the reasons to keep its published records for now."""
     relevant = _judgements(route, around)
     stale = [parent.parent_ref for parent in relevant if _is_outdated(parent, route, around)]
     current = [parent for parent in relevant if not _is_outdated(parent, route, around)]
@@ -92,7 +93,7 @@ def _missing(ref: ParentRef, parent: Parent | None, route: GatewayRoute) -> tupl
 
 
 def _refused(route: GatewayRoute, others: list[ParentRef], around: Surroundings) -> tuple[SourceHold, ...]:
-    """Return a hold for the grace time for each parent of the route that is none of these: it does not accept it."""
+    """Return a hold for the grace time for each parent that does not accept the route."""
     known = {_identity(ref, route) for ref in others}
     refs = [ref for ref in route.spec.parent_refs if is_selected(ref, route, around)]
     return tuple(
@@ -103,13 +104,13 @@ def _refused(route: GatewayRoute, others: list[ParentRef], around: Surroundings)
 
 
 def _shown(ref: ParentRef, route: GatewayRoute) -> str:
-    """Name a parent with the listeners that are meant."""
+    """Return a parent's name for messages, with the listeners that the reference selects."""
     where = "".join(f" {part}" for part in (ref.section_name, ref.port) if part)
     return f"{ref.kind} {parent_key(ref, route)}{where}"
 
 
 def _outdated(ref: ParentRef, route: GatewayRoute) -> SourceHold:
-    """Return the hold of a parent that has not judged the route as it is."""
+    """Return the hold for a parent that has not processed the route's current generation."""
     return SourceHold(
         "RouteStatusOutdated",
         f"{_shown(ref, route)} has not seen generation {route.metadata.generation} of the route yet; published records"
@@ -129,10 +130,10 @@ def _is_gone(ref: ParentRef, route: GatewayRoute, around: Surroundings) -> bool:
 
 
 def _judgements(route: GatewayRoute, around: Surroundings) -> list[RouteParent]:
-    """Return what counts of status: of the parents in spec that the filters let through.
+    """Return the status entries that count: those of parents that are in the spec and pass the filters.
 
-    An old judgement is left out where another controller has judged the route anew at the same parent: a Gateway that
-    was handed over keeps the entry of a controller that no longer speaks for it.
+    An old entry is dropped if another controller has written a newer one for the same parent. A Gateway that changed
+    its controller keeps the old controller's entry.
     """
     found = [parent for parent in _current_parents(route) if is_selected(parent.parent_ref, route, around)]
     generation = route.metadata.generation
@@ -141,7 +142,7 @@ def _judgements(route: GatewayRoute, around: Surroundings) -> list[RouteParent]:
 
 
 def _current_parents(route: GatewayRoute) -> list[RouteParent]:
-    """Return the status entries whose reference still stands in spec."""
+    """Return the status entries whose reference is still in the spec."""
     wanted = {_identity(ref, route) for ref in route.spec.parent_refs}
     return [parent for parent in route.status.parents if _identity(parent.parent_ref, route) in wanted]
 
@@ -170,7 +171,7 @@ def _is_stale(parent: RouteParent, generation: int) -> bool:
 def _attach(
     ref: ParentRef, parent: Parent, route: GatewayRoute, kind: str, around: Surroundings
 ) -> tuple[Attachment, ...]:
-    """Return the listeners that a reference means: those that serve the route, and for each cause those that do not."""
+    """Return the listeners that a reference selects: those that serve the route, and the others grouped by cause."""
     by_cause: dict[WithheldCause | None, list[Listener]] = {}
     for listener in parent.listeners:
         if _names(ref, listener):
@@ -183,7 +184,7 @@ def _attach(
 
 
 def _names(ref: ParentRef, listener: Listener) -> bool:
-    """Whether a reference is to a listener: by its name, its port, or to all of them."""
+    """Return True if a reference selects a listener: by name, by port, or because it selects all."""
     return ref.section_name in ("", listener.name) and ref.port in (None, listener.port)
 
 

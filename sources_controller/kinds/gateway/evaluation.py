@@ -34,16 +34,16 @@ def evaluate_route(view: RouteView, rules: Rules) -> SourceEvaluation:
 
 
 def _picks(claimant: Claimant) -> bool:
-    """Whether an annotation picks the origin of the route's names, which excludes those of listeners."""
+    """Return True if an annotation selects the origin of the route's names, which excludes those of listeners."""
     return (claimant.annotations.get(HOSTNAME_SOURCE) or "").lower() in PICKED
 
 
 def _given(
     view: RouteView, served: list[tuple[Attachment, tuple[str, ...]]], rules: Rules
 ) -> tuple[tuple[SourceEndpoint, ...], SourceHold | None]:
-    """Return the endpoints of each name, by the Gateways that serve it.
+    """Return the endpoints of each name, from the Gateways that serve it.
 
-    A Gateway whose targets cannot be told holds what is published, and not what the others give to new names.
+    A Gateway with unknown targets holds the published records. The other Gateways can still publish new names.
     """
     given: dict[tuple[Through, bool], dict[str, Targets]] = {}
     lacking: list[SourceHold] = []

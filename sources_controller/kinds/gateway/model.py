@@ -22,7 +22,7 @@ ROUTES_WITH_HOSTNAMES = frozenset({GRPC_ROUTE, HTTP_ROUTE, TLS_ROUTE})
 
 
 def _or_empty(value: object) -> object:
-    """Take a null list, as some controllers write, for an empty one."""
+    """Treat a null list, which some controllers write, as an empty one."""
     return () if value is None else value
 
 
@@ -46,7 +46,7 @@ class ParentCondition(WireModel):
 
 
 class RouteParent(WireModel):
-    """What one controller says about a route at one parent."""
+    """One controller's status of a route at one parent."""
 
     parent_ref: ParentRef = Field(default_factory=ParentRef)
     controller_name: str = ""
@@ -105,7 +105,7 @@ class Listener(WireModel):
 
 
 class GatewayAddress(WireModel):
-    """Where a Gateway is reached."""
+    """One address of a Gateway."""
 
     type: str = "IPAddress"
     value: str = ""
@@ -132,7 +132,7 @@ class GatewaySpec(WireModel):
 
 
 class GatewayStatus(WireModel):
-    """Where the Gateway is reached."""
+    """The addresses of the Gateway."""
 
     addresses: Annotated[tuple[GatewayAddress, ...], BeforeValidator(_or_empty)] = ()
 

@@ -1,4 +1,4 @@
-"""Under which names a route is published. Pure."""
+"""Computes the host names under which a route is published. Pure."""
 
 from collections.abc import Iterable
 
@@ -10,9 +10,9 @@ from sources_controller.objects.hostnames import canonical, intersection
 def names_by_attachment(
     route_names: tuple[str, ...], attached: Iterable[Attachment]
 ) -> list[tuple[Attachment, tuple[str, ...]]]:
-    """Return, per Gateway, the names that its listeners serve of the route's names.
+    """Return for each Gateway the route's names that its listeners serve.
 
-    A listener's own hostname is used only where nothing else names the route.
+    A listener's own hostname is used only if the route has no other name.
     """
     return [(one, _served(route_names, one.listeners)) for one in attached]
 
@@ -26,7 +26,7 @@ def _served(route_names: tuple[str, ...], listeners: tuple[Listener, ...]) -> tu
 
 
 def _narrowed(route_names: tuple[str, ...], listener_name: str) -> list[str]:
-    """Return what one listener serves; an empty hostname narrows nothing."""
+    """Return the names that one listener serves. A listener without a hostname serves all."""
     if not listener_name:
         return list(route_names)
     if not route_names:

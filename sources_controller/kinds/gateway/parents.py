@@ -1,6 +1,6 @@
-"""What a parent reference leads to: a Gateway's own listeners, or those that a ListenerSet adds to one. Pure.
+"""Resolves a parent reference to listeners: a Gateway's own, or those that a ListenerSet adds to it. Pure.
 
-A ListenerSet counts only where the Gateway's `allowedListeners` admits its namespace; by default none is.
+A ListenerSet counts only if the Gateway's `allowedListeners` allows its namespace. By default it allows none.
 """
 
 from collections.abc import Mapping
@@ -27,7 +27,7 @@ Labels = Mapping[str, str]
 
 @dataclass(frozen=True, slots=True)
 class ListenerSets:
-    """The ListenerSets that a route names, and the labels of their namespaces; `seen` says that these are all."""
+    """The ListenerSets that a route names, and the labels of their namespaces. `seen` is True if they are complete."""
 
     found: Mapping[ObjectKey, ListenerSet] = field(default_factory=dict)
     namespace_labels: Mapping[str, Labels] = field(default_factory=dict)
@@ -46,9 +46,9 @@ class Surroundings:
 
 @dataclass(frozen=True, slots=True)
 class Parent:
-    """A Gateway and the listeners that a reference may mean; `namespace` is of the object that has the listeners.
+    """A Gateway and the listeners that a reference may select. `namespace` belongs to the object with the listeners.
 
-    `listener_set` is that object where it is not the Gateway itself; `cause` says why none of the listeners counts.
+    `listener_set` is that object, unless it is the Gateway itself. `cause` says why none of the listeners counts.
     """
 
     gateway: Gateway
@@ -89,7 +89,7 @@ def is_parent(ref: ParentRef) -> bool:
 
 
 def is_selected(ref: ParentRef, route: GatewayRoute, around: Surroundings) -> bool:
-    """Whether a reference leads to a Gateway that the filters let through, as far as that is known."""
+    """Return True if a reference leads to a Gateway that passes the filters, as far as that is known."""
     if not is_parent(ref):
         return False
     key = _gateway_key(ref, route, around)
@@ -97,7 +97,7 @@ def is_selected(ref: ParentRef, route: GatewayRoute, around: Surroundings) -> bo
 
 
 def find_parent(ref: ParentRef, route: GatewayRoute, around: Surroundings) -> Parent | None:
-    """Return what a reference leads to; None where its ListenerSet or its Gateway does not exist."""
+    """Resolve a reference. Return None if its ListenerSet or its Gateway does not exist."""
     key = _gateway_key(ref, route, around)
     gateway = around.gateways.get(key) if key is not None else None
     if gateway is None:
@@ -128,7 +128,7 @@ def not_admitted(who: str, what: str, rule: RouteNamespaces) -> WithheldCause:
 
 
 def _of_others(kind: str, parent: KubernetesObject) -> WithheldCause | None:
-    """Say when an annotation leaves a Gateway or a ListenerSet to another DNS controller."""
+    """Return a cause if an annotation assigns a Gateway or a ListenerSet to another DNS controller."""
     if Annotations(parent.metadata.annotations).is_for_us:
         return None
     return WithheldCause(

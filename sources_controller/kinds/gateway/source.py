@@ -1,4 +1,4 @@
-"""Routes of the Gateway API as sources: what is watched beside them, and when they are evaluated again."""
+"""Gateway API routes as sources: which other kinds are watched, and when routes are evaluated again."""
 
 from collections.abc import Callable, Mapping
 
@@ -44,7 +44,7 @@ LISTENER_SETS = WatchedKind(
 
 
 def routes(kind: str) -> Callable[[SourceWatches], Adapter[GatewayRoute]]:
-    """Return what makes the source of one kind of routes."""
+    """Return the factory for the source of one kind of route."""
     watched = WatchedKind(
         kind,
         GATEWAY_GROUP,
@@ -64,7 +64,7 @@ class _Routes:
     """The routes of one kind, and what they are attached to."""
 
     def __init__(self, sources: SourceWatches, kind: WatchedKind[GatewayRoute]) -> None:
-        """Watch them; ListenerSets add listeners to Gateways where the cluster serves them."""
+        """Start the watches. ListenerSets are watched too if the cluster serves them."""
         self._sources = sources
         self._routes = sources.watch_sources(kind)
         self._gateways, self._listener_sets = sources.watch(GATEWAYS), sources.watch(LISTENER_SETS)
@@ -79,7 +79,7 @@ class _Routes:
         self._sources.evaluate(self._routes, self._routes.by_index(index, value))
 
     def _look_behind(self, index: str, value: str) -> None:
-        """Look at the routes of a Gateway or namespace, and at those of its ListenerSets."""
+        """Queue the routes of a Gateway or namespace, and those of its ListenerSets."""
         self._look(index, value)
         for key in self._listener_sets.by_index(index, value):
             self._look(BY_LISTENER_SET, str(key))
@@ -90,7 +90,7 @@ class _Routes:
         return evaluate_route(RouteView(claimant, route, around, by_gateways, by_sets), rules)
 
     def _around(self, route: GatewayRoute, rules: Rules) -> Surroundings:
-        """Return what decides about where a route is attached."""
+        """Return the objects that decide where a route is attached."""
         sets = {one.key: one for one in self._listener_sets.objects(parent_listener_sets(route))}
         behind = {key for one in sets.values() if (key := one.gateway_key) is not None}
         gateways = {one.key: one for one in self._gateways.objects(parent_gateways(route) | behind)}
@@ -105,7 +105,7 @@ class _Routes:
     def _declared(
         self, source: SourceKey, parents: Mapping[ObjectKey, KubernetesObject]
     ) -> dict[ObjectKey, Targets | SourceHold]:
-        """Return the targets that annotations of what a route is attached to give."""
+        """Return the targets from the annotations of a route's Gateways and ListenerSets."""
         found = {
             key: self._sources.claimants.declared(source, Annotations(parent.metadata.annotations), key.namespace)
             for key, parent in parents.items()

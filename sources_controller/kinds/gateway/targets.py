@@ -1,4 +1,4 @@
-"""Where a route is reached: its own targets, or those of what it is attached to. Pure."""
+"""Finds the targets of a route: its own, or those of its Gateway or ListenerSet. Pure."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -12,12 +12,12 @@ from sources_controller.objects.claimant import Claimant, Rules
 from sources_controller.objects.endpoints import SourceHold, Targets, Through, outside, sort_targets
 
 REACHED_BY = frozenset({"IPAddress", "Hostname"})
-"""Types of addresses that stand for themselves; all others name something that only the implementation knows."""
+"""The address types that can be published. The others have a meaning only to the Gateway's implementation."""
 
 
 @dataclass(frozen=True, slots=True)
 class RouteView:
-    """A route and all that decides about it: the targets that annotations of Gateways and of ListenerSets give, too."""
+    """A route and all input for its evaluation, including the annotated targets of Gateways and ListenerSets."""
 
     claimant: Claimant
     route: GatewayRoute
@@ -28,14 +28,14 @@ class RouteView:
 
 @dataclass(frozen=True, slots=True)
 class Reached:
-    """Targets, and whether an annotation gives them."""
+    """Targets, and whether they come from an annotation."""
 
     targets: Targets | SourceHold
     written: bool = False
 
 
 def through(gateway: Gateway) -> Through:
-    """Return a Gateway as pipelines choose by it."""
+    """Return the facts about a Gateway that pipelines select by."""
     labels = tuple(sorted(gateway.metadata.labels.items()))
     return _shared(gateway.key, gateway.spec.gateway_class_name, labels)
 
@@ -47,7 +47,7 @@ def _shared(key: ObjectKey, class_name: str, labels: tuple[tuple[str, str], ...]
 
 
 def gateway_targets(gateway: Gateway, rules: Rules) -> Targets | SourceHold:
-    """Return the addresses of a Gateway; one without any keeps what was published for the grace time."""
+    """Return the addresses of a Gateway. If it has none, the published records stay for the grace time."""
     found, _ = sort_targets(one.value for one in gateway.status.addresses if one.type in REACHED_BY)
     if targets := outside(found, rules.cluster_domain):
         return targets

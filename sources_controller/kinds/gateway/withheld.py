@@ -1,4 +1,4 @@
-"""The names that a route asks for and does not get, each with the cause. Pure."""
+"""Finds the names that a route requests but does not get, each with the cause. Pure."""
 
 from collections.abc import Iterable
 
@@ -15,7 +15,7 @@ Named = list[tuple[Attachment, tuple[str, ...]]]
 
 
 def withheld(view: RouteView, names: tuple[str, ...], found: Attached, rules: Rules) -> tuple[SourceEndpoint, ...]:
-    """Return what the route asks for and does not get, by Gateway, with the targets where they are known."""
+    """Return the names that the route requests but does not get, by Gateway, with their targets if known."""
     served, refused = names_by_attachment(names, found.attachments), names_by_attachment(names, found.withheld)
     given = {(one.gateway.key, name) for one, some in served for name in some}
     made = [each for one, some in served for each in _without_targets(view, one, some, rules)]
@@ -33,7 +33,7 @@ def withheld(view: RouteView, names: tuple[str, ...], found: Attached, rules: Ru
 def _without_targets(
     view: RouteView, one: Attachment, names: tuple[str, ...], rules: Rules
 ) -> tuple[SourceEndpoint, ...]:
-    """Return names that a Gateway serves and has no address for, or none that the networks admit."""
+    """Return the names that a Gateway serves without having an address that passes the network filters."""
     targets, by = targets_at(view, one, rules).targets, through(one.gateway)
     if isinstance(targets, SourceHold):
         return view.claimant.held_back(names, targets, by)
@@ -61,7 +61,7 @@ def _by_holds(view: RouteView, name: str, found: Attached) -> tuple[SourceEndpoi
 
 
 def _of(name: str, named: Named) -> list[Attachment]:
-    """Return where a name, or a part of a wildcard, is served."""
+    """Return the attachments that serve a name, or a part of a wildcard."""
     return [one for one, some in named if any(intersection(name, covered) == covered for covered in some)]
 
 

@@ -35,7 +35,7 @@ class IngressSpec(WireModel):
 
 
 class IngressStatus(WireModel):
-    """Where the Ingress is reached."""
+    """The addresses of the Ingress."""
 
     load_balancer: LoadBalancerStatus = Field(default_factory=LoadBalancerStatus)
 
@@ -48,7 +48,7 @@ class Ingress(KubernetesObject):
 
     @property
     def class_name(self) -> str:
-        """The class: that of the spec, else that of the annotation that was there before it."""
+        """The class from the spec, or else from the older annotation."""
         return self.spec.ingress_class_name or self.metadata.annotations.get(CLASS_ANNOTATION, "")
 
 

@@ -9,5 +9,5 @@ INGRESSES = WatchedKind("Ingress", "networking.k8s.io", "ingresses", Ingress, tr
 
 
 def ingresses(sources: SourceWatches) -> Adapter[Ingress]:
-    """Return the source of Ingresses: they need nothing beside them."""
+    """Return the source for Ingresses. They depend on no other kind."""
     return Adapter(sources.watch_sources(INGRESSES), sources.claimants, evaluate_ingress)

@@ -1,4 +1,4 @@
-"""Istio's Gateways and VirtualServices as ExternalDNS users know them (sources istio-gateway, istio-virtualservice).
+"""Evaluates Istio's Gateways and VirtualServices like ExternalDNS's istio-gateway and istio-virtualservice.
 
 The address of a Gateway is that of the Services that its selector picks; target, target-from and the legacy `ingress`
 annotation win over it. Pure.
@@ -54,7 +54,7 @@ class VirtualService(KubernetesObject):
 
     @property
     def gateway_keys(self) -> tuple[ObjectKey, ...]:
-        """The Gateways that it names, the mesh left out; the namespace defaults to its own."""
+        """The Gateways that it names, without the mesh. The namespace defaults to its own."""
         refs = (ref.rpartition("/") for ref in self.spec.gateways if ref != MESH)
         return tuple(ObjectKey(namespace or self.metadata.namespace, name) for namespace, _, name in refs)
 
@@ -69,7 +69,7 @@ class IstioGatewayView:
     cluster_domain: str = CLUSTER_DOMAIN
 
     def targets(self) -> Targets | SourceHold:
-        """Return where the Gateway is reached."""
+        """Return the Gateway's targets."""
         if self.declared is not None:
             return self.declared
         found = Targets()
@@ -123,7 +123,7 @@ def evaluate_virtual_service(view: VirtualServiceView, rules: Rules) -> SourceEv
 
 
 def selects(gateway: IstioGateway, service: KubernetesService) -> bool:
-    """Whether a Service leads to the pods of a Gateway."""
+    """Return True if a Service selects the pods of a Gateway."""
     wanted = gateway.spec.selector
     return bool(wanted) and all(service.spec.selector.get(key) == value for key, value in wanted.items())
 
@@ -163,7 +163,7 @@ def _cause(view: VirtualServiceView, name: str) -> WithheldCause:
 
 
 def _lost(view: VirtualServiceView) -> SourceHold | None:
-    """Return a hold for the grace time where a Gateway is gone that may have given targets."""
+    """Return a hold for the grace time if a Gateway that may have provided targets is gone."""
     if view.claimant.declared is not None:
         return None
     notes = (f"Istio Gateway {key} does not exist" for key in view.missing)
@@ -172,7 +172,7 @@ def _lost(view: VirtualServiceView) -> SourceHold | None:
 
 
 def _serving(view: VirtualServiceView, name: str) -> Iterable[IstioGatewayView]:
-    """Return the Gateways whose hosts cover a name, wherever it comes from."""
+    """Return the Gateways whose hosts cover a name."""
     return (one for one in view.gateways if binds(view.virtual_service, one.gateway, name))
 
 

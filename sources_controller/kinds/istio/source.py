@@ -1,4 +1,4 @@
-"""Gateways and VirtualServices of Istio as sources: what is watched beside them, and when they are evaluated again."""
+"""Istio's Gateways and VirtualServices as sources: which kinds are watched, and when they are evaluated again."""
 
 from collections.abc import Iterable, Iterator
 
@@ -61,15 +61,15 @@ def virtual_services(sources: SourceWatches) -> Adapter[VirtualService]:
 
 
 class _Gateways:
-    """Istio Gateways with what decides about their addresses."""
+    """Istio Gateways, with the Services that provide their addresses."""
 
     def __init__(self, sources: SourceWatches) -> None:
-        """Watch them, and the Services that they select."""
+        """Start to watch the Gateways and the Services that they select."""
         self.gateways, self.services = sources.watch(ISTIO_GATEWAYS), sources.watch(SERVICES)
         self._claimants = sources.claimants
 
     def view(self, source: SourceKey, gateway: IstioGateway) -> IstioGatewayView:
-        """Return a Gateway as one source object sees it; references are noted for that object."""
+        """Return a Gateway's view for one source object. Its references are recorded for that object."""
         annotations = Annotations(gateway.metadata.annotations)
         declared = self._claimants.declared(source, annotations, gateway.metadata.namespace, legacy_ingress=True)
         if declared is not None:
@@ -78,7 +78,7 @@ class _Gateways:
         return IstioGatewayView(gateway, None, selected, self._claimants.rules.cluster_domain)
 
     def selecting(self, change: Change[KubernetesService]) -> Iterator[ObjectKey]:
-        """Yield the Gateways that a Service leads or led to."""
+        """Yield the Gateways that a Service selects or selected before."""
         states = [one for one in (change.old, change.new) if one is not None]
         return (one.key for one in self.gateways.objects() if any(selects(one, service) for service in states))
 

@@ -1,4 +1,4 @@
-"""OpenShift's Routes (source openshift-route): the host that a router admits leads to that router's own name. Pure."""
+"""Evaluates OpenShift's Routes (source openshift-route). An admitted host points to its router's name. Pure."""
 
 from dataclasses import replace
 
@@ -43,7 +43,7 @@ class RouteIngress(WireModel):
 
 
 class OpenShiftRouteSpec(WireModel):
-    """The host that is asked for; empty where routers make it from `subdomain`."""
+    """The requested host. It is empty if routers derive it from `subdomain`."""
 
     host: str = ""
 
@@ -108,7 +108,7 @@ def _address(router: RouteIngress, rules: Rules) -> Targets | SourceHold:
 
 
 def _cause(route: OpenShiftRoute, router_name: str) -> WithheldCause:
-    """Say why no router counts. The Routes of other routers are left out on purpose."""
+    """Return why no router counts. Routes of other routers are skipped on purpose."""
     if nameless := route.admitting(router_name):
         note = f"router {nameless[0].router_name[:80]} reports no routerCanonicalHostname"
         return WithheldCause("RouterWithoutAddress", note)

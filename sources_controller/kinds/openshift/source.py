@@ -12,5 +12,5 @@ OPENSHIFT_ROUTES = WatchedKind(
 
 
 def openshift_routes(sources: SourceWatches) -> Adapter[OpenShiftRoute]:
-    """Return the source of Routes: they need nothing beside them."""
+    """Return the source for OpenShift's Routes. They depend on no other kind."""
     return Adapter(sources.watch_sources(OPENSHIFT_ROUTES), sources.claimants, evaluate_openshift_route)

@@ -18,7 +18,7 @@ from sources_controller.objects.endpoints import (
 HEADLESS = "None"
 ENDPOINTS_TYPE = "endpoints-type"
 NODE_ADDRESSES = {"hostip": "InternalIP", "nodeexternalip": "ExternalIP"}
-"""What the annotation `endpoints-type` of a headless Service asks for, and the type of node address that it means."""
+"""The values of a headless Service's annotation `endpoints-type`, each with its type of node address."""
 
 
 def needs_nodes(service: KubernetesService) -> bool:
@@ -29,7 +29,7 @@ def needs_nodes(service: KubernetesService) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class ServiceView:
-    """A Service and all that decides about it."""
+    """A Service and all input for its evaluation."""
 
     claimant: Claimant
     service: KubernetesService
@@ -62,7 +62,7 @@ def evaluate_service(view: ServiceView, rules: Rules) -> SourceEvaluation:
 
 
 def _hint(service: KubernetesService) -> str:
-    """Say what gives a Service of the default type a name: it has no address outside of the cluster."""
+    """Return advice for a ClusterIP Service, which has no address outside of the cluster."""
     if service.spec.type != "ClusterIP" or service.spec.cluster_ip == HEADLESS:
         return ""
     return (
@@ -72,9 +72,9 @@ def _hint(service: KubernetesService) -> str:
 
 
 def _internal_names(claimant: Claimant, rules: Rules) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
-    """Return the names for the cluster's own addresses.
+    """Return the names to publish with the Service's cluster addresses.
 
-    They are names like all others where an annotation gives the targets, or the Service has no such address.
+    They are treated like its other names if an annotation sets the targets, or if the Service has no cluster address.
     """
     if rules.ignore_hostname_annotation:
         return (), ()
@@ -82,7 +82,7 @@ def _internal_names(claimant: Claimant, rules: Rules) -> tuple[tuple[str, ...], 
 
 
 def _ignored(view: ServiceView, rules: Rules) -> tuple[SourceEndpoint, ...]:
-    """Return the names for the cluster's own addresses, with these, where a setting leaves the annotation unread."""
+    """Return the internal names with their cluster addresses, if a setting ignores their annotation."""
     if not rules.ignore_hostname_annotation:
         return ()
     names, _ = legal_hostnames(view.claimant.annotations.items("internal-hostname"))
@@ -109,7 +109,7 @@ def _wanted(view: ServiceView, names: tuple[str, ...], rules: Rules) -> dict[str
 
 
 def _native(view: ServiceView, rules: Rules) -> Targets | SourceHold:
-    """Return where the Service is reached, by its type; external IPs win where ExternalDNS reads them."""
+    """Return the Service's own targets, by its type. External IPs have priority if ExternalDNS would read them."""
     spec = view.service.spec
     match spec.type:
         case "LoadBalancer" | "ExternalName" if spec.external_ips:
@@ -126,7 +126,7 @@ def _native(view: ServiceView, rules: Rules) -> Targets | SourceHold:
 
 
 def _given(values: tuple[str, ...]) -> Targets | SourceHold:
-    """Return targets from a spec; a mistyped one holds the published records."""
+    """Return the targets from a spec. An invalid one holds the published records."""
     targets, findings = sort_targets(values)
     return SourceHold(findings[0].reason, findings[0].note) if findings else targets
 
@@ -160,7 +160,7 @@ def _without_pod(service: KubernetesService) -> SourceHold:
 
 
 def _headless(view: ServiceView, names: tuple[str, ...]) -> dict[str, Targets]:
-    """Return the ready addresses under each name, and under `hostname.name` those of pods that have a host name."""
+    """Return the ready addresses for each name. Pods with a host name are also published as `hostname.name`."""
     wanted: dict[str, Targets] = {}
     for member in _ready(view):
         targets = _published(view, member)
@@ -200,7 +200,7 @@ def _ready(view: ServiceView) -> Iterable[SliceEndpoint]:
 def _serving_nodes(view: ServiceView) -> tuple[KubernetesNode, ...]:
     """Return the nodes that answer: all, or with externalTrafficPolicy Local those that run a ready pod.
 
-    Nodes that are out of service, or taken out of it, are left out, unless there are no others.
+    Nodes that are not ready or are cordoned are left out, unless there are no others.
     """
     nodes = view.nodes
     if view.service.spec.external_traffic_policy == "Local":
@@ -211,9 +211,9 @@ def _serving_nodes(view: ServiceView) -> tuple[KubernetesNode, ...]:
 
 
 def node_targets(nodes: tuple[KubernetesNode, ...], access: str = "") -> Targets:
-    """Return the nodes' external addresses, where they have none the internal ones; or as `access` says.
+    """Return the nodes' external addresses, or their internal ones if they have none.
 
-    It is the annotation of this name: `public` asks for external addresses alone, `private` for internal ones.
+    `access` is the annotation of that name: `public` selects only external addresses, `private` only internal ones.
     """
     by_type: Mapping[str, list[str]] = {"ExternalIP": [], "InternalIP": []}
     for node in nodes:

@@ -1,4 +1,4 @@
-"""Services, EndpointSlices and Nodes, as far as addresses come from them."""
+"""Models of Services, EndpointSlices and Nodes, with only the fields that provide addresses."""
 
 from pydantic import Field
 
@@ -17,7 +17,7 @@ class LoadBalancerIngress(WireModel):
 
 
 class LoadBalancerStatus(WireModel):
-    """Where a load balancer is reached."""
+    """The addresses of a load balancer."""
 
     ingress: tuple[LoadBalancerIngress, ...] = ()
 
@@ -41,7 +41,7 @@ class ServiceSpec(WireModel):
 
 
 class ServiceStatus(WireModel):
-    """Where it is reached."""
+    """The addresses of the Service's load balancer."""
 
     load_balancer: LoadBalancerStatus = Field(default_factory=LoadBalancerStatus)
 
@@ -54,7 +54,7 @@ class KubernetesService(KubernetesObject):
 
 
 class EndpointConditions(WireModel):
-    """Whether an address serves; an unknown state counts as ready, as Kubernetes says."""
+    """Whether an address is ready. As in Kubernetes, an unknown state counts as ready."""
 
     ready: bool | None = None
 
@@ -81,7 +81,7 @@ class EndpointSlice(KubernetesObject):
 
     @property
     def members(self) -> tuple[SliceEndpoint, ...]:
-        """The endpoints, none where the list is null."""
+        """The endpoints. Empty if the list is null."""
         return self.endpoints or ()
 
 
@@ -100,19 +100,19 @@ class NodeCondition(WireModel):
 
 
 class NodeStatus(WireModel):
-    """Where a node is reached, and whether it works."""
+    """A node's addresses and conditions."""
 
     addresses: tuple[NodeAddress, ...] = ()
     conditions: tuple[NodeCondition, ...] = ()
 
     @property
     def is_ready(self) -> bool:
-        """Whether no condition says that the node is not ready or unknown."""
+        """True unless a condition says that the node is not ready or unknown."""
         return all(one.status == "True" for one in self.conditions if one.type == NODE_READY)
 
 
 class NodeSpec(WireModel):
-    """Whether a node is taken out of service (`kubectl cordon`, an upgrade)."""
+    """Whether a node is cordoned, as during an upgrade."""
 
     unschedulable: bool = False
 

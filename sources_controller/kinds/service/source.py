@@ -1,4 +1,4 @@
-"""Services as sources: what is watched beside them, and when they are evaluated again."""
+"""Services as sources: which other kinds are watched, and when Services are evaluated again."""
 
 from collections.abc import Iterable
 
@@ -23,7 +23,7 @@ from sources_controller.objects.watches import WatchedKind
 BY_SERVICE = "service"
 BY_NODES = "nodes"
 AT_NODES = "yes"
-"""The value of that index for Services that are reached at nodes."""
+"""The index value for Services whose addresses are those of nodes."""
 
 
 def services(sources: SourceWatches) -> Adapter[KubernetesService]:
@@ -32,10 +32,10 @@ def services(sources: SourceWatches) -> Adapter[KubernetesService]:
 
 
 class _Services:
-    """The Services, and what gives them addresses."""
+    """The Services, and the objects that provide their addresses."""
 
     def __init__(self, sources: SourceWatches) -> None:
-        """Watch them."""
+        """Start the watches."""
         self._sources = sources
         self._services = sources.watch_sources(SERVICES)
         self._slices, self._nodes = sources.watch(ENDPOINT_SLICES), sources.watch(NODES)
@@ -46,14 +46,14 @@ class _Services:
         self.adapter = Adapter(self._services, sources.claimants, self._evaluate)
 
     def _slice_changed(self, change: Change[EndpointSlice]) -> None:
-        """Look at the Service that a slice belongs or belonged to."""
+        """Queue the Service that a slice belongs or belonged to."""
         for one in (change.old, change.new):
             name = one.metadata.labels.get(SERVICE_NAME_LABEL) if one is not None else None
             if name:
                 self._sources.evaluate(self._services, [ObjectKey(change.key.namespace, name)])
 
     def _node_changed(self, change: Change[KubernetesNode]) -> None:
-        """Look at the Services that are reached at nodes, where addresses changed or a node is taken out of service."""
+        """Queue the Services that use node addresses, if a node's addresses or availability changed."""
         old, new = change.old, change.new
         if old is None or new is None or (old.status, old.spec) != (new.status, new.spec):
             self._sources.evaluate(self._services, self._services.by_index(BY_NODES, AT_NODES))

@@ -24,7 +24,7 @@ from sources_controller.objects.hostnames import canonical
 NEGATED = WithheldCause(
     "HostNegated", "the rule excludes it with !. To publish it, add it to the annotation hostname", over=True
 )
-"""ExternalDNS publishes such a name. Here its target would win over the address of the object that serves it."""
+"""The note for a negated host. ExternalDNS publishes it, but here it would override the object that serves it."""
 _NEEDS_TARGET = ". Set the annotation target or target-from"
 _KEPT = "published records stay until it is corrected"
 
@@ -78,7 +78,7 @@ def _hosts(spec: IngressRouteSpec) -> tuple[list[RuleHost], tuple[SourceFinding,
 
 
 def _unusual(hosts: list[RuleHost], names: tuple[str, ...]) -> tuple[SourceFinding, ...]:
-    """Name the hosts that Traefik serves and that are not published because of their spelling."""
+    """Report the hosts that Traefik serves but that are not published because of their spelling."""
     known = set(names)
     missed = (host.name for host in hosts if not host.negated and not host.usual and canonical(host.name) not in known)
     advice = "write it in backticks, in Host(...) or HostSNI(...)"

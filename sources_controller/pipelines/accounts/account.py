@@ -31,10 +31,10 @@ class AccountType(Generic[IdentityT]):
     """Returns the identity's spec. A field that is None must be absent."""
     zones: Callable[[PipelineSpec, IdentityT], Iterable[FoundZone]]
     problem: Callable[[dict[str, str]], str | None] = lambda _: None
-    """Says why no identity can be made from `spec.config`."""
+    """Returns why no identity can be made from `spec.config`."""
     parameters: JsonObject = field(default_factory=dict)
     matches_zone_names: Callable[[PipelineSpec], bool] = lambda _: True
-    """Says whether the name of a zone must match the regular expressions of the domain filter, as in ExternalDNS."""
+    """Returns True if a zone's name must match the domain filter's regular expressions, as in ExternalDNS."""
     private_zones: Callable[[PipelineSpec, IdentityT], Iterable[FoundZone]] = lambda _spec, _identity: ()
     """Returns the private zones that ExternalDNS would serve, and that the pipeline leaves out by default."""
     private_parameters: JsonObject | None = None

@@ -18,7 +18,7 @@ REGIONS = {
     "aws-iso-f": "us-isof-south-1",
     "aws-us-gov": "us-gov-west-1",
 }
-"""The region that is used where none is given, by AWS partition: the one that answers for its global services."""
+"""The default region of each AWS partition: the one that serves its global services."""
 _ROLE_ACCOUNT = re.compile(r"arn:(?P<partition>aws[a-z-]*):iam::(?P<account>[0-9]{12}):role/.+")
 
 

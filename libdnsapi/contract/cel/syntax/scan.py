@@ -15,7 +15,7 @@ from libdnsapi.contract.cel.syntax.problem import CompileError
 MAX_LENGTH = 10_240
 MAX_BRACKETS = 40
 MAX_WORDS = 3000
-"""The maximum number of words, strings and signs in one expression. The parser's time depends on it."""
+"""The maximum number of tokens in one expression. The parser's time depends on it."""
 _STRING = re.compile(r"([bB]?[rR]?|[rR][bB])(\"\"\"|'''|\"|')")
 _WORD = re.compile(r"[A-Za-z0-9_]+")
 _SPACE = re.compile(r"(?:\s|//[^\n]*)*")

@@ -1,4 +1,4 @@
-"""Decides about a record set that exists at an item's name and is not the item's own. Pure."""
+"""Decides about a record set that exists at an item's name but does not belong to the item. Pure."""
 
 from collections.abc import Iterable, Iterator
 

@@ -20,7 +20,7 @@ NO_DELEGATION = (
 
 
 def wait_for_delegation(free: Sequence[Item], busy: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
-    """Take back the creation or edit of a DS if its name has no NS after the change.
+    """Cancel the creation or edit of a DS if its name has no NS after the change.
 
     `busy` are the name's items with a pending change. The deletion of an NS never waits for a DS.
     """

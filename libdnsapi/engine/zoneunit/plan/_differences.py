@@ -8,7 +8,7 @@ from libdnsapi.engine.adapter import Annotating, Dialect, RecordSet
 SHOWN, BEFORE = 160, 20
 """The length of one side of a difference, and how much of it comes before the first differing character."""
 IN_FULL = 700
-"""What fits into an Event beside the rest of its message."""
+"""The maximum length of a record set's description in an Event."""
 
 
 def in_full(record_set: RecordSet, dialect: Dialect) -> str:

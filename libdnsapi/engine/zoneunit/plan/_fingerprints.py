@@ -59,7 +59,7 @@ def with_fingerprints(group: ChangeGroup, dialect: Dialect) -> ChangeGroup:
 
 
 def stored(change: PendingChange, item: Item, digest: str, dialect: Dialect) -> frozenset[bytes]:
-    """Return an item's fingerprints in a change. Earlier releases stored none: the item's content then stands in."""
+    """Return an item's fingerprints in a change. Earlier releases stored none: the item's content is used instead."""
     if found := change.fingerprints_of(item.hash):
         return found
     if not digest:
@@ -79,7 +79,10 @@ def _of_item(affected: Affected, group: ChangeGroup, dialect: Dialect) -> Iterat
 
 
 def _values(record_set: RecordSet, dialect: Dialect) -> Iterator[bytes]:
-    """Yield those of new records. A provider that compares contents never adds them to somebody else's record set."""
+    """Yield the fingerprints of new records.
+
+    A provider that compares contents never adds them to a foreign record set.
+    """
     for value in () if dialect.traits.guard is Guard.CONTENT else record_set.values:
         yield from (written(record_set, value, dialect, value_only=only) for only in (True, False))
 

@@ -15,10 +15,10 @@ from libdnsapi.engine.zoneunit.snapshot import Item
 
 
 def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect) -> None:
-    """Take back new contents that do not fit beside the others at their name.
+    """Cancel new contents that conflict with the other record sets at their name.
 
-    Those that fit today's record sets have priority, then edits. An edit that is taken back leaves its old content, so
-    the check begins again.
+    Contents that fit the existing record sets have priority, then edits. A cancelled edit leaves its old content, so
+    the check is repeated.
     """
     if not draft.seen and len(draft.creates) <= 1:
         return
@@ -64,7 +64,7 @@ def _misfit_message(
 
 
 def refuse_joining(items: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
-    """Take back our first members of somebody else's group, unless the zone is shared. They would take its traffic."""
+    """Cancel our first members of somebody else's group, unless the zone is shared. They would take its traffic."""
     new = [item for item in items if item.set_identifier and item.key in draft.creates]
     for type_ in () if context.is_shared else {item.type for item in new}:
         theirs = next((each for each in draft.of_type(type_) if each.key.set_identifier), None)

@@ -15,7 +15,7 @@ from libdnsapi.engine.zoneunit.snapshot import Item, ZoneSnapshot
 
 TXT = "TXT"
 _ALIASED = ("A", "AAAA", "CNAME")
-"""The marker of one of these types may also serve an alias of another, or the AAAA alias that is taken over next."""
+"""Types that can be aliases. The marker of one may also cover an alias of another type."""
 _MESSAGES = {
     KeptReason.STILL_NEEDED: (
         "A RecordSet of this name has not taken over a record yet, and may need this marker. Solve the problem in "

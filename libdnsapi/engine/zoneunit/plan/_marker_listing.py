@@ -28,11 +28,11 @@ from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot
 _DEFAULT_TYPES = frozenset({"A", "AAAA", "CNAME"})
 """What ExternalDNS manages unless it is told otherwise."""
 _ENCRYPTED = re.compile(r'"?[A-Za-z0-9+/]{120,}={0,2}"?')
-"""ExternalDNS compresses and encrypts a marker, and writes it in base64. No shorter text results."""
+"""Matches an encrypted marker. ExternalDNS compresses and encrypts it, then writes it in base64."""
 
 
 def survey(request: MarkerRequest, snapshot: ZoneSnapshot, records: Records) -> MarkerSurvey:
-    """Look at the whole zone. The report lacks what `_marker_removal` finds out about the open names."""
+    """Scan the whole zone for markers. `_marker_removal` later adds the results for the open names."""
     owner = request.settings.txt_owner_id
     texts = [each for seen in records.values() for each in seen if each.key.type == TXT]
     fits = _fitting(request.settings, snapshot, records)
@@ -119,7 +119,7 @@ def _unmanaged(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Record
 
 
 def _records(records: Records) -> Iterator[RecordSet]:
-    """Yield the record sets that are more than markers."""
+    """Yield the record sets that contain anything other than markers."""
     for each in (each for seen in records.values() for each in seen):
         if each.key.type != TXT or any(owner_of(value) is None for value in each.values):
             yield each

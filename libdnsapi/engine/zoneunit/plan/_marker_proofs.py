@@ -21,7 +21,7 @@ from libdnsapi.engine.zoneunit.state import UnitState, name_hash
 
 Records = Mapping[str, tuple[RecordSet, ...]]
 MOST_OWN_MARKERS = 10_000
-"""With so many names in the state, no more are stored, and no marker of the zone proves anything."""
+"""The maximum number of names in the state. At this limit, no marker of the zone counts as proof."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +44,10 @@ class OwnMarkers:
     snapshot: ZoneSnapshot
 
     def __contains__(self, key: object) -> bool:
-        """Return True if a marker with this key proves nothing. That holds for all while items are out of sight."""
+        """Return True if a marker with this key proves nothing.
+
+        This is true for all keys while some items are not visible.
+        """
         if not isinstance(key, RecordKey):
             return False
         snapshot, stored = self.snapshot, self.snapshot.state.own_marker_hashes
@@ -84,7 +87,7 @@ def needed_markers(item: Item, records: Records, dialect: Dialect) -> tuple[str,
 
 
 def outdated_markers(snapshot: ZoneSnapshot, known: Records, read: Records) -> set[str]:
-    """Return the markers that must be read again because their record sets have changed: so may their owner."""
+    """Return the markers that must be read again. Their record sets have changed, so their owner may have too."""
     changed = [name for name, found in read.items() if found != known.get(name, ())]
     there = (item for items in at_names(changed, snapshot.objects, snapshot.items).values() for item in items)
     return {name for item in there for name in needed_markers(item, read, snapshot.dialect)} - read.keys()

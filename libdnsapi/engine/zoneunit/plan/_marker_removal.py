@@ -1,6 +1,6 @@
 """Answers the Zone's annotations list-markers and remove-markers, and plans the removal. Pure.
 
-A removal goes on from the survey of the last complete list. Each plan decides again about the names that are left.
+A removal continues from the survey of the last complete list. Each plan decides again about the names that are left.
 """
 
 from collections.abc import Iterable, Mapping
@@ -31,7 +31,7 @@ from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot, 
 from libdnsapi.engine.zoneunit.state import item_hash
 
 LAG_PAUSE = timedelta(seconds=15)
-"""Between two reads of markers that still show after the provider accepted their removal."""
+"""The time between two reads of markers that are still listed after the provider accepted their removal."""
 
 
 @dataclass(slots=True)
@@ -83,7 +83,7 @@ def names_in_removal(snapshot: ZoneSnapshot, observation: Observation, items: It
 
 
 def _is_held(known: MarkerSurvey, snapshot: ZoneSnapshot) -> bool:
-    """Return True if all removals wait for a confirmation. Other changes then need not pay for deciding about them."""
+    """Return True if all removals wait for a confirmation. The plan can then skip them."""
     guard = snapshot.state.deletion_guard
     if not known.due or snapshot.unit.metadata.annotations.get(CONFIRM_DELETIONS_ANNOTATION, "") == guard.token:
         return False

@@ -63,7 +63,7 @@ def _left_alias(
 
 
 def _rival(item: Item, snapshot: ZoneSnapshot, records: Records) -> str:
-    """Return a message if the provider has let a record that excludes ours join it, otherwise ""."""
+    """Return a message if the provider has a record beside ours that excludes it, otherwise ""."""
     seen, dialect = records.get(item.name, ()), snapshot.dialect
     if item.desired is None or len(seen) <= 1:
         return ""

@@ -28,11 +28,11 @@ class Difference(NamedTuple):
     awaited: tuple[Network, ...]
     """Authorized networks that their accounts have not associated yet."""
     kept: tuple[Network, ...]
-    """Our networks that are no longer listed. They stay until the additions succeed, or because they are the last."""
+    """Our networks that the class no longer lists. They stay until the additions succeed, or if they are the last."""
 
 
 def network_condition(snapshot: ZoneSnapshot, sight: NetworkSight, found: Difference) -> ConditionValue | None:
-    """Return Programmed=False with all that is open, or None if the zone is as its class says."""
+    """Return Programmed=False with all remaining differences, or None if the zone matches its class."""
     problems = list(_problems(snapshot, sight, found))
     return zone_unprogrammed(snapshot, problems[0][0], " ".join(text for _, text in problems)) if problems else None
 

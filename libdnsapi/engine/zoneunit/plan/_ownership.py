@@ -55,7 +55,8 @@ def own_part(item: Item, observed: RecordSet, context: NameContext) -> RecordSet
 def _is_as_marked(item: Item, observed: RecordSet, context: NameContext) -> bool:
     """Return True if a record set has the content that the item wrote last.
 
-    A mark from before the zone was shared has no digest. It covers the declared content, and that before an edit.
+    A mark from before the zone was shared has no digest. It covers the declared content, and the content before an
+    edit.
     """
     mark, dialect = item.facts.mark, context.dialect
     if mark is None or item.key in context.left:
@@ -67,9 +68,10 @@ def _is_as_marked(item: Item, observed: RecordSet, context: NameContext) -> bool
 
 
 def _is_not_taken_over(item: Item, observed: RecordSet, context: NameContext) -> bool:
-    """Return True if a record set is still what an unanswered change was to replace, and the item never had it.
+    """Return True if a record set still has the content that an unanswered change was meant to replace.
 
-    The values that this change would keep are no proof then. An earlier change that wrote this content is one.
+    This applies only if the item never owned it. Values that the change would keep then prove nothing, but an earlier
+    change that wrote this content does.
     """
     written = context.written.get(item.key)
     if not written or item.facts.mark is not None or item.key in context.left:

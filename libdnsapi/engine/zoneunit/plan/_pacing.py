@@ -51,7 +51,7 @@ def small_changes(groups: Sequence[ChangeGroup]) -> int:
 
 
 def is_imminent(plan: Plan, allowed: Allowance, waited: timedelta) -> bool:
-    """Return True if a small change may be sent in a moment. A status write or a question now would only delay it."""
+    """Return True if a small change may be sent in a moment. A status write or a poll now would only delay it."""
     is_small = plan.waiting is not None and plan.waiting.few > 0
     return is_small and not plan.actions and not allowed.changes and allowed.wait < IMMINENT and waited < LONGEST_HOLD
 
@@ -62,7 +62,7 @@ def is_edit_new(snapshot: ZoneSnapshot) -> bool:
 
 
 def answer_can_wait(stored: UnitState, after: UnitState) -> bool:
-    """Return True if the only news is the id of a small batch that the provider accepted whole.
+    """Return True if the only change to store is the id of a small batch that the provider fully accepted.
 
     If the next edit already waits, one write stores this id and the next intent. A crash before that is the same as
     one during the call.
@@ -77,7 +77,7 @@ def answer_can_wait(stored: UnitState, after: UnitState) -> bool:
 
 
 def status_can_wait(snapshot: ZoneSnapshot, plan: Plan) -> bool:
-    """Return True if the only news is that changes are in progress. Such a write can wait."""
+    """Return True if the status would only say that changes are in progress. Such a write can wait."""
     news, zone = plan.status.items.values(), plan.status.zone
     if plan.actions or not news or not all(result.minor for result in news) or plan.status.state != snapshot.state:
         return False
@@ -91,9 +91,9 @@ class Unreported(NamedTuple):
     """The items without a status."""
 
     in_bulk: frozenset[ObjectKey]
-    """Those that need none yet."""
+    """The items that need no status yet."""
     due: frozenset[str]
-    """The names of the others."""
+    """The names of the items that need a status now."""
 
 
 def unreported(snapshot: ZoneSnapshot, observation: Observation) -> Unreported:

@@ -1,7 +1,7 @@
-"""Decides what a pending change holds up at its name. Pure.
+"""Decides what must wait for a pending change at its name. Pure.
 
-It always holds up completion: while a change of a record set is pending, no item of that record set is programmed or
-deleted. It also holds up the next change, unless the change is `listed`: accepted by a provider that shows it at once.
+Completion always waits: while a change of a record set is pending, no item of that record set is programmed or deleted.
+The next change also waits, unless the pending one is `listed`: accepted by a provider that shows it at once.
 """
 
 from collections.abc import Sequence
@@ -47,7 +47,7 @@ def decide_busy(items: Sequence[Item], draft: NameDraft, context: NameContext) -
 
 
 def hold_completion(items: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
-    """Take back the results that are true only when the pending changes are complete. Call this after all decisions."""
+    """Withdraw the results that are true only after the pending changes are complete. Call this after all decisions."""
     pending = {item.set_key for item in items if item.key in context.in_flight}
     for item in (item for item in items if item.set_key in pending and item.key not in draft.affected):
         result = draft.outcomes.get(item.key)
@@ -65,7 +65,7 @@ def _holds_up(item: Item, context: NameContext) -> bool:
 
 
 def _free_at(items: Sequence[Item], context: NameContext) -> datetime | None:
-    """Return when the next change may follow these items' listed changes. None: time is not what it waits for."""
+    """Return when the next change may follow these items' listed changes, or None if it waits for something else."""
     sent = (context.in_flight[item.key][0].submitted_at for item in items if item.key in context.listed)
     return max((at + BETWEEN_EDITS for at in sent if timedelta() <= context.now - at < BETWEEN_EDITS), default=None)
 

@@ -1,4 +1,4 @@
-"""Says what would happen to items that are only a preview. Pure.
+"""Predicts the results of items that are only a preview. Pure.
 
 The ordinary rules decide, on a draft that is then thrown away. A preview never gets a mark or a change.
 """
@@ -51,7 +51,7 @@ def is_decided(item: Item, result: RecordOutcome) -> bool:
 
 
 def _without_history(context: NameContext) -> NameContext:
-    """Return the context without what earlier items with the same keys have left in it."""
+    """Return the context without the state that earlier items with the same keys have left in it."""
     return NameContext(
         context.now,
         context.dialect,

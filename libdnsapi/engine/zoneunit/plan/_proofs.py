@@ -48,6 +48,6 @@ def _with_proof(item: Item, result: RecordOutcome, context: NameContext) -> Reco
 
 
 def _as_written(item: Item, context: NameContext) -> Mark:
-    """Return the mark for the content that the item wrote last, which a shared zone does not show now."""
+    """Return the mark for the content that the item wrote last, when a shared zone now has other content."""
     known = item.facts.mark.digest if item.facts.mark is not None else ""
     return replace(own_mark(item, context), digest=context.left.get(item.key) or known)

@@ -11,7 +11,7 @@ from libdnsapi.engine.zoneunit.snapshot import Item
 
 
 def wait_for_successors(leaving: Sequence[Item], live: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
-    """Take back each deletion with a successor that is not created in the same change."""
+    """Cancel each deletion whose successor is not created in the same change."""
     created = len(draft.creates)
     answered = {record_set.key.type for record_set in (*draft.remaining, *draft.creates.values())} if leaving else ()
     for item in leaving:

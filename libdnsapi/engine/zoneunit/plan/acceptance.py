@@ -18,7 +18,7 @@ from libdnsapi.engine.zoneunit.state import ACCOUNT_FORM
 
 
 class Extent(IntEnum):
-    """How much may be done for a zone."""
+    """Which operations are allowed for a zone."""
 
     NOTHING = 0
     """The provider cannot be asked."""

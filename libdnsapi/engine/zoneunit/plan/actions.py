@@ -94,7 +94,7 @@ class Notice:
     action: str
     type: Literal["Normal", "Warning"] = "Normal"
     progress: bool = False
-    """True if it only says how far a change is."""
+    """True if it only reports the progress of a change."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,7 +127,7 @@ class StatusPlan:
     request: str | None = None
     """The reconcile request that was answered. None: not known yet."""
     in_bulk: frozenset[ObjectKey] = frozenset()
-    """Pending items that get no status yet (see `bulks`)."""
+    """Pending items that get no status yet (see `_pacing`)."""
     markers: MarkerSurvey | None = None
     """The answer to a request about markers, if this plan has one."""
 
@@ -137,10 +137,10 @@ class ReadAgain:
     """Names to read again after a pause, because the last read may have shown old or wrong data."""
 
     lagging: frozenset[str] = frozenset()
-    """They do not show an accepted change yet."""
+    """Names that do not show an accepted change yet."""
     pause: timedelta = timedelta()
     absent: frozenset[str] = frozenset()
-    """They lack a record set that we did not delete. They are read after `unconfirmed_wait`."""
+    """Names that lack a record set that we did not delete. They are read after `unconfirmed_wait`."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -70,7 +70,7 @@ def assemble(
 
 
 def _is_private(snapshot: ZoneSnapshot, work: ZoneWork) -> bool | None:
-    """Return the type of the unit's zone. Until there is one, the class tells. None: not known."""
+    """Return True if the unit's zone is private. Until the zone exists, use the class. None if unknown."""
     if work.state.zone_id:
         return work.state.private
     return snapshot.wants_private if isinstance(snapshot.parameters, ZonePolicy) else None

@@ -1,6 +1,6 @@
 """Chooses the next batch: small changes first, within the provider's limits, and all changes of a name together.
 
-Record sets that others refer to go before these.
+A record set is sent before those that refer to it.
 """
 
 from collections import Counter

@@ -19,7 +19,7 @@ from libdnsapi.engine.zoneunit.state import DeletionGuard, Removals
 
 TOKEN_LENGTH = 12
 REMINDER = timedelta(minutes=45)
-"""After which time the Event is repeated. The API server deletes Events after an hour."""
+"""The time after which the Event is repeated. The API server deletes Events after an hour."""
 _NOTHING_HELD = DeletionGuard().model_dump(
     include={"held_since", "held", "deleted", "token", "token_since", "told_token", "told_at"}
 )
@@ -87,7 +87,7 @@ def judge(
 
 
 def _still_held(guard: DeletionGuard, wanted: set[str], case: GuardCase) -> set[str]:
-    """Return the deletions that were held before and are still to be made, now or later."""
+    """Return the previously held deletions that are still outstanding."""
     if guard.held_since is None:
         return set()
     if guard.held:

@@ -65,7 +65,10 @@ def isolate(batch: Batch, refusals: Sequence[Refusal], dialect: Dialect) -> Isol
 
 
 def _meant(refusal: Refusal, there: Batch) -> Batch:
-    """Return the parts of a name that a refusal is about. None if it may be any member of a group: halving tells."""
+    """Return the parts of a name that a refusal is about.
+
+    None if it may be any member: splitting the batch finds out.
+    """
     of_type = [part for part in there if refusal.type in part.types]
     if named := [part for part in of_type if _named(refusal) in part.set_keys]:
         return named

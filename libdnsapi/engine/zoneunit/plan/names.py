@@ -49,7 +49,7 @@ class Affected:
     """What the change replaces and writes. Set only in a batch that is about to be sent."""
     set_identifier: str = ""
     overwrites: str = ""
-    """If the change takes over a record set that differs: that record set, for people."""
+    """If the change takes over a record set that differs: a description of that record set for messages."""
 
     @property
     def set_key(self) -> RecordSetKey:
@@ -237,7 +237,7 @@ class NameDraft:
         return same_set(item, self.seen)
 
     def say(self, item: Item, fact: ConditionValue | None, mark: Mark | None = None) -> None:
-        """Store the result for an item."""
+        """Store the result for an item in the draft."""
         self.outcomes[item.key] = outcome(item, fact, mark=mark)
 
     def create(self, item: Item, desired: RecordSet, *, again: bool = False, overwrites: str = "") -> None:
@@ -251,7 +251,7 @@ class NameDraft:
         self.affected.setdefault(item.key, _affected(item, ""))
 
     def keep(self, item: Item) -> None:
-        """Take back the changes for an item. A deletion that another item needs stays."""
+        """Cancel the changes for an item. A deletion that another item needs stays."""
         self.affected.pop(item.key, None)
         self.creates.pop(item.key, None)
         if all(other.set_key != item.set_key for other in self.affected.values()):
@@ -337,7 +337,7 @@ def same_set(item: Item, seen: Iterable[RecordSet]) -> RecordSet | None:
 
 
 def in_place_of(item: Item, seen: Iterable[RecordSet]) -> Seen:
-    """Return the record sets of the item's type that it cannot stand beside: its own, and those with other routing."""
+    """Return the record sets of the item's type that conflict with it: those with its key or with other routing."""
     return tuple(each for each in seen if each.key.type == item.type and each.key.set_key.conflicts_with(item.set_key))
 
 
@@ -347,7 +347,7 @@ def simple(record_sets: Iterable[RecordSet]) -> RecordSet | None:
 
 
 def blocked_by(desired: RecordSet, remaining: Iterable[RecordSet], dialect: Dialect) -> RecordSet | None:
-    """Return a record set at this name beside which the desired one cannot exist, or None."""
+    """Return a record set at this name that excludes the desired one, or None."""
     return next((other for other in remaining if clash(desired, other, dialect)), None)
 
 

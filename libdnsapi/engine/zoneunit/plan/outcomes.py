@@ -57,7 +57,7 @@ class RecordOutcome:
     data: JsonObject | None = None
     """The record set's public data."""
     warnings: tuple[StatusWarning, ...] | None = None
-    """None: they do not change."""
+    """The record set's warnings. None leaves them unchanged."""
 
 
 def held_message(held: HeldDeletions) -> str:

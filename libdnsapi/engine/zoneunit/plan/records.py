@@ -139,7 +139,7 @@ def _decide_live(item: Item, leaving: Sequence[Item], draft: NameDraft, context:
 
 
 def _in_the_way(item: Item, leaving: Sequence[Item], draft: NameDraft, context: NameContext) -> str:
-    """Return a message if a record set of the item's type has its place and cannot become its own, otherwise ""."""
+    """Return a message if a record set that the item cannot own occupies its name and type, otherwise ""."""
     for other in in_place_of(item, draft.seen):
         if other.foreign:
             return routed_message(other)

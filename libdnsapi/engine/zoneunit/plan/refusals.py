@@ -1,4 +1,4 @@
-"""Finds record sets that cannot be written now, or never. Their status says why, and their changes are not sent."""
+"""Finds record sets that cannot be written, now or ever. Their status says why, and their changes are not sent."""
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING

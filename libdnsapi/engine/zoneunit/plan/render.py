@@ -126,7 +126,7 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
 
 
 def _markers(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
-    """Return the answer about markers. It stays as long as its annotation."""
+    """Return the report about markers. It is kept as long as its annotation exists."""
     request, old = marker_request(unit.metadata.annotations), unit.status.zone
     report = plan.markers.report if plan.markers is not None else old and old.markers
     return {"markers": report.to_json()} if request and report and request.is_answered_by(report) else {}

@@ -157,7 +157,7 @@ def drop_settled(
 
 
 def _is_repeated(item: bytes, change: PendingChange, others: Iterable[PendingChange]) -> bool:
-    """Return True if another change proves the same. Retries during an outage must not fill the state."""
+    """Return True if another change proves the same. This keeps retries during an outage from filling the state."""
     same = (change.contents[item], change.fingerprints_of(item))
     return any((other.contents.get(item), other.fingerprints_of(item)) == same for other in others)
 
@@ -189,7 +189,7 @@ def _out_of_sight(change: PendingChange, known: Mapping[bytes, ObjectKey], snaps
 def without_replaced(earlier: Iterable[PendingChange], accepted: Iterable[PendingChange]) -> list[PendingChange]:
     """Return the earlier changes without the items of accepted ones, and without changes that are then empty.
 
-    Otherwise an earlier change that ends later would pass for the present content.
+    Otherwise an earlier change that ends later would be mistaken for the current content.
     """
     replaced = {key for change in accepted if change.id not in UNPROVEN for key in change.contents}
     left = (

@@ -1,4 +1,4 @@
-"""Collects the parts of a plan while it is being made, and answers small questions about the unit."""
+"""Collects the parts of a plan while it is being built, and has small queries about the unit."""
 
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -37,10 +37,10 @@ class ZoneWork:
     open_removals: bool = False
     """True if a record set that must be deleted still exists, or its deletion is pending."""
     in_bulk: frozenset[ObjectKey] = frozenset()
-    """Pending items that get no status yet (see `bulks`)."""
+    """Pending items that get no status yet (see `_pacing`)."""
     read_again: ReadAgain = field(default_factory=ReadAgain)
     markers: MarkerSurvey | None = None
-    """None: nobody asks about markers, or there was no decision about records."""
+    """The survey of markers. None if no annotation asks for it, or if there was no decision about records."""
 
 
 def paused(snapshot: ZoneSnapshot) -> bool:

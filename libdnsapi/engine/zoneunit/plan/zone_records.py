@@ -28,7 +28,7 @@ from libdnsapi.engine.zoneunit.state import Restore, UnitState
 
 FIRST_PAUSE = timedelta(seconds=0.5)
 LONGEST_PAUSE = timedelta(minutes=1)
-"""Between two reads of a name that does not show an accepted change yet."""
+"""The longest time between two reads of a name that does not show an accepted change yet."""
 
 
 def work_on_records(
