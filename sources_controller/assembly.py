@@ -214,7 +214,7 @@ class Assembly:
         manager.controller(HOSTS, hosts, self._host_queue, workers=WORKERS)
 
     def complete(self) -> bool:
-        """True once all sources are evaluated and the table of pipelines is built. Nothing is deleted before that."""
+        """Return True once all sources are evaluated and the table of pipelines is built. Deletions wait for that."""
         return self._discovery.done and all_settled(self._sources.watches) and not self.evaluations.has_pending
 
     def _held(self) -> set[SourceKey]:

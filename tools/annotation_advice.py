@@ -15,17 +15,17 @@ class Marking(NamedTuple):
 
 
 ANNOTATIONS: dict[str, Marking] = {
-    names.DESCRIPTION_ANNOTATION: Marking("any", "any text", "For people; nobody acts on it."),
+    names.DESCRIPTION_ANNOTATION: Marking("any", "any text", "A note for people. No controller reads it."),
     names.RECONCILE_REQUEST_ANNOTATION: Marking(
         "Zone",
-        "any, each time another one",
-        "The Zone and all its record sets are compared with Route 53 at once, and what was refused is tried again.",
+        "any new value",
+        "Compares the Zone and all its record sets with the provider now, and retries refused changes.",
     ),
     names.PAUSED_ANNOTATION: Marking(
         "Zone",
         "`true`, in any case",
-        "Route 53 is compared and reported, and nothing is written there until it is removed. `status.paused` says "
-        "since when that is in force.",
+        "Stops all writes to the provider until you remove it. The controller still compares and reports. "
+        "`status.paused` says when the pause began.",
     ),
     names.CONFIRM_DELETIONS_ANNOTATION: Marking(
         "Zone",
@@ -40,30 +40,30 @@ ANNOTATIONS: dict[str, Marking] = {
     ),
     names.RECREATE_ZONE_ANNOTATION: Marking(
         "Zone",
-        "the token of the condition's message",
-        "Has a hosted zone that vanished at Route 53 made anew, with other name servers, and its record sets in it.",
+        "the token in the condition's message",
+        "Recreates a zone that was deleted at the provider, with its record sets. It gets other name servers.",
     ),
     names.DELETION_POLICY_ANNOTATION: Marking(
         "RecordSet",
         "`Delete` or `Retain`",
-        "Retain: its deletion leaves its record set at the provider, for nobody ([keep records](../how-to/retain.md)). "
-        "Delete, as without it: the record set goes. Any other value holds the deletion.",
+        "With Retain, the record stays at the provider after a deletion ([keep records](../how-to/retain.md)). "
+        "With Delete, the default, it is deleted. Any other value holds the deletion.",
     ),
     names.ALLOW_RETAIN_ANNOTATION: Marking(
         "Zone",
         "`true`, in any case",
-        "RecordSets of other namespaces may leave their record sets behind; those of its own always may.",
+        "RecordSets of other namespaces may retain their records. Those of the Zone's namespace always may.",
     ),
     names.IGNORE_DELEGATIONS_ANNOTATION: Marking(
         "Zone",
         "`true`, in any case",
-        "The Zone's deletion does not wait for delegations with `ns.fromZone`. One that stays can be taken over.",
+        "The Zone's deletion does not wait for delegations with `ns.fromZone`. Others can take over a remaining one.",
     ),
     names.ALLOW_ADOPTION_ANNOTATION: Marking(
         "Zone",
         "`true`, in any case",
         "RecordSets of other namespaces may take over records with `whenDifferent: Overwrite` or by `marker`, within "
-        "the names and types that the Zone allows them. What they have taken over stays theirs without it.",
+        "the names and types that the Zone allows them. They keep adopted records after you remove it.",
     ),
     names.PREVIEW_ANNOTATION: Marking(
         "Zone",
@@ -86,7 +86,7 @@ ANNOTATIONS: dict[str, Marking] = {
     names.RESTORE_ANNOTATION: Marking(
         "ZoneUnit",
         "`adopt-matching`",
-        "The ledger's status is lost: record sets that equal their items are ours ([restore](../how-to/restore.md)).",
+        "After the ledger's status was lost, adopts the records that match it ([restore](../how-to/restore.md)).",
     ),
 }
 LABELS: dict[str, Marking] = {

@@ -56,7 +56,7 @@ _CALL = f"${{provider}}_({'|'.join(sorted(_CALL_WORDS))})"
 CALLS, CALL_SECONDS = f"{_CALL}s_total", f"{_CALL}_duration_seconds"
 
 ROWS: dict[str, list[Panel]] = {
-    "Is it well?": [
+    "Health": [
         Panel(
             "Leaders",
             "short",
@@ -65,7 +65,7 @@ ROWS: dict[str, list[Panel]] = {
             "stat",
         ),
         Panel(
-            "Oldest sign of life of a watch",
+            "Time since the last watch event",
             "s",
             {"{{resource}}": 'max by (resource) (dnsapi_informer_last_event_age_seconds{namespace=~"$ns"})'},
             "Bookmarks come about once a minute.",
@@ -99,17 +99,17 @@ ROWS: dict[str, list[Panel]] = {
             },
         ),
         Panel(
-            "Time that changes wait (95 %)",
+            "Queue wait (95 %)",
             "s",
             {"{{controller}}": _quantile(0.95, "workqueue_queue_duration_seconds", "controller")},
         ),
         Panel(
-            "Keys that wait",
+            "Queue depth",
             "short",
             {"{{controller}}": 'max by (controller) (workqueue_depth{namespace=~"$ns"})'},
         ),
         Panel(
-            "Time of a reconcile (95 %)",
+            "Reconcile duration (95 %)",
             "s",
             {"{{controller}}": _quantile(0.95, "controller_runtime_reconcile_time_seconds", "controller")},
         ),
@@ -135,7 +135,7 @@ ROWS: dict[str, list[Panel]] = {
             "Wait for the request budget (95 %)",
             "s",
             {"{{budget}} {{priority}}": _quantile(0.95, "${provider}_budget_wait_seconds", "budget, priority")},
-            "user: changes of people; verify: results of changes; drift: comparisons without a change.",
+            "user: changes by users; verify: checks of sent changes; drift: periodic comparisons.",
         ),
         Panel(
             "Share of the configured rate in use",
@@ -164,7 +164,7 @@ ROWS: dict[str, list[Panel]] = {
             "Zones that are not programmed",
             "short",
             {"{{zone}}": 'min by (zone) (${provider}_zone_programmed{namespace=~"$ns"}) < 1'},
-            "Nothing here is good news.",
+            "Empty if all zones are programmed.",
         ),
         Panel(
             "Oldest change in flight",
@@ -193,7 +193,7 @@ ROWS: dict[str, list[Panel]] = {
     "Admission": [
         Panel("Reviews", "reqps", {"{{verdict}}": _rate("dnsapi_webhook_reviews_total", "verdict")}),
         Panel(
-            "Time of a review (99 %)",
+            "Review duration (99 %)",
             "s",
             {"{{path}}": _quantile(0.99, "dnsapi_webhook_review_duration_seconds", "path")},
         ),
@@ -218,7 +218,7 @@ ROWS: dict[str, list[Panel]] = {
             },
         ),
         Panel(
-            "What is not published as asked",
+            "Objects not published as requested",
             "short",
             {
                 "{{reason}} {{pipelines}}": 'max by (reason, pipelines) (dnsapi_sources_findings{namespace=~"$ns"})',

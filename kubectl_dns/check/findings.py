@@ -115,7 +115,7 @@ def records(cluster: Cluster, namespace: str) -> Finding:
     wrong = [f"{states[state]} {state}" for state in State if states[state] and state is not State.LIVE]
     if not wrong and not needing:
         return Finding("records", ExplanationResult.OK, f"{len(found)} RecordSets{where} are live")
-    person = f"{output.count(needing, 'needs', 'need')} a person" if needing else "none needs attention"
+    person = f"{output.count(needing, 'needs', 'need')} attention" if needing else "none needs attention"
     message = f"of {len(found)} RecordSets{where}: {'; '.join(filter(None, (', '.join(wrong), person)))}"
     hint = f"kubectl dns records --problems {'--all-namespaces' if whole else f'--namespace {namespace}'}"
     return Finding("records", ExplanationResult.WAIT, message, "how-to/kubectl-dns.md", hint if needing else "")

@@ -24,7 +24,9 @@ def pipeline_filter_problems(spec: PipelineSpec, home: str) -> Iterator[Problem]
     yield from _regex_problems(spec.domain_filter or DomainFilter())
     for position, name in enumerate(spec.sources or ()):
         if name not in SOURCE_NAMES:
-            yield Problem(f"spec.sources[{position}]", f'"{name}" is no source; write one of {", ".join(SOURCE_NAMES)}')
+            yield Problem(
+                f"spec.sources[{position}]", f'"{name}" is not a source; write one of {", ".join(SOURCE_NAMES)}'
+            )
     yield from _namespace_problems(spec.namespaces or (), home)
     yield from _type_problems("spec.managedRecordTypes", spec.managed_record_types or ())
     yield from _type_problems("spec.excludeRecordTypes", spec.exclude_record_types or ())

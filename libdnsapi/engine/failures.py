@@ -73,7 +73,7 @@ CONSEQUENCES: Mapping[Failure, Consequence] = MappingProxyType(
         Failure.ZONE_NOT_EMPTY: Consequence(
             Reason.PROVIDER_CONFLICT,
             Recovery.LATER,
-            "remove them at the provider, or set zoneDeletionPolicy: Retain in the ZoneClass",
+            "remove them at the provider, or let the ZoneClass retain its zones",
         ),
         Failure.BATCH_REFUSED: Consequence(Reason.PROVIDER_INVALID_REQUEST, Recovery.EDIT, ""),
         Failure.LIMIT_EXCEEDED: Consequence(

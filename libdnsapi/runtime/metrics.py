@@ -83,7 +83,7 @@ class Metrics:
         )
         self.terminal_errors = Counter(
             "controller_runtime_terminal_reconcile_errors",
-            "Reconciles that failed with an error that a retry cannot fix.",
+            "Reconciles that failed with an error that a retry cannot solve.",
             controller,
             registry=self.registry,
         )

@@ -193,7 +193,7 @@ REFUSED: dict[str, tuple[Document, str, str]] = {
         "spec.rdata",
         "all other types need it",
     ),
-    "A with rdata": (changed(RECORD_SET, spec__rdata={"values": ["192.0.2.1"]}), "spec.rdata", "bodies of their own"),
+    "A with rdata": (changed(RECORD_SET, spec__rdata={"values": ["192.0.2.1"]}), "spec.rdata", "their own fields"),
     **{
         f"DS at {name}": (
             changed(RECORD_SET, spec__type="DS", spec__name=name, spec__a=ABSENT, spec__rdata={"values": ["x"]}),
@@ -227,12 +227,12 @@ REFUSED: dict[str, tuple[Document, str, str]] = {
     "a null MX beside another one": (
         record_set("MX", records=[NULL_MX, MX]),
         "spec.mx.records",
-        "stands alone and has preference 0",
+        "must be the only record and have preference 0",
     ),
     "a null MX with a preference": (
         record_set("MX", records=[{**NULL_MX, "preference": 10}]),
         "spec.mx.records",
-        "stands alone and has preference 0",
+        "must be the only record and have preference 0",
     ),
     "a preference too large": (
         record_set("MX", records=[{**MX, "preference": 65536}]),

@@ -171,4 +171,4 @@ def test_a_grant_cannot_be_written_even_with_the_right_to(tenant: Tenant) -> Non
 
     told = eventually(refusal, lambda text: "cannot create resource" not in text, what="the right")
 
-    assert "zonegrants are written by the controllers alone" in told
+    assert "zonegrants are written only by the controllers" in told

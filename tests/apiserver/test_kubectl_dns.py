@@ -145,7 +145,7 @@ def test_a_zone_can_be_chosen_and_a_name_that_is_in_none_has_no_answer(dns: Prog
     assert (chosen.status, yaml.safe_load(chosen.out)["live"], tenants.status) == (0, True, 0)
     assert (missing.status, missing.err) == (2, 'error: zones.dns.appthrust.io "other" not found\n')
     assert outside.status == 2
-    assert "It is in no Zone that you may read (listed.example)." in outside.err
+    assert "It is not in any Zone that you may read (listed.example)." in outside.err
     assert absent.err == f"error: there is no RecordSet {TEAM}/absent that you may read\n"
 
 
@@ -288,7 +288,7 @@ def test_before_an_installation_rights_and_names_are_checked(dns: Program, kube:
     partly = dns("check", "--pre", "--output=json", tenant(kube, TEAM))
 
     assert [one["result"] for one in before.document["findings"]] == ["ok", "ok", "ok"]
-    assert "short names that others have: rset (rulesets.other.example)" in after.out
+    assert "other projects use these short names: rset (rulesets.other.example)" in after.out
     assert after.status == 0
     assert [one["result"] for one in partly.document["findings"]] == ["ok", "fail", "unknown"]
 

@@ -95,7 +95,7 @@ REFUSED = {
     "the role of the controller for a namespace": (
         dns_provider(spec__credentialsRef=None),
         "spec.credentialsRef",
-        "a namespace never acts with the controller's own role",
+        "a DNSProvider may not use the controller's own role",
     ),
     "an unknown setting": (
         dns_provider(spec__config={"aws-profile": "x"}),

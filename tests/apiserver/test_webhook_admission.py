@@ -105,10 +105,10 @@ def test_a_bad_status_is_refused(webhook: WebhookProcess, kube: Kube) -> None:
 def test_ledgers_are_closed_to_everybody_but_their_writers(
     webhook: WebhookProcess, kube: Kube, core: Kube, operator: Kube
 ) -> None:
-    with pytest.raises(KubeError, match="zoneunits are written by the controllers alone"):
+    with pytest.raises(KubeError, match="zoneunits are written only by the controllers"):
         operator.apply(_unit("ledger"))
     core.apply(_unit("ledger"))
-    with pytest.raises(KubeError, match="written by the controllers alone"):
+    with pytest.raises(KubeError, match="written only by the controllers"):
         operator.merge_patch(API, "ZoneUnit", NAMESPACE, "ledger", {"metadata": {"annotations": {"a": "b"}}})
     kube.merge_patch(API, "ZoneUnit", NAMESPACE, "ledger", {"metadata": {"annotations": {"a": "b"}}})
 
@@ -146,12 +146,12 @@ def test_histories_are_closed_like_ledgers_and_go_with_their_namespace(
     name = "webhook-history"
     kube.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
     page, where = objects.zone_history(metadata__namespace=name), (API, "ZoneHistory", name, "example-com-1")
-    with pytest.raises(KubeError, match="zonehistories are written by the controllers alone"):
+    with pytest.raises(KubeError, match="zonehistories are written only by the controllers"):
         operator.apply(page)
     core.apply(page)
-    with pytest.raises(KubeError, match="written by the controllers alone"):
+    with pytest.raises(KubeError, match="written only by the controllers"):
         operator.merge_patch(*where, {"spec": {"entries": []}})
-    with pytest.raises(KubeError, match="written by the controllers alone"):
+    with pytest.raises(KubeError, match="written only by the controllers"):
         operator.delete(*where)
     kube.delete("v1", "Namespace", "", name)
     eventually(lambda: kube.find("v1", "Namespace", "", name), lambda found: found is None, what="no namespace")

@@ -104,7 +104,7 @@ async def test_of_several_accounts_the_spec_names_one() -> None:
         several = await here.check()
         assert (several.ready.reason, several.ready.message) == (
             "AccountMismatch",
-            "The API token acts in 2 accounts: say in spec.accountID which one to use",
+            "The API token has access to 2 accounts: choose one in spec.accountID",
         )
         chosen = await here.check(OTHER)
         assert isinstance(chosen.status, CloudflareIdentityStatus)

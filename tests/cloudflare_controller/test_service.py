@@ -122,7 +122,7 @@ async def test_a_large_batch_that_is_refused_for_something_else_does_not_make_la
 
 async def test_where_a_later_part_fails_the_outcome_is_unknown() -> None:
     async with cloudflare("free") as cf:
-        with pytest.raises(ServiceError, match=r"a part of the changes was made.*81045") as raised:
+        with pytest.raises(ServiceError, match=r"some changes were applied.*81045") as raised:
             await cf.create(*(a("192.0.2.1", name=f"n{number}") for number in range(250)))
         assert raised.value.failure is Failure.UNKNOWN_OUTCOME
         assert len(cf.zone.records) == 200
@@ -208,7 +208,7 @@ async def test_a_pending_zone_is_as_good_as_an_active_one(status: str, type_: st
 async def test_the_first_429_is_the_last_call_until_the_time_that_it_names() -> None:
     async with cloudflare() as cf:
         cf.world.requests = 0  # the dashboard has used them up
-        with pytest.raises(ServiceError, match="fewer requests"):
+        with pytest.raises(ServiceError, match="limits the request rate"):
             await cf.read()
         for _ in range(5):
             with pytest.raises(ServiceError, match="until 00:05 UTC"):

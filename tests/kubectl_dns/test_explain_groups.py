@@ -57,7 +57,7 @@ def test_the_record_sets_of_two_zones_are_no_rivals(monkeypatch: pytest.MonkeyPa
     MemoryCluster(monkeypatch, PUBLIC, PRIVATE, OUTER, INNER)
     done = called("explain", WWW, "--no-dns", "-n", "team-a")
 
-    assert (done.status, "Also asked for" in done.out) == (0, False)
+    assert (done.status, "Also requested" in done.out) == (0, False)
     assert f"{WWW} A in private Zone dns/inside is live. RecordSet team-a/inner" in done.out
     assert f"{WWW} A in public Zone dns/public is live. RecordSet team-a/outer" in done.out
 
@@ -177,8 +177,8 @@ def test_a_delegation_shows_its_child_and_a_referral_is_its_answer(monkeypatch: 
 @pytest.mark.parametrize(
     ("name", "asks", "status", "said"),
     [
-        ("blue", True, 0, "also one of another cluster"),
-        ("inner", False, 0, "DNS was not asked: its Zone is private"),
+        ("blue", True, 0, "possibly in another cluster"),
+        ("inner", False, 0, "DNS was not queried, because the Zone is private"),
         ("inner", True, 4, "answers 192.0.2.2"),
     ],
 )

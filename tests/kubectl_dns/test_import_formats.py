@@ -141,7 +141,7 @@ b: {type: TXT, ttl: 60, value: 'k\"\"ey'}
 """
     (note,) = imported(tmp_path, content, DOMAIN, "--provider=route53").answer["notes"]
 
-    assert note == "backslashes stay characters in 1 text, first at b.example.com; compare with the zone"
+    assert note == "backslashes are kept literally in 1 text, first at b.example.com; compare with the zone"
 
 
 @pytest.mark.parametrize(("target", "names"), [("", ["c"]), ("inner", ["b", "c"]), ("outer", ["c", "d"])])

@@ -151,7 +151,7 @@ def test_the_list_has_differences_unmanaged_records_and_the_next_step(world: Wor
     assert [" ".join(line.split()) for line in ended.out.splitlines()] == [
         "NAME TYPE RESULT DETAIL",
         "api.example.com A corrected, same answers why",
-        "old.example.com A no longer managed It has the marker, but no object asks for it. It stays as it is.",
+        "old.example.com A no longer managed It has the marker, but no object requests this name. It stays as it is.",
         "www.example.com A taken over as it is",
     ]
     assert "a source is not read" in ended.err

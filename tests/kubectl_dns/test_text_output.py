@@ -69,5 +69,5 @@ def test_only_addresses_get_into_blocks_for_terraform(address: str, tmp_path: Pa
     done = called("import", tmp_path / "state.json", "--zone=dns/z", "--removed", tmp_path / "removed.tf")
 
     assert done.status == 2
-    assert "state.json: record 1 has an address that is not one of Terraform" in done.err
+    assert "state.json: record 1 has an address that is not a Terraform resource address" in done.err
     assert not (tmp_path / "removed.tf").exists()

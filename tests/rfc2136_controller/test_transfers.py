@@ -87,5 +87,5 @@ async def test_an_unsigned_answer_is_neither_data_nor_success() -> None:
             await service.version(zone)
         with pytest.raises(ServiceError, match="not signed"):
             await service.submit(zone, [create(record_set("www", "A", "192.0.2.1"))])
-        with pytest.raises(ServiceError, match="broke a zone transfer off"):
+        with pytest.raises(ServiceError, match="aborted a zone transfer"):
             await service.page(zone)

@@ -617,7 +617,7 @@ def test_a_successor_waits_if_a_retain_without_permission_interrupts_the_handove
         s.time.wait(0.035)
         s.tenants.retain(WWW)
         s.time.wait(60)
-        assert "until one of both goes" in status(s, "team-a/www-a-b")
+        assert "until one of the two is deleted" in status(s, "team-a/www-a-b")
         assert answers(s) == ["192.0.1.1"]
 
 

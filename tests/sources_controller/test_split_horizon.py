@@ -129,8 +129,8 @@ async def test_a_route_that_no_pipeline_selects_says_so(world: World) -> None:
 @pytest.mark.parametrize(
     ("spec", "told"),
     [
-        ({"gateways": {"classNames": ["intrenal"]}}, "spec.gateways selects none of the Gateways that exist"),
-        ({"ingressClassNames": ["ngnix"]}, "spec.ingressClassNames names the class of no Ingress that exists"),
+        ({"gateways": {"classNames": ["intrenal"]}}, "spec.gateways matches no existing Gateway"),
+        ({"ingressClassNames": ["ngnix"]}, "spec.ingressClassNames matches no existing Ingress"),
     ],
 )
 @pytest.mark.spec("ROUTE-ST-021")

@@ -114,5 +114,5 @@ def test_of_a_large_object_every_rule_tells_the_first_fault_alone(entry: Admissi
     ):
         if rule is not None:
             (fault,) = rule(replace(review, bulky=True), snapshot).problems
-            assert fault.message.endswith("(the first fault in a large object)")
+            assert fault.message.endswith("(only the first error of a large object is shown)")
             assert "hush" not in fault.message

@@ -166,7 +166,7 @@ async def test_a_child_that_was_released_leaves_the_record_and_a_warning() -> No
     await world.settle()
     assert (servers(world), is_published(world)) == (FIRST, True)
     assert (warnings(world), world.record_set(NS).status.delegation) == (["DelegationOutdated"], "Abandoned")
-    assert message(world, NS).endswith("The present delegation stays published.")
+    assert message(world, NS).endswith("The current delegation stays published.")
 
 
 async def test_a_child_that_the_cache_does_not_show_changes_nothing() -> None:

@@ -269,6 +269,6 @@ async def test_a_delegation_to_a_zone_that_is_gone_says_so(served: World) -> Non
     served.restart()
     await served.settle()
     assert served.record_set(delegation).status.delegation == "Abandoned"
-    assert "of a Zone that is gone" in warnings(served, delegation)["DelegationOutdated"]
+    assert "of a deleted Zone" in warnings(served, delegation)["DelegationOutdated"]
     assert len(told(served, delegation, "DelegationOutdated")) == 1
     assert served.record_set(ObjectKey("platform", "us")).status.warnings is None

@@ -91,7 +91,7 @@ CONFIG = "recordSet.conversion.toStorage.webhook.clientConfig"
         (
             f"{V2}.zone.schemas.adoption",
             schema({"x": text(pattern="(?=a)b")}),
-            f"{V2}.zone.schemas.adoption.openAPIV3Schema.properties.x.pattern: is no valid OpenAPI v3 schema",
+            f"{V2}.zone.schemas.adoption.openAPIV3Schema.properties.x.pattern: is not a valid OpenAPI v3 schema",
         ),
         (
             f"{V2}.zone.schemas.adoption",
@@ -118,12 +118,12 @@ CONFIG = "recordSet.conversion.toStorage.webhook.clientConfig"
         (
             f"{V2}.recordSet.disableValidations",
             [{"name": "require-name", "when": "true"}],
-            f"{V2}.recordSet.disableValidations[0].name: cannot be disabled; what can: forbid-cname-apex,",
+            f"{V2}.recordSet.disableValidations[0].name: cannot be disabled; only these can: forbid-cname-apex,",
         ),
         (
             f"{V2}.zoneUnit.disableValidations",
             [{"name": "require-ttl", "when": "true"}],
-            f"{V2}.zoneUnit.disableValidations[0].name: cannot be disabled; what can: forbid-cname-coexistence",
+            f"{V2}.zoneUnit.disableValidations[0].name: cannot be disabled; only these can: forbid-cname-coexistence",
         ),
         (
             f"{V2}.zoneUnit.validationRules",
@@ -175,7 +175,7 @@ CONFIG = "recordSet.conversion.toStorage.webhook.clientConfig"
         (
             f"{V1}.zone.conversion",
             cel("'x'"),
-            f"{V1}.zone.conversion.toStorage.cel: must give an object, this is string",
+            f"{V1}.zone.conversion.toStorage.cel: must return an object, this is string",
         ),
         (
             f"{V1}.zone.conversion",
@@ -236,7 +236,7 @@ def test_a_provider_with_very_much_cel_is_refused_before_it_is_compiled() -> Non
     put(f"{V2}.zone.validationRules", rules)(provider)
 
     (problem,) = provider_problems(provider)
-    assert str(problem).startswith("spec.versions: must not have more than 2500 words and signs of CEL in all, has 4")
+    assert str(problem).startswith("spec.versions: must not have more than 2500 CEL tokens in total, has 4")
 
 
 def test_equal_expressions_count_once() -> None:

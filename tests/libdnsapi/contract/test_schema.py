@@ -57,14 +57,14 @@ def test_a_structural_schema_has_no_problems(schema: dict[str, Any]) -> None:
         ({"type": "object", "additionalProperties": {"type": "string"}}, "additionalProperties.description: is requi"),
         (
             {"type": "object", "properties": {"a": text()}, "additionalProperties": text()},
-            "additionalProperties: must not be a schema beside properties",
+            "additionalProperties: must not be a schema if properties is set",
         ),
         (closed(a=text(**{"$ref": "#/x"})), "properties.a.$ref: is not a keyword of structural schemas"),
         ({"type": "object", "definitions": {}}, "definitions: is not a keyword of structural schemas"),
         ({"type": "object", "x-kubernetes-validations": []}, "x-kubernetes-validations: is not supported: write val"),
         ({**closed(a=text()), "anyOf": [{"properties": {"b": {}}}]}, "anyOf[0].properties.b: must also be specified"),
-        ({**closed(a=text()), "anyOf": [{"type": "object"}]}, "anyOf[0].type: must not stand inside allOf, anyOf"),
-        (closed(a=text(**{"x-kubernetes-int-or-string": True})), "properties.a.type: must be absent beside"),
+        ({**closed(a=text()), "anyOf": [{"type": "object"}]}, "anyOf[0].type: must not be inside allOf, anyOf"),
+        (closed(a=text(**{"x-kubernetes-int-or-string": True})), "properties.a.type: must not be set together with"),
         (closed(a=7), "properties.a: must be an object"),
     ],
 )

@@ -198,7 +198,7 @@ async def test_no_server_and_a_silent_server_are_unavailable(script: Script, met
 
 def test_refused_credentials_are_told_in_words() -> None:
     body = b'{"kind": "Status", "code": 401, "reason": "Unauthorized", "message": "Unauthorized"}'
-    told = "the API server does not accept the credentials: have they expired, or are they of another cluster?"
+    told = "the API server does not accept the credentials: have they expired, or are they for another cluster?"
     assert errors.from_response(401, body).message == told
 
 

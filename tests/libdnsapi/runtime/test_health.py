@@ -63,7 +63,7 @@ async def test_a_taken_port_is_an_error(health: HealthServer) -> None:
 
 async def test_a_host_that_is_no_name_is_an_error() -> None:
     server = HealthServer(Metrics().registry, "a" * 80)
-    with pytest.raises(CannotListenError, match="see --health-host, --health-port: the host is no name"):
+    with pytest.raises(CannotListenError, match="see --health-host, --health-port: the host is not a valid name"):
         await server.start()
 
 

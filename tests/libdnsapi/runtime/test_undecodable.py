@@ -115,7 +115,7 @@ async def test_an_object_over_which_our_own_code_fails_is_left_out_and_stops_no_
     value = metrics.registry.get_sample_value
     assert value("dnsapi_informer_unfit_objects", {"resource": "widgets"}) == 1
     assert value("dnsapi_informer_undecodable_objects_total", {"resource": "widgets"}) == 2
-    assert [line["key"] for line in logs if line["event"] == "object cannot be taken in"] == ["ns/bad", "ns/worse"]
+    assert [line["key"] for line in logs if line["event"] == "object cannot be cached"] == ["ns/bad", "ns/worse"]
     assert SECRET not in str(logs)
 
 

@@ -260,14 +260,14 @@ IN_THE_FIELD = [
         "ListHostedZonesByName",
         ("SignatureDoesNotMatch", "The request signature we calculated does not match"),
         "ProviderAccessDenied",
-        "wrong secret key, or a clock that is off",
+        "wrong secret key, or wrong clock",
     ),
     (
         "kubernetes-sigs/external-dns#1293",
         "ListResourceRecordSets",
         ("Throttling", "Rate exceeded"),
         "ProviderUnavailable",
-        "asked too often",
+        "limits the request rate",
     ),
 ]
 

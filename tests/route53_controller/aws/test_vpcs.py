@@ -68,7 +68,7 @@ async def test_authorizations_are_read_across_pages(adapter: Adapter, remote: Re
         ("LastVPCAssociation", "ProviderConflict", "add another VPC"),
         ("LimitsExceeded", "ProviderInvalidRequest", "quota"),
         ("TooManyVPCAssociationAuthorizations", "ProviderInvalidRequest", "quota for authorizations"),
-        ("ConcurrentModification", "ProviderChangePending", "tried again"),
+        ("ConcurrentModification", "ProviderChangePending", "retries automatically"),
         ("AccessDenied", "ProviderAccessDenied", "AWS denied ec2:DescribeVpcs"),
     ],
 )

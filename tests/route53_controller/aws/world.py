@@ -60,7 +60,7 @@ class Amazon:
         self.refused += not good
         await self.clock.sleep(LATENCY)
         if not good:
-            raise ServiceError(Failure.THROTTLED, "AWS asks for fewer requests", "Throttling")
+            raise ServiceError(Failure.THROTTLED, "AWS limits the request rate", "Throttling")
         return {"ChangeInfo": {"Id": "/change/C1", "Status": "PENDING"}}
 
 

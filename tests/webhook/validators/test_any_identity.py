@@ -33,8 +33,8 @@ def test_a_valid_identity_is_allowed() -> None:
 @pytest.mark.parametrize(
     ("changes", "expected"),
     [
-        ({"spec__key__secretRef__name": "No Name"}, "spec.key.secretRef.name: is no legal object name"),
-        ({"spec__secretRef": {"name": ""}}, "spec.secretRef.name: is no legal object name"),
+        ({"spec__key__secretRef__name": "No Name"}, "spec.key.secretRef.name: is not a valid object name"),
+        ({"spec__secretRef": {"name": ""}}, "spec.secretRef.name: is not a valid object name"),
         ({"spec__zoneDiscovery": {"enabled": True, "domains": ["*.example.com"]}}, "spec.zoneDiscovery.domains[0]"),
         ({"spec": "text"}, "spec: must be an object"),
     ],

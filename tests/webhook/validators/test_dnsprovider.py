@@ -98,23 +98,22 @@ def test_a_sound_pipeline_is_allowed(document: JsonObject) -> None:
         ({"spec__zones": {}}, "spec.zones: must name Zones by selector, by refs, or by both"),
         (
             {"spec__zones": {"selector": {"matchLabels": {"a b": "c"}}}},
-            'spec.zones.selector.matchLabels[a b]: "a b" is no label key: write name or domain/name, '
+            'spec.zones.selector.matchLabels[a b]: "a b" is not a label key: write name or domain/name, '
             "such as appthrust.io/tenant",
         ),
         (
             {"spec__zones": {"refs": [{"namespace": "a.b", "name": "x"}]}},
-            "spec.zones.refs[0].namespace: is no legal namespace name: use at most 63 lower-case letters, digits and "
+            "spec.zones.refs[0].namespace: is not a valid namespace name: use at most 63 lower-case letters, digits and "
             '"-", beginning and ending with a letter or digit',
         ),
         (
             {"spec__credentialsRef": {"name": "Keys"}},
-            'spec.credentialsRef.name: is no legal object name: use lower-case letters, digits, "-" and ".", '
+            'spec.credentialsRef.name: is not a valid object name: use lower-case letters, digits, "-" and ".", '
             "beginning and ending with a letter or digit",
         ),
         (
             {"spec__credentialsRef": None},
-            "spec.credentialsRef: is required without spec.zones: a namespace never acts with the controller's own "
-            "role",
+            "spec.credentialsRef: is required without spec.zones: a DNSProvider may not use the controller's own role",
         ),
     ],
 )
@@ -164,7 +163,7 @@ def test_a_domain_filter_holds_domain_names(filters: JsonObject, told: str) -> N
         (
             {"rfc2136-tsig-secret": "c2VjcmV0"},
             [
-                "spec.config.rfc2136-tsig-secret: must not stand here: store it in the Secret that credentialsRef or"
+                "spec.config.rfc2136-tsig-secret: must not be set here: store it in the Secret that credentialsRef or"
                 " the identity names"
             ],
         ),
@@ -191,7 +190,7 @@ def test_a_domain_filter_holds_domain_names(filters: JsonObject, told: str) -> N
         ({"aws-routing-policies": "yes"}, ['spec.config.aws-routing-policies: must be "true" or "false"']),
         (
             {"aws-assume-role-external-id": "abc"},
-            ["spec.config.aws-assume-role-external-id: has a meaning only beside aws-assume-role"],
+            ["spec.config.aws-assume-role-external-id: has an effect only together with aws-assume-role"],
         ),
     ],
 )
@@ -250,11 +249,11 @@ def test_a_registry_other_than_the_ledger_is_refused(registry: JsonObject, told:
     [
         (
             {"spec__allowedNamespaces": None},
-            "spec.allowedNamespaces: is required without spec.zones: it is what the managed Zones admit",
+            "spec.allowedNamespaces: is required without spec.zones: it sets what the managed Zones allow",
         ),
         (
             {"spec__allowedRecords": None},
-            "spec.allowedRecords: is required without spec.zones: it is what the managed Zones admit",
+            "spec.allowedRecords: is required without spec.zones: it sets what the managed Zones allow",
         ),
         (
             {"spec__allowedNamespaces": {"selector": {}}},
@@ -268,7 +267,7 @@ def test_a_registry_other_than_the_ledger_is_refused(registry: JsonObject, told:
         ),
         (
             {"spec__allowedRecords": {"types": ["A", "SPF"]}},
-            'spec.allowedRecords.types[1]: "SPF" is no record type; write one of ' + ", ".join(RecordType),
+            'spec.allowedRecords.types[1]: "SPF" is not a record type; write one of ' + ", ".join(RecordType),
         ),
         (
             {"spec__rdataTypes": ["SRV", "TXT"]},
@@ -329,8 +328,8 @@ def test_settings_without_effect_are_told() -> None:
     )
     answer = _check(creation(cluster_dns_provider(spec__zones=CLUSTER_SELECTED, spec__config=None)))
     assert answer.warnings == (
-        "spec.allowedNamespaces has no effect beside spec.zones: those Zones say themselves what they admit",
-        "spec.allowedRecords has no effect beside spec.zones: those Zones say themselves what they admit",
+        "spec.allowedNamespaces has no effect beside spec.zones: those Zones have their own rules",
+        "spec.allowedRecords has no effect beside spec.zones: those Zones have their own rules",
     )
 
 
@@ -380,7 +379,7 @@ def test_every_setting_of_an_identity_is_told_beside_zones_alone(setting: str) -
         ),
         (
             {"conditions": [condition("Ready", "True", "AuthFailed")]},
-            ['status.conditions[0].reason: "AuthFailed" is no reason for Ready=True'],
+            ['status.conditions[0].reason: "AuthFailed" is not a valid reason for Ready=True'],
         ),
     ],
 )

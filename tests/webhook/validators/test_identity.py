@@ -29,7 +29,10 @@ IDENTITY: JsonObject = {
         ({"spec__accountID": "main"}, "spec.accountID: must be a Cloudflare account id: 32 digits"),
         ({"spec__accessToken": None}, "spec.accessToken: is required"),
         ({"spec__accessToken__secretRef__key": None}, "spec.accessToken.secretRef.key: is required"),
-        ({"spec__accessToken__secretRef__name": "No Name"}, "spec.accessToken.secretRef.name: is no legal object name"),
+        (
+            {"spec__accessToken__secretRef__name": "No Name"},
+            "spec.accessToken.secretRef.name: is not a valid object name",
+        ),
     ],
 )
 def test_a_spec_is_checked_by_its_schema_and_the_name_of_its_secret(

@@ -115,7 +115,10 @@ def test_items_come_go_and_change(snapshot: Snapshot) -> None:
             {"conditions": [condition("Accepted", "True", "Accepted")]},
             'status.conditions[0].type: "Accepted" is unknown',
         ),
-        ({"conditions": [condition("Programmed", "False", "Frozen")]}, '"Frozen" is no reason for Programmed=False'),
+        (
+            {"conditions": [condition("Programmed", "False", "Frozen")]},
+            '"Frozen" is not a valid reason for Programmed=False',
+        ),
         ({"observedGeneration": 4}, "status.observedGeneration: must be at most"),
         ({"zone": {"conditions": [condition("Programmed", "False", "Frozen")]}}, ""),
         ({"zone": {"conditions": [condition("Programmed", "True", "No")]}}, "status.zone.conditions[0].reason: "),
@@ -167,7 +170,7 @@ def test_a_ledger_goes_after_its_owner(
 @pytest.mark.parametrize(
     ("changes", "expected"),
     [
-        ({"spec__zoneUnitRef__name": "A"}, "spec.zoneUnitRef.name: is no legal object name"),
+        ({"spec__zoneUnitRef__name": "A"}, "spec.zoneUnitRef.name: is not a valid object name"),
         ({"spec__recordSets": [item(), item()]}, "spec.recordSets[1]: item app/www stands twice"),
         (
             {"spec__recordSets": [item(name="@", recordSetName="a", type="NS")]},

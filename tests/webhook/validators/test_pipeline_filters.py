@@ -15,17 +15,17 @@ from webhook.validators.snapshot import Snapshot
     [
         ("labelFilter", "a in (b", "spec.labelFilter", "write parts such as a=b"),
         ("labelFilter", "a: b", "spec.labelFilter", "unexpected ': b'"),
-        ("labelFilter", "a=b;c=d", "spec.labelFilter", '"b;c=d" is no label value'),
+        ("labelFilter", "a=b;c=d", "spec.labelFilter", '"b;c=d" is not a label value'),
         ("labelFilter", ",".join(["a"] * 101), "spec.labelFilter", "at most 100 parts"),
-        ("annotationFilter", 'a="true"', "spec.annotationFilter", "is no label value"),
-        ("annotationFilter", "a/b/c", "spec.annotationFilter", "is no label key"),
+        ("annotationFilter", 'a="true"', "spec.annotationFilter", "is not a label value"),
+        ("annotationFilter", "a/b/c", "spec.annotationFilter", "is not a label key"),
         ("domainFilter", {"regexInclude": "*.example.com"}, "spec.domainFilter.regexInclude", "not a valid RE2"),
         ("domainFilter", {"regexExclude": "(?!a)"}, "spec.domainFilter.regexExclude", "not a valid RE2"),
         ("domainFilter", {"regexInclude": "a", "exclude": ["a.example.com"]}, "spec.domainFilter", "set either"),
         ("sources", ["ingress", "Service"], "spec.sources[1]", "write one of crd, "),
         ("namespaces", ["a,b"], "spec.namespaces[0]", "one name in each entry"),
-        ("managedRecordTypes", ["A", "cname"], "spec.managedRecordTypes[1]", "is no record type"),
-        ("excludeRecordTypes", ["AAA"], "spec.excludeRecordTypes[0]", "is no record type"),
+        ("managedRecordTypes", ["A", "cname"], "spec.managedRecordTypes[1]", "is not a record type"),
+        ("excludeRecordTypes", ["AAA"], "spec.excludeRecordTypes[0]", "is not a record type"),
     ],
 )
 def test_a_mistake_is_refused_with_its_path(field: str, value: JsonValue, path: str, words: str) -> None:

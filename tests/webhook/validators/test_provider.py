@@ -70,7 +70,7 @@ def test_a_version_that_says_nothing_of_a_kind_is_not_for_it(
     contract = compile_contract(Provider.model_validate(provider(spec__versions=[version])), InterpretingEngine())
     answer = rule(creation(document), Snapshot(contracts={PROVIDER: contract}))
     assert message(answer.problems) == (
-        f'spec.provider.version: version "v1" of Provider {PROVIDER} has no contract for the kind {kind}'
+        f'spec.provider.version: version "v1" of Provider {PROVIDER} does not support the kind {kind}'
     )
 
 

@@ -60,7 +60,7 @@ def test_a_valid_record_set_is_allowed(document: JsonObject, snapshot: Snapshot)
     [
         (record_set(spec__provider__name="absent"), 'spec.provider.name: Provider "absent" does not exist'),
         (record_set(spec__provider__version="v0"), "spec.provider.version: "),
-        (record_set(spec__zoneRef__name="UP"), "spec.zoneRef.name: is no legal object name"),
+        (record_set(spec__zoneRef__name="UP"), "spec.zoneRef.name: is not a valid object name"),
         (record_set(spec__name="WWW"), "spec.name: must be lower case: write www"),
         (record_set(spec__name="www."), "spec.name: must not end with a dot"),
         (record_set(spec__name="a.*.b"), "spec.name: "),
@@ -175,7 +175,9 @@ def test_core_accepts_a_stored_caa_value_that_is_not_printable() -> None:
 def test_an_unregistered_caa_tag_is_only_warned_about(snapshot: Snapshot) -> None:
     document = of_type("CAA", {"records": [{"flags": 0, "tag": "wildissue", "value": "ca.example"}]})
     answer = recordset.validate_spec(creation(document), snapshot)
-    assert answer.warnings == ('spec.caa.records[0].tag: "wildissue" is no registered CAA property; is it misspelt?',)
+    assert answer.warnings == (
+        'spec.caa.records[0].tag: "wildissue" is not a registered CAA property; is it misspelt?',
+    )
     assert [problem.path for problem in answer.problems] == ["spec.type"]
 
 
@@ -253,7 +255,10 @@ def test_texts_as_zone_files_write_them_are_warned_about(
         ({"observedGeneration": 9}, "status.observedGeneration: must be at most"),
         ({"provider": {"data": {"recordID": 5}}}, "status.provider.data.recordID: "),
         ({"conditions": [condition("Accepted", "False", "RecordSetConflict")]}, ""),
-        ({"conditions": [condition("Programmed", "False", "Frozen")]}, '"Frozen" is no reason for Programmed=False'),
+        (
+            {"conditions": [condition("Programmed", "False", "Frozen")]},
+            '"Frozen" is not a valid reason for Programmed=False',
+        ),
         (
             {"conditions": [condition("Accepted", "True", "Accepted")] * 2},
             'status.conditions[1].type: "Accepted" stands twice',

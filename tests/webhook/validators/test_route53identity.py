@@ -40,7 +40,7 @@ def test_a_valid_identity_is_allowed(changes: dict[str, JsonValue]) -> None:
         ),
         (
             {"spec__credentials": {"secretRef": {"name": "A"}}},
-            "spec.credentials.secretRef.name: is no legal object name",
+            "spec.credentials.secretRef.name: is not a valid object name",
         ),
         ({"spec__region": "eus-de-east-1"}, "spec.region: must be an AWS region such as eu-central-1"),
         (
@@ -75,7 +75,7 @@ def test_a_bad_identity_is_refused(changes: dict[str, JsonValue], expected: str)
     ("status", "expected"),
     [
         ({"conditions": [condition("Ready", "False", "AccountMismatch")]}, ""),
-        ({"conditions": [condition("Ready", "False", "Sleepy")]}, '"Sleepy" is no reason for Ready=False'),
+        ({"conditions": [condition("Ready", "False", "Sleepy")]}, '"Sleepy" is not a valid reason for Ready=False'),
         ({"observedGeneration": 4}, "status.observedGeneration: must be at most"),
     ],
 )

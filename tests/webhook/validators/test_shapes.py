@@ -22,7 +22,7 @@ from webhook.validators.selectors import selector_problems
         (RecordSet, record_set(spec__ttl=[]), "spec.ttl: must be a whole number"),
         (RecordSet, record_set(spec__ttl="x"), "spec.ttl: must be a whole number"),
         (RecordSet, record_set(spec__ttl=1.5), "spec.ttl: must be a whole number"),
-        (RecordSet, record_set(spec__ttl="9" * 5000), "spec.ttl: is too large a number"),
+        (RecordSet, record_set(spec__ttl="9" * 5000), "spec.ttl: is too large"),
         (ZoneUnit, zone_unit(spec__recordSets=[item(allowed=[])]), "spec.recordSets[0].allowed: must be true or false"),
         (
             ZoneUnit,

@@ -39,8 +39,8 @@ def test_a_canonical_domain_is_allowed(domain: str, snapshot: Snapshot) -> None:
         ({"spec__domainName": f"{'a' * 64}.com"}, "spec.domainName: "),
         ({"spec__domainName": ".".join(["a" * 60] * 5)}, "spec.domainName: must have at most 253 characters"),
         ({"spec__domainName": None}, "spec.domainName: is required"),
-        ({"spec__zoneClassRef__name": "A"}, "spec.zoneClassRef.name: is no legal object name"),
-        ({"spec__zoneClassRef__namespace": "a.b"}, "spec.zoneClassRef.namespace: is no legal namespace name"),
+        ({"spec__zoneClassRef__name": "A"}, "spec.zoneClassRef.name: is not a valid object name"),
+        ({"spec__zoneClassRef__namespace": "a.b"}, "spec.zoneClassRef.namespace: is not a valid namespace name"),
         ({"spec__provider__version": "v9"}, 'no version "v9"; served versions: v1, v1beta1'),
         ({"spec__provider__version": "v0"}, "is not served; served versions: v1, v1beta1"),
         ({"spec__adoption": {"id": "X"}}, "spec.adoption.id: "),
@@ -59,7 +59,7 @@ def test_a_canonical_domain_is_allowed(domain: str, snapshot: Snapshot) -> None:
         ),
         (
             {"spec__allowedRecordSets": [allowed_rule("a", "A", "SPF")]},
-            'spec.allowedRecordSets[0].records[0].types[1]: "SPF" is no record type; write one of A, AAAA',
+            'spec.allowedRecordSets[0].records[0].types[1]: "SPF" is not a record type; write one of A, AAAA',
         ),
         ({"spec__allowedRecordSets": [allowed_rule("a")]}, "records[0].types: must not be empty"),
         (
@@ -80,7 +80,7 @@ def test_a_canonical_domain_is_allowed(domain: str, snapshot: Snapshot) -> None:
         ),
         (
             {"spec__allowedRecordSets": [_rule_with({"matchLabels": {"a": "b c"}})]},
-            'selector.matchLabels[a]: "b c" is no label value',
+            'selector.matchLabels[a]: "b c" is not a label value',
         ),
     ],
 )
@@ -148,7 +148,10 @@ def test_policy_and_adoption_may_change(snapshot: Snapshot) -> None:
         ({"provider": {"data": {"zoneID": "Z1"}}}, ""),
         ({"provider": {"data": {"secret": "x"}}}, "status.provider.data"),
         ({"conditions": [condition("Programmed", "False", "Frozen")]}, ""),
-        ({"conditions": [condition("Programmed", "False", "Melted")]}, '"Melted" is no reason for Programmed=False'),
+        (
+            {"conditions": [condition("Programmed", "False", "Melted")]},
+            '"Melted" is not a valid reason for Programmed=False',
+        ),
         (
             {"conditions": [condition("Ready", "True", "Ready")]},
             '"Ready" is unknown; known types: Accepted, Programmed',
@@ -216,7 +219,7 @@ def test_a_pattern_of_full_names_is_warned_about(pattern: str, warned: bool, sna
     document = zone(spec__allowedRecordSets=[allowed_rule("www", "A"), allowed_rule(pattern, "A")])
     answer = rules.validate_spec(creation(document), snapshot)
     told = (
-        "spec.allowedRecordSets[1].records[0].name.pattern ends with the Zone's domain; patterns see relative names: "
+        "spec.allowedRecordSets[1].records[0].name.pattern ends with the Zone's domain; patterns match relative names: "
         "www, not www.example.com",
     )
     assert answer.allowed

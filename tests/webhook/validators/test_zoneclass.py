@@ -26,7 +26,7 @@ def test_a_valid_class_is_allowed(snapshot: Snapshot) -> None:
         ({"spec__controllerName": "route53.dns.appthrust.io"}, "spec.controllerName: must be a domain, a slash"),
         ({"spec__controllerName": "example.org/a/b"}, "spec.controllerName: must be a domain, a slash"),
         ({"spec__identityRef": None}, "spec.identityRef: is required"),
-        ({"spec__identityRef__name": "Not A Name"}, "spec.identityRef.name: is no legal object name"),
+        ({"spec__identityRef__name": "Not A Name"}, "spec.identityRef.name: is not a valid object name"),
         ({"spec__parameters": {"plan": "tiny"}}, "spec.parameters.plan: "),
         ({"spec__parameters": {"size": 1}}, "spec.parameters"),
         ({"spec__parameters": {"plan": "large"}}, "no large"),
@@ -38,7 +38,7 @@ def test_a_valid_class_is_allowed(snapshot: Snapshot) -> None:
         ),
         (
             {"spec__allowedZones": {"namespaces": {"from": "Selector", "selector": {"matchLabels": {"a b": "c"}}}}},
-            'spec.allowedZones.namespaces.selector.matchLabels[a b]: "a b" is no label key',
+            'spec.allowedZones.namespaces.selector.matchLabels[a b]: "a b" is not a label key',
         ),
         (
             {"spec__allowedZones__domainNames": ["Example.com"]},
@@ -99,7 +99,10 @@ def test_identity_and_parameters_may_change(snapshot: Snapshot) -> None:
     [
         ([condition("Accepted", "True", "Accepted")], ""),
         ([condition("Accepted", "Unknown", "IdentityNotResolved")], ""),
-        ([condition("Accepted", "False", "Accepted")], 'status.conditions[0].reason: "Accepted" is no reason for'),
+        (
+            [condition("Accepted", "False", "Accepted")],
+            'status.conditions[0].reason: "Accepted" is not a valid reason for',
+        ),
         ([condition("Programmed", "True", "Programmed")], 'status.conditions[0].type: "Programmed" is unknown'),
         ([condition("Accepted", "True", "Accepted", 4)], "status.conditions[0].observedGeneration: must be at most"),
     ],

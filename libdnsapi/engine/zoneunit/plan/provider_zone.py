@@ -272,7 +272,7 @@ def _creation_denied(snapshot: ZoneSnapshot) -> Refused:
     zone = words.zone
     message = f"The ZoneClass does not allow a {zone} to be created; adopt one with spec.adoption."
     if isinstance(policy, ZonePolicy) and policy.creates and policy.private and not policy.networks:
-        message = f"The ZoneClass names no {words.network} of its own {words.account} and a private {zone} needs one."
+        message = f"The ZoneClass names no {words.network} of its own {words.account}. A private {zone} needs one."
     return Refused(refused(Reason.DENIED_BY_POLICY, message))
 
 

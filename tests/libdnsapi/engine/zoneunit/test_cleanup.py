@@ -202,7 +202,7 @@ async def test_what_waits_to_be_deleted_says_which_zones_keep_it(use: UseKey, re
         use.key.name,
         "Route53StillInUse",
     )
-    assert event.note.endswith(f"whose cleanup needs it: {UNIT}")
+    assert event.note.endswith(f"because their cleanup needs it: {UNIT}")
 
 
 @pytest.mark.spec("R53-HD-009")

@@ -207,7 +207,7 @@ async def test_a_member_that_does_not_fit_learns_whether_the_other_one_can_follo
     stranger_puts(world, member("theirs"))
     await world.annotate(reconcile_request="1")
     await publish(world, member("blue", ttl=60, generation=2), leaving(member("green")))
-    assert "Make this one fit" in world.message("blue")
+    assert "Edit this RecordSet to match" in world.message("blue")
 
 
 @pytest.mark.parametrize(("blue", "sent"), [(member("blue"), [["+blue", "+green"]]), (leaving(member("blue")), [])])

@@ -53,7 +53,7 @@ async def test_a_change_that_waits_for_its_size_says_so_and_is_no_part_of_a_bulk
     await world.set_items(*map(leaving, large()), cname("www", claim="new"))
     await world.step()
     assert world.programmed("new") == "False ProviderChangeDeferred"
-    assert "too large for one batch together" in world.message("new")
+    assert "together they are too large for one batch" in world.message("new")
 
 
 async def test_record_sets_too_large_for_one_batch_make_way_for_a_cname() -> None:
