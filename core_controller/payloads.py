@@ -28,7 +28,7 @@ class Payloads:
         return self._contracts.of(provider)
 
     async def of_zone(self, contract: Contract | None, zone: Zone) -> ConversionOutcome | None:
-        """Return a Zone's {adoption} in the storage version; None where the Provider is not known."""
+        """Return a Zone's {adoption} in the storage version; None if the Provider is not known."""
         if contract is None or contract.provider.metadata.name != zone.spec.provider.name:
             return None
         payload: JsonObject = {} if zone.spec.adoption is None else {"adoption": zone.spec.adoption}
@@ -38,7 +38,7 @@ class Payloads:
     async def of_record_set(
         self, contract: Contract | None, claim: RecordSet, zone: Zone | None
     ) -> ConversionOutcome | None:
-        """Return a RecordSet's {options, adoption} in the storage version; None where the Provider is not known."""
+        """Return a RecordSet's {options, adoption} in the storage version; None if the Provider is not known."""
         if contract is None or contract.provider.metadata.name != claim.spec.provider.name:
             return None
         spec = claim.spec

@@ -105,7 +105,7 @@ def _is_programmed(status: RecordSetItemStatus) -> bool:
 async def listed(
     client: Kubernetes, resource: ResourceType, namespaces: Namespaces, *, metadata_only: bool
 ) -> list[RawObject]:
-    """Return all objects of a kind in these namespaces; none where the kind is not installed."""
+    """Return all objects of a kind in these namespaces; none if the kind is not installed."""
     lists = [await _pages(client, resource, one, metadata_only=metadata_only) for one in namespaces or ("",)]
     return [one for found in lists for one in found]
 

@@ -1,4 +1,4 @@
-"""How Route 53 writes DNS: the engine's questions, answered by `aws.wire`. Pure."""
+"""The engine's `Dialect` for Route 53, built on `aws.wire`. Pure."""
 
 from collections.abc import Collection, Iterable
 
@@ -24,7 +24,7 @@ from route53_controller.aws.api import alias_of
 
 
 class Route53Dialect(ZoneFileDialect):
-    """Route 53's way to write DNS."""
+    """How Route 53 writes DNS records."""
 
     words = Terms(
         provider="Route 53", zone="hosted zone", event="Route53", change="ChangeResourceRecordSets", network="VPC"
@@ -57,12 +57,12 @@ class Route53Dialect(ZoneFileDialect):
         return wire.digest(record_set)
 
     def targets(self, record_set: RecordSet) -> Collection[str]:
-        """Return the name that an alias points at: it must be there first."""
+        """Return the name that an alias points to, which must be created first."""
         alias = alias_of(record_set)
         return () if alias is None else (alias.dns_name,)
 
     def load(self, record_sets: Iterable[RecordSet]) -> tuple[int, int]:
-        """Return ResourceRecord elements and characters of values."""
+        """Return the number of ResourceRecord elements and of characters in values."""
         elements = characters = 0
         for record_set in record_sets:
             elements += wire.elements(record_set)
@@ -108,7 +108,7 @@ class Route53Dialect(ZoneFileDialect):
             raise InvalidPayloadError("hostedZoneId must be a hosted zone id such as Z123ABC") from None
 
     def adoption(self, payload: JsonObject) -> Adoption:
-        """Read what a RecordSet says of a record set that exists already."""
+        """Read `RecordSet.spec.adoption`."""
         read = parsed(RecordSetAdoption, payload)
         return Adoption(read.enabled, creates_missing=read.when_missing == "Create")
 

@@ -27,7 +27,7 @@ WARNINGS: dict[str, Advice] = {
     ),
     WarningReason.DELETIONS_HELD: Advice(
         "Unusually many deletions wait for confirmation.",
-        "If you want them, annotate the Zone with the token of `status.heldDeletions`.",
+        "To delete the records, run `kubectl dns confirm`. To keep them, run `kubectl dns keep`.",
     ),
     WarningReason.ANNOTATION_WITHOUT_EFFECT: Advice(
         "An annotation of dnsapi is unknown, has an invalid value, or is on the wrong kind.",
@@ -78,7 +78,7 @@ ROUTE53: dict[str, Advice] = {
     ),
     "Route53DeletionsHeld": Advice(
         "Unusually many deletions wait for confirmation.",
-        "If you want them, annotate the Zone with the token of the message.",
+        "To delete the records, run `kubectl dns confirm`. To keep them, run `kubectl dns keep`.",
     ),
     "Route53StillInUse": Advice(
         "A deleted ZoneClass or Route53Identity stays, because Zones still need it.",
@@ -90,7 +90,7 @@ ROUTE53: dict[str, Advice] = {
     ),
     "ExternalResourceAdopted": Advice("dnsapi now manages a record or zone that existed before.", NOTHING),
     "ExternalResourceOverwritten": Advice(
-        "A record that differs is being taken over and corrected. The Event says what stood there.", NOTHING
+        "A record that differs is being taken over and corrected. The Event has its old content.", NOTHING
     ),
     "ExternalResourceDeleted": Advice("The hosted zone or record was deleted at Route 53.", NOTHING),
     "ExternalResourceDrifted": Advice(

@@ -23,7 +23,7 @@ NOT_LEAVING: JsonObject = {
     "expression": f"{_NO_UPDATE} || !has(object.metadata.deletionTimestamp)",
 }
 FIRST_DELETION: JsonObject = {"name": "first-deletion", "expression": "!has(oldObject.metadata.deletionTimestamp)"}
-"""Kubernetes repeats the deletions in a terminating namespace until its objects are gone."""
+"""A condition that skips repeated deletions. Kubernetes repeats them in a terminating namespace."""
 SPEC_CHANGES: JsonObject = {
     "name": "spec-or-status-changes",
     "expression": f"{_NO_UPDATE} || {_ON_STATUS} || {_SPEC_CHANGES}",

@@ -28,7 +28,7 @@ from webhook.routes import ENTRIES, AdmissionEntry
 NAME = "dnsapi-webhook"
 TIMEOUT_SECONDS = 10
 LOG_TIMEOUT_SECONDS = 1
-"""The shortest that Kubernetes allows. If the webhook hangs, each deletion waits this long."""
+"""The shortest timeout that Kubernetes allows. If the webhook hangs, each deletion waits this long."""
 
 ClientConfigFor = Callable[[str], JsonObject]
 """Returns the `clientConfig` for a path, without `caBundle`."""

@@ -43,9 +43,9 @@ from webhook.validators.snapshot import Snapshot
 
 Rule = Callable[[Review, Snapshot], AdmissionAnswer]
 EDITS = frozenset({Operation.CREATE, Operation.UPDATE})
-"""Logged by the entry that validates, because only it knows whether they are admitted."""
+"""The operations that the validating entry logs, because only it knows whether they are admitted."""
 DELETIONS = frozenset({Operation.DELETE})
-"""Logged by the entry that warns, so that they also work without the webhook."""
+"""The operations that the warning entry logs, so that they also work while the webhook is down."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

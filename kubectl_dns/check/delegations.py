@@ -18,7 +18,7 @@ DELEGATED = {ExplanationResult.OK: True, ExplanationResult.FAIL: False}
 
 
 def asked(zones: Sequence[Document]) -> list[Step]:
-    """Return for each Zone whether resolvers are led to its name servers; `unknown` where nobody answered in time."""
+    """Return for each Zone whether it is delegated to its name servers; `unknown` if no resolver answered in time."""
     with ThreadPoolExecutor(AT_ONCE) as pool:
         answers = [pool.submit(_asked, zone) for zone in zones]
         wait(answers, SECONDS)

@@ -19,7 +19,7 @@ PAUSE_SECONDS = 1.0
 GROUP_SECONDS = 10.0
 """How long a conflict between members is tolerated, because the edits of a group arrive one by one."""
 States = dict[ZoneKey, tuple[State | None, str]]
-"""Each RecordSet with its state, None where it does not exist, and a message."""
+"""Each RecordSet with its state, None if it does not exist, and a message."""
 FINAL = {State.REFUSED, State.CONFLICT, State.FAILED}
 """States that do not change without a person's help."""
 RESULTS = {ExitCode.DONE: "met", ExitCode.NO: "refused", None: "timeout"}

@@ -10,15 +10,15 @@ WORDS = """\
 |--help||Show this message and exit.
 explain|0|name|
 explain|1|text|
-explain|--zone|zone|Look at this Zone only, if several have the name.
-explain|--dns||Ask name servers and the resolver.
-explain|--no-dns||Ask name servers and the resolver.
-explain|--name-server|text|Ask this name server instead.
+explain|--zone|zone|Use only this Zone, if several contain the name.
+explain|--dns||Query the name servers and the resolver.
+explain|--no-dns||Query the name servers and the resolver.
+explain|--name-server|text|Query this name server instead.
 explain|-o|text,json,yaml|Output format.
 explain|--output|text,json,yaml|Output format.
 explain|-n|namespace|The namespace. Default: that of the kubeconfig context.
 explain|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-explain|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+explain|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 explain|--as-group|text|Group to impersonate; can be given several times.
 explain|--kubeconfig|files|Path of the kubeconfig file to use.
 explain|--context|text|The kubeconfig context to use.
@@ -37,14 +37,14 @@ records|--owner|recordset|Only the RecordSet of this name.
 records|--points-to|text|Only records with this address, network (192.0.2.0/24) or host name.
 records|-l|text|Only RecordSets with these labels.
 records|--selector|text|Only RecordSets with these labels.
-records|--problems||Only records that need a person, with the reason.
+records|--problems||Only records that need attention, with the reason.
 records|-o|table,wide,json,yaml,name|Output format.
 records|--output|table,wide,json,yaml,name|Output format.
 records|-A||Look at all namespaces.
 records|--all-namespaces||Look at all namespaces.
 records|-n|namespace|The namespace. Default: that of the kubeconfig context.
 records|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-records|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+records|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 records|--as-group|text|Group to impersonate; can be given several times.
 records|--kubeconfig|files|Path of the kubeconfig file to use.
 records|--context|text|The kubeconfig context to use.
@@ -55,14 +55,14 @@ records|--as|text|User to impersonate.
 records|--request-timeout|text|How long to wait for one request, such as 30s.
 records|-h||Show this message and exit.
 records|--help||Show this message and exit.
-zones|--dns||Ask whether the parent zones delegate to the public ones.
+zones|--dns||Check that the parent zones delegate to the public Zones.
 zones|-o|table,json,yaml,name|Output format.
 zones|--output|table,json,yaml,name|Output format.
 zones|-A||Look at all namespaces.
 zones|--all-namespaces||Look at all namespaces.
 zones|-n|namespace|The namespace. Default: that of the kubeconfig context.
 zones|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-zones|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+zones|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 zones|--as-group|text|Group to impersonate; can be given several times.
 zones|--kubeconfig|files|Path of the kubeconfig file to use.
 zones|--context|text|The kubeconfig context to use.
@@ -77,10 +77,10 @@ create|0|text|
 create|1|text|
 create|*|text|
 create|--ttl|text|Seconds, or a time such as 1h.
-create|--zone|zone|The Zone. Default: found by the name.
+create|--zone|zone|The Zone. Default: the Zone that contains NAME.
 create|--domain|text|The Zone's domain, if you cannot see the Zone.
 create|--provider|text|The Zone's provider, if you cannot see the Zone.
-create|--name|text|Name of the RecordSet. Default: like www.example.com-a.
+create|--name|text|Name of the RecordSet. Default: derived from the record, such as www.example.com-a.
 create|--dry-run|none,client,server|Save nothing. client only builds the manifest; server also lets the cluster check it.
 create|--wait||Wait until the record is live.
 create|--timeout|text|How long to wait, such as 90s or 3m.
@@ -88,7 +88,7 @@ create|-o|yaml,json,name|Print the RecordSet.
 create|--output|yaml,json,name|Print the RecordSet.
 create|-n|namespace|The namespace. Default: that of the kubeconfig context.
 create|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-create|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+create|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 create|--as-group|text|Group to impersonate; can be given several times.
 create|--kubeconfig|files|Path of the kubeconfig file to use.
 create|--context|text|The kubeconfig context to use.
@@ -106,12 +106,12 @@ wait|-f|files|Wait for the RecordSets of this file or folder.
 wait|--filename|files|Wait for the RecordSets of this file or folder.
 wait|--for|programmed,resolvable,gone|
 wait|--timeout|text|How long to wait, such as 90s or 3m.
-wait|--name-server|text|Ask this server for resolvable.
+wait|--name-server|text|The name server to query for --for resolvable.
 wait|-o|text,json,yaml|Output format.
 wait|--output|text,json,yaml|Output format.
 wait|-n|namespace|The namespace. Default: that of the kubeconfig context.
 wait|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-wait|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+wait|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 wait|--as-group|text|Group to impersonate; can be given several times.
 wait|--kubeconfig|files|Path of the kubeconfig file to use.
 wait|--context|text|The kubeconfig context to use.
@@ -124,20 +124,20 @@ wait|-h||Show this message and exit.
 wait|--help||Show this message and exit.
 plan|-f|files|File or folder; - for standard input.
 plan|--filename|files|File or folder; - for standard input.
-plan|-R||Read the folders below, too.
-plan|--recursive||Read the folders below, too.
-plan|--old|files|Current manifests: objects that -f lacks are deleted.
-plan|--prune|text|Objects with these labels that -f lacks are deleted.
+plan|-R||Also read subfolders.
+plan|--recursive||Also read subfolders.
+plan|--old|files|The previous manifests. Objects that are missing from -f count as deleted.
+plan|--prune|text|Objects with these labels count as deleted if they are missing from -f.
 plan|--dns||Warn about new names that already exist in DNS.
 plan|--offline||Use no cluster: check the manifests and compare them with --old.
 plan|--exit-code||Exit with 3 if anything changes.
-plan|--name|text|Name in the first line of Markdown.
+plan|--name|text|Name to show in the first line of the Markdown.
 plan|--limit|text|Maximum length of the Markdown, in characters.
 plan|-o|text,markdown,json,yaml|Output format.
 plan|--output|text,markdown,json,yaml|Output format.
 plan|-n|namespace|The namespace. Default: that of the kubeconfig context.
 plan|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-plan|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+plan|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 plan|--as-group|text|Group to impersonate; can be given several times.
 plan|--kubeconfig|files|Path of the kubeconfig file to use.
 plan|--context|text|The kubeconfig context to use.
@@ -155,7 +155,7 @@ history|-o|table,json,yaml|Output format.
 history|--output|table,json,yaml|Output format.
 history|-n|namespace|The namespace. Default: that of the kubeconfig context.
 history|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-history|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+history|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 history|--as-group|text|Group to impersonate; can be given several times.
 history|--kubeconfig|files|Path of the kubeconfig file to use.
 history|--context|text|The kubeconfig context to use.
@@ -172,7 +172,7 @@ undo|--since|text|A duration such as 20m or 2d, or an RFC 3339 time.
 undo|--deleted-from|namespace|Undo only the deletions in this namespace.
 undo|-n|namespace|The namespace. Default: that of the kubeconfig context.
 undo|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-undo|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+undo|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 undo|--as-group|text|Group to impersonate; can be given several times.
 undo|--kubeconfig|files|Path of the kubeconfig file to use.
 undo|--context|text|The kubeconfig context to use.
@@ -185,8 +185,8 @@ undo|-h||Show this message and exit.
 undo|--help||Show this message and exit.
 import|0|files|
 import|--zone|zone|The Zone of the RecordSets. NAMESPACE/NAME needs no cluster. A name or domain is looked up in the cluster.
-import|--domain|text|The zone's domain, if FILE does not say it.
-import|--owner|text|Names for another namespace, such as 'team-a=*.apps,www'; can be given several times.
+import|--domain|text|The zone's domain, if FILE does not contain it.
+import|--owner|text|Put these names into another namespace, such as 'team-a=*.apps,www'; can be given several times.
 import|--format|bind,route53,octodns,terraform,dnsendpoint,manifests|The file's format. Default: detected from the content.
 import|--provider|text|The Zone's provider: route53, cloudflare, rfc2136 or NAME/VERSION. Default: the one that FILE names, else a guess.
 import|--zone-id|text|The zone's id at its provider. Chooses a zone of a Terraform state, and is needed for aliases within a zone.
@@ -195,13 +195,13 @@ import|--octodns-target|text|The provider's name in octoDNS's configuration, for
 import|--adopt||Take over the existing DNS records.
 import|--no-adopt||Take over the existing DNS records.
 import|--removed|files|Write Terraform's `removed` blocks to this file.
-import|--all||Name every record set that is changed or left out.
+import|--all||List every record set that is changed or left out.
 import|--strict||Exit with 1 if a record set is left out, except SOA and apex NS.
 import|-o|yaml,json|Output format.
 import|--output|yaml,json|Output format.
 import|-n|namespace|Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.
 import|--namespace|namespace|Namespace of the RecordSets. Default: the one that FILE names, else the Zone's.
-import|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+import|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 import|--as-group|text|Group to impersonate; can be given several times.
 import|--kubeconfig|files|Path of the kubeconfig file to use.
 import|--context|text|The kubeconfig context to use.
@@ -217,7 +217,7 @@ export|-o|manifests,bind,octodns,json|Output format.
 export|--output|manifests,bind,octodns,json|Output format.
 export|-n|namespace|The namespace. Default: that of the kubeconfig context.
 export|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-export|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+export|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 export|--as-group|text|Group to impersonate; can be given several times.
 export|--kubeconfig|files|Path of the kubeconfig file to use.
 export|--context|text|The kubeconfig context to use.
@@ -235,17 +235,17 @@ migrate external-dns|-f|files|Read a manifest, Helm values or a HelmRelease (- f
 migrate external-dns|--filename|files|Read a manifest, Helm values or a HelmRelease (- for standard input); can be given several times.
 migrate external-dns|--chart|official,bitnami|The chart that the values are for. Default: detected.
 migrate external-dns|--var|text|The value of a variable that cannot be read; can be given several times.
-migrate external-dns|--set|text|Translate as if ExternalDNS had this value for a flag; FLAG= leaves it out. Can be given several times.
+migrate external-dns|--set|text|Translate as if ExternalDNS had this value for a flag; FLAG= removes the flag. Can be given several times.
 migrate external-dns|--aws-account-id|text|The AWS account, if no role names it.
 migrate external-dns|--name|text|The name of the pipeline. Default: that of the Deployment.
 migrate external-dns|--zone|zone|Publish into this existing Zone; can be given several times. Default: the controller creates Zones.
 migrate external-dns|--create-zones||Create Zones although others have the same domains.
 migrate external-dns|--pipeline-namespace|namespace|The namespace of the pipeline's Zones and Secret. Default: that of dnsapi.
 migrate external-dns|--values-file|files|Write the values for dnsapi's chart to this file.
-migrate external-dns|--offline||Read only the files, and ask no cluster.
+migrate external-dns|--offline||Read only the files. Do not connect to a cluster.
 migrate external-dns|-n|namespace|The namespace. Default: that of the kubeconfig context.
 migrate external-dns|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-migrate external-dns|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+migrate external-dns|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 migrate external-dns|--as-group|text|Group to impersonate; can be given several times.
 migrate external-dns|--kubeconfig|files|Path of the kubeconfig file to use.
 migrate external-dns|--context|text|The kubeconfig context to use.
@@ -262,7 +262,7 @@ migrate status|-o|text,json,yaml|Output format.
 migrate status|--output|text,json,yaml|Output format.
 migrate status|-n|namespace|The namespace. Default: that of the kubeconfig context.
 migrate status|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-migrate status|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+migrate status|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 migrate status|--as-group|text|Group to impersonate; can be given several times.
 migrate status|--kubeconfig|files|Path of the kubeconfig file to use.
 migrate status|--context|text|The kubeconfig context to use.
@@ -281,7 +281,7 @@ migrate remove-markers|-o|text,json,yaml|Output format.
 migrate remove-markers|--output|text,json,yaml|Output format.
 migrate remove-markers|-n|namespace|The namespace. Default: that of the kubeconfig context.
 migrate remove-markers|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-migrate remove-markers|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+migrate remove-markers|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 migrate remove-markers|--as-group|text|Group to impersonate; can be given several times.
 migrate remove-markers|--kubeconfig|files|Path of the kubeconfig file to use.
 migrate remove-markers|--context|text|The kubeconfig context to use.
@@ -294,14 +294,14 @@ migrate remove-markers|-h||Show this message and exit.
 migrate remove-markers|--help||Show this message and exit.
 check|--wait|text|Repeat until nothing fails, for up to this time, such as 5m.
 check|--pre||Check whether dnsapi can be installed here.
-check|--dns||Ask whether Zones are delegated to.
-check|--no-dns||Ask whether Zones are delegated to.
+check|--dns||Check that the parent zones delegate to the Zones.
+check|--no-dns||Check that the parent zones delegate to the Zones.
 check|--strict||Exit with 1 for warnings, too.
 check|-o|text,json,yaml|Output format.
 check|--output|text,json,yaml|Output format.
 check|-n|namespace|The namespace. Default: that of the kubeconfig context.
 check|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-check|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+check|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 check|--as-group|text|Group to impersonate; can be given several times.
 check|--kubeconfig|files|Path of the kubeconfig file to use.
 check|--context|text|The kubeconfig context to use.
@@ -314,14 +314,14 @@ check|-h||Show this message and exit.
 check|--help||Show this message and exit.
 confirm|0|zone|
 confirm|--yes||Do not ask for confirmation; requires --held.
-confirm|--held|text|Token of the deletions, from --dry-run.
-confirm|--dry-run||Only show what is held.
+confirm|--held|text|The token that --dry-run has shown.
+confirm|--dry-run||Only list the held deletions.
 confirm|--all||List all record sets.
 confirm|-o|text,json,yaml|Output format.
 confirm|--output|text,json,yaml|Output format.
 confirm|-n|namespace|The namespace. Default: that of the kubeconfig context.
 confirm|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-confirm|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+confirm|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 confirm|--as-group|text|Group to impersonate; can be given several times.
 confirm|--kubeconfig|files|Path of the kubeconfig file to use.
 confirm|--context|text|The kubeconfig context to use.
@@ -339,7 +339,7 @@ keep|--all||List all record sets.
 keep|--timeout|text|How long to wait for each step, such as 90s.
 keep|-n|namespace|The namespace. Default: that of the kubeconfig context.
 keep|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-keep|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+keep|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 keep|--as-group|text|Group to impersonate; can be given several times.
 keep|--kubeconfig|files|Path of the kubeconfig file to use.
 keep|--context|text|The kubeconfig context to use.
@@ -356,7 +356,7 @@ reconcile|--no-wait||Wait for the result.
 reconcile|--timeout|text|How long to wait, such as 90s or 3m.
 reconcile|-n|namespace|The namespace. Default: that of the kubeconfig context.
 reconcile|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-reconcile|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+reconcile|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 reconcile|--as-group|text|Group to impersonate; can be given several times.
 reconcile|--kubeconfig|files|Path of the kubeconfig file to use.
 reconcile|--context|text|The kubeconfig context to use.
@@ -370,7 +370,7 @@ reconcile|--help||Show this message and exit.
 pause|0|zone|
 pause|-n|namespace|The namespace. Default: that of the kubeconfig context.
 pause|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-pause|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+pause|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 pause|--as-group|text|Group to impersonate; can be given several times.
 pause|--kubeconfig|files|Path of the kubeconfig file to use.
 pause|--context|text|The kubeconfig context to use.
@@ -384,7 +384,7 @@ pause|--help||Show this message and exit.
 resume|0|zone|
 resume|-n|namespace|The namespace. Default: that of the kubeconfig context.
 resume|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-resume|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+resume|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 resume|--as-group|text|Group to impersonate; can be given several times.
 resume|--kubeconfig|files|Path of the kubeconfig file to use.
 resume|--context|text|The kubeconfig context to use.
@@ -399,10 +399,10 @@ move|0|recordset|
 move|--to|namespace|The new namespace.
 move|--group||Also move the other members of its name and type.
 move|--timeout|text|How long to wait for each step.
-move|--dry-run||Only check whether it may move, and print the steps as kubectl commands.
+move|--dry-run||Only check whether the move is allowed, and print the steps as kubectl commands.
 move|-n|namespace|The namespace. Default: that of the kubeconfig context.
 move|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
-move|--color|auto,always,never|Colour the answer. Default: on terminals, unless NO_COLOR is set.
+move|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
 move|--as-group|text|Group to impersonate; can be given several times.
 move|--kubeconfig|files|Path of the kubeconfig file to use.
 move|--context|text|The kubeconfig context to use.

@@ -7,8 +7,8 @@ HELPS = {
     "": """\
 Usage: kubectl dns [OPTIONS] COMMAND [ARGS]...
 
-  See why a name is not live, what a change would do to DNS, and move existing
-  records here.
+  Find out why a name is not live, preview changes to DNS, and import existing
+  records.
 
 Options:
   --version   Show the version and exit.
@@ -45,19 +45,19 @@ Usage: kubectl dns explain [OPTIONS] NAME [TYPE]
   NAME is a full name such as www.example.com, an IP address for its reverse
   name, or a RecordSet: rset/OBJECT or NAMESPACE/OBJECT.
 
-  Each Zone, type and set identifier of the name is explained by itself. Exit
+  Each Zone, type and set identifier of the name is explained separately. Exit
   status: 0 all are live, 1 one is not live, 2 unknown.
 
 Options:
-  --zone [NAMESPACE/]ZONE        Look at this Zone only, if several have the
+  --zone [NAMESPACE/]ZONE        Use only this Zone, if several contain the
                                  name.
-  --dns / --no-dns               Ask name servers and the resolver.  [default:
-                                 dns]
-  --name-server HOST[:PORT]      Ask this name server instead.
+  --dns / --no-dns               Query the name servers and the resolver.
+                                 [default: dns]
+  --name-server HOST[:PORT]      Query this name server instead.
   -o, --output [text|json|yaml]  Output format.  [default: text]
   -n, --namespace NAMESPACE      The namespace. Default: that of the
                                  kubeconfig context.
-  --color [auto|always|never]    Colour the answer. Default: on terminals,
+  --color [auto|always|never]    Colour the output. Default: on terminals,
                                  unless NO_COLOR is set.
   --as-group TEXT                Group to impersonate; can be given several
                                  times.
@@ -90,14 +90,14 @@ Options:
   --points-to VALUE               Only records with this address, network
                                   (192.0.2.0/24) or host name.
   -l, --selector TEXT             Only RecordSets with these labels.
-  --problems                      Only records that need a person, with the
+  --problems                      Only records that need attention, with the
                                   reason.
   -o, --output [table|wide|json|yaml|name]
                                   Output format.  [default: table]
   -A, --all-namespaces            Look at all namespaces.
   -n, --namespace NAMESPACE       The namespace. Default: that of the
                                   kubeconfig context.
-  --color [auto|always|never]     Colour the answer. Default: on terminals,
+  --color [auto|always|never]     Colour the output. Default: on terminals,
                                   unless NO_COLOR is set.
   --as-group TEXT                 Group to impersonate; can be given several
                                   times.
@@ -123,14 +123,14 @@ Usage: kubectl dns zones [OPTIONS]
   without the domain.
 
 Options:
-  --dns                           Ask whether the parent zones delegate to the
-                                  public ones.
+  --dns                           Check that the parent zones delegate to the
+                                  public Zones.
   -o, --output [table|json|yaml|name]
                                   Output format.  [default: table]
   -A, --all-namespaces            Look at all namespaces.
   -n, --namespace NAMESPACE       The namespace. Default: that of the
                                   kubeconfig context.
-  --color [auto|always|never]     Colour the answer. Default: on terminals,
+  --color [auto|always|never]     Colour the output. Default: on terminals,
                                   unless NO_COLOR is set.
   --as-group TEXT                 Group to impersonate; can be given several
                                   times.
@@ -158,13 +158,14 @@ Usage: kubectl dns create [OPTIONS] NAME TYPE VALUE...
 Options:
   --ttl TEXT                      Seconds, or a time such as 1h.  [default:
                                   300]
-  --zone NAMESPACE/ZONE           The Zone. Default: found by the name.
+  --zone NAMESPACE/ZONE           The Zone. Default: the Zone that contains
+                                  NAME.
   --domain TEXT                   The Zone's domain, if you cannot see the
                                   Zone.
   --provider TEXT                 The Zone's provider, if you cannot see the
                                   Zone.
-  --name TEXT                     Name of the RecordSet. Default: like
-                                  www.example.com-a.
+  --name TEXT                     Name of the RecordSet. Default: derived from
+                                  the record, such as www.example.com-a.
   --dry-run [none|client|server]  Save nothing. client only builds the
                                   manifest; server also lets the cluster check
                                   it.
@@ -174,7 +175,7 @@ Options:
   -o, --output [yaml|json|name]   Print the RecordSet.
   -n, --namespace NAMESPACE       The namespace. Default: that of the
                                   kubeconfig context.
-  --color [auto|always|never]     Colour the answer. Default: on terminals,
+  --color [auto|always|never]     Colour the output. Default: on terminals,
                                   unless NO_COLOR is set.
   --as-group TEXT                 Group to impersonate; can be given several
                                   times.
@@ -198,9 +199,9 @@ Usage: kubectl dns wait [OPTIONS] RECORDSET...
   RecordSets of the namespace that have it.
 
   `programmed`: the provider has them. `resolvable`: the Zone's name servers
-  answer so, too, for a group with any member. A private Zone has none, so
-  only --name-server is asked. Exit status: 0 done, 1 waiting does not help, 4
-  timed out.
+  return them too (for a group, any member). For a private Zone, only --name-
+  server is queried. Exit status: 0 done, 1 waiting does not help, 4 timed
+  out.
 
 Options:
   -l, --selector TEXT             Wait for the RecordSets with these labels.
@@ -210,11 +211,12 @@ Options:
                                   [default: programmed]
   --timeout TEXT                  How long to wait, such as 90s or 3m.
                                   [default: 5m]
-  --name-server HOST[:PORT]       Ask this server for resolvable.
+  --name-server HOST[:PORT]       The name server to query for --for
+                                  resolvable.
   -o, --output [text|json|yaml]   Output format.  [default: text]
   -n, --namespace NAMESPACE       The namespace. Default: that of the
                                   kubeconfig context.
-  --color [auto|always|never]     Colour the answer. Default: on terminals,
+  --color [auto|always|never]     Colour the output. Default: on terminals,
                                   unless NO_COLOR is set.
   --as-group TEXT                 Group to impersonate; can be given several
                                   times.
@@ -236,9 +238,9 @@ Usage: kubectl dns plan [OPTIONS]
 
   Each change is sent to the API server as a dry run, so you need the right to
   make it. All changes are then judged together: a deletion frees its name,
-  and a Zone's new rules apply. Values compare by meaning, and only those that
-  differ are shown. A line with ! names the file, the field and the right
-  form.
+  and a Zone's new rules apply. Values are compared by meaning, and only those
+  that differ are shown. A line with ! names the file, the field and the
+  correct form.
 
   Exit status: 0 all would be accepted, 1 something would be refused, 2
   unknown, 3 with --exit-code: accepted, and there are changes.
@@ -246,25 +248,25 @@ Usage: kubectl dns plan [OPTIONS]
 Options:
   -f, --filename PATH             File or folder; - for standard input.
                                   [required]
-  -R, --recursive                 Read the folders below, too.
-  --old PATH                      Current manifests: objects that -f lacks are
-                                  deleted.
-  --prune SELECTOR                Objects with these labels that -f lacks are
-                                  deleted.
+  -R, --recursive                 Also read subfolders.
+  --old PATH                      The previous manifests. Objects that are
+                                  missing from -f count as deleted.
+  --prune SELECTOR                Objects with these labels count as deleted
+                                  if they are missing from -f.
   --dns                           Warn about new names that already exist in
                                   DNS.
   --offline                       Use no cluster: check the manifests and
                                   compare them with --old.
   --exit-code                     Exit with 3 if anything changes.
-  --name TEXT                     Name in the first line of Markdown.
-                                  [default: default]
+  --name TEXT                     Name to show in the first line of the
+                                  Markdown.  [default: default]
   --limit INTEGER                 Maximum length of the Markdown, in
                                   characters.  [default: 65000]
   -o, --output [text|markdown|json|yaml]
                                   Output format.  [default: text]
   -n, --namespace NAMESPACE       The namespace. Default: that of the
                                   kubeconfig context.
-  --color [auto|always|never]     Colour the answer. Default: on terminals,
+  --color [auto|always|never]     Colour the output. Default: on terminals,
                                   unless NO_COLOR is set.
   --as-group TEXT                 Group to impersonate; can be given several
                                   times.
@@ -296,7 +298,7 @@ Options:
   -o, --output [table|json|yaml]  Output format.  [default: table]
   -n, --namespace NAMESPACE       The namespace. Default: that of the
                                   kubeconfig context.
-  --color [auto|always|never]     Colour the answer. Default: on terminals,
+  --color [auto|always|never]     Colour the output. Default: on terminals,
                                   unless NO_COLOR is set.
   --as-group TEXT                 Group to impersonate; can be given several
                                   times.
@@ -330,7 +332,7 @@ Options:
   --deleted-from NAMESPACE     Undo only the deletions in this namespace.
   -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
                                context.
-  --color [auto|always|never]  Colour the answer. Default: on terminals,
+  --color [auto|always|never]  Colour the output. Default: on terminals,
                                unless NO_COLOR is set.
   --as-group TEXT              Group to impersonate; can be given several
                                times.
@@ -360,9 +362,10 @@ Options:
   --zone [NAMESPACE/]ZONE         The Zone of the RecordSets. NAMESPACE/NAME
                                   needs no cluster. A name or domain is looked
                                   up in the cluster.  [required]
-  --domain TEXT                   The zone's domain, if FILE does not say it.
-  --owner NAMESPACE=NAMES         Names for another namespace, such as
-                                  'team-a=*.apps,www'; can be given several
+  --domain TEXT                   The zone's domain, if FILE does not contain
+                                  it.
+  --owner NAMESPACE=NAMES         Put these names into another namespace, such
+                                  as 'team-a=*.apps,www'; can be given several
                                   times.
   --format [bind|route53|octodns|terraform|dnsendpoint|manifests]
                                   The file's format. Default: detected from
@@ -383,14 +386,14 @@ Options:
                                   [default: adopt]
   --removed FILE                  Write Terraform's `removed` blocks to this
                                   file.
-  --all                           Name every record set that is changed or
+  --all                           List every record set that is changed or
                                   left out.
   --strict                        Exit with 1 if a record set is left out,
                                   except SOA and apex NS.
   -o, --output [yaml|json]        Output format.  [default: yaml]
   -n, --namespace NAMESPACE       Namespace of the RecordSets. Default: the
                                   one that FILE names, else the Zone's.
-  --color [auto|always|never]     Colour the answer. Default: on terminals,
+  --color [auto|always|never]     Colour the output. Default: on terminals,
                                   unless NO_COLOR is set.
   --as-group TEXT                 Group to impersonate; can be given several
                                   times.
@@ -422,7 +425,7 @@ Options:
                                   Output format.  [default: manifests]
   -n, --namespace NAMESPACE       The namespace. Default: that of the
                                   kubeconfig context.
-  --color [auto|always|never]     Colour the answer. Default: on terminals,
+  --color [auto|always|never]     Colour the output. Default: on terminals,
                                   unless NO_COLOR is set.
   --as-group TEXT                 Group to impersonate; can be given several
                                   times.
@@ -440,7 +443,7 @@ Options:
     "migrate": """\
 Usage: kubectl dns migrate [OPTIONS] COMMAND [ARGS]...
 
-  Move in from ExternalDNS, without a gap in DNS.
+  Migrate from ExternalDNS without a gap in DNS.
 
 Options:
   -h, --help  Show this message and exit.
@@ -460,7 +463,7 @@ Usage: kubectl dns migrate external-dns [OPTIONS] [[NAMESPACE/]DEPLOYMENT]...
   It reads running Deployments: those that you name, or all that it finds.
   With --filename it reads files instead.
 
-  A report on standard error says what became of each flag, and names the
+  A report on standard error says how each flag was translated, and names the
   chart values, the missing rights and the next steps. No secret is printed.
   The exit status is 1 if an installation cannot be translated, if dnsapi
   could publish more than ExternalDNS did, or if an upgrade of dnsapi has not
@@ -475,7 +478,7 @@ Options:
   --var NAME=VALUE                The value of a variable that cannot be read;
                                   can be given several times.
   --set FLAG=VALUE                Translate as if ExternalDNS had this value
-                                  for a flag; FLAG= leaves it out. Can be
+                                  for a flag; FLAG= removes the flag. Can be
                                   given several times.
   --aws-account-id ID             The AWS account, if no role names it.
   --name TEXT                     The name of the pipeline. Default: that of
@@ -489,10 +492,11 @@ Options:
                                   Secret. Default: that of dnsapi.
   --values-file FILE              Write the values for dnsapi's chart to this
                                   file.
-  --offline                       Read only the files, and ask no cluster.
+  --offline                       Read only the files. Do not connect to a
+                                  cluster.
   -n, --namespace NAMESPACE       The namespace. Default: that of the
                                   kubeconfig context.
-  --color [auto|always|never]     Colour the answer. Default: on terminals,
+  --color [auto|always|never]     Colour the output. Default: on terminals,
                                   unless NO_COLOR is set.
   --as-group TEXT                 Group to impersonate; can be given several
                                   times.
@@ -521,7 +525,7 @@ Usage: kubectl dns migrate status [OPTIONS] [NAMESPACE/]PIPELINE
   annotate its Zones.
 
   Exit status: 0 no answer would change (a TTL may), 3 an answer would change,
-  2 it cannot tell, 4 timed out.
+  2 unknown, 4 timed out.
 
 Options:
   --timeout TEXT                 How long to wait, such as 90s or 3m.
@@ -529,7 +533,7 @@ Options:
   -o, --output [text|json|yaml]  Output format.  [default: text]
   -n, --namespace NAMESPACE      The namespace. Default: that of the
                                  kubeconfig context.
-  --color [auto|always|never]    Colour the answer. Default: on terminals,
+  --color [auto|always|never]    Colour the output. Default: on terminals,
                                  unless NO_COLOR is set.
   --as-group TEXT                Group to impersonate; can be given several
                                  times.
@@ -565,7 +569,7 @@ Options:
   -o, --output [text|json|yaml]  Output format.  [default: text]
   -n, --namespace NAMESPACE      The namespace. Default: that of the
                                  kubeconfig context.
-  --color [auto|always|never]    Colour the answer. Default: on terminals,
+  --color [auto|always|never]    Colour the output. Default: on terminals,
                                  unless NO_COLOR is set.
   --as-group TEXT                Group to impersonate; can be given several
                                  times.
@@ -593,13 +597,13 @@ Options:
   --wait TIME                    Repeat until nothing fails, for up to this
                                  time, such as 5m.
   --pre                          Check whether dnsapi can be installed here.
-  --dns / --no-dns               Ask whether Zones are delegated to.
-                                 [default: dns]
+  --dns / --no-dns               Check that the parent zones delegate to the
+                                 Zones.  [default: dns]
   --strict                       Exit with 1 for warnings, too.
   -o, --output [text|json|yaml]  Output format.  [default: text]
   -n, --namespace NAMESPACE      The namespace. Default: that of the
                                  kubeconfig context.
-  --color [auto|always|never]    Colour the answer. Default: on terminals,
+  --color [auto|always|never]    Colour the output. Default: on terminals,
                                  unless NO_COLOR is set.
   --as-group TEXT                Group to impersonate; can be given several
                                  times.
@@ -624,13 +628,13 @@ Usage: kubectl dns confirm [OPTIONS] [NAMESPACE/]ZONE
 
 Options:
   --yes                          Do not ask for confirmation; requires --held.
-  --held TOKEN                   Token of the deletions, from --dry-run.
-  --dry-run                      Only show what is held.
+  --held TOKEN                   The token that --dry-run has shown.
+  --dry-run                      Only list the held deletions.
   --all                          List all record sets.
   -o, --output [text|json|yaml]  Output format.  [default: text]
   -n, --namespace NAMESPACE      The namespace. Default: that of the
                                  kubeconfig context.
-  --color [auto|always|never]    Colour the answer. Default: on terminals,
+  --color [auto|always|never]    Colour the output. Default: on terminals,
                                  unless NO_COLOR is set.
   --as-group TEXT                Group to impersonate; can be given several
                                  times.
@@ -666,7 +670,7 @@ Options:
                                [default: 3m]
   -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
                                context.
-  --color [auto|always|never]  Colour the answer. Default: on terminals,
+  --color [auto|always|never]  Colour the output. Default: on terminals,
                                unless NO_COLOR is set.
   --as-group TEXT              Group to impersonate; can be given several
                                times.
@@ -696,7 +700,7 @@ Options:
                                5m]
   -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
                                context.
-  --color [auto|always|never]  Colour the answer. Default: on terminals,
+  --color [auto|always|never]  Colour the output. Default: on terminals,
                                unless NO_COLOR is set.
   --as-group TEXT              Group to impersonate; can be given several
                                times.
@@ -719,7 +723,7 @@ Usage: kubectl dns pause [OPTIONS] [NAMESPACE/]ZONE
 Options:
   -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
                                context.
-  --color [auto|always|never]  Colour the answer. Default: on terminals,
+  --color [auto|always|never]  Colour the output. Default: on terminals,
                                unless NO_COLOR is set.
   --as-group TEXT              Group to impersonate; can be given several
                                times.
@@ -741,7 +745,7 @@ Usage: kubectl dns resume [OPTIONS] [NAMESPACE/]ZONE
 Options:
   -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
                                context.
-  --color [auto|always|never]  Colour the answer. Default: on terminals,
+  --color [auto|always|never]  Colour the output. Default: on terminals,
                                unless NO_COLOR is set.
   --as-group TEXT              Group to impersonate; can be given several
                                times.
@@ -767,11 +771,11 @@ Options:
   --group                      Also move the other members of its name and
                                type.
   --timeout TEXT               How long to wait for each step.  [default: 5m]
-  --dry-run                    Only check whether it may move, and print the
-                               steps as kubectl commands.
+  --dry-run                    Only check whether the move is allowed, and
+                               print the steps as kubectl commands.
   -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
                                context.
-  --color [auto|always|never]  Colour the answer. Default: on terminals,
+  --color [auto|always|never]  Colour the output. Default: on terminals,
                                unless NO_COLOR is set.
   --as-group TEXT              Group to impersonate; can be given several
                                times.

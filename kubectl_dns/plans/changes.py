@@ -111,7 +111,7 @@ def record(change: PlannedChange, domains: Mapping[ZoneKey, str]) -> tuple[Claim
 
 
 def _record(key: Key, spec: Document, domains: Mapping[ZoneKey, str]) -> ClaimedRecord:
-    """Return a record without the TTL or the values where they have the wrong form. The refusal names the field."""
+    """Return a record without the TTL or the values if they have the wrong form. The refusal names the field."""
     ttl = None
     with suppress(ValueError):
         ttl = seconds(spec.get("ttl"))

@@ -16,7 +16,7 @@ WITHDRAWN = "The NS record of RecordSet {} is withdrawn first, unless its deleti
 def judged(
     changes: Sequence[PlannedChange], domains: Mapping[ZoneKey, str], around: Surroundings
 ) -> list[PlannedChange]:
-    """Refuse a delegation whose child does not fit, and add notes where the child is missing or leaves."""
+    """Refuse a delegation whose child does not fit, and add notes if the child is missing or leaves."""
     planned = {one.key: one for one in changes}
     for one in changes:
         child = claims.child_of(one.after or {}, one.key[1]) if one.place and not one.is_refused else None

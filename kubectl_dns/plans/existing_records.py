@@ -18,7 +18,7 @@ def noted(
     servers: Mapping[ZoneKey, Sequence[str]],
     around: Surroundings,
 ) -> list[PlannedChange]:
-    """Return the changes with a note where the first name server of the Zone answers for a new record set."""
+    """Return the changes with a note if the first name server of the Zone answers for a new record set."""
     known = {one.key for one in changes if one.action is PlannedAction.CREATE and _has_predecessor(one, around)}
     with ThreadPoolExecutor(AT_ONCE) as pool:
         return list(pool.map(lambda one: one if one.key in known else _noted(one, domains, servers), changes))

@@ -1,4 +1,4 @@
-"""Checks manifests where no server does: without a cluster, in a new namespace, or while there is no webhook."""
+"""Checks manifests when no server does: without a cluster, in a new namespace, or while there is no webhook."""
 
 from collections.abc import Sequence
 from dataclasses import replace

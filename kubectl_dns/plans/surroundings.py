@@ -71,7 +71,7 @@ class Surroundings:
         return namespace in self._new.labels
 
     def record_sets(self, zone: ZoneKey, name: str, namespace: str) -> Sequence[Document]:
-        """Return the stored RecordSets at a name: of all namespaces or, where that is forbidden, of this one."""
+        """Return the stored RecordSets at a name: of all namespaces or, if that is forbidden, of this one."""
         if self._cluster is None:
             return ()
         scope = "" if self.sees_all else namespace

@@ -1,4 +1,4 @@
-"""What the controller of any provider wants to know."""
+"""The settings that the controllers of all providers share."""
 
 from datetime import timedelta
 from typing import Annotated, ClassVar
@@ -23,7 +23,7 @@ ControllerName = Annotated[
     Field(
         min_length=3,
         max_length=253,
-        description="ZoneClasses with this controllerName are served; two controllers side by side have two names.",
+        description="Serve the ZoneClasses with this controllerName. Controllers that run side by side need different names.",
     ),
 ]
 ProviderName = Annotated[
@@ -39,25 +39,25 @@ class EngineSettings(RuntimeSettings):
     """
 
     title: ClassVar[str] = "the provider"
-    """What the provider is called where the help of an option says `the provider`."""
+    """The provider's name, which replaces `the provider` in the help."""
 
     controller_name: ControllerName
     provider_name: ProviderName
     provider_version: str = Field(VERSION, min_length=1, max_length=63)
     """The Provider's storage version that this controller reads."""
     workers: int = Field(32, ge=1, le=64)
-    """Zones that are worked on at once."""
+    """Number of zones that are reconciled at the same time."""
 
     drift_interval: Duration = Field(timedelta(minutes=10), ge=timedelta(seconds=1))
-    """How often a zone that nobody changed is compared with the provider."""
+    """Interval at which an unchanged zone is compared with the provider."""
     retry_initial: Duration = Field(timedelta(seconds=2), ge=timedelta(milliseconds=100))
-    """First wait after a failure of the provider that passes by itself."""
+    """First retry delay after a temporary failure of the provider."""
     retry_max: Duration = Field(timedelta(minutes=1), ge=timedelta(seconds=1))
-    """Longest wait between two such tries."""
+    """Maximum retry delay after temporary failures."""
     max_delete_count: int = Field(100, ge=0)
-    """Deletions in ten minutes above which a zone's further ones are held; 0 turns the guard off."""
+    """Hold a zone's deletions above this number in ten minutes; 0 turns the guard off."""
     max_delete_percent: int = Field(50, ge=0, le=100)
-    """Percentage of a zone's record sets, above which (and above the count) deletions are held; 0: off."""
+    """Hold deletions only if they also exceed this percentage of a zone's record sets; 0 turns the guard off."""
 
     history_max_age: Duration = Field(MAX_AGE, ge=timedelta(seconds=1))
     """How long a zone's history keeps a write."""
@@ -67,25 +67,25 @@ class EngineSettings(RuntimeSettings):
     """Log the old and new values of each record that is written. Readers of the log then see the zones' contents."""
 
     secret_namespaces: Names = ()
-    """Namespaces in which Secrets with credentials are read; the controller needs the right to do so there."""
+    """Namespaces from which Secrets with credentials are read. The controller needs the right to read them."""
     credential_check_interval: Duration = Field(timedelta(minutes=10), ge=timedelta(seconds=10))
     """How often working credentials are checked again."""
     credential_retry_interval: Duration = Field(timedelta(minutes=1), ge=timedelta(seconds=1))
     """How soon credentials that failed are checked again."""
 
     conversion_addresses: dict[str, str] = Field(default_factory=dict)
-    """Addresses of conversion Services (namespace/name: host:port) where cluster DNS is out of reach."""
+    """Addresses of conversion Services (namespace/name: host:port), for use without cluster DNS."""
 
     @classmethod
     def __pydantic_init_subclass__(cls, **_: object) -> None:
-        """Call the provider by its name in the help."""
+        """Replace `the provider` with the provider's name in the help."""
         for field in cls.model_fields.values():
             if field.description:
                 field.description = field.description.replace(EngineSettings.title, cls.title)
 
     @property
     def check_intervals(self) -> CheckIntervals:
-        """When credentials are checked again."""
+        """The intervals of credentials tests."""
         return CheckIntervals(self.credential_check_interval, self.credential_retry_interval)
 
     @property
@@ -97,7 +97,7 @@ class EngineSettings(RuntimeSettings):
 
     @property
     def zone_units(self) -> ZoneUnitSettings:
-        """What the controller of zones goes by."""
+        """The settings of the zone controller."""
         return ZoneUnitSettings(
             controller_name=self.controller_name,
             provider_name=self.provider_name,

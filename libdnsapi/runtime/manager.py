@@ -190,7 +190,7 @@ class Manager:
         every action that no resource version protects.
         """
         if self._elector is not None and not self._elector.may_work:
-            raise LeadershipLostError("the lease was not renewed in time: what was about to be sent is not")
+            raise LeadershipLostError("the lease was not renewed in time, so the request was not sent")
 
     def now(self) -> datetime:
         """Return the current time."""
@@ -329,7 +329,7 @@ class Manager:
         try:
             await bounded(self.clock, self.settings.shutdown_grace, asyncio.wait(finishing))
         except TimeoutError:
-            log.warning("reconciles are cut short", grace=self.settings.shutdown_grace.total_seconds())
+            log.warning("running reconciles are cancelled", grace=self.settings.shutdown_grace.total_seconds())
 
     async def _end_leadership(self, leadership: Part) -> bool:
         """Wait until the leader's work has ended, or stop waiting for the lease. Return True after a failure."""

@@ -74,7 +74,7 @@ class FakeKubernetes:
         return fault
 
     def seed(self, resource: ResourceType, body: JsonObject | KubernetesObject) -> bytes:
-        """Put an object there as it is, status, uid, finalizers and deletion timestamp included; no request."""
+        """Store an object unchanged and without a request, including its status, uid and deletion state."""
         document = deepcopy(body) if isinstance(body, dict) else body.to_json()
         metadata = metadata_of(document)
         key = ObjectKey(str(metadata.get("namespace") or ""), str(metadata["name"]))

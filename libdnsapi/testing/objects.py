@@ -86,7 +86,7 @@ def mark_deleting(metadata: JsonObject, propagation: Propagation, timestamp: str
 
 
 def check_finalizers(was: JsonObject, becomes: JsonObject) -> None:
-    """Raise InvalidError where an object that is being deleted gets a new finalizer."""
+    """Raise InvalidError if an object that is being deleted gets a new finalizer."""
     fresh = set(strings(becomes.get("finalizers"))) - set(strings(was.get("finalizers")))
     if was.get("deletionTimestamp") and fresh:
         raise InvalidError(422, "Invalid", "metadata.finalizers: Forbidden: no new finalizers can be added")

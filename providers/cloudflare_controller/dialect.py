@@ -35,15 +35,15 @@ from libdnsapi.engine.adapter import (
 from libdnsapi.engine.dialect import ZoneFileDialect, compact_digest, parsed
 
 LARGEST_BATCH = 3500
-"""Records in one call on paid plans; the service finds out where fewer are allowed."""
+"""The maximum number of records in one call on paid plans. The service detects plans that allow fewer."""
 LONGEST_CONTENT = 8192
-"""Characters of all records of one name and type."""
+"""The maximum total length of all records of one name and type."""
 SHORTEST_TTL, LONGEST_TTL = 60, 86400
 PROXIED_TYPES = frozenset({RecordType.A, RecordType.AAAA, RecordType.CNAME})
 
 
 class CloudflareDialect(ZoneFileDialect):
-    """Cloudflare's way to write DNS."""
+    """How Cloudflare writes DNS records."""
 
     words = Terms(provider="Cloudflare", zone="zone", event="Cloudflare")
     traits = Traits(guard=Guard.PRESENCE, atomic=True, batch_load=(LARGEST_BATCH,), creates_zones=True)
@@ -91,7 +91,7 @@ class CloudflareDialect(ZoneFileDialect):
         return compact_digest(self.content(record_set))
 
     def excludes(self, one: str, other: str) -> bool:
-        """Whether record sets of two different types cannot stand at one name."""
+        """Whether record sets of two different types cannot exist at one name."""
         return cloudflare_excludes(one, other)
 
     def advice(self, record_set: RecordSet) -> Iterable[str]:
@@ -143,12 +143,12 @@ class CloudflareDialect(ZoneFileDialect):
         return {"zone": data}
 
     def record_set_data(self, record_set: RecordSet) -> JsonObject | None:
-        """Return what `RecordSet.status.provider.data` shows of a record set that stands there."""
+        """Return the data for `RecordSet.status.provider.data` of an existing record set."""
         return {"records": [{"id": handle} for handle in record_set.handles]} if record_set.handles else None
 
 
 def _ttl(item: RecordSetItem, options: CloudflareRecordSetOptions) -> int:
-    """Return the TTL as Cloudflare writes it; admission has refused what is refused here, unless it was down."""
+    """Return the TTL in Cloudflare's form. The checks here repeat those of admission, which may have been down."""
     if options.proxied and (item.type not in PROXIED_TYPES or options.ttl is None):
         raise UnwritableError("options.proxied is for types A, AAAA and CNAME, together with options.ttl Auto")
     if options.ttl is not None:
@@ -161,7 +161,7 @@ def _ttl(item: RecordSetItem, options: CloudflareRecordSetOptions) -> int:
 
 
 def _extra(record_set: RecordSet) -> list[object]:
-    """Return TTL and attributes as they stand in digests: of each record, or once where they are the same."""
+    """Return TTL and attributes in their form for digests: for each record, or once if all are the same."""
     if isinstance(record_set.extra, Mixed):
         return [[ttl, *each.in_digest] for ttl, each in record_set.extra.parts]
     return [record_set.ttl, *attributes_of(record_set).in_digest]

@@ -69,7 +69,7 @@ class ServerConnection:
         await self.writer.drain()
 
     async def receive(self) -> bytes:
-        """Return the next message. Raises EOFError where the server has closed the connection."""
+        """Return the next message. Raises EOFError if the server has closed the connection."""
         (length,) = _LENGTH.unpack(await self.reader.readexactly(_LENGTH.size))
         return await self.reader.readexactly(length)
 

@@ -93,7 +93,7 @@ class Accounts(IdentityAdapter[Rfc2136Identity]):
         )
 
     def _watched(self, identity: Rfc2136Identity) -> Watch:
-        """Return what counts requests of an identity, and has its key checked where the server refuses that."""
+        """Return a wrapper that counts an identity's requests, and triggers a check if the server refuses its key."""
 
         @contextmanager
         def watch(action: str) -> Iterator[None]:

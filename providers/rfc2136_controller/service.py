@@ -89,7 +89,7 @@ class Rfc2136Service(Service):
         return int((await self._ask(domain, RdataType.SOA))[0].serial)
 
     async def _ask(self, domain: str, type_: RdataType) -> dns.rrset.RRset:
-        """Return the records of the zone's apex; raises NO_SUCH_ZONE where the server has no authority over it."""
+        """Return the records of the zone's apex; raises NO_SUCH_ZONE if the server has no authority over it."""
         query = dns.message.make_query(domain, type_, flags=0)
         query.use_tsig(self.server.key)
         with self.watch("Query"):

@@ -81,7 +81,7 @@ class KindTable:
     """The kinds that have a definition, including those that are being deleted."""
 
     def resolve(self, group: str, plural: str) -> ResourceType | None:
-        """Return a kind in the version that clients prefer, None where the cluster does not serve it."""
+        """Return a kind in the version that clients prefer, None if the cluster does not serve it."""
         return self.kinds.get((group, plural))
 
 

@@ -128,7 +128,7 @@ class Watch(Generic[T]):
         self._listeners.append(listener)
 
     def on_seen(self, tell: Callable[[], None]) -> None:
-        """Tell whenever the kind becomes seen, also when it is installed late or again."""
+        """Register a listener for whenever the kind becomes seen, also after a late or repeated installation."""
         self._seen_listeners.append(tell)
 
     def follow(self, table: KindTable) -> None:

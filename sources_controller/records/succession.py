@@ -55,7 +55,7 @@ class Succession:
         return all(one is not None and is_live(one) for one in far)
 
     def findings(self, hostname: str, waiting: Sequence[RecordSet]) -> list[tuple[SourceKey, SourceFinding]]:
-        """Tell objects why their new record is not published; `waiting` are the RecordSets that may not go yet."""
+        """Report why objects' new records are not published. `waiting` are RecordSets that may not be deleted yet."""
         replaced = [(old, self.successors(old)) for old in waiting]
         replaced += [(old, self._in_its_zone(old)) for old in self.existing.values() if old.metadata.deleting]
         findings = []

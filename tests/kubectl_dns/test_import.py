@@ -292,7 +292,8 @@ def test_all_that_was_read_is_written_or_named(tmp_path: Path, capsys: pytest.Ca
     assert told.err.splitlines() == [
         "read 13 record sets of example.com (BIND): 9 written, 4 left out",
         "  note      the provider route53 is a guess; if the Zone has another, give --provider",
-        "  changed   _dmarc.example.com  TXT  its strings are joined into one text, which is published with the first edit",
+        "  changed   _dmarc.example.com  TXT  its strings are joined into one text, which is published with the first "
+        "edit",
         "  changed   m.shop.example.com  A  its records have different TTLs (120, 60); all get 120",
         "  left out  example.com  SOA  the provider manages it",
         "  left out  example.com  NS  the provider manages it",

@@ -26,7 +26,7 @@ spec:
     storage: true
     schema:
       openAPIV3Schema:
-        description: CloudflareIdentity names an API token and the Cloudflare account that it acts in.
+        description: CloudflareIdentity names an API token and the Cloudflare account that it is used for.
         properties:
           apiVersion:
             type: string
@@ -37,7 +37,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: Which token, and which account where it sees several.
+            description: The API token and, if it can access several accounts, the account to use.
             properties:
               accessToken:
                 description: An API token that may read zones and edit DNS.
@@ -65,7 +65,7 @@ spec:
               accountID:
                 maxLength: 64
                 type: string
-                description: The account to act in; may be omitted where the token sees only one.
+                description: The account to use. Optional if the token can access only one.
                 x-kubernetes-validations:
                 - message: 'must be a Cloudflare account id: 32 digits and letters a to f, in lower case'
                   rule: self.matches('^[0-9a-f]{32}$')
@@ -96,7 +96,7 @@ spec:
                 description: The metadata.generation that this status was computed from.
                 format: int64
               account:
-                description: The account that is acted in.
+                description: The account that the token uses.
                 properties:
                   id:
                     description: The account's id.
@@ -105,16 +105,16 @@ spec:
                   name:
                     maxLength: 512
                     type: string
-                    description: The account's name, where the token may read it.
+                    description: The account's name, if the token may read it.
                   type:
                     maxLength: 64
                     type: string
-                    description: What kind of account it is, where the token may read it.
+                    description: The account's type, if the token may read it.
                 required:
                 - id
                 type: object
               accessToken:
-                description: What Cloudflare says of the token.
+                description: The token's status at Cloudflare.
                 properties:
                   id:
                     description: The token's id, as the dashboard shows it; not the token itself.
@@ -127,11 +127,11 @@ spec:
                   expiresOn:
                     format: date-time
                     type: string
-                    description: When it ends; absent where it does not.
+                    description: When the token expires. Absent if it never does.
                   notBefore:
                     format: date-time
                     type: string
-                    description: From when on it works; absent where that is always.
+                    description: When the token becomes valid. Absent if it has no start date.
                 required:
                 - id
                 - status

@@ -55,12 +55,12 @@ spec:
                   and credentialsRef.'
                 properties:
                   selector:
-                    description: Labels of Zones; an empty selector matches every Zone within reach.
+                    description: Labels of Zones; an empty selector matches every Zone that the pipeline may use.
                     properties:
                       matchLabels:
                         additionalProperties:
                           type: string
-                        description: Labels that must be present with these very values.
+                        description: Labels that must be present with exactly these values.
                         maxProperties: 100
                         type: object
                       matchExpressions:
@@ -143,7 +143,7 @@ spec:
                       type: string
                     maxItems: 100
                     type: array
-                    description: Domains that it does not serve although include names one above them.
+                    description: Domains that the pipeline does not serve, even if they are below a domain in include.
                   regexInclude:
                     maxLength: 1024
                     minLength: 1
@@ -190,7 +190,7 @@ spec:
                 maxItems: 100
                 minItems: 1
                 type: array
-                description: 'The namespaces whose objects are published; omitted: all within reach.'
+                description: 'The namespaces whose objects are published; omitted: all that the pipeline may read.'
               labelFilter:
                 maxLength: 2048
                 minLength: 1
@@ -224,8 +224,8 @@ spec:
                 type: boolean
                 description: 'True: the hosts in an Ingress''s spec.tls are not published.'
               gateways:
-                description: 'The routes of which Gateways are published; omitted: of all. Other kinds of sources
-                  are not restricted by it.'
+                description: 'Publish only the routes of these Gateways; omitted: of all. It does not restrict other
+                  kinds of sources.'
                 properties:
                   selector:
                     description: Labels of Gateways; an empty selector matches every Gateway.
@@ -233,7 +233,7 @@ spec:
                       matchLabels:
                         additionalProperties:
                           type: string
-                        description: Labels that must be present with these very values.
+                        description: Labels that must be present with exactly these values.
                         maxProperties: 100
                         type: object
                       matchExpressions:
@@ -320,8 +320,8 @@ spec:
                 maxItems: 100
                 minItems: 1
                 type: array
-                description: 'Ingresses of which classes are published; omitted: of all. Other kinds of sources
-                  are not restricted by it.'
+                description: 'Publish only Ingresses of these classes; omitted: all. It does not restrict other
+                  kinds of sources.'
               targetNetFilter:
                 description: 'Which addresses are published, of all kinds of sources; omitted: all.'
                 properties:
@@ -331,19 +331,21 @@ spec:
                       minLength: 3
                       type: string
                       x-kubernetes-validations:
-                      - message: 'must be a network such as 10.0.0.0/8 or fd00::/8: shortest form, no further bits'
+                      - message: 'must be a network such as 10.0.0.0/8 or fd00::/8: in its shortest form, without
+                          host bits'
                         rule: isCIDR(self) && string(cidr(self).masked()) == self.lowerAscii()
                     maxItems: 100
                     minItems: 1
                     type: array
-                    description: 'Networks such as 10.0.0.0/8 whose addresses alone are published; omitted: all.'
+                    description: If set, only addresses in these networks are published, such as 10.0.0.0/8.
                   exclude:
                     items:
                       maxLength: 43
                       minLength: 3
                       type: string
                       x-kubernetes-validations:
-                      - message: 'must be a network such as 10.0.0.0/8 or fd00::/8: shortest form, no further bits'
+                      - message: 'must be a network such as 10.0.0.0/8 or fd00::/8: in its shortest form, without
+                          host bits'
                         rule: isCIDR(self) && string(cidr(self).masked()) == self.lowerAscii()
                     maxItems: 100
                     minItems: 1
@@ -411,9 +413,10 @@ spec:
                 - upsert-only
                 - create-only
                 type: string
-                description: sync (when omitted) also deletes, upsert-only creates and changes, create-only creates.
+                description: sync (the default) creates, updates and deletes. upsert-only never deletes. create-only
+                  only creates.
               defaults:
-                description: What holds where the source object says nothing.
+                description: Defaults for values that the source object does not set.
                 properties:
                   ttl:
                     maximum: 2147483647
@@ -427,8 +430,8 @@ spec:
                 - Never
                 - Matching
                 type: string
-                description: Matching takes over equal records that exist already, whoever made them; Never when
-                  omitted.
+                description: Matching takes over existing equal records, regardless of who created them. The default
+                  is Never.
               takeOver:
                 description: Takes over exactly the records that this ExternalDNS deployment has marked, and corrects
                   those that differ.
@@ -526,18 +529,18 @@ spec:
               message: 'rfc2136-tsig-axfr is not needed: zones are always read by signed transfers'
               rule: '!has(self.config) || !(''rfc2136-tsig-axfr'' in self.config)'
             - fieldPath: .config
-              message: 'rfc2136-tsig-secret must not stand here: store it in the Secret that credentialsRef or the
-                identity names'
+              message: 'rfc2136-tsig-secret must not be set here: store it in the Secret that credentialsRef or
+                the identity names'
               rule: '!has(self.config) || !(''rfc2136-tsig-secret'' in self.config)'
             - fieldPath: .config
               message: 'rfc2136-use-tls is not supported: updates are signed, but not encrypted'
               rule: '!has(self.config) || !(''rfc2136-use-tls'' in self.config)'
             - fieldPath: .credentialsRef
-              message: 'credentialsRef is required without zones: a namespace never acts with the controller''s
-                own role'
+              message: 'credentialsRef is required without zones: a DNSProvider may not use the controller''s own
+                role'
               rule: has(self.zones) || has(self.credentialsRef)
           status:
-            description: What became of the pipeline.
+            description: The observed state of the pipeline.
             properties:
               observedGeneration:
                 minimum: 0

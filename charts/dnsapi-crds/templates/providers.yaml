@@ -103,7 +103,7 @@ spec:
                               minLength: 1
                               type: string
                             scope:
-                              description: 'Always Namespaced: identities live beside their ZoneClass.'
+                              description: 'Always Namespaced: an identity is in the namespace of its ZoneClass.'
                               enum:
                               - Namespaced
                               type: string
@@ -145,7 +145,7 @@ spec:
                               message:
                                 maxLength: 2048
                                 type: string
-                                description: What the user reads when the rule does not hold.
+                                description: The message that the user sees if the rule fails.
                             required:
                             - rule
                             type: object
@@ -250,7 +250,7 @@ spec:
                               type: object
                           type: object
                         additionalConditionReasons:
-                          description: Condition reasons beside the core table.
+                          description: Condition reasons in addition to those of core.
                           items:
                             description: A condition reason that this provider adds to the core table.
                             properties:
@@ -261,7 +261,7 @@ spec:
                                 - Programmed
                                 type: string
                               status:
-                                description: The status that the reason may stand with.
+                                description: The condition status that this reason is used with.
                                 enum:
                                 - 'True'
                                 - 'False'
@@ -298,7 +298,7 @@ spec:
                               message:
                                 maxLength: 2048
                                 type: string
-                                description: What the user reads when the rule does not hold.
+                                description: The message that the user sees if the rule fails.
                             required:
                             - rule
                             type: object
@@ -379,7 +379,7 @@ spec:
                       description: The contract for RecordSets.
                       properties:
                         supportedTypes:
-                          description: The record types with a body of their own that the provider takes.
+                          description: The record types with a body of their own that the provider supports.
                           items:
                             enum:
                             - A
@@ -403,8 +403,8 @@ spec:
                             type: string
                           maxItems: 64
                           type: array
-                          description: The record types with the body rdata that the provider takes, such as SRV.
-                            Unknown ones are ignored.
+                          description: The record types with the body rdata that the provider supports, such as
+                            SRV. Unknown ones are ignored.
                         setIdentifiers:
                           type: boolean
                           description: 'True: RecordSets may have a setIdentifier, so that several of one name and
@@ -456,14 +456,14 @@ spec:
                               message:
                                 maxLength: 2048
                                 type: string
-                                description: What the user reads when the rule does not hold.
+                                description: The message that the user sees if the rule fails.
                             required:
                             - rule
                             type: object
                           maxItems: 100
                           type: array
                         additionalConditionReasons:
-                          description: Condition reasons beside the core table.
+                          description: Condition reasons in addition to those of core.
                           items:
                             description: A condition reason that this provider adds to the core table.
                             properties:
@@ -474,7 +474,7 @@ spec:
                                 - Programmed
                                 type: string
                               status:
-                                description: The status that the reason may stand with.
+                                description: The condition status that this reason is used with.
                                 enum:
                                 - 'True'
                                 - 'False'
@@ -501,7 +501,7 @@ spec:
                         disableValidations:
                           description: Core validations that this provider turns off.
                           items:
-                            description: Turns one named core validation off where an expression holds.
+                            description: Turns off one core validation if an expression is true.
                             properties:
                               name:
                                 description: The validation's name, such as require-ttl.
@@ -605,7 +605,7 @@ spec:
                         disableValidations:
                           description: Composition validations that this provider turns off for a pair (self, other).
                           items:
-                            description: Turns one named core validation off where an expression holds.
+                            description: Turns off one core validation if an expression is true.
                             properties:
                               name:
                                 description: The validation's name, such as require-ttl.
@@ -636,7 +636,7 @@ spec:
                               message:
                                 maxLength: 2048
                                 type: string
-                                description: What the user reads when the rule does not hold.
+                                description: The message that the user sees if the rule fails.
                             required:
                             - rule
                             type: object

@@ -27,7 +27,7 @@ spec:
     storage: true
     schema:
       openAPIV3Schema:
-        description: RecordSet claims one name and type in a Zone and says what stands there.
+        description: RecordSet claims one name and type in a Zone and defines its values.
         properties:
           apiVersion:
             type: string
@@ -38,7 +38,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: Which record set, in which zone, with what content.
+            description: The record set's zone, name, type and content.
             properties:
               ttl:
                 maximum: 2147483647
@@ -142,7 +142,7 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .records
-                  message: exchange . (null MX) stands alone and has preference 0
+                  message: exchange . (null MX) must be the only record and have preference 0
                   rule: '!self.records.exists(x, x.exchange == ''.'') || (size(self.records) == 1 && self.records[0].preference
                     == 0)'
               caa:
@@ -366,8 +366,8 @@ spec:
               message: ns is required when type is NS
               rule: self.type != 'NS' || has(self.ns)
             - fieldPath: .rdata
-              message: must be absent for A, AAAA, TXT, CNAME, MX, CAA, NS, which have bodies of their own; all
-                other types need it
+              message: must be absent for A, AAAA, TXT, CNAME, MX, CAA, NS, which have their own fields; all other
+                types need it
               rule: has(self.rdata) != (self.type in ['A', 'AAAA', 'TXT', 'CNAME', 'MX', 'CAA', 'NS'])
             - fieldPath: .name
               message: 'an NS record set delegates a child name: neither @ nor a wildcard'
@@ -380,7 +380,7 @@ spec:
               message: 'setIdentifier cannot be added or removed: create another object and delete this one'
               rule: has(self.setIdentifier) == has(oldSelf.setIdentifier)
           status:
-            description: What became of the record set.
+            description: The observed state of the record set.
             properties:
               observedGeneration:
                 minimum: 0
@@ -423,8 +423,8 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                 type: object
               delegation:
-                description: 'Of type NS: Served while the name servers are those of a Zone here, Abandoned once
-                  that Zone is gone.'
+                description: 'For type NS: Served if the name servers belong to a Zone in this cluster, Abandoned
+                  once it is deleted.'
                 enum:
                 - Served
                 - Abandoned
@@ -439,7 +439,7 @@ spec:
                 description: 'With ns.fromZone: the name servers that were accepted last. Programmed says whether
                   they are published.'
               conditions:
-                description: Accepted (may it be) and Programmed (is it so at the provider).
+                description: Accepted (the object is valid and allowed) and Programmed (the provider matches it).
                 items:
                   description: One condition as Kubernetes stores it (metav1.Condition).
                   properties:
@@ -487,7 +487,7 @@ spec:
                 x-kubernetes-list-type: map
               warnings:
                 items:
-                  description: Something that no condition says and that its author most likely did not mean.
+                  description: A likely mistake that no condition reports.
                   properties:
                     reason:
                       description: A CamelCase word for machines.
@@ -495,7 +495,7 @@ spec:
                       minLength: 1
                       type: string
                     message:
-                      description: What is the case and what to do, for people.
+                      description: The problem and what to do about it.
                       maxLength: 1024
                       type: string
                   required:
@@ -504,8 +504,7 @@ spec:
                   type: object
                 maxItems: 16
                 type: array
-                description: What no condition says and you may not have meant, such as a delegation that hides
-                  this name.
+                description: Likely mistakes that no condition reports, such as a delegation that hides this name.
             type: object
         required:
         - spec

@@ -26,7 +26,7 @@ spec:
     storage: true
     schema:
       openAPIV3Schema:
-        description: Rfc2136Identity names a DNS server that takes dynamic updates, and the TSIG key that signs
+        description: Rfc2136Identity names a DNS server that accepts dynamic updates, and the TSIG key that signs
           them.
         properties:
           apiVersion:
@@ -38,15 +38,17 @@ spec:
           metadata:
             type: object
           spec:
-            description: Which server, and with which key.
+            description: The DNS server and its key.
             properties:
               server:
-                description: 'The primary server of the zones: a host name or address, with a port where that is
-                  not 53.
+                description: 'The primary server of the zones: a host name or address, with a port if that is not
+                  53.
 
 
-                  Its zones belong to this text: an edit stops them. Prefer a name that can follow the primary when
-                  it moves.'
+                  Zones are bound to this exact text: after an edit they get no more updates. Prefer a name that
+                  can follow the
+
+                  primary when it moves.'
                 maxLength: 255
                 minLength: 1
                 type: string
@@ -54,16 +56,16 @@ spec:
                 - message: must be a host name or address with an optional port, such as ns1.example.net:53 or [2001:db8::1]
                   rule: self.matches(r'^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|\[[0-9A-Fa-f:.]+\])(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?$')
               tsig:
-                description: The key that signs updates, questions and zone transfers.
+                description: The key that signs updates, queries and zone transfers.
                 properties:
                   keyName:
-                    description: 'The name of the key at the server. Its zones belong to it: rotate the secret,
-                      and keep the name.'
+                    description: The name of the key at the server. Zones are bound to it, so rotate only the secret
+                      and keep the name.
                     maxLength: 253
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: must be the name of the key as the server has it, without a final dot
+                    - message: must be the name of the key on the server, without a final dot
                       rule: self.matches('^[A-Za-z0-9_]([A-Za-z0-9_.-]*[A-Za-z0-9_])?$')
                   algorithm:
                     enum:
@@ -73,8 +75,7 @@ spec:
                     type: string
                     description: 'The algorithm of the key; omitted: hmac-sha256.'
                   secretRef:
-                    description: Where the secret of the key stands, in base64 as the server's configuration has
-                      it.
+                    description: The Secret with the key's secret, in base64 as in the server's configuration.
                     properties:
                       name:
                         description: The object's name.
@@ -98,7 +99,7 @@ spec:
                 maxLength: 255
                 minLength: 1
                 type: string
-                description: 'Where zones are transferred from, written as server is; omitted: from the server itself.'
+                description: 'The server for zone transfers, in the same form as server; omitted: server.'
                 x-kubernetes-validations:
                 - message: must be a host name or address with an optional port, such as ns1.example.net:53 or [2001:db8::1]
                   rule: self.matches(r'^([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|\[[0-9A-Fa-f:.]+\])(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?$')

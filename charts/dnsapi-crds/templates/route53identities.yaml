@@ -26,7 +26,7 @@ spec:
     storage: true
     schema:
       openAPIV3Schema:
-        description: Route53Identity names an AWS account and the credentials that act in it.
+        description: Route53Identity names an AWS account and the credentials for it.
         properties:
           apiVersion:
             type: string
@@ -37,7 +37,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: Which account and how to act in it.
+            description: The AWS account and its credentials.
             properties:
               accountID:
                 description: 'The AWS account that the final credentials must belong to: twelve digits, written

@@ -101,7 +101,7 @@ spec:
                           matchLabels:
                             additionalProperties:
                               type: string
-                            description: Labels that must be present with these very values.
+                            description: Labels that must be present with exactly these values.
                             maxProperties: 100
                             type: object
                           matchExpressions:

@@ -108,7 +108,7 @@ spec:
                             matchLabels:
                               additionalProperties:
                                 type: string
-                              description: Labels that must be present with these very values.
+                              description: Labels that must be present with exactly these values.
                               maxProperties: 100
                               type: object
                             matchExpressions:
@@ -192,8 +192,8 @@ spec:
                   type: object
                 maxItems: 100
                 type: array
-                description: 'Which RecordSets of other namespaces may attach; omitted: none. The own namespace
-                  always may.'
+                description: 'Which RecordSets of other namespaces may attach; omitted: none. Those of the Zone''s
+                  namespace always may.'
             required:
             - domainName
             - zoneClassRef
@@ -210,7 +210,7 @@ spec:
               message: 'provider is immutable: create another object and delete this one'
               rule: self.provider == oldSelf.provider
           status:
-            description: What became of the zone.
+            description: The observed state of the zone.
             properties:
               observedGeneration:
                 minimum: 0
@@ -242,7 +242,7 @@ spec:
                 description: 'Present while the Zone is paused: changes are compared and reported, and not sent.'
                 properties:
                   since:
-                    description: Since when.
+                    description: When the pause began.
                     format: date-time
                     type: string
                 required:
@@ -257,12 +257,12 @@ spec:
                     type: integer
                     format: int64
                   since:
-                    description: Since when deletions are held.
+                    description: When the hold began.
                     format: date-time
                     type: string
                   token:
-                    description: The value of the annotation dns.appthrust.io/confirm-deletions that lets exactly
-                      these go.
+                    description: The value for the annotation dns.appthrust.io/confirm-deletions that confirms exactly
+                      these deletions.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -280,8 +280,8 @@ spec:
               handledReconcileRequest:
                 maxLength: 253
                 type: string
-                description: 'The annotation dns.appthrust.io/reconcile-request that was answered last: the Zone
-                  has been compared since.'
+                description: The last value of the annotation dns.appthrust.io/reconcile-request for which the comparison
+                  has finished.
               markers:
                 description: Present while the annotation dns.appthrust.io/list-markers or remove-markers asks about
                   ExternalDNS's markers.
@@ -292,8 +292,7 @@ spec:
                     type: string
                   removing:
                     type: boolean
-                    description: 'True: it answers remove-markers, and the counts follow the removal. That is done
-                      when count equals keptCount.'
+                    description: True if this reports on remove-markers. The removal is done when count equals keptCount.
                   count:
                     description: How many TXT record sets have a marker of this owner.
                     minimum: 0
@@ -323,7 +322,7 @@ spec:
                     type: array
                     description: Marked record sets that no RecordSet asks for, at most 500. They are never deleted.
                   unmanagedCount:
-                    description: How many of those there are.
+                    description: The total number of unmanaged record sets.
                     minimum: 0
                     type: integer
                     format: int64
@@ -356,7 +355,7 @@ spec:
                     type: array
                     description: Markers that a removal leaves in place, at most 50.
                   keptCount:
-                    description: How many of those there are.
+                    description: The total number of markers that are kept.
                     minimum: 0
                     type: integer
                     format: int64
@@ -381,7 +380,7 @@ spec:
                 - count
                 type: object
               conditions:
-                description: Accepted (may it be) and Programmed (is it so at the provider).
+                description: Accepted (the object is valid and allowed) and Programmed (the provider matches it).
                 items:
                   description: One condition as Kubernetes stores it (metav1.Condition).
                   properties:
@@ -429,7 +428,7 @@ spec:
                 x-kubernetes-list-type: map
               warnings:
                 items:
-                  description: Something that no condition says and that its author most likely did not mean.
+                  description: A likely mistake that no condition reports.
                   properties:
                     reason:
                       description: A CamelCase word for machines.
@@ -437,7 +436,7 @@ spec:
                       minLength: 1
                       type: string
                     message:
-                      description: What is the case and what to do, for people.
+                      description: The problem and what to do about it.
                       maxLength: 1024
                       type: string
                   required:
@@ -446,7 +445,7 @@ spec:
                   type: object
                 maxItems: 16
                 type: array
-                description: What no condition says and you may not have meant, such as an annotation without effect.
+                description: Likely mistakes that no condition reports, such as an annotation without effect.
             type: object
         required:
         - spec

@@ -38,7 +38,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: What the provider controller shall bring about.
+            description: The desired state for the provider controller.
             properties:
               provider:
                 description: The Provider and its storage version. Immutable.
@@ -126,7 +126,7 @@ spec:
                 - zoneClassRef
                 type: object
               recordSets:
-                description: Accepted record sets; further ones stand in ZoneUnitSlices.
+                description: Accepted record sets; further ones are in ZoneUnitSlices.
                 items:
                   description: The accepted desired state of one record set; also its ownership and cleanup entry.
                   properties:
@@ -454,7 +454,7 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   state:
                     type: object
-                    description: The provider controller's own state; never projected to a claim.
+                    description: The provider controller's internal state. It is never copied to a Zone or RecordSet.
                     x-kubernetes-preserve-unknown-fields: true
                 type: object
               zone:
@@ -482,12 +482,12 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                       state:
                         type: object
-                        description: The provider controller's own state; never projected to a claim.
+                        description: The provider controller's internal state. It is never copied to a Zone or RecordSet.
                         x-kubernetes-preserve-unknown-fields: true
                     type: object
                   heldDeletions:
-                    description: Deletions that wait for a confirmation; core copies it to the Zone. Absent where
-                      none wait.
+                    description: Deletions that wait for a confirmation; core copies it to the Zone. Absent if there
+                      are none.
                     properties:
                       count:
                         description: How many record sets are to be deleted.
@@ -495,12 +495,12 @@ spec:
                         type: integer
                         format: int64
                       since:
-                        description: Since when deletions are held.
+                        description: When the hold began.
                         format: date-time
                         type: string
                       token:
-                        description: The value of the annotation dns.appthrust.io/confirm-deletions that lets exactly
-                          these go.
+                        description: The value for the annotation dns.appthrust.io/confirm-deletions that confirms
+                          exactly these deletions.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -530,8 +530,8 @@ spec:
                         type: string
                       removing:
                         type: boolean
-                        description: 'True: it answers remove-markers, and the counts follow the removal. That is
-                          done when count equals keptCount.'
+                        description: True if this reports on remove-markers. The removal is done when count equals
+                          keptCount.
                       count:
                         description: How many TXT record sets have a marker of this owner.
                         minimum: 0
@@ -562,7 +562,7 @@ spec:
                         description: Marked record sets that no RecordSet asks for, at most 500. They are never
                           deleted.
                       unmanagedCount:
-                        description: How many of those there are.
+                        description: The total number of unmanaged record sets.
                         minimum: 0
                         type: integer
                         format: int64
@@ -595,7 +595,7 @@ spec:
                         type: array
                         description: Markers that a removal leaves in place, at most 50.
                       keptCount:
-                        description: How many of those there are.
+                        description: The total number of markers that are kept.
                         minimum: 0
                         type: integer
                         format: int64
@@ -685,7 +685,7 @@ spec:
                     observedGeneration:
                       minimum: 0
                       type: integer
-                      description: The claim's generation, as it stood in the item that was observed.
+                      description: The claim's generation in the item that was observed.
                       format: int64
                     provider:
                       description: Public data and internal state for this record set.
@@ -696,7 +696,8 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         state:
                           type: object
-                          description: The provider controller's own state; never projected to a claim.
+                          description: The provider controller's internal state. It is never copied to a Zone or
+                            RecordSet.
                           x-kubernetes-preserve-unknown-fields: true
                       type: object
                     conditions:
@@ -752,7 +753,7 @@ spec:
                         item.'
                     warnings:
                       items:
-                        description: Something that no condition says and that its author most likely did not mean.
+                        description: A likely mistake that no condition reports.
                         properties:
                           reason:
                             description: A CamelCase word for machines.
@@ -760,7 +761,7 @@ spec:
                             minLength: 1
                             type: string
                           message:
-                            description: What is the case and what to do, for people.
+                            description: The problem and what to do about it.
                             maxLength: 1024
                             type: string
                         required:
@@ -769,8 +770,8 @@ spec:
                         type: object
                       maxItems: 16
                       type: array
-                      description: What only the provider controller can see, such as a DNAME above the name; core
-                        copies it to the RecordSet.
+                      description: Warnings that only the provider controller can find, such as a DNAME above the
+                        name. Core copies them.
                   required:
                   - recordSetNamespace
                   - recordSetName

@@ -340,7 +340,7 @@ spec:
                     observedGeneration:
                       minimum: 0
                       type: integer
-                      description: The claim's generation, as it stood in the item that was observed.
+                      description: The claim's generation in the item that was observed.
                       format: int64
                     provider:
                       description: Public data and internal state for this record set.
@@ -351,7 +351,8 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         state:
                           type: object
-                          description: The provider controller's own state; never projected to a claim.
+                          description: The provider controller's internal state. It is never copied to a Zone or
+                            RecordSet.
                           x-kubernetes-preserve-unknown-fields: true
                       type: object
                     conditions:
@@ -407,7 +408,7 @@ spec:
                         item.'
                     warnings:
                       items:
-                        description: Something that no condition says and that its author most likely did not mean.
+                        description: A likely mistake that no condition reports.
                         properties:
                           reason:
                             description: A CamelCase word for machines.
@@ -415,7 +416,7 @@ spec:
                             minLength: 1
                             type: string
                           message:
-                            description: What is the case and what to do, for people.
+                            description: The problem and what to do about it.
                             maxLength: 1024
                             type: string
                         required:
@@ -424,8 +425,8 @@ spec:
                         type: object
                       maxItems: 16
                       type: array
-                      description: What only the provider controller can see, such as a DNAME above the name; core
-                        copies it to the RecordSet.
+                      description: Warnings that only the provider controller can find, such as a DNAME above the
+                        name. Core copies them.
                   required:
                   - recordSetNamespace
                   - recordSetName

@@ -29,7 +29,7 @@ class DeletionDecision(Enum):
 
 
 def fate(snapshot: UnitSnapshot, claim: RecordSet) -> DeletionDecision | Verdict:
-    """Return what happens to a deleted claim's record set, or why that is undecided: then it stays published."""
+    """Return whether a deleted claim's record set is deleted or retained, or a verdict if that is undecided."""
     return fate_in(snapshot.key, snapshot.zone, claim)
 
 

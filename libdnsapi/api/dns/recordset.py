@@ -88,7 +88,7 @@ class RecordSetStatus(WireModel):
     provider: ProviderPublic | None = None
     """Provider-specific public data."""
     delegation: Delegation | None = None
-    """Of type NS: Served while the name servers are those of a Zone here, Abandoned once that Zone is gone."""
+    """For type NS: Served if the name servers belong to a Zone in this cluster, Abandoned once it is deleted."""
     name_servers: tuple[DomainName, ...] | None = Field(default=None, max_length=MAX_VALUES)
     """With ns.fromZone: the name servers that were accepted last. Programmed says whether they are published."""
     conditions: tuple[Condition, ...] = Field(default=(), json_schema_extra=CONDITIONS_LIST)

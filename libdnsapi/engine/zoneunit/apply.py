@@ -52,7 +52,7 @@ class Applier:
         *,
         history: HistoryRecorder | None = None,
     ) -> None:
-        """Store the parts. Nothing is applied yet."""
+        """Store the dependencies."""
         self._writer = writer
         self._live_checks = live_checks
         self._keeper = keeper
@@ -141,7 +141,7 @@ class Applier:
         try:
             await self._writer.write_unit(snapshot, with_intent)
         except TooLargeError:
-            error = ServiceError(Failure.LEDGER_FULL, "the ZoneUnit is too large to note the change in")
+            error = ServiceError(Failure.LEDGER_FULL, "the ZoneUnit is too large to store the change")
             memory.writing.note(error, snapshot.now, snapshot.settings)
             return
         memory.state_stored(with_intent.state, snapshot.items)
@@ -324,5 +324,5 @@ def _over(snapshot: ZoneSnapshot, plan: Plan) -> tuple[PendingChange, ...]:
 
 
 def _beside(status: StatusPlan, state: UnitState, over: tuple[PendingChange, ...]) -> StatusPlan:
-    """Return the status with a state that still contains these finished changes."""
+    """Return the status with these finished changes added back to its state."""
     return replace(status, state=state.with_changes((*over, *state.pending_record_set_changes)))

@@ -136,7 +136,7 @@ class Gatherer:
         return frozenset(self._stores.units.by_index(BY_DOMAIN, unit.spec.zone.domain_name)) - {unit.key}
 
     def _rival(self, unit: ZoneUnit, state: UnitState, identity: Identity | None, *, private: bool) -> ObjectKey | None:
-        """Return the unit that has priority for a new zone of this name and type: one that is ahead, or the older one.
+        """Return the unit with priority for a new zone of this name and type: the one further along, or the older.
 
         Each unit stores a token before it creates a zone. If two units start at the same time, neither sees the other's
         zone in a list, but both see the tokens and agree on the older unit.

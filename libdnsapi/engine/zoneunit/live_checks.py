@@ -84,7 +84,7 @@ class LiveChecks:
 
 
 def _rests_on(snapshot: ZoneSnapshot, plan: Plan, checked: Container[ObjectKey]) -> Mapping[ObjectKey, set[ObjectKey]]:
-    """Return the items to check by ledger object: those to delete or at rest, and all in a process's first change."""
+    """Return the items to check, by ledger object: those to delete or to retain, and all in a first change."""
     places = defaultdict[ObjectKey, set[ObjectKey]](set)
     for action in plan.actions:
         match action:

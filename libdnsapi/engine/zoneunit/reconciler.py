@@ -205,7 +205,7 @@ class ZoneUnitReconciler:
 
 
 def _identity_is_looked_at_again(snapshot: ZoneSnapshot) -> bool:
-    """Return True while an edited identity is not checked yet. Nothing changes until then."""
+    """Return True while an edited identity is not checked yet. Nothing changes until it is."""
     return snapshot.identity is not None and snapshot.identity.is_looked_at_again
 
 

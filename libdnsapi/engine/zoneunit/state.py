@@ -117,7 +117,7 @@ class PendingChange(WireModel):
     @classmethod
     def _is_packed(cls, items: str, info: ValidationInfo) -> str:
         if len(b64decode(items, validate=True)) % (_ITEM if info.field_name == "items" else _FINGERPRINT).size:
-            raise ValueError("no whole number of items")
+            raise ValueError("the data does not contain a whole number of items")
         return items
 
     @model_validator(mode="before")

@@ -158,7 +158,7 @@ class ListenerSet(KubernetesObject):
 
     @property
     def gateway_key(self) -> ObjectKey | None:
-        """The key of the Gateway; None where the reference is to something else."""
+        """The key of the Gateway; None if the reference is to something else."""
         ref = self.spec.parent_ref
         if ref.group != GATEWAY_GROUP or ref.kind != GATEWAY:
             return None

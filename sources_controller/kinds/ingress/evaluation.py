@@ -74,7 +74,7 @@ def _with_tls_only(
 
 
 def _names(claimant: Claimant, spec: IngressSpec, rules: Rules) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
-    """Return the names of rules, certificates and annotation, or of those that `ingress-hostname-source` picks."""
+    """Return the names from rules, certificates and annotation, or those that `ingress-hostname-source` selects."""
     hosts = [rule.host for rule in spec.rules if rule.host]
     hosts += [host for certificate in spec.tls for host in certificate.hosts if host]
     return claimant.picked_names("ingress-hostname-source", hosts, rules)

@@ -103,8 +103,8 @@ def test_a_sound_pipeline_is_allowed(document: JsonObject) -> None:
         ),
         (
             {"spec__zones": {"refs": [{"namespace": "a.b", "name": "x"}]}},
-            "spec.zones.refs[0].namespace: is not a valid namespace name: use at most 63 lower-case letters, digits and "
-            '"-", beginning and ending with a letter or digit',
+            "spec.zones.refs[0].namespace: is not a valid namespace name: use at most 63 lower-case letters, digits "
+            'and "-", beginning and ending with a letter or digit',
         ),
         (
             {"spec__credentialsRef": {"name": "Keys"}},

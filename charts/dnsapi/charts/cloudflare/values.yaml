@@ -111,7 +111,7 @@ settings:
   credentialCheckInterval: null
   # Time between two checks of failed credentials. Default: 1m.
   credentialRetryInterval: null
-  # Cloudflare requests a second for each API token; Cloudflare allows a user four, dashboard included. Four a second
+  # Requests per second for each API token. Cloudflare allows each user four, including the dashboard's. Four a second
   # are 1,200 in five minutes. Divide the rate if several controllers act for one user. Default: 3.
   requestsPerSecond: null
   # Requests at once to Cloudflare for each API token. Default: 10.

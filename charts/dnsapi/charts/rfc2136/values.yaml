@@ -114,7 +114,7 @@ settings:
   credentialCheckInterval: null
   # Time between two checks of failed credentials. Default: 1m.
   credentialRetryInterval: null
-  # How often a zone's serial is asked for, to see edits of others; ZoneClasses with sharedWith Nobody go without.
+  # How often to query a zone's serial to notice edits by others. Not used for ZoneClasses with sharedWith: Nobody.
   # Default: 30s.
   serialInterval: null
   # Servers that identities may name, such as ns1.example.net, *.example.net or 10.0.0.0/8:5353. Default: all. Write

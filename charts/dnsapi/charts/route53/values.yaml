@@ -123,23 +123,23 @@ settings:
   credentialCheckInterval: null
   # Time between two checks of failed credentials. Default: 1m.
   credentialRetryInterval: null
-  # First wait before asking whether a submitted change is INSYNC. Default: 2s.
+  # Delay before the first poll of a submitted change. Default: 2s.
   changePollInitial: null
-  # Longest wait between two such questions. Default: 15s.
+  # Maximum delay between two polls of a submitted change. Default: 15s.
   changePollMax: null
-  # Route 53 requests a second for each AWS account; divide it where several tools share the account. AWS allows 10 for
+  # Route 53 requests per second for each AWS account. Lower it if several tools share the account. AWS allows 10 for
   # all tools together. Default: 5.
   requestsPerSecond: null
-  # Route 53 requests at once for each AWS account. AWS allows 50 for all tools together. Default: 10.
+  # Burst of Route 53 requests for each AWS account. AWS allows 50 for all tools together. Default: 10.
   requestBurst: null
-  # Changes of record sets a second for each AWS account; an edited record set counts twice. AWS allows 100 for all
-  # tools together. Default: 90.
+  # Record set changes per second for each AWS account. An edited record set counts twice. AWS allows 100 for all tools
+  # together. Default: 90.
   changesPerSecond: null
-  # Changes of record sets at once for each AWS account. AWS allows 1500 for all tools together. Default: 1350.
+  # Burst of record set changes for each AWS account. AWS allows 1500 for all tools together. Default: 1350.
   changeBurst: null
-  # Longest wait for a connection to AWS. Default: 3s.
+  # Timeout for connecting to AWS. Default: 3s.
   awsConnectTimeout: null
-  # Longest wait for AWS to go on with its answer. Default: 15s.
+  # Timeout for each read of a response from AWS. Default: 15s.
   awsReadTimeout: null
   # Namespaces whose identities may use the controller's own credentials (credentials.runtime). Empty: all. Set this if
   # teams may create ZoneClasses or Route53Identities.

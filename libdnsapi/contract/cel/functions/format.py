@@ -15,7 +15,7 @@ _BASES = {"b": "b", "o": "o", "x": "x", "X": "X"}
 
 
 def formatted(template: str, arguments: list[Value]) -> str:
-    """Return the template with its clauses replaced; fail where a clause and its argument do not agree."""
+    """Return the template with its clauses replaced; fail if a clause and its argument do not agree."""
     rest = iter(arguments)
     length = len(template)
 

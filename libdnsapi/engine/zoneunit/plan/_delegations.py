@@ -1,4 +1,4 @@
-"""Writes a DS record set only where its name has an NS record set (RFC 4035, section 2.4). Pure.
+"""Writes a DS record set only if its name has an NS record set (RFC 4035, section 2.4). Pure.
 
 BIND accepts a DS without NS and removes it in the same update. Other providers refuse it.
 """
