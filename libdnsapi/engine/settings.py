@@ -23,7 +23,7 @@ ControllerName = Annotated[
     Field(
         min_length=3,
         max_length=253,
-        description="Serve the ZoneClasses with this controllerName. Controllers that run side by side need different names.",
+        description="Serve the ZoneClasses with this controllerName. Two controllers need different names.",
     ),
 ]
 ProviderName = Annotated[
