@@ -1,4 +1,4 @@
-"""Finds RecordSets that need attention. The state is not enough: a misspelt `zoneRef` stays Pending for ever."""
+"""Finds RecordSets that need attention. The state is not enough: a misspelt `zoneRef` stays Pending forever."""
 
 from collections.abc import Mapping
 from typing import Any

@@ -115,7 +115,7 @@ class OwnStatuses:
     """
 
     def __init__(self) -> None:
-        """Start with none."""
+        """Start empty."""
         self._written: OrderedDict[ObjectKey, int] = OrderedDict()
 
     def expect(self, key: ObjectKey, status: RecordSetStatus) -> None:

@@ -60,7 +60,7 @@ class PendingStatuses:
     """The newest unwritten status of each claim, as JSON: a bulk has thousands, and models take more memory."""
 
     def __init__(self) -> None:
-        """Start with none."""
+        """Start empty."""
         self._writes: dict[ObjectKey, tuple[WriteRecordSetStatus, bytes]] = {}
 
     def get(self, claim: ObjectKey) -> WriteRecordSetStatus | None:
@@ -115,7 +115,7 @@ class ClaimStatuses:
         recorder: EventRecorder,
         clock: Clock,
     ) -> None:
-        """Start with none."""
+        """Start empty."""
         self._client = client
         self._claims = claims
         self._own_statuses = own_statuses

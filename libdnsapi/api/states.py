@@ -79,7 +79,7 @@ class Summary:
 
 
 def state_of_condition(type_: str, status: str, reason: str) -> State:
-    """Return the state for one condition of the present generation."""
+    """Return the state for one condition of the current generation."""
     if status == ConditionStatus.TRUE:
         return State.LIVE
     if status != ConditionStatus.FALSE:

@@ -1,4 +1,4 @@
-"""Decides which RecordSet owns a name: the present owner, otherwise the oldest RecordSet that asks for it.
+"""Decides which RecordSet owns a name: the current owner, otherwise the oldest RecordSet that asks for it.
 
 Two RecordSets conflict only at the same owner name: if they have one type and are not members of one group, if one is a
 CNAME, or if a rule of the Provider forbids the pair. The decision therefore needs only the RecordSets of one name,

@@ -55,7 +55,7 @@ class Credentials(Protocol):
         ...
 
     async def renew(self) -> None:
-        """Get new credentials, because the server no longer accepts the present ones."""
+        """Get new credentials, because the server no longer accepts the current ones."""
         ...
 
 
@@ -77,7 +77,7 @@ class Transport:
     def __init__(
         self, credentials: Credentials, *, user_agent: str, metrics: Metrics, limit: timedelta = REQUEST_LIMIT
     ) -> None:
-        """Open the session. `limit` is the timeout for every request except lists and watches."""
+        """Open the session. `limit` is the timeout forevery request except lists and watches."""
         endpoint = credentials.endpoint
         self._credentials = credentials
         self._endpoint = endpoint

@@ -29,7 +29,7 @@ _ANSWER_COUNT = slice(6, 8)
 
 @dataclass(frozen=True, slots=True)
 class TransferLimits:
-    """The limits of one transfer. Without them, a server could send for ever."""
+    """The limits of one transfer. Without them, a server could send forever."""
 
     time: timedelta = timedelta(minutes=5)
     records: int = 200_000

@@ -39,7 +39,7 @@ class Clients:
     credentials: AioCredentials | None
 
     async def key_id(self) -> str:
-        """Return the present access key id. This renews the credentials if necessary and raises the SDK's errors."""
+        """Return the current access key id. This renews the credentials if necessary and raises the SDK's errors."""
         return "" if self.credentials is None else (await self.credentials.get_frozen_credentials()).access_key
 
 
@@ -163,7 +163,7 @@ class Connections:
         return self._sdk.partition(region)
 
     def of(self, user: ObjectKey, source: CredentialSource) -> AwsConnection:
-        """Return the connection for an identity's present source. Its previous connection may close."""
+        """Return the connection for an identity's current source. Its previous connection may close."""
         if self._in_use.get(user) != source:
             self.release(user)
             self._in_use[user] = source

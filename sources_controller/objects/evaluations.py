@@ -14,7 +14,7 @@ class Evaluations:
     """The evaluations of all source objects."""
 
     def __init__(self) -> None:
-        """Start with none."""
+        """Start empty."""
         self._evaluations: dict[SourceKey, SourceEvaluation] = {}
         self._by_host: dict[HostKey, set[SourceKey]] = {}
         self._fresh: set[SourceKey] = set()

@@ -30,7 +30,7 @@ class Grace(Generic[K, C]):
     """The grace times by key and cause. They restart with each process."""
 
     def __init__(self, clock: Clock, length: timedelta) -> None:
-        """Start with none."""
+        """Start empty."""
         self._clock = clock
         self._length = length
         self._since: dict[K, dict[C, tuple[float, datetime]]] = {}

@@ -38,7 +38,7 @@ class Tasks:
     """The background tasks of one component. They all end when its `run` ends."""
 
     def __init__(self) -> None:
-        """Start with none."""
+        """Start empty."""
         self._tasks: set[asyncio.Task[None]] = set()
 
     def start(self, name: str, work: Awaitable[None]) -> asyncio.Task[None]:

@@ -117,7 +117,7 @@ async def test_an_account_is_found_on_any_page() -> None:
     async with setting() as here:
         accounts = [f"{number:032x}" for number in range(120)]
         here.world.add_token(TOKEN, *accounts)
-        assert "acts in 120 accounts" in (await here.check()).ready.message
+        assert "has access to 120 accounts" in (await here.check()).ready.message
         assert (await here.check(OTHER)).ready.reason == "AccountMismatch"
         here.world.calls.clear()
         found = await here.check(accounts[60])

@@ -25,7 +25,7 @@ from tools import completion
         (["records", "-o", "w"], ["wide"]),
         (["records", "--output=wi"], ["wide"]),
         (["wait", "--for", "res"], ["resolvable"]),
-        (["explain", "www.example.com", "--zone", "dns/one", "--no"], ["--no-dns\tAsk name servers"]),
+        (["explain", "www.example.com", "--zone", "dns/one", "--no"], ["--no-dns\tQuery the name servers"]),
         (["--vers"], ["--version\tShow the version"]),
         (["unknown", "--"], []),
     ],

@@ -135,7 +135,7 @@ def test_name_servers_are_asked_for_the_values(spec: Document, served: list[str]
     ("name", "said"),
     [
         ("x.labs.shop.example", "RecordSet team-a/labs-a delegates labs.shop.example away"),
-        ("x.apps.shop.example", "*.apps.shop.example of RecordSet team-a/*.apps-a answers for it"),
+        ("x.apps.shop.example", "*.apps.shop.example of RecordSet team-a/*.apps-a answers for this name"),
         ("x.shop.example", "No RecordSet asks for x.shop.example here."),
     ],
 )

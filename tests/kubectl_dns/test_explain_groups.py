@@ -78,7 +78,10 @@ def test_for_a_private_zone_only_the_resolver_is_asked_and_only_informs(
     [
         ([INNER], "there, RecordSet team-a/inner asks for it"),
         ([], "so clients may get no answer"),
-        ([changed(INNER, spec__name="*", status__fqdn="*.example.com")], "of RecordSet team-a/inner answers for it"),
+        (
+            [changed(INNER, spec__name="*", status__fqdn="*.example.com")],
+            "of RecordSet team-a/inner answers for this name",
+        ),
     ],
 )
 def test_a_private_zone_covers_a_public_name(

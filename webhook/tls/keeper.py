@@ -18,7 +18,7 @@ log = structlog.get_logger(__name__)
 
 
 class Keeper:
-    """Owns the TLS context of the server. If a renewal fails, the present certificate stays in use."""
+    """Owns the TLS context of the server. If a renewal fails, the current certificate stays in use."""
 
     def __init__(self, source: PairSource, clock: Clock, measures: Measures, interval: timedelta = INTERVAL) -> None:
         """Start without a certificate. `load` must succeed before the server starts."""
@@ -33,7 +33,7 @@ class Keeper:
 
     @property
     def expires(self) -> datetime | None:
-        """When the present certificate expires. None before there is one."""
+        """When the current certificate expires. None before there is one."""
         return None if self._served is None else self._served.expires
 
     @property

@@ -50,7 +50,7 @@ class Bulks:
     """The bulks of all Zones; used from one event loop. Times are monotonic seconds."""
 
     def __init__(self) -> None:
-        """Start with none."""
+        """Start empty."""
         self._zones: dict[ObjectKey, _Bulk] = {}
         self._joined_at: dict[str, float] = {}
         """By namespace: when one of its claims last joined a bulk."""

@@ -63,7 +63,7 @@ def item_result(facts: ClaimFacts, place: PlacedItem) -> RecordSetItemStatus | N
 def _may_be_of_other_servers(claim: RecordSet, place: PlacedItem) -> bool:
     """Return whether Programmed=True may be about earlier name servers of the child, which have the same generation.
 
-    That ends when the provider has seen the ledger object, or the claim has said True for the present name servers.
+    That ends when the provider has seen the ledger object, or the claim has said True for the current name servers.
     """
     if claim.child_key is None or not place.unobserved:
         return False
@@ -220,7 +220,7 @@ def _zone_verdict(unit: ZoneUnit | None, type_: ConditionType, generation: int) 
 def compose(core: Verdict, provider: Verdict | None, current: Condition | None) -> Verdict | None:
     """Return a claim's Accepted, made of core's verdict and the provider's; None leaves the condition as it is.
 
-    `provider` is the verdict at the claim's present generation, None while there is none. If core refuses, that counts;
+    `provider` is the verdict at the claim's current generation, None while there is none. If core refuses, that counts;
     else the provider's verdict does. Until the provider has a verdict, a claim that was accepted stays accepted.
     """
     if not core.is_true:

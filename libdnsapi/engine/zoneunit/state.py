@@ -183,7 +183,7 @@ class DeletionGuard(WireModel):
     deleted: int = 0
     """The number of deletions in the counting period when the hold began."""
     token: str = ""
-    """Identifies the present set of held deletions. The owner confirms them with it."""
+    """Identifies the current set of held deletions. The owner confirms them with it."""
     token_since: datetime | None = None
     """Since when the set of held deletions is the same."""
     told_token: str = ""

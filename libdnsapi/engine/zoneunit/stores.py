@@ -27,7 +27,7 @@ _LONGEST_SOURCE = 350
 """Enough for kind, namespace and name. A tenant can write anything into the annotation."""
 
 DELETING = "true"
-"""The value in the index BY_DELETING for every unit that is being deleted. Other units are not in that index."""
+"""The value in the index BY_DELETING forevery unit that is being deleted. Other units are not in that index."""
 
 
 def _zone_of(unit: ZoneUnit) -> Iterable[str]:

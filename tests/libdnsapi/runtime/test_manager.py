@@ -83,7 +83,7 @@ async def test_a_reconcile_that_outlasts_the_grace_is_cut_short(server: FakeKube
     process.manager.stop()
     with capture_logs() as logs:
         assert await running == 0
-    assert "reconciles are cut short" in [entry["event"] for entry in logs]
+    assert "running reconciles are cancelled" in [entry["event"] for entry in logs]
     assert not touched(server)
 
 

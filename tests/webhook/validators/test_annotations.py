@@ -45,7 +45,11 @@ def test_a_pause_has_an_effect_or_is_answered(document: JsonObject) -> None:
     ("held", "given", "told"),
     [
         ({"count": 42, "since": "2026-01-01T00:00:00Z", "token": "abc"}, "abc", ""),
-        ({"count": 42, "since": "2026-01-01T00:00:00Z", "token": "abc"}, "old", "to let these 42 go, write abc"),
+        (
+            {"count": 42, "since": "2026-01-01T00:00:00Z", "token": "abc"},
+            "old",
+            "To confirm the 42 held deletions, write abc",
+        ),
         (None, "old", "status.heldDeletions names none now"),
     ],
 )

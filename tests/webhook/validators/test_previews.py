@@ -198,7 +198,7 @@ def test_a_zone_that_cannot_serve_the_claim_is_told() -> None:
     answer = previews.preview_record_set(creation(_claim()), _seen(policy_zone=unusable))
     assert [text.removeprefix(REFUSED) for text in answer.warnings] == [
         "Zone app/example-com is not accepted.",
-        "Zone app/example-com is of Provider other.",
+        "Zone app/example-com uses Provider other.",
         "spec.name must be at most 253 characters with the zone's name, this has 255.",
     ]
 

@@ -69,7 +69,7 @@ def test_other_names_are_admitted_without_a_warning(document: JsonObject) -> Non
 def test_another_server_or_key_gets_a_warning(changes: dict[str, JsonValue], warned: bool) -> None:
     answer = admitted(update(IDENTITY, changed(IDENTITY, **changes)))
     assert answer.allowed
-    assert ["stop" in text and "server" in text for text in answer.warnings] == [True] * warned
+    assert ["no more updates" in text and "server" in text for text in answer.warnings] == [True] * warned
 
 
 @pytest.mark.parametrize(

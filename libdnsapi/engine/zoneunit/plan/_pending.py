@@ -105,7 +105,7 @@ def _say_waiting(item: Item, pending: Sequence[Item], draft: NameDraft, context:
 
 
 def _says_of_present(item: Item, draft: NameDraft, context: NameContext) -> bool:
-    """Return True if the item's status is about its present content.
+    """Return True if the item's status is about its current content.
 
     The content can change without a new generation.
     """

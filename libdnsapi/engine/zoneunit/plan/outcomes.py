@@ -182,7 +182,7 @@ def says_programmed(item: Item) -> bool:
 
 
 def claims_programmed(item: Item) -> bool:
-    """Return True if the item's status says that its present generation is programmed."""
+    """Return True if the item's status says that its current generation is programmed."""
     fact = item.facts.programmed
     return fact is not None and fact.status == _TRUE and fact.generation == item.generation
 

@@ -66,7 +66,7 @@ def deferred(snapshot: ZoneSnapshot, message: str) -> dict[ObjectKey, RecordOutc
 
 
 def unread(snapshot: ZoneSnapshot, hold: RetryAfter | None) -> dict[ObjectKey, RecordOutcome]:
-    """Return the results before the first complete list. A status about the present content does not change."""
+    """Return the results before the first complete list. A status about the current content does not change."""
     results, external = {}, external_keys(snapshot)
     for key, item in snapshot.items.items():
         condition = item.facts.programmed

@@ -73,7 +73,7 @@ def override_live(snapshot: ZoneSnapshot, work: ZoneWork, said: dict[ObjectKey, 
 
 
 def zone_condition(snapshot: ZoneSnapshot, type_: ConditionType) -> ConditionValue | None:
-    """Return a condition from the zone's present status."""
+    """Return a condition from the zone's current status."""
     status = snapshot.unit.status.zone
     return fact(status.conditions, type_) if status is not None else None
 

@@ -189,7 +189,7 @@ def test_an_expression_holds(expression: str) -> None:
         ("absent.x", "absent is not available here"),
         ("{self.s: 1, 'text': 2}", "appears twice"),
         ("ip('x')", "not an IP address"),
-        ("cidr('10.0.0.0')", "no CIDR"),
+        ("cidr('10.0.0.0')", "not a CIDR"),
         ("url('relative')", "not an absolute URL"),
         ("quantity('1x')", "not a quantity"),
         ("quantity('0.5').asInteger()", "not a 64-bit integer"),
