@@ -150,7 +150,7 @@ def test_the_zone_is_found(
     ("objects", "typed", "status", "told"),
     [
         ([PUBLIC, PRIVATE], "", 2, "--zone dns/public  (example.com)\n  --zone dns/inside  (example.com, private)"),
-        ([claim("a"), claim("b", "inside")], "", 2, "fits 2 Zones"),
+        ([claim("a"), claim("b", "inside")], "", 2, "matches 2 Zones"),
         ([], "", 2, "--zone NAMESPACE/ZONE --domain DOMAIN --provider PROVIDER"),
         ([claim("refused", status__conditions=[])], "", 2, "in no Zone that you can see"),
         ([PUBLIC], "--zone dns/public --domain www.example.com", 2, "has the domain example.com"),

@@ -199,8 +199,8 @@ def test_one_zone_of_a_state_is_read_and_terraform_forgets_only_that(tmp_path: P
     assert list(addresses(done.specs)) == ["a", "b"]
     assert [line for line in (tmp_path / "removed.tf").read_text().split() if "." in line] == ["aws_route53_record.b"]
     assert done.answer["notes"] == [
-        "read zone ZCOM; passed over 2 resources of 2 other zones",
-        "passed over 1 resource of the type google_dns_record_set",
+        "read zone ZCOM; skipped 2 resources of 2 other zones",
+        "skipped 1 resource of the type google_dns_record_set",
         "no `removed` block for aws_route53_record.both: a record of it is left out or in another zone",
     ]
     assert list(addresses(imported(tmp_path, content, "--domain=example.org").specs)) == ["www"]

@@ -193,7 +193,7 @@ def test_manifests_keep_their_provider_and_all_else(tmp_path: Path) -> None:
     done = imported(tmp_path, yaml.safe_dump_all([*claims, other]), "--domain=example.com", "--no-adopt")
 
     assert done.manifests == claims
-    assert done.answer["notes"] == ["passed over 1 RecordSet of other Zones"]
+    assert done.answer["notes"] == ["skipped 1 RecordSet of other Zones"]
 
 
 def test_a_change_of_the_manifests_provider_is_named(tmp_path: Path) -> None:

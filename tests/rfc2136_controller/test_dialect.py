@@ -83,7 +83,7 @@ def test_digests_are_stored_so_that_they_never_change(content: RecordSet, digest
 
 def test_what_could_not_be_changed_in_one_message_is_refused_with_its_size() -> None:
     values = [f"{number:04}{'x' * 200}" for number in range(200)]
-    with pytest.raises(UnwritableError, match="at most 30000"):
+    with pytest.raises(UnwritableError, match="the limit is 30000"):
         DIALECT.desired(item("TXT", {"values": values}), DOMAIN)
 
 
