@@ -93,7 +93,7 @@ LEFT = [
     (plain("v.example.com.", "AAAA", "::ffff:192.0.2.1"), "it has an IPv4 address among its IPv6 addresses"),
     (plain("t.example.com.", "TXT", '"\\303\\244"'), "its text is not printable ASCII alone"),
     (plain("z.example.com.", "A", "192.0.2.1", ttl=0), "its TTL is 0"),
-    ({"Name": "m.example.com.", "Type": "MX", "AliasTarget": ALIAS}, "it is an alias of a type other than A or AAAA"),
+    ({"Name": "m.example.com.", "Type": "MX", "AliasTarget": ALIAS}, "it is an alias of another type than A and AAAA"),
 ]
 
 
