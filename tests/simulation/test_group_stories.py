@@ -136,3 +136,13 @@ def test_a_member_stays_ours_when_neither_its_creation_nor_its_edit_had_an_answe
         s.tenants.delete("team-a/www-a-green")
         s.time.wait(60)
         assert set(members(s)) == {"blue"}
+
+
+def test_members_that_exclude_each_other_are_told_so_during_a_pause() -> None:
+    with Simulation("route53") as s:
+        s.time.wait(60)
+        s.owner.pause()
+        for member in ("green", "red"):
+            s.tenants.join(f"team-a/www-a-{member}", latencyRegion="us-east-1")
+        s.time.wait(60)
+        assert status(s, "team-a/www-a-red").startswith("ProviderConflict: Another RecordSet asks for")

@@ -59,6 +59,8 @@ def has_obstacle(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     ours = [each for each in records.values() if any(ownership.is_surely_of(each, one) for one in siblings)]
     if others and ownership.zone.shared_at == inf and not any(each.key.group == claim.key.group for each in ours):
         return True
+    if objects.pauses[-1][1]:  # what the pause holds back has its place already
+        others = [*others, *(each.wanted for each in siblings if each.key != claim.key)]
     return any(misfits(wanted, each) for each in others) and not _all_fit(siblings, others, ours)
 
 
