@@ -47,6 +47,7 @@ nav:
       - Import: how-to/import.md
   - Operate:
       - kubectl dns: how-to/kubectl-dns.md
+      - History and undo: how-to/history.md
       - Monitor: how-to/monitor.md
       - Back up and restore: how-to/restore.md
       - Argo CD and Flux: how-to/gitops.md
@@ -62,6 +63,8 @@ nav:
       - File formats: reference/file-formats.md
       - Flags of ExternalDNS: reference/external-dns.md
       - Limits: reference/limits.md
+      - Edge cases: reference/edge-cases.md
+      - Simulation: reference/simulation.md
       - Measurements: reference/measurements.md
       - Support: reference/support.md
       - CEL: reference/cel.md

@@ -10,7 +10,7 @@ from kubectl_dns.explain.explanation import ExplanationResult
 from kubectl_dns.generated.built_in import SHORT_NAMES
 
 OLDEST = (1, 31)
-"""The oldest Kubernetes that the charts take."""
+"""The oldest Kubernetes version that the charts support."""
 GROUPS = ("dns.appthrust.io", "externaldns.k8s.io")
 """Our kinds are in these groups and those below them."""
 NEEDED = {
@@ -18,12 +18,12 @@ NEEDED = {
     "rbac.authorization.k8s.io": "clusterroles",
     "admissionregistration.k8s.io": "validatingwebhookconfigurations",
 }
-"""What an installation creates for the whole cluster."""
+"""The cluster-scoped kinds that an installation creates."""
 INSTALL = "how-to/install.md"
 
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
-    """Yield whether the cluster is new enough, whether you may install, and whose short names are in the way."""
+    """Yield findings about the Kubernetes version, your right to install, and conflicts of short names."""
     version = cluster.request("GET", "/version").document
     found = tuple(int(re.sub(r"\D", "", version[part])) for part in ("major", "minor"))
     if found < OLDEST:
@@ -52,7 +52,7 @@ def _short_names(cluster: Cluster) -> Finding:
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
-        return Finding("names", ExplanationResult.UNKNOWN, "you may not list the kinds of others")
+        return Finding("names", ExplanationResult.UNKNOWN, "you may not list the kinds of other projects")
     others = (one["spec"] for one in definitions if not one["spec"]["group"].endswith(GROUPS))
     taken = [
         f"{name} ({spec['names']['plural']}.{spec['group']})"
@@ -61,6 +61,8 @@ def _short_names(cluster: Cluster) -> Finding:
     ]
     if taken:
         return Finding(
-            "names", ExplanationResult.WAIT, f"short names that others have: {', '.join(taken)}. Write kinds in full"
+            "names",
+            ExplanationResult.WAIT,
+            f"other projects use these short names: {', '.join(taken)}. Use the full names of the kinds",
         )
-    return Finding("names", ExplanationResult.OK, "nobody else has our short names")
+    return Finding("names", ExplanationResult.OK, "no other project uses the short names of dnsapi")

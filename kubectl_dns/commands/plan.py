@@ -1,4 +1,4 @@
-"""`kubectl dns plan`: what manifests would do to DNS, without doing it."""
+"""`kubectl dns plan`: shows what manifests would change in DNS, without changing anything."""
 
 from collections.abc import Sequence
 
@@ -18,22 +18,31 @@ from kubectl_dns.plans.providers import ProviderContracts
 from kubectl_dns.plans.surroundings import Surroundings
 
 LIMIT = 65000
-"""Characters that GitHub takes in one comment, with some to spare."""
+"""The maximum length of a GitHub comment, minus a margin."""
 
 
 @click.command
 @click.option(
     "-f", "--filename", "files", type=FILE, multiple=True, required=True, help="File or folder; - for standard input."
 )
-@click.option("-R", "--recursive", is_flag=True, help="Read the folders below, too.")
+@click.option("-R", "--recursive", is_flag=True, help="Also read subfolders.")
 @click.option(
-    "--old", type=FILE, multiple=True, metavar="PATH", help="Current manifests: objects that -f lacks are deleted."
+    "--old",
+    type=FILE,
+    multiple=True,
+    metavar="PATH",
+    help="The previous manifests. Objects that are missing from -f count as deleted.",
 )
-@click.option("--prune", default="", metavar="SELECTOR", help="Objects with these labels that -f lacks are deleted.")
+@click.option(
+    "--prune",
+    default="",
+    metavar="SELECTOR",
+    help="Objects with these labels count as deleted if they are missing from -f.",
+)
 @click.option("--dns", "ask", is_flag=True, help="Warn about new names that already exist in DNS.")
 @click.option("--offline", is_flag=True, help="Use no cluster: check the manifests and compare them with --old.")
 @click.option("--exit-code", is_flag=True, help="Exit with 3 if anything changes.")
-@click.option("--name", default="default", show_default=True, help="Name in the first line of Markdown.")
+@click.option("--name", default="default", show_default=True, help="Name to show in the first line of the Markdown.")
 @click.option("--limit", default=LIMIT, show_default=True, help="Maximum length of the Markdown, in characters.")
 @output_option("text", "markdown", "json", "yaml")
 @connected
@@ -54,14 +63,14 @@ def command(  # noqa: PLR0913 — one argument an option
     """Say what manifests would do to DNS. Nothing is written.
 
     Each change is sent to the API server as a dry run, so you need the right to make it. All changes are then judged
-    together: a deletion frees its name, and a Zone's new rules apply. Values compare by meaning, and only those
-    that differ are shown. A line with ! names the file, the field and the right form.
+    together: a deletion frees its name, and a Zone's new rules apply. Values are compared by meaning, and only those
+    that differ are shown. A line with ! names the file, the field and the correct form.
 
     Exit status: 0 all would be accepted, 1 something would be refused, 2 unknown, 3 with --exit-code: accepted, and
     there are changes.
     """
     if prune and offline:
-        raise CommandError("--prune asks the cluster: with --offline give --old")
+        raise CommandError("--prune needs a cluster. With --offline, use --old")
     namespace = "default" if offline and not connection.namespace else namespace_of(connection)
     new = manifests.read(files, namespace, recursive=recursive)
     before = manifests.read(old, namespace, recursive=recursive)
@@ -120,7 +129,7 @@ def _online(
 def _together(
     found: Sequence[PlannedChange], pairs: PairRules, domains: texts.Domains, around: Surroundings
 ) -> list[PlannedChange]:
-    """Add what the changes mean for each other."""
+    """Evaluate how the changes affect each other."""
     owned = owners.judged(children.judged(found, domains, around), pairs, around)
     return groups.noted(delegations.noted(owned, domains, around), around)
 

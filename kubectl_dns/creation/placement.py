@@ -16,10 +16,10 @@ _ASK = "Ask the Zone's owner, then add: --zone NAMESPACE/ZONE --domain DOMAIN --
 
 @dataclass(frozen=True, slots=True)
 class ZoneOptions:
-    """What the command line says about the Zone; "" where it says nothing."""
+    """The command-line options that describe the Zone. A missing option is ""."""
 
     namespace: str
-    """That of the new RecordSet."""
+    """The namespace of the new RecordSet."""
     zone: str = ""
     domain: str = ""
     provider: str = ""
@@ -85,7 +85,7 @@ def _named(given: ZoneOptions, known: Sequence[Place]) -> Place:
 def _only(subject: str, fitting: Sequence[Place]) -> Place:
     if len(fitting) > 1:
         choices = (f"  --zone {'/'.join(one.zone)}  ({one.domain}{', private' * one.private})" for one in fitting)
-        raise CommandError(f"{subject} fits {len(fitting)} Zones; choose one:", *choices)
+        raise CommandError(f"{subject} matches {len(fitting)} Zones; choose one:", *choices)
     return fitting[0]
 
 

@@ -1,4 +1,4 @@
-"""What keeps BIND from loading a zone with its default settings. One such record makes it refuse the whole file."""
+"""Finds records that BIND refuses with its default settings. One such record makes it refuse the whole file."""
 
 import re
 from collections.abc import Iterator
@@ -24,7 +24,7 @@ def refusals(record: ClaimedRecord, types: set[str]) -> Iterator[str]:
     if record.type == "NAPTR" and not all(map(_has_substitution, record.values)):
         yield "BIND refuses an expression that is not !pattern!replacement! with a valid POSIX pattern"
     if not all(map(HOST.fullmatch, _hosts(record))):
-        yield "BIND refuses a host name with other signs than letters, digits and hyphens (check-names)"
+        yield "BIND refuses a host name with characters other than letters, digits and hyphens (check-names)"
 
 
 def _has_substitution(text: str) -> bool:

@@ -12,7 +12,7 @@ from kubectl_dns.imports.includes import Includes
 from kubectl_dns.limits import DEPTH
 
 JSON = ("{", "[")
-"""How a JSON file begins."""
+"""Matches the start of a JSON file."""
 
 
 def documents(
@@ -44,7 +44,7 @@ def documents(
 
 
 def _framed(found: Any, name: str) -> Any:  # noqa: ANN401 — whatever a file has
-    """Return a list of records in the object that it was taken from."""
+    """Wrap a bare list of records in the object that it was extracted from."""
     if not isinstance(found, list):
         return found
     if all(isinstance(one, dict) and {"Name", "Type"} <= {*one} for one in found):
@@ -55,7 +55,7 @@ def _framed(found: Any, name: str) -> Any:  # noqa: ANN401 — whatever a file h
     if all(isinstance(one, dict) and "kind" in one for one in found):
         return {"kind": "List", "items": found}
     raise CommandError(
-        f"{name} is a list whose entries are not whole records",
+        f"{name} is a list of incomplete records",
         "Save them as they are: without --query, or with --query ResourceRecordSets.",
     )
 

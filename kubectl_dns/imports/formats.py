@@ -23,7 +23,7 @@ _ZONE_FILE = re.compile(
     re.MULTILINE | re.IGNORECASE,
 )
 _YAML = re.compile(r"^[ \t]*+(?:- +)?(?:type|kind|Type): ", re.MULTILINE)
-"""No zone file has such a line, but the texts of a YAML file can look like records."""
+"""Matches a line that only YAML has. It is checked first, because YAML values can look like zone-file records."""
 _NOT_OCTODNS = re.compile(r"\b(?:kind|Type|ResourceRecordSets|terraform_version)\b[\"']?:")
 _PROGRAMS = (
     (
@@ -54,7 +54,7 @@ _READERS: Mapping[str, Callable[[Documents, ReadOptions, str], Read]] = {
 
 
 def read(content: bytes, name: str, options: ReadOptions, form: str | None = None) -> Read:
-    """Read a file of any format; `form` says which, None to look at the content."""
+    """Read a file. `form` names its format. If it is None, the format is detected."""
     text = decoded(content)
     if not text.strip():
         raise CommandError(f"{name} is empty")
@@ -89,7 +89,9 @@ def _read(text: str, name: str, options: ReadOptions, form: str | None) -> Read:
         found = documents(text, name, plain=not plain, lists=True, includes=_includes(name))
     own = next((cloud.formats for cloud in clouds() if cloud.format == reader), None)
     if len(found) > 1 and own is None and reader not in {"dnsendpoint", "manifests"}:
-        raise CommandError(f"{name} has {len(found)} documents, but a {reader} file has one", "Import each by itself.")
+        raise CommandError(
+            f"{name} has {len(found)} documents, but a {reader} file has one", "Import each one separately."
+        )
     try:
         with named(name):
             return own.listing(own.entries(found), options) if own else _READERS[reader](found, options, name)

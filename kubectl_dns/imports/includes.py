@@ -1,4 +1,4 @@
-"""Reads the files that a file includes. They must be below its folder, so that a file cannot show others' data."""
+"""Reads included files. They must be below the including file's folder, so that it cannot expose other data."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -60,4 +60,4 @@ class Includes:
             (self._repeated, limits.REPEATED_CHARACTERS, "repeated characters"),
         ):
             if amount > most:
-                raise IncludeError(f"includes pass the limit of {most:,} {unit}")
+                raise IncludeError(f"the included files exceed the limit of {most:,} {unit}")

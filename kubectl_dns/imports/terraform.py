@@ -19,7 +19,7 @@ from libdnsapi.dns._rdata import is_text
 _KEY = re.compile(r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]')
 _STEP = rf"[^\W\d][\w-]*(?:{_KEY.pattern})?"
 _ADDRESS = re.compile(rf"{_STEP}(?:\.{_STEP})+")
-"""Nothing else may get into a `removed` block, where an address is code."""
+"""Matches a valid Terraform address. Other text must not get into a `removed` block, where it would be code."""
 _RECORD = re.compile(r"(?:dns|route53|domain|zone)\w*_(?:record|rrset)|_record$")
 _REMOVED = "removed {{\n  from = {}\n  lifecycle {{\n    destroy = false\n  }}\n}}\n"
 _UNSUPPORTED = (("geoproximity_routing_policy", routing.GEOPROXIMITY), ("cidr_routing_policy", routing.CIDR))
@@ -72,16 +72,16 @@ def _notes(zone: StateZone, domain: str, others: Sequence[StateZone], managed: S
         yield f"no name of zone {zone.id} ends with {domain}; check that --domain is right"
     if others:
         records = count(sum(len(one.records) for one in others), "resource")
-        yield f"read zone {zone.id}; passed over {records} of {count(len(others), 'other zone')}"
+        yield f"read zone {zone.id}; skipped {records} of {count(len(others), 'other zone')}"
     unread = Counter(one["type"] for one in managed if one["type"] not in RECORDS and _RECORD.search(one["type"]))
     for type_, number in unread.items():
-        yield f"passed over {count(number, 'resource')} of the type {type_}"
+        yield f"skipped {count(number, 'resource')} of the type {type_}"
 
 
 def _found(resource: Resource, domain: str) -> Found:
     values, address = resource["values"], resource.get("address") or ""
     if address and not _ADDRESS.fullmatch(address):
-        raise FieldError("an address that is not one of Terraform")
+        raise FieldError("an address that is not a Terraform resource address")
     if cloud := of_resource(resource):
         one = cloud.formats.record(resource, domain)
     elif resource["type"] in terraform_cloudflare.RESOURCES:
@@ -111,7 +111,7 @@ def _content(values: Mapping[str, Any]) -> Found:
 
 
 def removed(taken: Iterable[Found], left: Iterable[Found], others: Iterable[str] = ()) -> tuple[str, list[str]]:
-    """Return the blocks that have Terraform forget resources without deleting them (Terraform 1.7 and newer).
+    """Return the blocks that make Terraform forget resources without deleting them (Terraform 1.7 and newer).
 
     A block is for all instances of a resource. So a resource gets none if an instance is left out or is among `others`.
     The addresses of such resources are returned, too.

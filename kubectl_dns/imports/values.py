@@ -11,7 +11,7 @@ from libdnsapi.dns import _generic, _quoting, _rdata
 TtlRule = Callable[[Found, Sequence[int]], int | None]
 """Chooses among the different TTLs of a record set."""
 _STRING = re.compile(r'"(?:[^"\\]|\\.)++"|""', re.DOTALL)
-_JOINED = "its strings are joined into one text, which the first edit publishes"
+_JOINED = "its strings are joined into one text, which is published with the first edit"
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +52,7 @@ def aliased(name: str, type_: str, target: str, hosted_zone: str, *, evaluate: b
     """Return a record set that is an alias of Route 53, or the reason why it is left out."""
     empty = record_set(name, type_, (), ttl=None, left="its target cannot be read")
     if empty.type not in {"A", "AAAA"}:
-        return replace(empty, left="it is an alias of another type than A and AAAA")
+        return replace(empty, left="it is an alias of a type other than A or AAAA")
     zone = hosted_zone.removeprefix("/hostedzone/")
     try:
         alias = {"dnsName": f"{canonical(target)}.", "hostedZoneID": zone, "evaluateTargetHealth": evaluate}
@@ -116,7 +116,7 @@ def _body(type_: str, values: Iterable[str], spelling: Spelling) -> _rdata.Body:
 
 
 def _canonical(type_: str, text: str) -> str:
-    """Return the canonical text. The parser would drop a comment or a second line without a word."""
+    """Return the canonical text. The parser would drop a comment or a second line silently."""
     unquoted = _STRING.sub(" ", text.strip())
     if "@" in unquoted.split():  # the parser would read it as the root
         message = 'it has "@" as its target; write the full name'
@@ -128,7 +128,7 @@ def _canonical(type_: str, text: str) -> str:
 
 
 def _has_own_strings(value: str, spelling: Spelling) -> bool:
-    """Return True if a text is split at other places than providers get it: DNS-SD reads each string by itself."""
+    """Return True if a text is split differently than providers split it. This matters for DNS-SD."""
     if spelling.text(value) == value:
         return False
     lengths = [len(spelling.text(string)) for string in _STRING.findall(value) if string != '""']

@@ -16,7 +16,7 @@ _LISTS = {
     f"{SETTINGS}.source": ("sources", "source"),
     **{f"{row.name}.settings.secretNamespaces": (row.name, "secret-namespaces") for row in BUILT_IN},
 }
-"""Helm replaces a list, so these keep what the component runs with: its name, and the flag."""
+"""Chart values that are lists, each with its component and flag. Helm replaces lists, so current entries are kept."""
 _BOUNDS = {
     "fqdn-template": Fate.WIDER,
     **dict.fromkeys(("label-filter", "annotation-filter", "target-net-filter", "exclude-target-net"), Fate.REMARK),
@@ -27,7 +27,10 @@ _ROLE = "route53.aws.roleARN"
 
 
 def joined(drafts: Sequence[Draft], target: Target) -> Document:
-    """Return the values for all pipelines. Drafts get a warning about settings that would hold for others, too."""
+    """Return the values for all pipelines.
+
+    Drafts get a warning about settings that would apply to other pipelines, too.
+    """
     values: Document = reduce(merged, (one.values for one in reversed(drafts)), {})
     for path, running in _LISTS.items():
         if wanted := [value for one in drafts for value in texts(one.values, path)]:
@@ -41,7 +44,10 @@ def joined(drafts: Sequence[Draft], target: Target) -> Document:
     _check_role(drafts, values, target)
     _check_running(drafts, target)
     if any("sources" not in one["spec"] for one in others):
-        words = "those without spec.sources publish every kind that the controller reads, also one that is added now"
+        words = (
+            "pipelines without spec.sources publish every kind that the controller reads, including a kind that is "
+            "added now"
+        )
         drafts[0].note(Fate.REMARK, "existing pipelines", words)
     return values
 
@@ -54,11 +60,11 @@ def _check_setting(key: str, drafts: Sequence[Draft], values: Document, *, has_o
     if any(at(one.values, path) != at(affected[0].values, path) for one in affected):
         del values["sources"]["settings"][key]
         for one in (one for one in affected if at(one.values, path)):
-            one.note(Fate.WIDER, path, f"is left out: it holds for all pipelines, and the deployments differ{advice}")
+            one.note(Fate.WIDER, path, f"is left out: it applies to all pipelines, and the deployments differ{advice}")
     elif has_others:
         affected[0].note(Fate.WIDER, path, f"also changes what the cluster's other pipelines publish{advice}")
     else:
-        affected[0].note(Fate.REMARK, path, "holds for all pipelines. Set it before you apply this one")
+        affected[0].note(Fate.REMARK, path, "applies to all pipelines. Set it before you apply this one")
 
 
 def _check_role(drafts: Sequence[Draft], values: Document, target: Target) -> None:
@@ -74,4 +80,4 @@ def _check_running(drafts: Sequence[Draft], target: Target) -> None:
     for flag, fate in _BOUNDS.items():
         running = ",".join(target.setting("sources", flag))
         for one in (one for one in drafts if running not in {"", ",".join(one.many(flag))}):
-            one.note(fate, f"the controller's --{flag}", "is set already, and also holds for this pipeline")
+            one.note(fate, f"the controller's --{flag}", "is already set, and also applies to this pipeline")

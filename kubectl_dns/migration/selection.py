@@ -47,7 +47,7 @@ def sources(draft: Draft) -> None:
 
 
 def _gateways(draft: Draft) -> None:
-    """Use `spec.gateways` where it means the same: all flags must match, but one of its members is enough."""
+    """Use `spec.gateways` if it is equivalent. With flags all conditions must match, with `spec.gateways` only one."""
     name, namespace, labels = map(draft.one, _GATEWAYS)
     if problem := selector_problem(labels):
         draft.revise("gateway-label-filter", Fate.REFUSED, problem)
@@ -85,6 +85,6 @@ def _types(draft: Draft) -> list[str]:
     draft.put("spec.excludeRecordTypes", [name for name in excluded if name in known])
     if not (types := [name for name in managed if name in known and name not in excluded]):
         draft.revise(
-            "managed-record-types", Fate.REFUSED, "leaves no type to publish. Write one in capitals in each flag"
+            "managed-record-types", Fate.REFUSED, "leaves no type to publish. Write one type in upper case in each flag"
         )
     return types

@@ -24,7 +24,7 @@ PROVIDERS: Mapping[str, Callable[[Draft, Mapping[str, Given]], None]] = {
     type_: import_module(f"{__package__}.providers.{row.pipeline_type}").translate
     for type_, row in PIPELINE_PROVIDERS.items()
 }
-"""By ExternalDNS's name for the provider, which is also the type of the pipeline."""
+"""The translation for each provider, by ExternalDNS's name for it. That name is also the pipeline's type."""
 
 
 def translate(draft: Draft) -> None:
@@ -62,7 +62,7 @@ def manifest(draft: Draft) -> Document:
 def _problems(draft: Draft) -> Iterator[tuple[str, str]]:
     """Yield what the API server would refuse, as far as that is known without it."""
     if not is_object_name(draft.name):
-        yield "metadata.name", "is no name of a Kubernetes object. Add --name"
+        yield "metadata.name", "is not a valid name for a Kubernetes object. Add --name"
     if {"txt-prefix", "txt-suffix"} <= draft.flags.keys():
         yield "spec.takeOver", "ExternalDNS accepts either --txt-prefix or --txt-suffix"
     try:

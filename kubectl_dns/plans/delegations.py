@@ -1,4 +1,4 @@
-"""What NS record sets mean for their neighbours once the plan is applied: a DS needs one, and one hides other names."""
+"""Checks how NS record sets affect others after the plan: a DS needs an NS, and an NS hides the names below it."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -15,8 +15,8 @@ from libdnsapi.dns.visibility import visibility
 
 WAITS = "No NS RecordSet of this name was found. Unless the provider has an NS record there, the DS waits for one."
 ORPHANS = (
-    "DS RecordSet {} stays. Unless the name keeps another NS record, the DS leaves DNS or waits for one. "
-    "Delete it, too, or keep the NS."
+    "DS RecordSet {} stays. Unless the name keeps another NS record, the DS record is removed or waits for an NS "
+    "record. Delete it, too, or keep the NS."
 )
 HIDDEN = "Resolvers do not see it here: RecordSet {} delegates {} to other name servers."
 
@@ -106,7 +106,7 @@ def _signed(
 def _hidden(
     mine: _Member | None, zone: _Zone, planned: Mapping[Key, PlannedChange], around: Surroundings
 ) -> Iterator[str]:
-    """Yield a warning if a delegation of the plan hides a record set. The cluster warns of those that it has."""
+    """Yield a warning if a delegation of the plan hides a record set. The cluster warns about existing delegations."""
     above = visibility(mine, zone).hidden_by if mine else None
     if mine is None or above is None:
         return

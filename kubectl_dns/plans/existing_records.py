@@ -1,4 +1,4 @@
-"""Names that are to be created and have an answer already: most likely somebody else's record is in the way."""
+"""Warns about new names that already resolve. Most likely somebody else's record exists there."""
 
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -18,7 +18,7 @@ def noted(
     servers: Mapping[ZoneKey, Sequence[str]],
     around: Surroundings,
 ) -> list[PlannedChange]:
-    """Return the changes with a note where the first name server of the Zone answers for a new record set."""
+    """Return the changes with a note if the first name server of the Zone answers for a new record set."""
     known = {one.key for one in changes if one.action is PlannedAction.CREATE and _has_predecessor(one, around)}
     with ThreadPoolExecutor(AT_ONCE) as pool:
         return list(pool.map(lambda one: one if one.key in known else _noted(one, domains, servers), changes))

@@ -1,4 +1,4 @@
-"""What a plan knows beside its manifests: the cluster, as far as the user may read it, or nothing."""
+"""The facts that a plan needs besides its manifests. They come from the cluster, if the user may read them."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -15,7 +15,7 @@ NAME_LABEL = "kubernetes.io/metadata.name"
 
 
 class Absent(Enum):
-    """Why an object is not at hand."""
+    """The reason why an object is not available."""
 
     MISSING = auto()
     UNKNOWN = auto()
@@ -71,7 +71,7 @@ class Surroundings:
         return namespace in self._new.labels
 
     def record_sets(self, zone: ZoneKey, name: str, namespace: str) -> Sequence[Document]:
-        """Return the stored RecordSets at a name: of all namespaces or, where that is forbidden, of this one."""
+        """Return the stored RecordSets at a name: of all namespaces or, if that is forbidden, of this one."""
         if self._cluster is None:
             return ()
         scope = "" if self.sees_all else namespace

@@ -1,4 +1,4 @@
-"""Asks Zones for a comparison and a list of markers, and takes the annotation back afterwards."""
+"""Asks Zones for a comparison and a list of markers, and removes the annotation afterwards."""
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
@@ -59,14 +59,14 @@ class ZoneRequests:
         return found if found.get("request") == self.markers else None
 
     def problem(self, key: ZoneKey, zone: Document | None) -> str | None:
-        """Return why a Zone gives no answer, however long we wait."""
+        """Return why a Zone will never answer the request."""
         called = f"Zone {'/'.join(key)}"
         if key in self.forbidden:
             return f"You may not read or annotate {called}, so it was not compared now and its markers are not listed."
         if zone is None or key not in self.asked or not self.markers or not self.is_answered(zone) or self.report(zone):
             return None
         if annotations(zone).get(REMOVE_MARKERS_ANNOTATION, self.markers) != self.markers:
-            return f"{called} removes other markers now ({REMOVE_MARKERS_ANNOTATION}). Try again when that is done."
+            return f"{called} is removing other markers ({REMOVE_MARKERS_ANNOTATION}). Try again when that is done."
         return f"{called} does not list its markers. Check its status, and that all pods of dnsapi are upgraded."
 
     @contextmanager

@@ -29,7 +29,7 @@ _UNQUOTED = {
     ")": "must not have parentheses: write the value on one line without them",
     "\\": r"must not have a backslash outside quotes: names have no escapes, and \# is not supported",
 }
-"""dnspython accepts most of these, and drops or reinterprets text without a word."""
+"""Matches text that dnspython mostly accepts, but silently drops or reinterprets."""
 
 
 def size_problem(texts: Iterable[str]) -> str | None:
@@ -37,7 +37,10 @@ def size_problem(texts: Iterable[str]) -> str | None:
     length = sum(map(len, texts))
     if length <= MAX_CHARACTERS:
         return None
-    return f"must have at most {MAX_CHARACTERS:,} characters together, these have {length:,}: no DNS answer holds more"
+    return (
+        f"must have at most {MAX_CHARACTERS:,} characters together, these have {length:,}: more does not fit into a "
+        "DNS answer"
+    )
 
 
 def problem(type_: str, text: str) -> str | None:

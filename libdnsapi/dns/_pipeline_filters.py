@@ -24,7 +24,9 @@ def pipeline_filter_problems(spec: PipelineSpec, home: str) -> Iterator[Problem]
     yield from _regex_problems(spec.domain_filter or DomainFilter())
     for position, name in enumerate(spec.sources or ()):
         if name not in SOURCE_NAMES:
-            yield Problem(f"spec.sources[{position}]", f'"{name}" is no source; write one of {", ".join(SOURCE_NAMES)}')
+            yield Problem(
+                f"spec.sources[{position}]", f'"{name}" is not a source; write one of {", ".join(SOURCE_NAMES)}'
+            )
     yield from _namespace_problems(spec.namespaces or (), home)
     yield from _type_problems("spec.managedRecordTypes", spec.managed_record_types or ())
     yield from _type_problems("spec.excludeRecordTypes", spec.exclude_record_types or ())
@@ -42,7 +44,7 @@ def _namespace_problems(names: tuple[str, ...], home: str) -> Iterator[Problem]:
     for position, name in enumerate(names):
         path = f"spec.namespaces[{position}]"
         if not is_namespace_name(name):
-            yield Problem(path, f'"{name}" is no namespace name; write one name in each entry')
+            yield Problem(path, f'"{name}" is not a namespace name; write one name in each entry')
         elif home and name != home:
             yield Problem(path, f"a DNSProvider serves only its own namespace; for {name} use a ClusterDNSProvider")
 
@@ -50,4 +52,4 @@ def _namespace_problems(names: tuple[str, ...], home: str) -> Iterator[Problem]:
 def _type_problems(path: str, names: tuple[str, ...]) -> Iterator[Problem]:
     for position, name in enumerate(names):
         if name not in list(RecordType):
-            yield Problem(f"{path}[{position}]", f'"{name}" is no record type; write one of {", ".join(RecordType)}')
+            yield Problem(f"{path}[{position}]", f'"{name}" is not a record type; write one of {", ".join(RecordType)}')

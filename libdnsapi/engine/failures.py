@@ -14,7 +14,7 @@ class Recovery(StrEnum):
     """What can solve a failure. This decides when to try again."""
 
     SOON = "Soon"
-    """It passes within seconds. Try again after a short wait."""
+    """The failure usually ends within seconds. Try again after a short wait."""
     LATER = "Later"
     """It needs more time, or somebody must raise a quota, grant a permission or remove a record.
 
@@ -42,36 +42,38 @@ class Consequence:
 CONSEQUENCES: Mapping[Failure, Consequence] = MappingProxyType(
     {
         Failure.THROTTLED: Consequence(
-            Reason.PROVIDER_UNAVAILABLE, Recovery.SOON, "the provider is asked too often; this is tried again by itself"
+            Reason.PROVIDER_UNAVAILABLE,
+            Recovery.SOON,
+            "the provider limits the request rate; the controller retries automatically",
         ),
         Failure.PRIOR_REQUEST_NOT_COMPLETE: Consequence(
-            Reason.PROVIDER_CHANGE_PENDING, Recovery.SOON, "this is tried again by itself"
+            Reason.PROVIDER_CHANGE_PENDING, Recovery.SOON, "the controller retries automatically"
         ),
         Failure.UNAVAILABLE: Consequence(
-            Reason.PROVIDER_UNAVAILABLE, Recovery.SOON, "this is tried again by itself", maybe_applied=True
+            Reason.PROVIDER_UNAVAILABLE, Recovery.SOON, "the controller retries automatically", maybe_applied=True
         ),
         Failure.UNKNOWN_OUTCOME: Consequence(
             Reason.PROVIDER_UNAVAILABLE,
             Recovery.SOON,
-            "what became of it is read before anything is sent again",
+            "the controller reads the result before it sends anything again",
             maybe_applied=True,
         ),
         Failure.ACCESS_DENIED: Consequence(
             Reason.PROVIDER_ACCESS_DENIED, Recovery.LATER, "grant it to the credentials of the identity"
         ),
         Failure.NO_SUCH_ZONE: Consequence(
-            Reason.EXTERNAL_RESOURCE_NOT_FOUND, Recovery.LATER, "it is never created again silently"
+            Reason.EXTERNAL_RESOURCE_NOT_FOUND, Recovery.LATER, "the controller does not create it again automatically"
         ),
         Failure.NO_SUCH_CHANGE: Consequence(
-            Reason.PROVIDER_CHANGE_PENDING, Recovery.SOON, "the record sets are read again instead"
+            Reason.PROVIDER_CHANGE_PENDING, Recovery.SOON, "the controller reads the record sets again instead"
         ),
         Failure.ZONE_TOKEN_USED: Consequence(
-            Reason.PROVIDER_CONFLICT, Recovery.SOON, "another caller reference is tried"
+            Reason.PROVIDER_CONFLICT, Recovery.SOON, "the controller tries another caller reference"
         ),
         Failure.ZONE_NOT_EMPTY: Consequence(
             Reason.PROVIDER_CONFLICT,
             Recovery.LATER,
-            "remove them at the provider, or have the ZoneClass keep its zones",
+            "remove them at the provider, or let the ZoneClass retain its zones",
         ),
         Failure.BATCH_REFUSED: Consequence(Reason.PROVIDER_INVALID_REQUEST, Recovery.EDIT, ""),
         Failure.LIMIT_EXCEEDED: Consequence(
@@ -96,7 +98,7 @@ CONSEQUENCES: Mapping[Failure, Consequence] = MappingProxyType(
 
 
 def consequence(error: ServiceError) -> Consequence:
-    """Return the effect of a failed call. The table has an entry for every Failure."""
+    """Return the effect of a failed call. The table has an entry forevery Failure."""
     general = CONSEQUENCES[error.failure]
     return general if error.reason is None else replace(general, reason=error.reason)
 

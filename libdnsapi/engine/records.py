@@ -46,7 +46,7 @@ def record_changes(change: NameChange, dialect: Dialect) -> list[RecordChange]:
 
 
 def _replace(old: Mapping[str, RecordSet], after: RecordSet | None, dialect: Dialect) -> Iterator[RecordChange]:
-    """Give each new value the record that already has it, else a spare one."""
+    """Give each new value the record that already has it, or else an unused record."""
     spare = dict(old)
     others = []
     if after is not None:
@@ -88,5 +88,5 @@ async def send_in_order(parts: Iterable[PartT], send: Callable[[PartT], Awaitabl
         except ServiceError as error:
             if index == 0:
                 raise
-            message = f"a part of the changes was made, then one failed: {error}"
+            message = f"some changes were applied, then one failed: {error}"
             raise ServiceError(Failure.UNKNOWN_OUTCOME, message, error.code) from None

@@ -102,7 +102,7 @@ class Metrics:
         )
         self.active_workers = Gauge(
             "controller_runtime_active_workers",
-            "Reconciles that run now.",
+            "Reconciles that are running.",
             controller,
             registry=self.registry,
         )

@@ -1,7 +1,7 @@
 """target-from: a field of another object as the target. Pure.
 
-An unresolved reference never falls through to other targets. What cannot be seen holds what is published; what is
-seen to be gone or empty holds for the grace time; a reference that is wrong in itself holds and says so.
+An unresolved reference never falls through to other targets. If the object cannot be read, the published records stay.
+If it is gone or empty, they stay for the grace time. If the reference is invalid, they stay and an Event reports it.
 """
 
 import re
@@ -22,12 +22,12 @@ from sources_controller.templates.values import as_value
 
 UNRESOLVED = "TargetFromUnresolved"
 REFUSED_RESOURCES = frozenset({"secrets", "namespaces"})
-"""Never read, whatever RBAC says: a template could publish their content as names.
+"""Resources that are never read, whatever RBAC allows, because a template could publish their content.
 
-Secrets, and what the account reads for itself and not as a source: namespaces, and whole groups as below.
+These are Secrets and what the controller reads for its own use: namespaces, and the groups below.
 """
 REFUSED_GROUPS = ("dns.appthrust.io", EXTERNALDNS_GROUP, "apiextensions.k8s.io")
-"""Groups that are refused with all groups below them: identities and pipelines hold account ids and roles."""
+"""Groups that are refused with all their subgroups. Identities and pipelines contain account ids and roles."""
 _RESOURCE = re.compile(r"[a-z][a-z0-9]*")
 _NAME = re.compile(r"[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?")
 _GRAMMAR = "<resource>[.<group>]/[<namespace>/]<name>#<template>"
@@ -36,12 +36,12 @@ _INGRESS_TEMPLATE = (
     '{{ range .status.loadBalancer.ingress }}{{ with index . "ip" }}{{ . }},{{ else }}'
     '{{ with index . "hostname" }}{{ . }},{{ end }}{{ end }}{{ end }}'
 )
-"""What the annotation `ingress` of Istio's kinds stands for."""
+"""The template that the annotation `ingress` of Istio's kinds is equivalent to."""
 
 
 @dataclass(frozen=True, slots=True)
 class Reference:
-    """One parsed reference; `namespace` is empty where the annotation names none."""
+    """One parsed reference. `namespace` is empty if the annotation names none."""
 
     resource: str
     group: str
@@ -56,12 +56,12 @@ class Reference:
 
 
 class Unseen(Enum):
-    """Why the object cannot be looked at."""
+    """Why the object cannot be read."""
 
     UNKNOWN_KIND = "is of a kind that the cluster does not serve"
     NOT_SYNCED = "is not read yet"
     FORBIDDEN = "may not be read: add it to the chart's value `sources.references`"
-    FAILED = "could not be read; it is tried again"
+    FAILED = "could not be read; the controller retries"
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +77,7 @@ class Misused:
 
 
 View = JsonObject | Gone | Unseen | Misused
-"""What is known of the referenced object."""
+"""The state of the referenced object."""
 
 
 @lru_cache(maxsize=_PARSED)
@@ -102,7 +102,7 @@ def parse_reference(text: str) -> Reference | SourceHold:
 
 
 def scope_problem(reference: Reference, kind: ResourceType) -> Misused | None:
-    """Say when a namespace is given for a kind that has none."""
+    """Return a message if a namespace is given for a cluster-scoped kind."""
     if reference.namespace and not kind.namespaced:
         problem = f"names a namespace, but {reference.kind_name} is cluster-scoped: leave the namespace out"
         return Misused(_wrong(problem))
@@ -116,10 +116,10 @@ def declared_targets(
     namespace: str = "",
     legacy_ingress: bool = False,
 ) -> Targets | SourceHold | None:
-    """Return what an object's own annotations say about its targets; None leaves it to the source.
+    """Return the targets from an object's own annotations, or None if the source must provide them.
 
-    A literal `target` wins over `target-from`, and this over `ingress`, which only Istio's kinds have. `dereference`
-    looks at an object; it also checks the scope. `namespace` is that of references that name none.
+    The order of priority is `target`, `target-from`, then `ingress`, which only Istio's kinds have. `dereference` reads
+    an object and checks its scope. `namespace` is the default for references.
     """
     literal = annotations.items("target")
     if literal:
@@ -153,15 +153,15 @@ def _render(reference: Reference, document: JsonObject, shown: str) -> Targets |
     try:
         output = reference.template.render(as_value(document))
     except LimitError as error:
-        return _wrong(f"has a template that takes too much: {error}")
+        return _wrong(f"has a template that exceeds a limit: {error}")
     except TemplateError as error:
         return _empty(f"the template does not fit {shown}: {error}")
     values = tuple(dict.fromkeys(value for part in output.split(",") if (value := part.strip().lower())))
     if not values:
-        return _empty(f"the template gives nothing for {shown}")
+        return _empty(f"the template returns nothing for {shown}")
     targets, findings = sort_targets(values)
     if findings or not all(map(is_fully_qualified, targets.names)):
-        problem = f"gives something that is neither an IP address nor a full host name for {shown}"
+        problem = f"returns something that is neither an IP address nor a full host name for {shown}"
         return _wrong(f"{problem}; separate several with commas")
     return targets
 
@@ -172,7 +172,7 @@ def _path_problem(resource: str, group: str, names: list[str]) -> str:
     if _is_refused(resource, group):
         return "names a Secret, a Namespace or an object of this controller's own kinds: these are never read"
     if not all(_NAME.fullmatch(name) and len(name) <= OBJECT_NAME_MAX_LENGTH for name in names):
-        return f"has an illegal name or namespace: write {_GRAMMAR}"
+        return f"has an invalid name or namespace: write {_GRAMMAR}"
     return ""
 
 

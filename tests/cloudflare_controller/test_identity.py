@@ -104,7 +104,7 @@ async def test_of_several_accounts_the_spec_names_one() -> None:
         several = await here.check()
         assert (several.ready.reason, several.ready.message) == (
             "AccountMismatch",
-            "The API token acts in 2 accounts: say in spec.accountID which one to use",
+            "The API token has access to 2 accounts: choose one in spec.accountID",
         )
         chosen = await here.check(OTHER)
         assert isinstance(chosen.status, CloudflareIdentityStatus)
@@ -117,7 +117,7 @@ async def test_an_account_is_found_on_any_page() -> None:
     async with setting() as here:
         accounts = [f"{number:032x}" for number in range(120)]
         here.world.add_token(TOKEN, *accounts)
-        assert "acts in 120 accounts" in (await here.check()).ready.message
+        assert "has access to 120 accounts" in (await here.check()).ready.message
         assert (await here.check(OTHER)).ready.reason == "AccountMismatch"
         here.world.calls.clear()
         found = await here.check(accounts[60])

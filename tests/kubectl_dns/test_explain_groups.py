@@ -57,7 +57,7 @@ def test_the_record_sets_of_two_zones_are_no_rivals(monkeypatch: pytest.MonkeyPa
     MemoryCluster(monkeypatch, PUBLIC, PRIVATE, OUTER, INNER)
     done = called("explain", WWW, "--no-dns", "-n", "team-a")
 
-    assert (done.status, "Also asked for" in done.out) == (0, False)
+    assert (done.status, "Also requested" in done.out) == (0, False)
     assert f"{WWW} A in private Zone dns/inside is live. RecordSet team-a/inner" in done.out
     assert f"{WWW} A in public Zone dns/public is live. RecordSet team-a/outer" in done.out
 
@@ -78,7 +78,10 @@ def test_for_a_private_zone_only_the_resolver_is_asked_and_only_informs(
     [
         ([INNER], "there, RecordSet team-a/inner asks for it"),
         ([], "so clients may get no answer"),
-        ([changed(INNER, spec__name="*", status__fqdn="*.example.com")], "of RecordSet team-a/inner answers for it"),
+        (
+            [changed(INNER, spec__name="*", status__fqdn="*.example.com")],
+            "of RecordSet team-a/inner answers for this name",
+        ),
     ],
 )
 def test_a_private_zone_covers_a_public_name(
@@ -177,8 +180,8 @@ def test_a_delegation_shows_its_child_and_a_referral_is_its_answer(monkeypatch: 
 @pytest.mark.parametrize(
     ("name", "asks", "status", "said"),
     [
-        ("blue", True, 0, "also one of another cluster"),
-        ("inner", False, 0, "DNS was not asked: its Zone is private"),
+        ("blue", True, 0, "possibly in another cluster"),
+        ("inner", False, 0, "DNS was not queried, because the Zone is private"),
         ("inner", True, 4, "answers 192.0.2.2"),
     ],
 )

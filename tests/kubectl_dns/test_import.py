@@ -248,10 +248,10 @@ def test_marks_of_external_dns_are_left_out() -> None:
         ('{"ResourceRecordSets": [],}', "line 1: trailing comma"),
         ('{"ResourceRecordSets": [{"Name": "a.example.com."}]}', "record 1 has no 'Type'"),
         ('{"ResourceRecordSets": [{"Name": null, "Type": "A"}]}', "record 1 has an empty or wrong value"),
-        ('["www.example.com.", "api.example.com."]', "is a list whose entries are not whole records"),
+        ('["www.example.com.", "api.example.com."]', "is a list of incomplete records"),
         ('[{"Name": "www.example.com.", "Values": []}]', "without --query, or with --query ResourceRecordSets"),
         ("[]", "neither a zone file nor JSON or YAML with records"),
-        ("RESOURCERECORDSETS\twww.example.com.\t300\tA\n", "save the answer of `aws` with --output json"),
+        ("RESOURCERECORDSETS\twww.example.com.\t300\tA\n", "save the output of `aws` with --output json"),
         ('{"ResourceRecordSets": 1}', "does not have the structure of a route53 file"),
         ("www:\n\ttype: A\n", "line 2: YAML is indented with spaces, not with tabs"),
         (BIND + '"t\t300\tIN\tTXT\t""a b"""\n', "Line 16 is in quotes, as spreadsheets save it"),
@@ -292,7 +292,8 @@ def test_all_that_was_read_is_written_or_named(tmp_path: Path, capsys: pytest.Ca
     assert told.err.splitlines() == [
         "read 13 record sets of example.com (BIND): 9 written, 4 left out",
         "  note      the provider route53 is a guess; if the Zone has another, give --provider",
-        "  changed   _dmarc.example.com  TXT  its strings are joined into one text, which the first edit publishes",
+        "  changed   _dmarc.example.com  TXT  its strings are joined into one text, which is published with the first "
+        "edit",
         "  changed   m.shop.example.com  A  its records have different TTLs (120, 60); all get 120",
         "  left out  example.com  SOA  the provider manages it",
         "  left out  example.com  NS  the provider manages it",

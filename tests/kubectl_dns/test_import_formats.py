@@ -141,7 +141,7 @@ b: {type: TXT, ttl: 60, value: 'k\"\"ey'}
 """
     (note,) = imported(tmp_path, content, DOMAIN, "--provider=route53").answer["notes"]
 
-    assert note == "backslashes stay characters in 1 text, first at b.example.com; compare with the zone"
+    assert note == "backslashes are kept literally in 1 text, first at b.example.com; compare with the zone"
 
 
 @pytest.mark.parametrize(("target", "names"), [("", ["c"]), ("inner", ["b", "c"]), ("outer", ["c", "d"])])
@@ -199,8 +199,8 @@ def test_one_zone_of_a_state_is_read_and_terraform_forgets_only_that(tmp_path: P
     assert list(addresses(done.specs)) == ["a", "b"]
     assert [line for line in (tmp_path / "removed.tf").read_text().split() if "." in line] == ["aws_route53_record.b"]
     assert done.answer["notes"] == [
-        "read zone ZCOM; passed over 2 resources of 2 other zones",
-        "passed over 1 resource of the type oci_dns_rrset",
+        "read zone ZCOM; skipped 2 resources of 2 other zones",
+        "skipped 1 resource of the type oci_dns_rrset",
         "no `removed` block for aws_route53_record.both: a record of it is left out or in another zone",
     ]
     assert list(addresses(imported(tmp_path, content, "--domain=example.org").specs)) == ["www"]

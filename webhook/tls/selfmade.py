@@ -62,7 +62,7 @@ class SelfMadeSource:
     def __init__(
         self, client: Kubernetes, secret: ObjectKey, names: Sequence[str], trust: TrustPublisher, clock: Clock
     ) -> None:
-        """Store the parts. Nothing is read before `read`."""
+        """Store the dependencies. Nothing is read before `read`."""
         self._client = client
         self._secret = secret
         self._names = tuple(names)
@@ -86,7 +86,7 @@ class SelfMadeSource:
                 return await self._read_or_write()
             except (AlreadyExistsError, ConflictError):
                 continue
-        raise CertificateError(f"Secret {self._secret} is being written by too many at once")
+        raise CertificateError(f"Secret {self._secret} has too many concurrent writers")
 
     async def _read_or_write(self) -> Material:
         try:

@@ -80,7 +80,7 @@ def preview_record_set(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
 
 
 def _with_way_out(refusal: str, spec: RecordSetSpec, known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> str:
-    """Return a policy's refusal with what helps: the relative name, a new rule, or both."""
+    """Return a policy's refusal with advice: the relative name, a new rule, or both."""
     told, meant = explained_refusal(refusal, spec, zone.spec.domain_name), meant_name(spec, zone.spec.domain_name)
     if meant is not None and _allows(zone, replace(known, name=meant), snapshot):
         return f"{told}."
@@ -94,9 +94,9 @@ def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot
         found.append(f"Zone {zone.key} is being deleted.")
     accepted = find_condition(zone.status.conditions, ConditionType.ACCEPTED)
     if accepted is not None and accepted.is_false:
-        found.append(f"Zone {zone.key} is not accepted itself.")
+        found.append(f"Zone {zone.key} is not accepted.")
     if zone.spec.provider.name != record_set.spec.provider.name:
-        found.append(f"Zone {zone.key} is of Provider {zone.spec.provider.name}.")
+        found.append(f"Zone {zone.key} uses Provider {zone.spec.provider.name}.")
     if wrong := fqdn_problem(known.name, zone.spec.domain_name):
         found.append(f"spec.name {wrong}.")
     contract = snapshot.contracts.get(zone.spec.provider.name)

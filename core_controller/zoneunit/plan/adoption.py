@@ -19,9 +19,9 @@ def adoption_verdict(snapshot: UnitSnapshot, facts: ClaimFacts, wanted: RecordSe
         return None
     return refused(
         Reason.NOT_ALLOWED_BY_ZONE,
-        f"Zone {snapshot.key} does not let RecordSets of other namespaces take over records that differ, or by their "
-        f'marker. Its owner can permit that with the annotation {ALLOW_ADOPTION_ANNOTATION}: "true". When a '
-        "takeover is finished, remove these members of spec.adoption instead, or the pipeline's takeOver.",
+        f"Zone {snapshot.key} does not let RecordSets of other namespaces take over records that differ or have an "
+        f'ExternalDNS marker. Its owner can permit that with the annotation {ALLOW_ADOPTION_ANNOTATION}: "true". If '
+        "the takeover is finished, remove whenDifferent and marker from spec.adoption, or takeOver from the pipeline.",
     )
 
 
@@ -34,7 +34,10 @@ def lacks_permission(snapshot: UnitSnapshot, facts: ClaimFacts, item: RecordSetI
 
 
 def as_permitted(snapshot: UnitSnapshot, facts: ClaimFacts, item: RecordSetItem) -> RecordSetItem:
-    """Return an item without its adoption if that is over and no longer permitted. The record stays the claim's."""
+    """Remove `adoption` from an item if the adoption is finished and no longer permitted.
+
+    The claim keeps the record.
+    """
     is_over = not is_preview(item.adoption) and any(place.is_marked for place in facts.placed)
     return item.model_copy(update={"adoption": None}) if is_over and lacks_permission(snapshot, facts, item) else item
 

@@ -33,7 +33,7 @@ def placed_servers(facts: ClaimFacts) -> tuple[str, ...]:
 def child_verdict(facts: ClaimFacts) -> Verdict | None:
     """Return why a claim gets no name servers from its child Zone. None if it does, or names no child.
 
-    Of another namespace's Zone, a claim learns nothing unless that Zone fits.
+    The message reveals nothing about another namespace's Zone unless it has the right domain.
     """
     child, key = facts.child, facts.claim.child_key
     if child is None or key is None or child_servers(facts):
@@ -48,7 +48,7 @@ def child_verdict(facts: ClaimFacts) -> Verdict | None:
         cause = f"Zone {key} of spec.ns.fromZone is being deleted."
     else:
         cause = f"Waiting for the name servers of Zone {key}; see its status."
-    stays = " The present delegation stays published." if placed_servers(facts) else ""
+    stays = " The current delegation stays published." if placed_servers(facts) else ""
     return undecided(Reason.ZONE_NOT_RESOLVED, f"{cause}{stays}")
 
 

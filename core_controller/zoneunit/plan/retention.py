@@ -29,12 +29,12 @@ class DeletionDecision(Enum):
 
 
 def fate(snapshot: UnitSnapshot, claim: RecordSet) -> DeletionDecision | Verdict:
-    """Return what happens to a deleted claim's record set, or why that is undecided: then it stays published."""
+    """Return whether a deleted claim's record set is deleted or retained, or a verdict if that is undecided."""
     return fate_in(snapshot.key, snapshot.zone, claim)
 
 
 def fate_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> DeletionDecision | Verdict:
-    """Return the same for a claim of any Zone. `zone` is None if the Zone with this key does not exist."""
+    """Like `fate`, for a claim of any Zone. `zone` is None if the Zone with this key does not exist."""
     if zone is not None and _is_kept(zone, claim):
         return DeletionDecision.STAYS
     asked = claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION, DELETE)
@@ -61,6 +61,6 @@ def _permission(key: ObjectKey, zone: Zone | None) -> DeletionDecision | Verdict
     return refused(
         Reason.NOT_ALLOWED_BY_ZONE,
         f"Zone {key} does not let RecordSets of other namespaces retain their records. Remove the annotation "
-        f"{DELETION_POLICY_ANNOTATION} to have the record deleted, or ask the Zone's owner for "
+        f"{DELETION_POLICY_ANNOTATION} to delete the record, or ask the Zone's owner for "
         f'{ALLOW_RETAIN_ANNOTATION}: "{PERMITTED}".',
     )

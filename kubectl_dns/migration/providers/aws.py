@@ -44,7 +44,10 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
 
 
 def _parents(draft: Draft) -> None:
-    """ExternalDNS uses no zone above a domain that begins with a dot, which the pipeline has only as an expression."""
+    """Warn about parent zones.
+
+    ExternalDNS skips them for a domain that begins with a dot, but the pipeline does not.
+    """
     if not draft.one(MATCH_PARENT):
         return
     is_listed = not (draft.one("regex-domain-filter") or draft.one("regex-domain-exclusion"))
@@ -96,7 +99,9 @@ def _keys(draft: Draft) -> dict[str, str]:
 def _account(draft: Draft, of_role: str) -> None:
     chosen = draft.request.aws_account_id
     if not re.fullmatch(r"[0-9]{12}", of_role or chosen):
-        draft.note(Fate.REFUSED, "the AWS account", "no role names it. Add --aws-account-id with its twelve digits")
+        draft.note(
+            Fate.REFUSED, "the AWS account", "no role ARN contains it. Add --aws-account-id with its twelve digits"
+        )
     elif of_role and chosen and chosen != of_role:
         draft.note(Fate.REMARK, "--aws-account-id", "is not used here, because the role names another account")
     draft.put("spec.config.aws-account-id", of_role or chosen)

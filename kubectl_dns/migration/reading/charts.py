@@ -9,7 +9,7 @@ from kubectl_dns.migration.table import clouds
 
 @dataclass(frozen=True, slots=True)
 class Chart:
-    """What a chart does with its values."""
+    """How a chart turns its values into flags."""
 
     title: str
     flags: Mapping[str, str]

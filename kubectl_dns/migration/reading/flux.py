@@ -17,7 +17,7 @@ from kubectl_dns.migration.reading.surroundings import Surroundings, parsed
 from kubectl_dns.migration.request import BITNAMI, OFFICIAL, Request
 
 _VARIABLE = re.compile(r"\$\{([A-Za-z_]\w*)(?::?[-=][^{}]{0,200})?\}")
-"""A default does not resolve a variable: a Kustomization that is not among the files may set it."""
+"""Matches a variable. Its default is not used, because a Kustomization outside these files may set it."""
 _DEEPEST_PATH = 16
 
 
@@ -107,7 +107,7 @@ def _values(release: Document, loose: Document, around: Surroundings, namespace:
                 whole = merged(whole, document)
         elif loose:
             whole, loose = merged(whole, loose), {}
-            notes.append(Note(Fate.REMARK, subject, "was not found; the file with values is read in its place"))
+            notes.append(Note(Fate.REMARK, subject, "was not found; the values file is read instead"))
         else:
             words = "cannot be read. Add it or its values with --filename, or translate the running Deployment"
             notes.append(Note(Fate.WIDER if source.get("optional") else Fate.REFUSED, subject, words))

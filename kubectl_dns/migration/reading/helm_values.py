@@ -1,4 +1,4 @@
-"""Makes from Helm values the Deployment that the chart would make, as far as it decides about DNS."""
+"""Builds the Deployment that the chart would render from Helm values. Only the parts that affect DNS are built."""
 
 import re
 from collections.abc import Iterator
@@ -16,7 +16,7 @@ from kubectl_dns.migration.request import BITNAMI, OFFICIAL, Request
 
 NAME = "external-dns"
 _SCIENTIFIC = 1_000_000
-"""Helm writes numbers from here on as 1e+06."""
+"""Helm writes numbers of this size or more in scientific notation, such as 1e+06."""
 _QUOTED_TEMPLATE = re.compile(r'\{\{ *(?:`([^`]*)`|"([^"]*)") *\}\}')
 
 
@@ -27,7 +27,7 @@ def unwrapped(values: Document) -> Document:
 
 
 def are_values(document: Document) -> bool:
-    """Return True if a document is no Kubernetes object and has a key that one of the charts reads."""
+    """Return True if a document is not a Kubernetes object and has a key that one of the charts reads."""
     keys = unwrapped(document).keys()
     return "kind" not in document and any(keys & chart.keys for chart in CHARTS.values())
 
@@ -115,7 +115,7 @@ def _extra(values: Document, chart: str) -> Iterator[str]:
 def _words(value: object, path: str) -> list[str]:
     if path == "txtOwnerId" and isinstance(value, int | float) and value >= _SCIENTIFIC:
         message = f"{path} is a large number without quotes, which Helm may have written as 1.2e+11"
-        raise CommandError(message, "Translate the running Deployment, or quote the id as it stands there.")
+        raise CommandError(message, "Translate the running Deployment, or quote the id exactly as it is written there.")
     return [as_text(one, path) for one in (value if isinstance(value, list) else [value])]
 
 
@@ -128,7 +128,7 @@ def _notes(values: Document, chart: str) -> Iterator[Note]:
         yield Note(Fate.UNSUPPORTED, f"values {', '.join(foreign)}", words)
     if rest := [key for key in unread if key not in foreign]:
         yield Note(
-            Fate.NOT_NEEDED, f"values {', '.join(rest)}", "the chart makes no flag of them that dnsapi could use"
+            Fate.NOT_NEEDED, f"values {', '.join(rest)}", "the chart turns them into no flag that dnsapi could use"
         )
     if at(values, "provider.webhook"):
         yield Note(Fate.UNSUPPORTED, "values provider.webhook", SIDECAR)

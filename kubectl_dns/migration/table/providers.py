@@ -1,4 +1,4 @@
-"""The flags of single providers, and the variables that are no flags."""
+"""The flags of single providers, and the variables that are not flags."""
 
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.table import clouds
@@ -98,7 +98,7 @@ _OF_EXTERNAL_DNS = (
     *("plural-", "tencent-cloud-", "transip-", "webhook-provider-", "zone-name-filter"),
 )
 OTHER_PROVIDERS = tuple(one for one in _OF_EXTERNAL_DNS if one.removesuffix("-") not in {*clouds.NAMES, *clouds.FLAGS})
-"""How the flags of providers begin that dnsapi does not have."""
+"""The flag prefixes of providers that dnsapi does not support."""
 OF_ANOTHER = Row("", _NOT_NEEDED, "only for a provider that dnsapi does not have", MANY)
 UNKNOWN = Row("", Fate.WIDER, "not known here, so it may restrict what ExternalDNS publishes", MANY)
 
@@ -116,7 +116,7 @@ VARIABLES = (
     Row(
         "AWS_CONFIG_FILE AWS_PROFILE AWS_SESSION_TOKEN",
         _UNSUPPORTED,
-        "dnsapi takes lasting keys or a role. For the role of a profile, add --set aws-assume-role=ARN",
+        "dnsapi takes long-lived keys or a role. For the role of a profile, add --set aws-assume-role=ARN",
         only="aws",
     ),
     Row(

@@ -14,10 +14,10 @@ from libdnsapi.contract.cel.engine import CachingEngine, CelEngine
 from libdnsapi.dns.problems import Problem, all_at
 
 MAX_WORDS = 2500
-"""The maximum size of all CEL expressions of a Provider, in words and signs. Equal expressions count once.
+"""The maximum size of all CEL expressions of a Provider, in tokens. Equal expressions count once.
 
-Compiling takes 20 to 35 µs for each word or sign. The limit is six times what the Route 53 Provider needs, and small
-enough to compile during a request.
+Compiling takes 20 to 35 µs for each token. The limit is six times what the Route 53 Provider needs, and small enough to
+compile during a request.
 """
 _WORD = re.compile(r"\w+|[^\w\s]")
 
@@ -41,7 +41,7 @@ def _spec_problems(spec: JsonObject, engine: CelEngine) -> Iterator[Problem]:
         return
     yield from _set_problems(versions)
     if (words := _words(set(_expressions(versions)))) > MAX_WORDS:
-        yield Problem("versions", f"must not have more than {MAX_WORDS} words and signs of CEL in all, has {words}")
+        yield Problem("versions", f"must not have more than {MAX_WORDS} CEL tokens in total, has {words}")
         return
     parsed = [_parsed(version) for version in versions]
     valid = [v for v in parsed if isinstance(v, ProviderVersion)]

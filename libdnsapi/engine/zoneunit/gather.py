@@ -40,7 +40,7 @@ class Gatherer:
         identity_kind: str,
         settings: ZoneUnitSettings,
     ) -> None:
-        """Store the parts. Nothing is read yet."""
+        """Store the dependencies."""
         self._reader = reader
         self._identity_kind = identity_kind
         self._stores = stores
@@ -141,7 +141,7 @@ class Gatherer:
         return {unit_state(other).zone_id: other.key for other in others if other is not None}
 
     def _rival(self, unit: ZoneUnit, state: UnitState, identity: Identity | None, *, private: bool) -> ObjectKey | None:
-        """Return the unit that has priority for a new zone of this name and type: one that is ahead, or the older one.
+        """Return the unit with priority for a new zone of this name and type: the one further along, or the older.
 
         Each unit stores a token before it creates a zone. If two units start at the same time, neither sees the other's
         zone in a list, but both see the tokens and agree on the older unit.

@@ -29,7 +29,7 @@ class LiveChecks:
     """Compares plans with the live ledger. What it reads also updates the caches."""
 
     def __init__(self, kubernetes: Kubernetes, stores: Stores) -> None:
-        """Store the parts. Nothing is read yet."""
+        """Store the dependencies."""
         self._ledgers = Ledgers(kubernetes, stores.units, stores.slices)
         self._stores = stores
 
@@ -84,7 +84,7 @@ class LiveChecks:
 
 
 def _rests_on(snapshot: ZoneSnapshot, plan: Plan, checked: Container[ObjectKey]) -> Mapping[ObjectKey, set[ObjectKey]]:
-    """Return the items to check by ledger object: those to delete or at rest, and all in a process's first change."""
+    """Return the items to check, by ledger object: those to delete or to retain, and all in a first change."""
     places = defaultdict[ObjectKey, set[ObjectKey]](set)
     for action in plan.actions:
         match action:

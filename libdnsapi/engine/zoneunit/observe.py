@@ -27,7 +27,7 @@ class Observer:
     """Updates the memory of a zone with as few calls as possible."""
 
     def __init__(self, random: Random, is_outdated: Callable[[ZoneSnapshot, ZoneMemory], bool]) -> None:
-        """Store the parts. `random` spreads drift checks and questions over time.
+        """Store the dependencies. `random` spreads drift checks and polls over time.
 
         `is_outdated` returns True if the ledger has changed since a snapshot.
         """
@@ -92,7 +92,7 @@ class Observer:
 
 
 class Look:
-    """One look at the content of a zone."""
+    """One observation of a zone's content, which may take several calls."""
 
     def __init__(self, is_outdated: Callable[[], bool]) -> None:
         """Start without a call."""
@@ -186,7 +186,7 @@ async def _check_account(snapshot: ZoneSnapshot, service: Service) -> None:
     """Make sure that the credentials still belong to the identity's account before a zone counts as missing."""
     identity = snapshot.identity
     if identity is not None and await service.account() != identity.account:
-        message = f"the credentials belong to another account than the {snapshot.identity_kind} names"
+        message = f"the credentials belong to a different account than the one in the {snapshot.identity_kind}"
         raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, message)
 
 

@@ -117,7 +117,7 @@ class PendingChange(WireModel):
     @classmethod
     def _is_packed(cls, items: str, info: ValidationInfo) -> str:
         if len(b64decode(items, validate=True)) % (_ITEM if info.field_name == "items" else _FINGERPRINT).size:
-            raise ValueError("no whole number of items")
+            raise ValueError("the data does not contain a whole number of items")
         return items
 
     @model_validator(mode="before")
@@ -183,7 +183,7 @@ class DeletionGuard(WireModel):
     deleted: int = 0
     """The number of deletions in the counting period when the hold began."""
     token: str = ""
-    """Identifies the present set of held deletions. The owner confirms them with it."""
+    """Identifies the current set of held deletions. The owner confirms them with it."""
     token_since: datetime | None = None
     """Since when the set of held deletions is the same."""
     told_token: str = ""

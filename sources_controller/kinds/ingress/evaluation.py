@@ -35,7 +35,7 @@ class IngressSpec(WireModel):
 
 
 class IngressStatus(WireModel):
-    """Where the Ingress is reached."""
+    """The addresses of the Ingress."""
 
     load_balancer: LoadBalancerStatus = Field(default_factory=LoadBalancerStatus)
 
@@ -48,7 +48,7 @@ class Ingress(KubernetesObject):
 
     @property
     def class_name(self) -> str:
-        """The class: that of the spec, else that of the annotation that was there before it."""
+        """The class from the spec, or else from the older annotation."""
         return self.spec.ingress_class_name or self.metadata.annotations.get(CLASS_ANNOTATION, "")
 
 
@@ -74,7 +74,7 @@ def _with_tls_only(
 
 
 def _names(claimant: Claimant, spec: IngressSpec, rules: Rules) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
-    """Return the names of rules, certificates and annotation, or of those that `ingress-hostname-source` picks."""
+    """Return the names from rules, certificates and annotation, or those that `ingress-hostname-source` selects."""
     hosts = [rule.host for rule in spec.rules if rule.host]
     hosts += [host for certificate in spec.tls for host in certificate.hosts if host]
     return claimant.picked_names("ingress-hostname-source", hosts, rules)

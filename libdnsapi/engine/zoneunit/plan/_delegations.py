@@ -1,4 +1,4 @@
-"""Writes a DS record set only where its name has an NS record set (RFC 4035, section 2.4). Pure.
+"""Writes a DS record set only if its name has an NS record set (RFC 4035, section 2.4). Pure.
 
 BIND accepts a DS without NS and removes it in the same update. Other providers refuse it.
 """
@@ -20,7 +20,7 @@ NO_DELEGATION = (
 
 
 def wait_for_delegation(free: Sequence[Item], busy: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
-    """Take back the creation or edit of a DS if its name has no NS after the change.
+    """Cancel the creation or edit of a DS if its name has no NS after the change.
 
     `busy` are the name's items with a pending change. The deletion of an NS never waits for a DS.
     """

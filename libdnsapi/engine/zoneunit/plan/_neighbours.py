@@ -1,6 +1,6 @@
 """Reports records of others that change what resolvers answer for ours. Core does not know these records.
 
-Only the names of the present decision are examined, each in time proportional to its depth. Every comparison with the
+Only the names of the current decision are examined, each in time proportional to its depth. Every comparison with the
 provider decides about all names, so it finds a foreign record that has come or gone.
 """
 
@@ -55,13 +55,15 @@ def _left_alias(
             found.key.set_key == ("AAAA", item.set_identifier) and not found.foreign and snapshot.dialect.targets(found)
         )
         if is_alias and not _is_in_ledger(found, snapshot):
-            message = f"No RecordSet manages the {shown(found, snapshot.dialect)} beside it, so that does not follow."
+            message = (
+                f"No RecordSet manages the {shown(found, snapshot.dialect)} at the same name, so it is not updated."
+            )
             return (StatusWarning(reason=WarningReason.ALIAS_LEFT_BEHIND, message=message),)
     return ()
 
 
 def _rival(item: Item, snapshot: ZoneSnapshot, records: Records) -> str:
-    """Return a message if the provider has let a record that excludes ours join it, otherwise ""."""
+    """Return a message if the provider has a record beside ours that excludes it, otherwise ""."""
     seen, dialect = records.get(item.name, ()), snapshot.dialect
     if item.desired is None or len(seen) <= 1:
         return ""
