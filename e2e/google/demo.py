@@ -119,7 +119,7 @@ def run(kube: Kube, url: str) -> demo.Result:
     return demo.Result(
         tuple(sorted((row for row in rows if row.values), key=lambda row: (row.type != "zone", row.name))),
         tuple(f"{row.name} {row.type}" for row in rows if not row.values),
-        dict(Counter(after["calls"]) - before),
+        dict(Counter[str](after["calls"]) - before),
         max(programmed.values()) - min(applied.values()),
     )
 
