@@ -102,8 +102,8 @@ def values(spec: Mapping[str, Any], namespace: str = "") -> tuple[str, ...]:
     if child := child_of(spec, namespace):
         return (FROM_ZONE + "/".join(filter(None, child)),)
     alias = (spec.get("options") or {}).get("alias")
-    if isinstance(alias, dict) and "dnsName" in alias:
-        return (f"{ALIAS}{str(alias['dnsName']).rstrip('.')}",)
+    if isinstance(alias, dict) and (target := alias.get("dnsName", alias.get("resourceID"))) is not None:
+        return (f"{ALIAS}{str(target).rstrip('.')}",)
     type_ = str(spec.get("type", ""))
     row, body = _rdata.TYPES.get(type_), spec.get(_rdata.body_field(type_))
     return row.texts(body, _WRITER) if row and body and row.key in body else ()

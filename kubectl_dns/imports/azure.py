@@ -105,7 +105,7 @@ def _zone(resource: Entry) -> ZoneFacts:
 
 def _record(resource: Entry, domain: str) -> Found:
     values, type_ = resource["values"], resource["type"].split("_")[-2].upper()
-    name = _full(values.get("name") or "@", domain)
+    name = _full(values["name"], domain)
     if target := values.get("target_resource_id"):
         return _alias(name, type_, target)
     if type_ == "CNAME":

@@ -137,5 +137,5 @@ def _edits(one: PlannedChange) -> list[str]:
     return [
         f"{path} {differences.shown(old)} -> {differences.shown(new)}"
         for path, old, new in differences.fields(one.before or {}, one.after or {})
-        if path not in {"ttl", "options.alias.dnsName"}
+        if path not in {"ttl", "options.alias.dnsName", "options.alias.resourceID"}
     ]

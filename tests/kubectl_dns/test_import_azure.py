@@ -80,6 +80,18 @@ def test_an_alias_is_left_out_at_another_provider(tmp_path: Path) -> None:
     assert imported(tmp_path, FILES["az"], "--provider=route53").left.keys() == {("@", "A"), ("shop", "CNAME")}
 
 
+def test_a_plan_accepts_the_aliases_and_shows_their_target(tmp_path: Path) -> None:
+    (tmp_path / "records.yaml").write_text(yaml.safe_dump_all(imported(tmp_path, FILES["az"]).manifests))
+    done = called("plan", "--offline", "-f", tmp_path / "records.yaml")
+    assert (done.status, done.out.count(f"ALIAS {ADDRESS}")) == (0, 2), done.out + done.err
+
+
+def test_a_resource_without_a_name_is_not_taken_for_the_apex(tmp_path: Path) -> None:
+    nameless = RESOURCES[0] | {"values": RESOURCES[0]["values"] | {"name": None}}
+    (tmp_path / "state.json").write_text(json.dumps(state(nameless)))
+    assert "record 1 has an empty value" in called("import", tmp_path / "state.json", "--zone=dns/z").err
+
+
 def test_what_can_never_be_ours_is_left_out(tmp_path: Path) -> None:
     address = {"ttl": 10, "aRecords": [{"ipv4Address": "10.0.0.4"}]}
     sets = {"db": address, "vm": address | {"isAutoRegistered": True}, "empty": {"ttl": 10, "aRecords": []}}
