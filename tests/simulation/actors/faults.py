@@ -109,9 +109,13 @@ class Machine:
             self._network.out_of_order(1)
             raise refused(503, "ServiceUnavailable")
 
+        async def happen_to_history(_: Request) -> None:
+            self._network.failed_pages.append(self._network.clock.monotonic())
+            raise refused(503, "ServiceUnavailable")
+
         self._network.accidents.append(Accident(process, skip, applied, happen))
         if process == "engine":
-            self._network.accidents.append(Accident("history", skip, applied, _unavailable))
+            self._network.accidents.append(Accident("history", skip, applied, happen_to_history))
 
     def delay_watch(self, process: str, kind: str, seconds: float) -> None:
         self._processes[process].connection.stalled_until[kind] = self._network.clock.monotonic() + seconds
@@ -120,8 +124,3 @@ class Machine:
     async def _die(self, route: Route, down_for: float) -> None:
         self.kill("core" if route == "core" else "engine", down_for=down_for)
         await asyncio.Future()
-
-
-async def _unavailable(_: Request) -> None:
-    """Nothing is out of order by this: DNS does not depend on the history."""
-    raise refused(503, "ServiceUnavailable")

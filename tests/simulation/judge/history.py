@@ -15,7 +15,7 @@ from tests.simulation.world.zone import Write
 
 PROMISE = "The history is true"
 UNSTORED = 30
-"""Seconds after the start of a batch in which a crash may lose it."""
+"""Seconds after the start of a batch in which a crash may lose it, unless a write of the history fails."""
 _EXACT = 1e-5
 
 
@@ -109,7 +109,8 @@ class HistoryJudge:
             since, until = _seconds(gap["since"]), _seconds(gap["until"])
             crashes = [time for time in self._network.crashes["engine"] if since - _EXACT <= time <= until + _EXACT]
             lost = (batch for batch in self._batches for crash in crashes[:1] if 0 <= crash - batch <= UNSTORED)
-            if not any(batch - UNSTORED <= since for batch in lost):
+            is_retried = crashes and any(since - UNSTORED <= time <= crashes[0] for time in self._network.failed_pages)
+            if not is_retried and not any(batch - UNSTORED <= since for batch in lost):
                 yield f"the gap from {since:.2f} s to {until:.2f} s does not begin with a batch that a crash followed"
 
 

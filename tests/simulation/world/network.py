@@ -34,6 +34,8 @@ class Network:
         self.accidents: list[Accident] = []
         self.counts = counts
         self.crashes: dict[Route, list[float]] = {"core": [], "engine": []}
+        self.failed_pages: list[float] = []
+        """When a write of the history failed."""
         self.late_until = -inf
         """When the last request without a sender arrives."""
         self._outages: list[tuple[float, float]] = []
