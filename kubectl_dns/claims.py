@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Any
 
 from kubectl_dns import members, problems
 from kubectl_dns.claimed_record import FROM_ZONE, ClaimedRecord, as_reference
-from kubectl_dns.errors import FORBIDDEN, RequestError
+from kubectl_dns.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.dns import _quoting, _rdata
@@ -127,6 +127,18 @@ def domains(zones: Iterable[Document], listed: Iterable[Document] = ()) -> dict[
         if full := (claim.get("status") or {}).get("fqdn"):
             found[zone_of(claim)] = full.removeprefix(f"{claim['spec']['name']}.")
     return found | {key_of(one): one["spec"]["domainName"] for one in zones}
+
+
+def requested(
+    cluster: "Cluster", resource: str, namespace: str, selector: str = "", *, exact: bool = True
+) -> list[Document]:
+    """List objects in the namespace that the user asked for ("" for all). A refusal of all namespaces gets a hint."""
+    try:
+        return cluster.list(resource, namespace, selector=selector, exact=exact)
+    except RequestError as error:
+        if namespace or error.status != FORBIDDEN:
+            raise
+        raise CommandError(error.message, "You may not list all namespaces. Name yours with --namespace.") from error
 
 
 def widest(cluster: "Cluster", resource: str, namespace: str, *, exact: bool = True) -> tuple[list[Document], bool]:

@@ -24,10 +24,11 @@ from e2e.suite.cluster import WITHIN, Cluster
 from e2e.suite.provider import Provider
 from e2e.switch.reader import Reader
 from e2e.switch.zones import BindZone, CloudflareZone, ProviderZone, Record, Route53Zone
-from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
 
 PAGE = ROOT / "docs" / "how-to" / "history.md"
 OWNER, ZONE, TEAM = "dns-platform", "example-com", "team-a"
+LABELS = {"team": "a"}
 """As on the page."""
 RUNBOOK, RECORDS = "A namespace was deleted by mistake", 60
 WWW = ("www", "A")
@@ -37,7 +38,7 @@ FIRST, EDITED, FIX = "192.0.2.1", "192.0.2.2", "192.0.2.9"
 @pytest.fixture(scope="module", autouse=True)
 def namespaces(cluster: Cluster, provider: Provider) -> Iterator[None]:
     """Make the page's namespaces, without the history or a hosted zone that the tests of other pages left."""
-    both = manifests.namespace(TEAM), manifests.namespace(OWNER)
+    both = manifests.namespace(TEAM, LABELS), manifests.namespace(OWNER)
     cluster.delete(*both)
     for zone_id in cluster.zone_ids("example.com"):
         cluster.emulator.delete_zone(zone_id)
@@ -59,7 +60,7 @@ def page_zone(cluster: Cluster, zone_class: Document) -> Iterator[Document]:
     """Yield the page's Zone, which team-a may use. It goes first, so that the guard holds none of its records."""
     zone, metadata = manifests.zone(OWNER, ZONE, "example.com", shared=True), zone_class["metadata"]
     zone["spec"] |= {"provider": zone_class["spec"]["provider"], "zoneClassRef": {**metadata}}
-    selector = {"matchLabels": {"kubernetes.io/metadata.name": TEAM}}
+    selector = {"matchLabels": LABELS}
     zone["spec"]["allowedRecordSets"][0]["namespaces"] = {"selector": selector}
     cluster.apply(zone)
     try:
@@ -112,6 +113,27 @@ def test_the_runbook_brings_back_the_records_of_a_deleted_namespace(cluster: Clu
 
         live(cluster, RECORDS)
         assert cluster.records(zone) == before
+
+
+def test_the_runbook_frees_a_namespace_that_a_retaining_record_set_blocks(cluster: Cluster, reader: Reader) -> None:
+    """Both files then have its manifest, and the one with labels must win."""
+    with page_zone(cluster, manifests.zone_class(manifests.DELETE, "Delete")) as zone:
+        retaining = record(zone, "retaining", FIRST)
+        retaining["metadata"] |= {"labels": {"app": "shop"}, "annotations": {DELETION_POLICY_ANNOTATION: "Retain"}}
+        cluster.apply(retaining, record(zone, "plain", EDITED))
+        live(cluster, 2)
+        before = cluster.records(zone)
+        cluster.kube.delete("v1", "Namespace", "", TEAM)
+        recorded(cluster, zone, "Deleted")
+
+        reader.follow(RUNBOOK)
+
+        live(cluster, 2)
+        labels = cluster.get(retaining)["metadata"].get("labels")
+        deletable = {"metadata": {"annotations": {DELETION_POLICY_ANNOTATION: None}}}
+        cluster.kube.merge_patch(DNS, "RecordSet", TEAM, "retaining", deletable)
+        assert (cluster.records(zone), labels) == (before, {"app": "shop"})
+        assert all("name: retaining" in (reader.folder / one).read_text() for one in ("kept.yaml", "deleted.yaml"))
 
 
 @dataclass(frozen=True)

@@ -75,8 +75,9 @@ def command(  # noqa: PLR0913 — one argument an option
     options = placement.ZoneOptions(namespace, zone, domain and values.full_name(domain), provider)
     with ExitStack() as stack:
         cluster = None if dry_run == "client" and options.complete else stack.enter_context(connection.open())
-        own = claims.readable(cluster, "recordsets", [namespace]) if cluster else []
-        place = placement.choose(found.name, options, placement.known_places(cluster, options, own) if cluster else [])
+        place, own = (
+            placement.find(cluster, found.name, options) if cluster else (placement.choose(found.name, options, []), [])
+        )
         claim = submission.manifest(found, place, namespace, object_name, own)
         for change in found.changes:
             output.say(f"Warning: {change.partition(', which')[0]}.")

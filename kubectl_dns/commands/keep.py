@@ -26,8 +26,10 @@ def command(
 ) -> int:
     """Keep the records of a Zone's held deletions at the provider. Their RecordSets are removed.
 
-    Standard output has the manifests that adopt the records again. Save it: `keep ZONE > kept.yaml`. It is complete
+    Standard output has the manifests that adopt the records again. Save it: `keep ZONE >> kept.yaml`. It is complete
     before anything changes. You need the right to patch the Zone.
+
+    It also keeps the RecordSets that block a deleted namespace because the Zone refuses their deletion-policy.
 
     Exit status: 0 kept, or no deletions are held; 1 nothing was kept; 4 timed out.
     """
@@ -37,6 +39,8 @@ def command(
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
         hold = selection.find(cluster, key, patience)
+        for remark in manifests.blocked_remarks(hold):
+            output.say(remark)
         if not hold.record_sets and not hold.others:
             paused = " It is paused: deletions wait until you resume it." * zone_facts.is_paused(hold.zone)
             output.say(f"No deletions are held in Zone {'/'.join(key)}.{paused}")

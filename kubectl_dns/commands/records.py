@@ -49,7 +49,7 @@ def command(
     is_object = pattern is not None and typed_names.without_kind("recordsets", pattern) != pattern
     tests = record_filters.tests_of(None if is_object else pattern, filters)
     with connection.open() as cluster:
-        found = cluster.list("recordsets", namespace, selector=selector, exact=False)
+        found = claims.requested(cluster, "recordsets", namespace, selector, exact=False)
         if filters["zone"]:
             zone = record_filters.zone(cluster, str(filters["zone"]), namespace, found)
             tests.append(lambda one: record_filters.matches(one.zone, zone))

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 import click
 
-from kubectl_dns import output, yaml_output, zone_facts
+from kubectl_dns import claims, output, yaml_output, zone_facts
 from kubectl_dns.cluster import Cluster, Document
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from kubectl_dns.history import reading
@@ -15,14 +15,19 @@ from kubectl_dns.undo.notes import Remark, Step
 from kubectl_dns.undo.plan import Question, Surroundings, UndoPlan, plan
 
 SHOWN = 20
-"""Lines below a remark. Steps are never cut."""
+"""Lines below a remark. Steps and the list of undone changes are never cut."""
 
 
 @click.command
 @click.argument("name", type=FULL_NAME, metavar="[NAME]", default="")
 @click.option("--zone", default="", type=ZONE, metavar="[NAMESPACE/]ZONE", help="The Zone. Required without NAME.")
 @click.option("--since", "start", default="", metavar="WHEN", help="A duration such as 20m or 2d, or an RFC 3339 time.")
-@click.option("--deleted-from", default="", type=NAMESPACE, help="Undo only the deletions in this namespace.")
+@click.option(
+    "--deleted-from",
+    default="",
+    type=NAMESPACE,
+    help="Undo only this namespace's deletions, and adopt its unmanaged records.",
+)
 @connected
 def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, deleted_from: str) -> int:
     """Print the manifests that undo the last change of NAME, or all changes since a time. Nothing is changed.
@@ -37,16 +42,21 @@ def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, 
         raise CommandError("give NAME, or --zone and --since", "Such as: undo --zone example.com --since 20m")
     if name and deleted_from:
         raise CommandError("give either NAME or --deleted-from")
-    since, namespace = start_of(start, datetime.now(UTC)) if start else None, namespace_of(connection)
+    now = datetime.now(UTC)
+    since, namespace = start_of(start, now) if start else None, namespace_of(connection)
     subject = reading.subject_of(name, namespace) if name else Subject(namespace=deleted_from)
     with connection.open() as cluster:
         histories = _readable(reading.read(cluster, subject, zone, namespace), name)
         around = _surroundings(cluster, histories, subject)
-    question = Question(subject, since, deletions=bool(deleted_from))
+    question = Question(subject, now, since, deletions=bool(deleted_from))
     found = _chosen([(history, plan(history, question, around)) for history in histories], name)
     if since is None and not found.is_relevant:
         hint = "It has only what dnsapi wrote, within its bounds on age and size."
-        raise CommandError(f"the history has no change of {name}", hint, code=ExitCode.NO)
+        explain = f"If the name is not live, see: kubectl dns explain {name}"
+        raise CommandError(f"the history has no change of {name}", hint, explain, code=ExitCode.NO)
+    if deleted_from and found.is_complete and not _is_known(subject, histories[0], around):
+        message = f"Zone {'/'.join(histories[0].key)} has no history and no RecordSet of namespace {deleted_from}"
+        raise CommandError(message, "Check the spelling of --deleted-from.", code=ExitCode.NO)
     yaml_output.write(found.manifests)
     _report(found)
     return ExitCode.DONE if found.is_complete else ExitCode.NO
@@ -59,6 +69,11 @@ def _readable(found: reading.Histories, name: str) -> list[History]:
     if found.forbidden:
         raise CommandError(f"you may not read the history of Zone {', '.join(map('/'.join, found.forbidden))}", hint)
     raise CommandError(f"no Zone that you may read has {name}", "Name it with --zone NAMESPACE/ZONE.", hint)
+
+
+def _is_known(subject: Subject, history: History, around: Surroundings) -> bool:
+    own = (one for one in around.record_sets if claims.zone_of(one) == history.key)
+    return any(map(subject.covers, history.writes())) or any(subject.has("", claims.key_of(one)) for one in own)
 
 
 def _surroundings(cluster: Cluster, histories: Sequence[History], subject: Subject) -> Surroundings:
@@ -107,7 +122,9 @@ def _chosen(plans: Sequence[tuple[History, UndoPlan]], name: str) -> UndoPlan:
 def _report(found: UndoPlan) -> None:
     for kind in (*Remark, *Step):
         lines = list(dict.fromkeys(note.line for note in found.notes if note.kind is kind))
-        if isinstance(kind, Remark) and len(lines) > SHOWN:
+        if kind is Remark.UNDOES:
+            lines.sort()
+        elif isinstance(kind, Remark) and len(lines) > SHOWN:
             lines[SHOWN:] = [f"... {len(lines) - SHOWN} more"]
         for line in [kind.value, *(f"  {line}" for line in lines)] if lines else ():
             output.say(line)

@@ -32,7 +32,7 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
     """
     namespace = namespace_of(connection, everywhere=all_namespaces)
     with connection.open() as cluster:
-        zones = cluster.list("zones", namespace)
+        zones = claims.requested(cluster, "zones", namespace)
         found, _ = claims.widest(cluster, "recordsets", namespace, exact=False)
         granted = grants.granted(cluster, namespace) if namespace else []
     by_zone: dict[ZoneKey, list[ClaimedRecord]] = {}
@@ -105,8 +105,8 @@ def notices(zone: Document) -> list[str]:
     status = zone.get("status") or {}
     found = []
     if hold := status.get("heldDeletions"):
-        deletions = output.count(hold["count"], "deletion")
-        found.append(f"{deletions} held: kubectl dns confirm {'/'.join(claims.key_of(zone))}")
+        deletions, key = output.count(hold["count"], "deletion"), "/".join(claims.key_of(zone))
+        found.append(f"{deletions} held: kubectl dns confirm {key}, or kubectl dns keep {key}")
     if paused := status.get("paused"):
         found.append(f"paused since {paused['since']}")
     reasons = (one["reason"] for one in status.get("warnings") or ())

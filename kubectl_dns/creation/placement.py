@@ -30,6 +30,22 @@ class ZoneOptions:
         return bool(self.zone and self.domain and self.provider)
 
 
+def find(cluster: Cluster, name: str, given: ZoneOptions) -> tuple[Place, list[Document]]:
+    """Return the Zone of a name, and the namespace's RecordSets. A missing right to list them is added to errors."""
+    own, hints = list[Document](), list[str]()
+    try:
+        own = cluster.list("recordsets", given.namespace)
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+        hints.append(f"You may not list RecordSets in namespace {given.namespace}. Check --namespace and your roles.")
+    known = known_places(cluster, given, own)
+    try:
+        return choose(name, given, known), own
+    except CommandError as error:
+        raise CommandError(error.message, *error.hints, *hints, code=error.code) from error
+
+
 def known_places(cluster: Cluster, given: ZoneOptions, own: Sequence[Document]) -> list[Place]:
     """Return the Zones that may be read, that give the namespace a grant, or that have accepted a RecordSet of it."""
     zones, _ = claims.widest(cluster, "zones", given.namespace)
@@ -67,7 +83,12 @@ def _closest(name: str, given: ZoneOptions, known: Sequence[Place]) -> Place:
     if not fitting:
         domains = sorted({one.domain for one in known})
         seen = f"You can see {', '.join(domains[:SHOWN])}{' and others' * (len(domains) > SHOWN)}."
-        raise CommandError(f"{name} is in no Zone that you can see", *([seen] if domains else []), _ASK)
+        message, hints = f"{name} is in no Zone that you can see", [seen] if domains else []
+        if "." not in name:
+            raise CommandError(
+                message, f"Write the full name, such as {name}.{next(iter(domains), 'example.com')}.", *hints
+            )
+        raise CommandError(message, *hints, _ASK)
     return _only(name, fitting)
 
 

@@ -153,6 +153,8 @@ history|--zone|zone|Look at this Zone only.
 history|--since|text|A duration such as 20m or 2d, or an RFC 3339 time.
 history|-o|table,json,yaml|Output format.
 history|--output|table,json,yaml|Output format.
+history|-A||Look at all namespaces.
+history|--all-namespaces||Look at all namespaces.
 history|-n|namespace|The namespace. Default: that of the kubeconfig context.
 history|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
 history|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
@@ -169,7 +171,7 @@ history|--help||Show this message and exit.
 undo|0|name|
 undo|--zone|zone|The Zone. Required without NAME.
 undo|--since|text|A duration such as 20m or 2d, or an RFC 3339 time.
-undo|--deleted-from|namespace|Undo only the deletions in this namespace.
+undo|--deleted-from|namespace|Undo only this namespace's deletions, and adopt its unmanaged records.
 undo|-n|namespace|The namespace. Default: that of the kubeconfig context.
 undo|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
 undo|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.

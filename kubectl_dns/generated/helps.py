@@ -291,11 +291,14 @@ Usage: kubectl dns history [OPTIONS] [NAME]
   and RecordSets. If you may not read a Zone's history, it shows the Events of
   your RecordSets.
 
+  Exit status: 0 shown, 1 nothing is known about NAME, 2 unknown.
+
 Options:
   --zone [NAMESPACE/]ZONE         Look at this Zone only.
   --since WHEN                    A duration such as 20m or 2d, or an RFC 3339
                                   time.
   -o, --output [table|json|yaml]  Output format.  [default: table]
+  -A, --all-namespaces            Look at all namespaces.
   -n, --namespace NAMESPACE       The namespace. Default: that of the
                                   kubeconfig context.
   --color [auto|always|never]     Colour the output. Default: on terminals,
@@ -329,7 +332,8 @@ Options:
   --zone [NAMESPACE/]ZONE      The Zone. Required without NAME.
   --since WHEN                 A duration such as 20m or 2d, or an RFC 3339
                                time.
-  --deleted-from NAMESPACE     Undo only the deletions in this namespace.
+  --deleted-from NAMESPACE     Undo only this namespace's deletions, and adopt
+                               its unmanaged records.
   -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
                                context.
   --color [auto|always|never]  Colour the output. Default: on terminals,
@@ -656,8 +660,11 @@ Usage: kubectl dns keep [OPTIONS] [NAMESPACE/]ZONE
   RecordSets are removed.
 
   Standard output has the manifests that adopt the records again. Save it:
-  `keep ZONE > kept.yaml`. It is complete before anything changes. You need
+  `keep ZONE >> kept.yaml`. It is complete before anything changes. You need
   the right to patch the Zone.
+
+  It also keeps the RecordSets that block a deleted namespace because the Zone
+  refuses their deletion-policy.
 
   Exit status: 0 kept, or no deletions are held; 1 nothing was kept; 4 timed
   out.

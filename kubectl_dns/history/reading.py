@@ -2,6 +2,7 @@
 
 from contextlib import suppress
 from dataclasses import dataclass
+from difflib import get_close_matches
 
 from kubectl_dns import claims, typed_names
 from kubectl_dns.claims import Document, ZoneKey
@@ -44,7 +45,10 @@ def read(cluster: Cluster, subject: Subject, zone: str, namespace: str, *, exact
         else:
             found.readable.append(History(key, zones.get(key) or claims.readable_zone(cluster, key), pages))
     if zone and any(one.zone is None and not one.pages for one in found.readable):
-        raise CommandError(f"there is no Zone {'/'.join(keys[0])}, and no history of it", "Write NAMESPACE/ZONE.")
+        typed = "/".join(keys[0])
+        similar = get_close_matches(typed, ["/".join(key) for key in zones], n=1)
+        hint = f"Did you mean {similar[0]}?" if similar else "To list the Zones: kubectl dns zones --all-namespaces"
+        raise CommandError(f"there is no Zone {typed}, and no history of it", hint)
     return found
 
 
@@ -55,6 +59,8 @@ def _named(cluster: Cluster, text: str, namespace: str, zones: dict[ZoneKey, Doc
 
 
 def _candidates(cluster: Cluster, subject: Subject, namespace: str, zones: dict[ZoneKey, Document]) -> list[ZoneKey]:
+    if subject == Subject():
+        return sorted(map(claims.key_of, claims.requested(cluster, "zones", "")))
     above = [key for key, domain in claims.domains(zones.values()).items() if f".{subject.name}".endswith(f".{domain}")]
     if above:
         return above

@@ -24,6 +24,7 @@ GAP_REASONS = {
     NOT_RECORDED: "the history began only then",
 }
 _SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
+_CLOCK_SKEW = timedelta(minutes=1)
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,6 +121,8 @@ def start_of(text: str, now: datetime) -> datetime:
         if re.fullmatch(r"(\d+[dhms])+", text):
             return now - timedelta(seconds=sum(int(n) * _SECONDS[unit] for n, unit in re.findall(r"(\d+)(\D)", text)))
         if (moment := datetime.fromisoformat(text)).tzinfo is not None:
+            if moment > now + _CLOCK_SKEW:
+                raise CommandError(f"--since {text} is in the future", f"It is now {shown_time(now)}.")
             return moment.astimezone(UTC)
     raise CommandError(f"--since {text}: write a duration such as 20m or 2d, or a time such as 2026-01-31T09:30:00Z")
 

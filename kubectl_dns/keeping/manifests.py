@@ -11,7 +11,7 @@ from kubectl_dns.keeping.selection import Hold
 from kubectl_dns.moves.permission import allows
 from kubectl_dns.moves.selection import is_made_by_source, without_source
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 
 SOURCE_COMMENT = "# A source made the next RecordSet. Apply it only if its Service, Ingress or route does not return."
 
@@ -48,9 +48,23 @@ def remarks(hold: Hold, *, is_shared: bool) -> Iterator[str]:
         )
 
 
+def blocked_remarks(hold: Hold) -> Iterator[str]:
+    """Yield the deleted RecordSets that wait for the permission to retain, and what to do."""
+    if hold.blocked:
+        yield (
+            "These deleted RecordSets wait, because the Zone does not let them retain their records. To keep the "
+            f"records, annotate the Zone with {ALLOW_RETAIN_ANNOTATION}=true. To delete the records, remove the "
+            f"annotation {DELETION_POLICY_ANNOTATION} from the RecordSets:"
+        )
+        yield from (f"  {'/'.join(claims.key_of(one))}" for one in hold.blocked)
+
+
 def _remarks_on(claim: Document) -> Iterator[str]:
     namespace, name = claims.key_of(claim)
-    if conditions(claim).get(ConditionType.ACCEPTED, {}).get("status") == ConditionStatus.FALSE:
+    accepted = conditions(claim).get(ConditionType.ACCEPTED, {})
+    if accepted.get("status") == ConditionStatus.FALSE and DELETION_POLICY_ANNOTATION not in accepted.get(
+        "message", ""
+    ):
         yield f"RecordSet {namespace}/{name} was refused, so its manifest may differ from the record. Check it."
     if child := claims.child_of(claim["spec"], namespace):
         yield (

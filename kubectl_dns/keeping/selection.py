@@ -8,7 +8,9 @@ from kubectl_dns import claims, output, zone_facts
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster, conditions
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
+from kubectl_dns.moves.permission import allows
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 
 PAUSE_SECONDS = 2.0
@@ -18,11 +20,16 @@ HELD, PAUSED = "unusually many", "paused"
 
 @dataclass(frozen=True, slots=True)
 class Hold:
-    """A Zone and its held RecordSets. `others` counts held deletions without a RecordSet that the user can see."""
+    """A Zone and its held RecordSets. `others` counts held deletions without a RecordSet that the user can see.
+
+    `blocked` are deleted RecordSets that wait because of their deletion policy. In a terminating namespace they count
+    as held instead, because that namespace cannot end without them.
+    """
 
     zone: Document
     record_sets: Sequence[Document] = ()
     others: int = 0
+    blocked: Sequence[Document] = ()
 
 
 def find(cluster: Cluster, key: ZoneKey, patience: float) -> Hold:
@@ -30,12 +37,17 @@ def find(cluster: Cluster, key: ZoneKey, patience: float) -> Hold:
     until, is_first = time.monotonic() + patience, True
     while True:
         zone = cluster.get("zones", key[1], key[0])
-        if not (count := zone_facts.held_deletions(zone)):
-            return Hold(zone)
+        count = zone_facts.held_deletions(zone)
         listed = [one for one in claims.widest(cluster, "recordsets", key[0])[0] if claims.zone_of(one) == key]
-        found = held_among(listed, count)
+        blocked = [one for one in listed if _is_blocked(one, zone)]
+        if not count and not blocked:
+            return Hold(zone)
+        found = held_among([one for one in listed if not _is_blocked(one, zone)], count) if count else []
         if found is not None and not _more_are_coming(cluster, listed):
-            return Hold(zone, sorted(found, key=claims.key_of), count - len(found))
+            ending = {one for one in {claims.key_of(one)[0] for one in blocked} if _is_terminating(cluster, one)}
+            kept = [*found, *(one for one in blocked if claims.key_of(one)[0] in ending)]
+            left = [one for one in blocked if claims.key_of(one)[0] not in ending]
+            return Hold(zone, sorted(kept, key=claims.key_of), count - len(found), left)
         if zone_facts.is_paused(zone):
             hint = f"Resume it first; the hold stays: kubectl dns resume {'/'.join(key)}"
             raise CommandError("the Zone is paused, so it does not say which deletions are held now", hint)
@@ -61,6 +73,13 @@ def held_among(record_sets: Sequence[Document], count: int) -> list[Document] | 
 
 def _is_deleted(claim: Document) -> bool:
     return "deletionTimestamp" in claim["metadata"] and claims.has_finalizer(claim)
+
+
+def _is_blocked(claim: Document, zone: Document) -> bool:
+    """Return True if a deleted RecordSet asks to retain its record, and the Zone does not allow that."""
+    retains = (claim["metadata"].get("annotations") or {}).get(DELETION_POLICY_ANNOTATION) == "Retain"
+    may = claim["metadata"]["namespace"] == zone["metadata"]["namespace"] or allows(zone, ALLOW_RETAIN_ANNOTATION)
+    return _is_deleted(claim) and retains and not may
 
 
 def _waits_for_something_else(claim: Document) -> bool:

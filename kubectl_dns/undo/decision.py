@@ -114,6 +114,8 @@ def _edit(goal: _Goal, holder: Document, content: Document) -> Results:
     plain = manifests.edited(holder, content)
     complete = manifests.for_apply(holder, plain)
     yield from _remarks(goal, content)
+    if managers := manifests.server_side_managers(holder):
+        yield Note(Remark.MANAGED, f"{'/'.join(claims.key_of(holder))}: {', '.join(managers)}")
     if complete is None:
         yield Note(Step.PATCH, manifests.patch_command(holder, content))
     elif complete != plain:
@@ -124,6 +126,9 @@ def _edit(goal: _Goal, holder: Document, content: Document) -> Results:
 def _creation(goal: _Goal, content: Document, *, adopts: bool) -> Results:
     last = goal.reversal.record.writes[-1]
     wanted = manifests.following(content, _child_zone(goal), goal.owner["namespace"], goal.history.key)
+    if waiting := goal.reversal.record.waiting(goal.owner["namespace"], wanted, adopts=adopts):
+        yield Note(Remark.WAITING, f"{title(goal.reversal)}: {'/'.join(claims.key_of(waiting))}")
+        return
     yield from _remarks(goal, wanted)
     if adopts and last.new is not None:
         yield goal.note(Remark.ADOPTS if last.new == content else Step.OVERWRITE)

@@ -88,9 +88,15 @@ def for_apply(claim: Document, manifest: Document) -> Document | None:
     except (KeyError, TypeError, ValueError):
         applied = {}
     spec = _with_nulls(manifest["spec"], claim["spec"], applied)
-    if spec != manifest["spec"] and (_is_applied_by_server(claim) or _share_a_null(spec, applied)):
+    if spec != manifest["spec"] and (server_side_managers(claim) or _share_a_null(spec, applied)):
         return None
     return manifest | {"spec": spec}
+
+
+def server_side_managers(claim: Document) -> list[str]:
+    """Return the field managers that maintain a RecordSet's spec with server-side apply."""
+    applied = (one for one in claim["metadata"].get("managedFields") or () if one.get("operation") == "Apply")
+    return [one.get("manager", "") for one in applied if "f:spec" in one.get("fieldsV1", ())]
 
 
 def patch_command(claim: Document, content: Document) -> str:
@@ -120,8 +126,3 @@ def _share_a_null(one: object, other: object) -> bool:
     if isinstance(one, dict) and isinstance(other, dict):
         return any(_share_a_null(value, other[name]) for name, value in one.items() if name in other)
     return one is None and other is None
-
-
-def _is_applied_by_server(claim: Document) -> bool:
-    managers = claim["metadata"].get("managedFields") or ()
-    return any(one.get("operation") == "Apply" and "f:spec" in one.get("fieldsV1", ()) for one in managers)

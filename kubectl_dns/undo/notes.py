@@ -7,7 +7,22 @@ from enum import Enum
 class Remark(Enum):
     """Something to know about manifests that are complete."""
 
+    UNDOES = "This undoes, oldest first:"
     RESTORED = "These get a manifest:"
+    NOT_LIVE = (
+        "Warning: these RecordSets are not live now. The cause may be something that dnsapi did not write, and an undo "
+        "does not repair that. Run `kubectl dns explain NAME` first:"
+    )
+    REPEATED = (
+        "Warning: the last change of these reversed the one before it. If that was your undo, stop here. Otherwise the "
+        "mistake returns:"
+    )
+    DRIFT_DELETION = "Warning: somebody deleted these at the provider, and dnsapi created them again. Find out why:"
+    MANAGED = (
+        "A tool such as Flux maintains these with server-side apply. Change them in Git or in that tool. A change with "
+        "kubectl is reverted, or makes the tool's next apply fail:"
+    )
+    WAITING = "These need no manifest. A RecordSet with the earlier content exists, but does not have the name yet:"
     DRIFT = "Somebody set this content at the provider, and dnsapi overwrote it. Check it before you apply it:"
     ADOPTED = (
         "These had this content before dnsapi adopted them. To give them up again, apply the manifests, set the "
@@ -21,8 +36,8 @@ class Remark(Enum):
     FROM_ZONE = "These had the name servers of a child Zone, so their manifests use ns.fromZone:"
     NAME_SERVERS = "Check that these name servers still serve their zone. Otherwise a stranger could create it there:"
     ADOPTS = (
-        "These records stayed when their RecordSets were deleted. Their manifests adopt them. A shared zone needs the "
-        "annotation dns.appthrust.io/allow-adoption for that:"
+        "These records stayed when their RecordSets were deleted. Their manifests adopt them, so leave out any that "
+        "you gave up on purpose. A shared zone needs the annotation dns.appthrust.io/allow-adoption:"
     )
     UNMANAGED = (
         "These have no RecordSet any more. Either they were kept, or the history does not have their deletion yet. "
@@ -50,7 +65,7 @@ class Step(Enum):
         "These records stayed with other content when their RecordSets were deleted. To replace it, add "
         "`whenDifferent: Overwrite` to the adoption in their manifests. The Zone may have to allow that:"
     )
-    PATCH = "Plain kubectl apply would not remove the fields that were added to these. If you use it, run instead:"
+    PATCH = "kubectl apply may leave the fields that were added to these. If they remain after the manifests, run:"
     SOURCE = "A source made these, and would overwrite a manifest. Restore the route, Service, Ingress or DNSEndpoint:"
     CHILD = "These follow a child Zone with ns.fromZone. Restore that Zone, or check and enter the old name servers:"
     INEXACT = "No RecordSet can say exactly what these had. Pause the Zone and set them at the provider:"

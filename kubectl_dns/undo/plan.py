@@ -8,7 +8,7 @@ from itertools import groupby
 from kubectl_dns import claims
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.history.writes import History, Subject, key_of, shown_gap
-from kubectl_dns.undo import manifests, selection
+from kubectl_dns.undo import context, manifests, selection
 from kubectl_dns.undo.decision import decide, title
 from kubectl_dns.undo.notes import Note, Remark, Step
 from kubectl_dns.undo.records import Record, Reversal, excludes, records_of
@@ -19,6 +19,7 @@ class Question:
     """What to undo. Without `since` it is the last change. With `deletions`, other changes stay."""
 
     subject: Subject
+    now: datetime
     since: datetime | None = None
     deletions: bool = False
 
@@ -56,7 +57,10 @@ def plan(history: History, question: Question, around: Surroundings) -> UndoPlan
         if unseen := around.unseen & {key_of(write.record_set)[0] for write in reversal.record.writes[-1:]}:
             found.notes += [Note(Step.UNSEEN, namespace) for namespace in unseen]
             continue
-        for result in decide(history, reversal, around.gone):
+        results = list(decide(history, reversal, around.gone))
+        found.notes += context.changes(reversal, question.now) if results else ()
+        found.notes += context.doubts(reversal) if question.since is None else ()
+        for result in results:
             if isinstance(result, Note):
                 found.notes.append(result)
             else:

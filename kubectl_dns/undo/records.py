@@ -45,6 +45,13 @@ class Record:
         is_edited = holder["metadata"].get("generation") != last.record_set.get("generation")
         return is_edited and not looks_like(self.key[1], content_of(holder), last.new)
 
+    def waiting(self, namespace: str, content: Document, *, adopts: bool) -> Document | None:
+        """Return a RecordSet of a namespace that already asks for this content, such as one from an earlier undo."""
+        own = (one for one in self.claims if one["metadata"]["namespace"] == namespace)
+        staying = (one for one in own if not one["metadata"].get("deletionTimestamp"))
+        able = (one for one in staying if not adopts or (one["spec"].get("adoption") or {}).get("enabled"))
+        return next((one for one in able if content_of(one) == content), None)
+
 
 @dataclass(frozen=True, slots=True)
 class Reversal:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from kubectl_dns import claims
-from kubectl_dns.history.writes import Subject, Write
+from kubectl_dns.history.writes import Subject, Write, key_of
 from kubectl_dns.undo.records import Record, Reversal, excludes
 
 
@@ -19,7 +19,10 @@ def since(records: Iterable[Record], subject: Subject, moment: datetime) -> Iter
 
 
 def deletions(records: Sequence[Record], subject: Subject, moment: datetime) -> Iterator[Reversal]:
-    """Yield the way back from the subject's deletions since a time. Earlier edits and changes of type stay."""
+    """Yield the way back from the subject's deletions since a time. Earlier edits and changes of type stay.
+
+    A record that stayed without its RecordSet counts too, because the time of that deletion is unknown.
+    """
     created = defaultdict[str, list[Write]](list)
     for write in (write for one in records for write in one.writes if write.old is None and subject.covers(write)):
         created[write.key[0]].append(write)
@@ -28,10 +31,12 @@ def deletions(records: Sequence[Record], subject: Subject, moment: datetime) -> 
         last = record.writes[own[-1]] if own else None
         if _is_deleted(record, subject, moment):
             yield Reversal(record, len(record.writes))
-        elif last and last.new is None and last.time >= moment:
-            successors = (one for one in created[record.key[0]] if one.time >= last.time)
-            if not any(excludes(one.key, record.key) for one in successors):
-                yield Reversal(record, own[-1])
+        elif not last or any(one.time >= last.time and excludes(one.key, record.key) for one in created[record.key[0]]):
+            continue
+        elif last.new is None and last.time >= moment:
+            yield Reversal(record, own[-1])
+        elif record.is_unmanaged and subject.has(record.key[0], key_of(record.writes[-1].record_set)):
+            yield Reversal(record, len(record.writes))
 
 
 def last_change(records: Sequence[Record], subject: Subject) -> list[Reversal]:

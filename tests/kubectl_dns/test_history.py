@@ -41,7 +41,8 @@ def cluster(monkeypatch: pytest.MonkeyPatch) -> RecordedCluster:
         ("team-b/api", "team-a", [3]),
         ("", "team-a", [1, 5]),
         ("", "dns", [1, 2, 3, 5]),
-        ("other.example.com", "team-a", []),
+        ("--all-namespaces", "team-a", [1, 2, 3, 5]),
+        (f"www.example.com --since {at(9)}", "team-a", []),
     ],
 )
 @pytest.mark.usefixtures("cluster")
@@ -50,6 +51,29 @@ def test_a_question_selects_its_writes_oldest_first(typed: str, namespace: str, 
 
     assert ended.status == 0
     assert [one["time"] for one in json.loads(ended.out)["entries"]] == [at(one) for one in minutes]
+
+
+@pytest.mark.parametrize(
+    ("typed", "forbidden", "status", "said"),
+    [
+        ("www", (), 1, "Nothing was found for www. Write a full name"),
+        ("other.example.com", (), 1, "Nothing was found for other.example.com."),
+        ("other.example.com", ("/zones", "/zonehistories"), 1, "Nothing was found for other.example.com."),
+        ("--zone dns/pubic", (), 2, "Did you mean dns/public?"),
+        ("--zone x/y", (), 2, "kubectl dns zones --all-namespaces"),
+        ("", (), 0, "Found no Zone or RecordSet in namespace empty. Try --all-namespaces"),
+        ("-A", ("/zones",), 2, "Name yours with --namespace."),
+    ],
+)
+def test_a_question_without_an_answer_gets_a_hint(
+    cluster: RecordedCluster, typed: str, forbidden: tuple[str, ...], status: int, said: str
+) -> None:
+    cluster.forbidden = forbidden
+
+    ended = history(typed, "empty")
+
+    assert (ended.status, ended.out) == (status, "")
+    assert said in ended.err
 
 
 @pytest.mark.usefixtures("cluster")

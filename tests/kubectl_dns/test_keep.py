@@ -13,7 +13,12 @@ from kubectl_dns.errors import RequestError
 from kubectl_dns.keeping import release, selection
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, ORPHANED_LABEL
-from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION, RECORDSET_FINALIZER
+from libdnsapi.api.names import (
+    ALLOW_RETAIN_ANNOTATION,
+    DELETION_POLICY_ANNOTATION,
+    KEEP_RECORDS_ANNOTATION,
+    RECORDSET_FINALIZER,
+)
 from libdnsapi.engine.zoneunit.plan.outcomes import HELD_MESSAGE, PAUSED_MESSAGE
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
@@ -212,6 +217,34 @@ def test_it_waits_until_a_terminating_namespace_has_deleted_all_its_record_sets(
     monkeypatch.setattr(cluster, "get", lambda *key, group="": {"metadata": metadata} if group else get(*key))
 
     assert called(*KEEP, "--dry-run").status == status
+
+
+RETAINING = deleted("r", "retaining", metadata__annotations={DELETION_POLICY_ANNOTATION: "Retain"})
+ENDING = {"deletionTimestamp": NOW}
+
+
+@pytest.mark.parametrize(
+    ("objects", "namespace", "kept", "is_named"),
+    [
+        ([PUBLIC, RETAINING], ENDING, ["r"], False),
+        ([PUBLIC, RETAINING, deleted("going", "pending")], ENDING, ["r"], False),
+        ([holding(1), deleted("a"), RETAINING], ENDING, ["a", "r"], False),
+        ([holding(1), deleted("a", "late"), changed(RETAINING, status__conditions=[])], ENDING, ["a", "r"], False),
+        ([holding(1), deleted("a"), RETAINING], {}, ["a"], True),
+        ([PUBLIC, RETAINING], {}, [], True),
+        ([changed(PUBLIC, metadata__annotations={ALLOW_RETAIN_ANNOTATION: "true"}), RETAINING], ENDING, [], False),
+    ],
+)
+def test_a_record_set_that_may_not_retain_is_kept_if_it_blocks_a_namespace_and_named_otherwise(
+    monkeypatch: pytest.MonkeyPatch, *, objects: list[Document], namespace: Document, kept: list[str], is_named: bool
+) -> None:
+    cluster = MemoryCluster(monkeypatch, *objects)
+    get, values = cluster.get, with_core(cluster)
+    monkeypatch.setattr(cluster, "get", lambda *key, group="": {"metadata": namespace} if group else get(*key))
+    ended = called(*KEEP, "--yes")
+
+    assert (ended.status, names(ended.out), "".join(values)) == (0, kept, ",".join(kept))
+    assert ("from the RecordSets:\n  team-a/r\n" in ended.err) == is_named
 
 
 SOURCE = {MANAGED_BY_LABEL: MANAGED_BY}

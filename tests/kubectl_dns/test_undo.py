@@ -2,18 +2,23 @@
 
 import json
 from dataclasses import dataclass, field
+from datetime import timedelta
 
 import pytest
 import yaml
 
 from kubectl_dns.cluster import Document
+from kubectl_dns.history.writes import Write
+from kubectl_dns.undo import context
 from kubectl_dns.undo.manifests import ADOPTION, LAST_APPLIED
 from kubectl_dns.undo.notes import Remark, Step
+from kubectl_dns.undo.records import Record, Reversal
 from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import PIECES, Ended, called
-from tests.kubectl_dns.histories import OLD_ZONE, PROVIDER, RecordedCluster, a, at, live, page, ref, write
+from tests.kubectl_dns.exported import LIVE
+from tests.kubectl_dns.histories import NOW, OLD_ZONE, PROVIDER, RecordedCluster, a, at, live, page, ref, write
 from tests.kubectl_dns.memory_cluster import PRIVATE
 
 WINDOW = f"--zone dns/public --since {at(10)}"
@@ -29,12 +34,14 @@ LEAVING = live(a(1), metadata__deletionTimestamp=at(11))
 SECOND = ref(generation=2)
 EDIT, DELETION = write(11, a(1), a(2)), write(11, a(1), None)
 TO_CNAME = [DELETION, write(11, None, CNAME, type="CNAME", recordSet=ref("alias"))]
+CONFLICT = [LIVE[0], LIVE[1] | {"status": "False", "reason": "ProviderConflict"}]
+BY_FLUX = [{"manager": "flux", "operation": "Apply", "fieldsV1": {"f:spec": {}}}]
 OF_SOURCE = {PIPELINE_ANNOTATION: "ClusterDNSProvider/p"}
 
 
 @dataclass
 class Case:
-    """`contents` are those of the manifests, by object name in team-a. Remark.RESTORED is left out of `notes`."""
+    """`contents` are those of the manifests, by object name in team-a. `notes` omits UNDOES and RESTORED."""
 
     writes: list[Document]
     objects: list[Document]
@@ -114,8 +121,35 @@ CASES = {
     "a namespace's deletion, not the change of type before it": Case(
         [*TO_CNAME, write(12, CNAME, None, type="CNAME", recordSet=ref("alias"))], [], {"alias": CNAME}, typed=DELETIONS
     ),
+    "a namespace's kept record": Case(
+        [write(1, None, a(1))], [], {"www": a(1) | {"adoption": ADOPTION}}, {Remark.ADOPTS}, DELETIONS
+    ),
+    "a namespace's kept record that is adopted again": Case([write(1, None, a(1))], [live(a(1))], {}, typed=DELETIONS),
+    "a namespace's kept record that another type replaced": Case(
+        [write(1, None, a(1)), TO_CNAME[1]], [live(CNAME, "alias", "CNAME")], {}, {Remark.UNMANAGED}, DELETIONS
+    ),
+    "a record that another namespace took over and kept": Case(
+        [write(1, None, a(1)), write(2, a(1), a(2), recordSet=ref(namespace="team-b"))], [], {}, typed=DELETIONS
+    ),
+    "a creation long before a conflict": Case(
+        [write(1, None, a(1))], [live(a(1), status__conditions=CONFLICT)], {}, {Remark.NOT_LIVE, Step.DELETE}
+    ),
+    "an undo": Case([EDIT, write(12, a(2), a(1))], [live(a(1))], {"www": a(2)}, {Remark.REPEATED}),
+    "an undo that the history does not have yet": Case(
+        [EDIT], [live(a(1), metadata__generation=2)], {"www": a(2)}, {Remark.REPEATED}
+    ),
+    "an edit by Flux": Case([EDIT], [live(a(2), metadata__managedFields=BY_FLUX)], {"www": a(1)}, {Remark.MANAGED}),
+    "a change of type that is half undone": Case(
+        [DELETION, write(12, None, CNAME, type="CNAME")],
+        [live(CNAME, "www", "CNAME"), live(a(1), "www-a", status__conditions=[])],
+        {},
+        {Remark.WAITING, Step.DELETE},
+        WINDOW,
+    ),
     "an emergency fix": Case([write(11, a(9), a(1), cause="Restored")], [live(a(1))], {"www": a(9)}, {Remark.DRIFT}),
-    "an emergency deletion": Case([write(11, None, a(1), cause="Restored")], [live(a(1))], {}, {Step.DELETE}),
+    "an emergency deletion": Case(
+        [write(11, None, a(1), cause="Restored")], [live(a(1))], {}, {Remark.DRIFT_DELETION, Step.DELETE}
+    ),
     "a fix that no RecordSet can say": Case(
         [write(11, a(9) | {"text": "two TTLs"}, a(1), cause="Restored")], [live(a(1))], {}, {Step.INEXACT}
     ),
@@ -138,7 +172,7 @@ CASES = {
         [write(11, a(1), PROXIED)],
         [live(PROXIED, metadata__managedFields=[{"operation": "Apply", "fieldsV1": {"f:spec": {}}}])],
         {"www": a(1)},
-        {Step.PATCH},
+        {Remark.MANAGED, Step.PATCH},
     ),
     "options of another version": Case(
         [write(11, PROXIED, a(1))], [live(a(1), spec__provider__version="v2")], {}, {Step.OTHER_PROVIDER}
@@ -176,7 +210,7 @@ CASES = {
         [write(1, OTHER_SERVERS, SERVERS, type="NS", childZone=CHILD), write(11, SERVERS, OTHER_SERVERS, type="NS")],
         [live(OTHER_SERVERS, "www", "NS")],
         {"www": SERVERS},
-        {Remark.NAME_SERVERS},
+        {Remark.NAME_SERVERS, Remark.REPEATED},
     ),
     "an edit away from fromZone": Case(
         [write(1, None, SERVERS, type="NS", childZone=CHILD), write(11, SERVERS, OTHER_SERVERS, type="NS")],
@@ -192,7 +226,10 @@ def undo(typed: str) -> Ended:
 
 
 def notes(ended: Ended) -> set[Remark | Step]:
-    return {kind for kind in (*Remark, *Step) if kind.value in ended.err.splitlines()} - {Remark.RESTORED}
+    return {kind for kind in (*Remark, *Step) if kind.value in ended.err.splitlines()} - {
+        Remark.UNDOES,
+        Remark.RESTORED,
+    }
 
 
 @pytest.mark.parametrize("case", CASES.values(), ids=CASES)
@@ -208,6 +245,27 @@ def test_undo_prints_the_earlier_content_and_says_what_remains(monkeypatch: pyte
     } == {f"team-a/{name}": content for name, content in case.contents.items()}
     assert notes(ended) == case.notes
     assert ended.status == any(isinstance(one, Step) for one in case.notes)
+
+
+@pytest.mark.parametrize(
+    ("seconds", "age"),
+    [(-5, "0 seconds"), (59, "59 seconds"), (60, "1 minute"), (7300, "2 hours"), (260_000, "3 days")],
+)
+def test_an_undone_change_has_its_cause_time_and_age(seconds: int, age: str) -> None:
+    created = Write(write(0, None, a(1)), {})
+
+    (note,) = context.changes(Reversal(Record(created.key, [created]), 0), NOW + timedelta(seconds=seconds))
+
+    assert note.line == f"{at(0)} ({age} ago): Created www.example.com A"
+
+
+def test_all_undone_deletions_are_listed_oldest_first(monkeypatch: pytest.MonkeyPatch) -> None:
+    writes = (write(40 - n, a(1), None, name=f"h{n}.example.com", recordSet=ref(f"h{n}")) for n in range(29, -1, -1))
+    RecordedCluster(monkeypatch, OLD_ZONE, page(write(1, None, a(1)), *writes))
+
+    head, *lines = undo(DELETIONS).err.splitlines()[:32]
+
+    assert (head, [line.split()[0] for line in lines]) == (Remark.UNDOES.value, [*map(at, range(11, 41)), "Time"])
 
 
 def test_a_manifest_is_rebuilt_from_the_history_alone(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -286,6 +344,8 @@ def test_a_name_that_changed_in_two_zones_needs_a_choice(monkeypatch: pytest.Mon
         ("typo.example.com", (), 1, "the history has no change of typo.example.com"),
         ("www.example.com", ("/zones", "/zonehistories"), 2, "you may not read the history of Zone dns/public"),
         (WINDOW, ("v1alpha1/recordsets", "team-a/recordsets"), 1, Step.UNSEEN.value),
+        (f"{WINDOW} --deleted-from teama", (), 1, "no history and no RecordSet of namespace teama"),
+        ("--zone dns/public --since 2999-01-01T00:00:00Z", (), 2, "is in the future"),
         (f"--zone dns/public --since {at(30)}", (), 0, "Nothing to undo."),
     ],
 )

@@ -1,0 +1,54 @@
+"""Says which change an undo reverses, and warns if that may be the wrong one."""
+
+from collections.abc import Iterator
+from datetime import datetime
+
+from kubectl_dns import claims, output, problems
+from kubectl_dns.history.writes import shown_time
+from kubectl_dns.undo.decision import title
+from kubectl_dns.undo.manifests import content_of, looks_like
+from kubectl_dns.undo.notes import Note, Remark
+from kubectl_dns.undo.records import Reversal
+from libdnsapi.api.states import summarise
+
+_UNITS = (("day", 86400), ("hour", 3600), ("minute", 60))
+
+
+def changes(reversal: Reversal, now: datetime) -> Iterator[Note]:
+    """Yield the changes that are undone. Each line starts with its time, so that sorting puts the oldest first."""
+    record, name = reversal.record, title(reversal)
+    for write in reversal.undone:
+        yield Note(Remark.UNDOES, f"{_when(write.time, now)}: {write.entry['cause']} {name}")
+    if record.leaving:
+        deleted = datetime.fromisoformat(record.leaving["metadata"]["deletionTimestamp"])
+        yield Note(Remark.UNDOES, f"{_when(deleted, now)}: Deleted the RecordSet of {name}")
+    elif not reversal.undone:
+        verb = "Edited" if record.holder else "Deleted"
+        yield Note(Remark.UNDOES, f"Time unknown: {verb} the RecordSet of {name}")
+    if any(write.old is None and write.entry["cause"] == "Restored" for write in reversal.undone[:1]):
+        yield Note(Remark.DRIFT_DELETION, name)
+
+
+def doubts(reversal: Reversal) -> Iterator[Note]:
+    """Yield the signs that a name's last change is not the cause of the trouble."""
+    holder = reversal.record.holder
+    if holder and reversal.undone and (problem := problems.problem(holder, summarise(holder))):
+        yield Note(Remark.NOT_LIVE, f"{title(reversal)}: {'/'.join(claims.key_of(holder))}, {problem}")
+    if _is_a_return(reversal):
+        yield Note(Remark.REPEATED, title(reversal))
+
+
+def _is_a_return(reversal: Reversal) -> bool:
+    """Return True if the last change brought back the content that the change before it had replaced."""
+    earlier, holder = reversal.earlier, reversal.record.holder
+    if earlier is None or earlier.old is None or holder is None:
+        return False
+    if reversal.undone:
+        return (reversal.undone[0].old, reversal.undone[0].new) == (earlier.new, earlier.old)
+    return looks_like(reversal.record.key[1], content_of(holder), earlier.old)
+
+
+def _when(moment: datetime, now: datetime) -> str:
+    seconds = max(int((now - moment).total_seconds()), 0)
+    unit, length = next((one for one in _UNITS if seconds >= one[1]), ("second", 1))
+    return f"{shown_time(moment)} ({output.count(seconds // length, unit)} ago)"
