@@ -126,7 +126,7 @@ def test_the_runbook_frees_a_namespace_that_a_retaining_record_set_blocks(cluste
         cluster.kube.delete("v1", "Namespace", "", TEAM)
         recorded(cluster, zone, "Deleted")
 
-        reader.follow(RUNBOOK)
+        reader.saying({"--since 1h": f"--since {cluster.get(zone)['metadata']['creationTimestamp']}"}).follow(RUNBOOK)
 
         live(cluster, 2)
         labels = cluster.get(retaining)["metadata"].get("labels")

@@ -50,7 +50,7 @@ class UndoPlan:
 def plan(history: History, question: Question, around: Surroundings) -> UndoPlan:
     """Return the manifests and steps that bring back the earlier state."""
     records = records_of(history, around.record_sets)
-    reversals, taken = _selected(records, question), set(map(claims.key_of, around.record_sets))
+    reversals, taken = _selected(history, records, question), set(map(claims.key_of, around.record_sets))
     found = UndoPlan(is_relevant=bool(reversals))
     by_name = {name: list(group) for name, group in groupby(records, key=lambda one: one.key[0])}
     for reversal in reversals:
@@ -74,11 +74,21 @@ def plan(history: History, question: Question, around: Surroundings) -> UndoPlan
     return found
 
 
-def _selected(records: Sequence[Record], question: Question) -> list[Reversal]:
+def _selected(history: History, records: Sequence[Record], question: Question) -> list[Reversal]:
     if question.since is None:
         return selection.last_change(records, question.subject)
-    choose = selection.deletions if question.deletions else selection.since
-    return list(choose(records, question.subject, question.since))
+    if not question.deletions:
+        return list(selection.since(records, question.subject, question.since))
+    found = selection.deletions(records, question.subject, question.since)
+    return [one for one in found if not _went_with_an_earlier_zone(history, one)]
+
+
+def _went_with_an_earlier_zone(history: History, reversal: Reversal) -> bool:
+    """Return True if an unmanaged record is older than the Zone. Deleting a whole zone leaves no entries."""
+    created = history.zone and history.zone["metadata"].get("creationTimestamp")
+    if not created or reversal.undone or not reversal.record.is_unmanaged:
+        return False
+    return reversal.record.writes[-1].time < datetime.fromisoformat(str(created))
 
 
 def _add(found: UndoPlan, manifest: Document, reversal: Reversal, taken: set[ZoneKey]) -> None:

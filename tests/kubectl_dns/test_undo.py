@@ -124,6 +124,14 @@ CASES = {
     "a namespace's kept record": Case(
         [write(1, None, a(1))], [], {"www": a(1) | {"adoption": ADOPTION}}, {Remark.ADOPTS}, DELETIONS
     ),
+    "a namespace's record in an earlier Zone of that name": Case(
+        [write(1, None, a(1))],
+        [],
+        {},
+        {Remark.UNMANAGED},
+        DELETIONS,
+        changed(OLD_ZONE, metadata__creationTimestamp=at(2)),
+    ),
     "a namespace's kept record that is adopted again": Case([write(1, None, a(1))], [live(a(1))], {}, typed=DELETIONS),
     "a namespace's kept record that another type replaced": Case(
         [write(1, None, a(1)), TO_CNAME[1]], [live(CNAME, "alias", "CNAME")], {}, {Remark.UNMANAGED}, DELETIONS
