@@ -30,7 +30,7 @@ def summary(changes: Sequence[PlannedChange]) -> str:
     """Return the plan in one sentence."""
     actions = Counter(one.action for one in changes if one.verdict is not PlanVerdict.REFUSED)
     parts = [f"{actions[action]} to {action}" for action in TITLES if actions[action]]
-    for verdict, word in ((PlanVerdict.REFUSED, "refused"), (PlanVerdict.UNKNOWN, "not known to be accepted")):
+    for verdict, word in ((PlanVerdict.REFUSED, "refused"), (PlanVerdict.UNKNOWN, "could not be checked")):
         if number := sum(one.verdict is verdict for one in changes):
             parts.append(f"{number} {word}")
     unchanged = f"{actions[PlannedAction.NONE]} unchanged"

@@ -63,9 +63,9 @@ def spec_problem(source: PipelineObject) -> str | None:
     if spec.type not in ACCOUNT_TYPES:
         return f"zones is required when type is {spec.type}"
     if spec.credentials_ref is None and (source.metadata.namespace or spec.type not in RUNTIME_TYPES):
-        return "credentialsRef is required without zones"
+        return "credentialsRef is required without spec.zones"
     if isinstance(source, ClusterDNSProvider) and source.spec.allowed_namespaces is None:
-        return "allowedNamespaces is required without zones"
+        return "allowedNamespaces is required without spec.zones"
     if described := DESCRIBED.get(spec.type):
         for key, words in described.managed_problems(spec.config or {}, has_secret=spec.credentials_ref is not None):
             return f"config {key} {words}"

@@ -143,12 +143,12 @@ REFUSED = {
     "managed zones that admit nobody in particular": (
         cluster_dns_provider(spec__allowedNamespaces=None),
         "spec.allowedNamespaces",
-        "allowedNamespaces and allowedRecords are required without zones",
+        "allowedNamespaces and allowedRecords are required without spec.zones",
     ),
     "managed zones that admit anything": (
         cluster_dns_provider(spec__allowedRecords=None),
         "spec.allowedNamespaces",
-        "allowedNamespaces and allowedRecords are required without zones",
+        "allowedNamespaces and allowedRecords are required without spec.zones",
     ),
     "managed zones that admit everybody": (
         cluster_dns_provider(spec__allowedNamespaces={"selector": {}}),

@@ -100,7 +100,7 @@ async def test_missing_settings_are_named_and_nothing_is_made(started: World) ->
 
     (condition,) = started.api.read(DNS_PROVIDERS, ObjectKey("apps", "foo"))["status"]["conditions"]
     assert condition["reason"] == "InvalidSpec"
-    assert condition["message"] == "without zones, config needs rfc2136-tsig-keyname, rfc2136-zone"
+    assert condition["message"] == "without spec.zones, config needs rfc2136-tsig-keyname, rfc2136-zone"
     assert specs(started, RFC2136_IDENTITIES) == []
 
 

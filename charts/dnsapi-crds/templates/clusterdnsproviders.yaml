@@ -471,7 +471,7 @@ spec:
                 description: 'True: names are only compared with the provider. Remove it to switch; it cannot be
                   added later.'
               allowedNamespaces:
-                description: Which namespaces may publish into the managed Zones; required without zones.
+                description: Which namespaces may publish into the managed Zones; required without spec.zones.
                 properties:
                   selector:
                     description: Labels of the namespaces; an empty selector is refused.
@@ -526,7 +526,7 @@ spec:
                   rule: (has(self.selector.matchLabels) && size(self.selector.matchLabels) > 0) || (has(self.selector.matchExpressions)
                     && size(self.selector.matchExpressions) > 0)
               allowedRecords:
-                description: Which records those namespaces may publish; required without zones.
+                description: Which records those namespaces may publish; required without spec.zones.
                 properties:
                   name:
                     description: 'Which record names; omitted: ordinary names, neither the apex nor wildcards.'
@@ -623,12 +623,12 @@ spec:
               message: 'gateways.refs need a namespace: a ClusterDNSProvider has none of its own'
               rule: '!has(self.gateways) || !has(self.gateways.refs) || self.gateways.refs.all(r, has(r.__namespace__))'
             - fieldPath: .credentialsRef
-              message: 'credentialsRef is required without zones: only aws, google, azure, azure-private-dns can
-                use the controller''s own credentials'
+              message: 'credentialsRef is required without spec.zones: only aws, google, azure, azure-private-dns
+                can use the controller''s own credentials'
               rule: has(self.zones) || has(self.credentialsRef) || self.type in ['aws', 'google', 'azure', 'azure-private-dns',
                 'dns-api']
             - fieldPath: .allowedNamespaces
-              message: allowedNamespaces and allowedRecords are required without zones
+              message: allowedNamespaces and allowedRecords are required without spec.zones
               rule: has(self.zones) || (has(self.allowedNamespaces) && has(self.allowedRecords))
           status:
             description: The observed state of the pipeline.

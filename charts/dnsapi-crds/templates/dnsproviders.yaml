@@ -542,8 +542,8 @@ spec:
               message: 'rfc2136-use-tls is not supported: updates are signed, but not encrypted'
               rule: '!has(self.config) || !(''rfc2136-use-tls'' in self.config)'
             - fieldPath: .credentialsRef
-              message: 'credentialsRef is required without zones: a DNSProvider may not use the controller''s own
-                role'
+              message: 'credentialsRef is required without spec.zones: a DNSProvider may not use the controller''s
+                own role'
               rule: has(self.zones) || has(self.credentialsRef)
           status:
             description: The observed state of the pipeline.

@@ -360,7 +360,7 @@ class DNSProviderSpec(PipelineSpec):
             *_COMMON_RULES,
             rule(
                 "has(self.zones) || has(self.credentialsRef)",
-                "credentialsRef is required without zones: a DNSProvider may not use the controller's own role",
+                "credentialsRef is required without spec.zones: a DNSProvider may not use the controller's own role",
                 "credentialsRef",
             ),
         )
@@ -380,21 +380,21 @@ class ClusterDNSProviderSpec(PipelineSpec):
             ),
             rule(
                 f"has(self.zones) || has(self.credentialsRef) || self.type in {[*RUNTIME_TYPES, 'dns-api']}",
-                f"credentialsRef is required without zones: {ONLY_RUNTIME_TYPES}",
+                f"credentialsRef is required without spec.zones: {ONLY_RUNTIME_TYPES}",
                 "credentialsRef",
             ),
             rule(
                 "has(self.zones) || (has(self.allowedNamespaces) && has(self.allowedRecords))",
-                "allowedNamespaces and allowedRecords are required without zones",
+                "allowedNamespaces and allowedRecords are required without spec.zones",
                 "allowedNamespaces",
             ),
         )
     )
 
     allowed_namespaces: AllowedNamespaces | None = None
-    """Which namespaces may publish into the managed Zones; required without zones."""
+    """Which namespaces may publish into the managed Zones; required without spec.zones."""
     allowed_records: PublishedRecords | None = None
-    """Which records those namespaces may publish; required without zones."""
+    """Which records those namespaces may publish; required without spec.zones."""
 
 
 class PipelineZone(WireModel):

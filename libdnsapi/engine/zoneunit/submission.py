@@ -168,12 +168,15 @@ class Submission:
         note = (
             f"{f'Change {change_id}' if change_id else 'A change'} was submitted to {words.zone} {self.action.zone_id}."
         )
-        reason = f"{words.event}RecordSetChangeSubmitted"
         for group in batch:
             contents = event_sentences(group, self.items, self.dialect)
             for key in (each.key for each in group.affected if not is_marker(each.key)):
                 text = note + contents.get(key, "")
-                self.notices.append(Notice("RecordSet", key, reason, text, words.change, progress=True))
+                self.notices.append(
+                    Notice(
+                        "RecordSet", key, f"{words.event}RecordSetChangeSubmitted", text, words.change, progress=True
+                    )
+                )
 
     def _failed(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> bool:
         if batch and (error.failure in _REFUSALS or is_denied(error)):

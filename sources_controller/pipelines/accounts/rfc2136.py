@@ -23,7 +23,7 @@ def _zones(spec: PipelineSpec, _: Rfc2136Identity) -> list[FoundZone]:
 
 def _problem(config: dict[str, str]) -> str | None:
     missing = missing_settings(config)
-    return f"without zones, config needs {', '.join(missing)}" if missing else None
+    return f"without spec.zones, config needs {', '.join(missing)}" if missing else None
 
 
 ACCOUNT = AccountType(RFC2136_IDENTITY_KIND, _identity, _zones, _problem, matches_zone_names=lambda _: False)

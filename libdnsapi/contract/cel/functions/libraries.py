@@ -35,7 +35,7 @@ LIBRARIES: dict[str, tuple[Overload, ...]] = {
     "semantic versions": semvers.OVERLOADS,
     "formats": formats.OVERLOADS,
 }
-"""Each library by its usual name."""
+"""The CEL libraries, by name."""
 
 OVERLOADS: tuple[Overload, ...] = tuple(overload for table in LIBRARIES.values() for overload in table)
 STANDARD: Library = library(OVERLOADS)
