@@ -38,6 +38,7 @@ def is_local(host: str, port: object = None) -> bool:
 
 def needs_no_resolver(host: str) -> bool:
     """Return True if the addresses of this host are known without asking anybody."""
+    host.encode("idna")  # A name that is too long fails as it does without the guard.
     return _address(host) is not None or is_local(host)
 
 

@@ -93,9 +93,9 @@ class DirectClient(RestClient):
 
     world: World
 
-    async def _send(self, request: ApiRequest) -> tuple[int, bytes]:
+    async def _send(self, request: ApiRequest, token: str) -> tuple[int, bytes]:
         body = json.loads(json.dumps(request.body or {}))
-        given = answer(self.world, Request(request.method, request.path, f"Bearer {self.token}", request.query, body))
+        given = answer(self.world, Request(request.method, request.path, f"Bearer {token}", request.query, body))
         self.budget.heed(given.headers, refused=given.status == HTTPStatus.TOO_MANY_REQUESTS)
         return given.status, json.dumps(given.body).encode()
 

@@ -68,7 +68,7 @@ def test_the_listing_of_a_private_zone_gets_a_warning(tmp_path: Path) -> None:
     [
         ({"rrsets": LISTED, "nextPageToken": "a"}, "only one page"),
         (LISTED * 2, "it lists two managed zones"),
-        ([LISTED[0], LISTED[2] | {"rrdatas": "192.0.2.1"}], "record 2 has `rrdatas` in the wrong form"),
+        ([LISTED[0], LISTED[2] | {"rrdatas": "192.0.2.1"}], "record 2 has `rrdatas` with the wrong type"),
         (state(*resources("main"), *resources("main", "other")), "records of 2 zones"),
         (state(*resources("inner", visibility="private")), "give --zone-id acme/inner"),
     ],
