@@ -47,6 +47,8 @@ class NetworkJudge:
         elif now - sent_at <= LONGEST_CALL:
             self._removable.add(vpc)
             self._ours.add(vpc)
+        elif vpc not in {*self._zone.vpcs, *self._zone.authorized}:  # what we had revoked comes back as a stranger's
+            self._ours.discard(vpc)
 
     def removed(self, vpc: str, sent_at: float | None) -> None:
         self._ours.discard(vpc)
