@@ -193,7 +193,7 @@ class KeyWrite:
             succeeds = new.key.group == self.key.group or self.provider.excludes(new.key, self.key)
             if new.deleting or not succeeds or new.namespace in objects.terminating or self._spares(new):
                 continue
-            if self._lost_its_member(new):
+            if self._lost_its_member(new) or self._is_refused_second(new):
                 continue
             olds = [old for old in self.owners if old is not new]
             if olds and all(self._waits_for(old, new, sent_at) for old in olds):
@@ -204,6 +204,16 @@ class KeyWrite:
         touched_at = self.ownership.touched_at.get(new.key, -inf)
         is_sibling = new.key != self.key and new.key.group == self.key.group and new.was_programmed
         return is_sibling and touched_at > self.write.sent_at - COMPARISON
+
+    def _is_refused_second(self, new: Claim) -> bool:
+        """Return True if core refuses this successor, and had asked for the deletion for one that is deleted by now."""
+        since = min((old.deleted_at for old in self.owners), default=inf)
+        others = (
+            *self.objects.at(self.key.name),
+            *(old for old in self.objects.former if old.key.name == new.key.name),
+        )
+        firsts = (each for each in others if each.namespace == new.namespace and each not in self.owners)
+        return new.placed_at == inf and any(each.placed_at < inf and since <= each.deleted_at < inf for each in firsts)
 
     def _spares(self, new: Claim) -> bool:
         """Return True if the call leaves alone exactly the successor's records, which a stranger has deleted since."""
