@@ -117,7 +117,8 @@ class Login:
             advice = "enable Workload Identity for the node pool, or set --federation-file outside GKE"
             return ServiceError(Failure.CREDENTIALS_UNAVAILABLE, "GKE's metadata server did not answer", advice=advice)
         if status is None or status not in _REFUSED:
-            return ServiceError(Failure.UNAVAILABLE, "Google's token service did not answer with a token")
+            purpose = " for the impersonation" if self.impersonated else ""
+            return ServiceError(Failure.UNAVAILABLE, f"Google's token service did not answer with a token{purpose}")
         if is_impersonation:
             what, advice = "the impersonation", "check the service account, and the role Token Creator on it"
         elif self.key:

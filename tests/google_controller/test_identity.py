@@ -158,6 +158,23 @@ async def test_credentials_that_may_not_list_zones_are_ready_and_keep_what_was_f
     assert "may not list zones" in checked.ready.message
 
 
+async def test_a_key_with_a_wrong_signature_is_refused() -> None:
+    other = trustme.CA(key_type=trustme.KeyType.RSA).private_key_pem.bytes().decode()
+    async with google(key_file(private_key=other)) as emulated:
+        with pytest.raises(ServiceError, match="Google refused the key"):
+            await emulated.adapter.check(identity())
+
+
+async def test_an_impersonation_without_an_answer_is_named(emulated: Google) -> None:
+    with pytest.raises(ServiceError, match="with a token for the impersonation"):  # this emulator has no HTTPS
+        await emulated.adapter.check(identity(impersonate=AS_OTHER))
+
+
+async def test_an_unknown_project_is_not_ready(emulated: Google) -> None:
+    with pytest.raises(ServiceError, match="the project does not exist"):
+        await emulated.adapter.check(identity(projectID="no-such-project"))
+
+
 async def test_a_project_without_the_api_is_not_ready(emulated: Google) -> None:
     emulated.world.refuses = lambda _: ApiError(403, ("accessNotConfigured", PROJECT))
     with pytest.raises(ServiceError, match="the Cloud DNS API is not enabled"):

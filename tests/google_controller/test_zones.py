@@ -1,5 +1,6 @@
 """Whole zones with the engine: bulks, tokens that end, adoption by name, and private zones."""
 
+import json
 import logging
 from dataclasses import replace
 from datetime import timedelta
@@ -8,6 +9,7 @@ import pytest
 from structlog.testing import capture_logs
 
 from e2e.emulators.google.errors import ApiError
+from e2e.emulators.google.tokens import key_file
 from e2e.emulators.google.world import ACCOUNT, PROJECT, TOKEN_PREFIX
 from google_controller.dialect import DIALECT
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
@@ -109,7 +111,8 @@ async def test_no_token_key_or_project_is_shown(
         await world.step()
     assert world.programmed("www").startswith("False")
     shown = f"{world.unit.to_json()} {world.events} {logs} {caplog.text} {emulated.service()!r}"
-    assert [each for each in (PROJECT, TOKEN_PREFIX, "PRIVATE KEY", "0123456789abcdef") if each in shown] == []
+    key_id = json.loads(key_file())["private_key_id"][:16]
+    assert [each for each in (PROJECT, TOKEN_PREFIX, "PRIVATE KEY", key_id) if each in shown] == []
 
 
 async def test_a_full_zone_takes_what_fits_and_says_why_the_rest_waits(emulated: Google) -> None:

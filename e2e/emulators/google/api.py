@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from e2e.emulators.google import changes, schema
 from e2e.emulators.google.errors import ApiError, Json, exists, invalid, not_found, required
-from e2e.emulators.google.world import World, Zone
+from e2e.emulators.google.world import PROJECT, World, Zone
 
 _PATH = re.compile(r"/projects/([^/]+)/managedZones(?:/([^/]+)(?:/(rrsets|changes)(?:/([^/]+))?)?)?")
 _METHODS = {
@@ -44,7 +44,7 @@ def answer(world: World, request: Request) -> tuple[int, Json | None]:
         return 404, None
     world.calls[name] += 1
     try:
-        _admit(world, name, request)
+        _admit(world, name, project, request)
         body = _in_zone(world, name, _zone(world, project, zone), change, request) if zone else None
         body = body if zone else _in_project(world, name, project, request)
     except ApiError as error:
@@ -55,11 +55,13 @@ def answer(world: World, request: Request) -> tuple[int, Json | None]:
     return 200, body
 
 
-def _admit(world: World, name: str, request: Request) -> None:
+def _admit(world: World, name: str, project: str, request: Request) -> None:
     if not world.principal(request.authorization):  # the words are assumed
         raise ApiError(401, ("authError", "Invalid Credentials"))
     if error := world.refuses(name):
         raise error
+    if project != PROJECT and all(each.project != project for each in world.zones.values()):  # assumed
+        raise ApiError(404, not_found("parameters.project", project))
     # Google may ignore unknown fields. Refusing them shows our typos.
     wrong = [*(set(request.query) - schema.parameters(name))]
     wrong += schema.misfits(request.body, schema.method(name).get("request", {"type": "object"}))

@@ -14,19 +14,36 @@ from e2e.emulators.google.world import ACCOUNT, PROJECT, World
 
 FEDERATED = "federated-workload"
 """The only subject token that is exchanged, and the principal of its access tokens."""
+_EXPONENT = 65537
 
 
 @cache
-def _private_key() -> str:
-    key = rsa.generate_private_key(public_exponent=65537, key_size=2048)
+def _key() -> dict[str, str]:
+    """Return a key whose id is its public half. So an emulator in another process can check its signatures."""
+    key = rsa.generate_private_key(public_exponent=_EXPONENT, key_size=2048)
     form = serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
-    return key.private_bytes(*form).decode()
+    return {
+        "private_key_id": f"{key.public_key().public_numbers().n:x}",
+        "private_key": key.private_bytes(*form).decode(),
+    }
+
+
+def _signer(assertion: str) -> str:
+    """Return the account that asks for a token, or "" if the signature or the scope is wrong."""
+    try:
+        modulus = int(jwt.decode_header(assertion).get("kid", ""), 16)  # type: ignore[no-untyped-call]
+        form = serialization.Encoding.PEM, serialization.PublicFormat.PKCS1
+        public = rsa.RSAPublicNumbers(_EXPONENT, modulus).public_key().public_bytes(*form)
+        claims = jwt.decode(assertion, public, clock_skew_in_seconds=60)  # type: ignore[no-untyped-call]
+    except ValueError:
+        return ""
+    return str(claims["iss"]) if claims.get("scope") else ""
 
 
 def key_file(account: str = ACCOUNT, **fields: str) -> str:
     """Return a service account's key file."""
-    key = {"type": "service_account", "project_id": PROJECT, "private_key_id": "0123456789abcdef" * 2}
-    return json.dumps({**key, "private_key": _private_key(), "client_email": account, **fields}, indent=2) + "\n"
+    key = {"type": "service_account", "project_id": PROJECT, **_key()}
+    return json.dumps({**key, "client_email": account, **fields}, indent=2) + "\n"
 
 
 def _granted(world: World, call: str, principal: str, refusal: int) -> web.Response:
@@ -37,11 +54,10 @@ def _granted(world: World, call: str, principal: str, refusal: int) -> web.Respo
 
 
 def add_tokens(app: web.Application, world: World) -> None:
-    """Add the routes. Signatures are not verified. The statuses of refusals are assumed."""
+    """Add the routes. The statuses of refusals are assumed."""
 
     async def by_key(request: web.Request) -> web.Response:
-        claims = jwt.decode(str((await request.post())["assertion"]), verify=False)  # type: ignore[no-untyped-call]
-        return _granted(world, "token.key", claims["iss"] if claims.get("scope") else "", 400)
+        return _granted(world, "token.key", _signer(str((await request.post())["assertion"])), 400)
 
     async def by_federation(request: web.Request) -> web.Response:
         is_known = (await request.post())["subject_token"] == FEDERATED
