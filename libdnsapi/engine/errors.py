@@ -85,6 +85,7 @@ class ServiceError(Exception):
     failed step in a chain of credentials, None for any other call. `advice` says what to do and follows the message
     after a semicolon. None selects the general advice for this kind of failure, and "" means no advice.
     `reason` likewise replaces the general reason in conditions, which tells people who must act.
+    `wrote_nothing`: no part of this refused change was applied, so the history leaves it out.
 
     This class is not frozen, because Python's context managers assign `__traceback__`.
     """
@@ -97,6 +98,7 @@ class ServiceError(Exception):
     forbidden: bool = False
     advice: str | None = field(default=None, kw_only=True)
     reason: Reason | None = field(default=None, kw_only=True)
+    wrote_nothing: bool = field(default=False, kw_only=True)
 
     def __str__(self) -> str:
         """Return the message, which is safe to show."""

@@ -137,7 +137,7 @@ def _values(
     secret: CredentialSecret, required: Sequence[str], optional: Sequence[str], decode: _Decode
 ) -> Mapping[str, str]:
     found = {key: decode(secret, key) for key in (*required, *optional)}
-    missing = [key for key in required if not found[key]]
+    missing = [f'key "{key}"' for key in required if not found[key]]
     if missing:
         raise _unavailable(f"the Secret {secret.metadata.name} has no {' and no '.join(missing)}")
     return found

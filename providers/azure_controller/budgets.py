@@ -54,7 +54,7 @@ class Budgets:
         """Start with full budgets."""
         self.subscription = subscription
         self._rates = rates
-        self._clock = clock
+        self.clock = clock
         self._gauges = _WaitsOnly(gauges.metrics, gauges.budget)
         self._zones: dict[tuple[str, Operation], TokenBudget] = {}
 
@@ -62,7 +62,7 @@ class Budgets:
         """Return a zone's budget for these calls."""
         if (zone_id, operation) not in self._zones:
             limits = operation.limits(self._rates.zone_share, private=private)
-            budget = TokenBudget("Azure", limits, self._clock, self._gauges, rest=REST, scope="for this zone")
+            budget = TokenBudget("Azure", limits, self.clock, self._gauges, rest=REST, scope="for this zone")
             self._zones[zone_id, operation] = budget
         return self._zones[zone_id, operation]
 

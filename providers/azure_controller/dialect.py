@@ -1,12 +1,13 @@
 """How Azure writes DNS: the engine's `Dialect`. Pure."""
 
+import re
 import sys
 from collections.abc import Collection
 from dataclasses import replace
 
 from azure_controller.payloads import ClassParameters, RecordSetOptions, ZoneAdoption
-from azure_controller.records import FIELDS, alias_of
-from libdnsapi.api.azure._resources import dns_resource
+from azure_controller.records import FIELDS, MOST_VALUES, alias_of
+from libdnsapi.api.azure._resources import dns_resource, shown_alias
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns.names import fqdn
@@ -27,6 +28,7 @@ from libdnsapi.engine.dialect import ZoneFileDialect, parsed
 ALIAS_TYPES = frozenset({"A", "AAAA", "CNAME"})
 LONGEST_TEXT = 4096
 """Characters of all values of a TXT record set."""
+_KEYWORDS = re.compile(r"^/subscriptions/([^/]+)/resourceGroups/([^/]+)/providers/", re.IGNORECASE)
 
 
 class AzureDialect(ZoneFileDialect):
@@ -50,6 +52,10 @@ class AzureDialect(ZoneFileDialect):
                 RecordKey(sys.intern(fqdn(item.name, domain)), item.type.value), None, (), alias.resource_id
             )
         record_set = super().desired(item, domain)
+        if item.type != "TXT" and len(record_set.values) > MOST_VALUES:
+            raise UnwritableError(f"it has {len(record_set.values)} values, and Azure allows {MOST_VALUES}")
+        if item.type == "NS" and record_set.key.name.startswith("*."):
+            raise UnwritableError("Azure allows no NS records at a wildcard name")
         if item.type == "TXT" and (length := sum(len(txt_octets(text)) for text in record_set.values)) > LONGEST_TEXT:
             raise UnwritableError(f"its values have {length} characters in total, and Azure allows {LONGEST_TEXT}")
         return record_set
@@ -57,7 +63,9 @@ class AzureDialect(ZoneFileDialect):
     def spec_fields(self, record_set: RecordSet) -> JsonObject:
         """Return the TTL, body and options that ask for this record set."""
         if alias_of(record_set):
-            return {"options": {"alias": {"resourceID": alias_of(record_set)}}}
+            # Azure may list these words in another case than people write them.
+            target = _KEYWORDS.sub(r"/subscriptions/\1/resourceGroups/\2/providers/", alias_of(record_set))
+            return {"options": {"alias": {"resourceID": target}}}
         return super().spec_fields(record_set)
 
     def matches(self, desired: RecordSet, observed: RecordSet) -> bool:
@@ -74,11 +82,8 @@ class AzureDialect(ZoneFileDialect):
         return (fqdn(target.name, target.domain),) if target is not None and target.name else ()
 
     def shown(self, record_set: RecordSet) -> str:
-        """Return the values, or kind and name of an alias target. Its whole id would show the subscription."""
-        if not alias_of(record_set):
-            return super().shown(record_set) or "no values"
-        _, provider, rest = alias_of(record_set).lower().partition("/providers/")
-        return f"alias to {rest.partition('/')[2] if provider else 'an Azure resource'}"
+        """Return the values, or the target of an alias."""
+        return shown_alias(alias_of(record_set)) if alias_of(record_set) else super().shown(record_set) or "no values"
 
     def policy(self, parameters: JsonObject) -> ZonePolicy:
         """Read the parameters of a ZoneClass. Private zones are never created or deleted."""

@@ -26,6 +26,8 @@ FIELDS = {
 }
 """The fields of one record, in the order of zone files."""
 PRIVATE_TYPES = tuple(type_ for type_ in FIELDS if type_ not in {"CAA", "NS"})
+MOST_VALUES = 20
+"""Of one record set. A public TXT may have 400, which is also the limit of a RecordSet."""
 ALIAS_TTL = 60
 """Azure requires a TTL, but may replace it with that of the target."""
 _NAMES = frozenset({"cname", "exchange", "nsdname", "ptrdname", "target"})

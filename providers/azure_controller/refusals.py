@@ -97,11 +97,17 @@ def call_error(found: Problem, *, writes: bool) -> ServiceError:
     return ServiceError(failure, f"Azure refused the request: {found.text}", code)
 
 
-def write_error(found: Problem, key: RecordKey, *, creates: bool, alias: bool) -> ServiceError:
-    """Return the failure of a call that writes or deletes one record set."""
+def write_error(found: Problem, key: RecordKey, *, creates: bool, alias: bool, displaces: bool = False) -> ServiceError:
+    """Return the failure of a call that writes or deletes one record set.
+
+    `displaces`: another record set was deleted to make room for it, so each further try would empty the name again.
+    """
     error = call_error(found, writes=True)
     if error.failure not in {Failure.INVALID_REQUEST, Failure.CONFLICT}:
         return error
+    if displaces and found.status == HTTPStatus.BAD_REQUEST:
+        message = f"{found.text}. Each try leaves the name empty for a moment, so only an edit starts the next"
+        return replace(refused(key, Cause.MALFORMED, message), code=found.code)
     return replace(_refusal(found, key, creates=creates, alias=alias), code=found.code)
 
 

@@ -80,7 +80,7 @@ class AzureService(RestService):
 
     async def create_zone(self, domain: str, token: str) -> CreatedZone:
         """Create a public zone, unless the resource group has one of this name."""
-        self._require_public("creates")
+        self._require_public("created")
         zone_id = self.scope.zone_id(domain)
         path, headers = self.azure.path(zone_id), {"If-None-Match": "*"}
         request = ApiRequest("CreateZone", "PUT", path, body=new_zone(token), zone=zone_id, headers=headers)
@@ -88,7 +88,7 @@ class AzureService(RestService):
 
     async def delete_zone(self, zone_id: str) -> str:
         """Begin to delete an empty public zone. Raises ZONE_NOT_EMPTY, because Azure would delete its records too."""
-        self._require_public("deletes")
+        self._require_public("deleted")
         own = {RecordKey(domain_of(zone_id), type_) for type_ in ("NS", "SOA")}
         counted = (await self.zone(zone_id)).record_sets or 0  # It includes types that our API version may not list.
         if counted > len(own) or any(each.key not in own for each in (await self.page(zone_id)).record_sets):
@@ -105,7 +105,7 @@ class AzureService(RestService):
     def _require_public(self, verb: str) -> None:
         if self.scope.private:
             advice = "give the ZoneClass zoneType Private, and adopt a zone that is linked to your networks"
-            raise ServiceError(Failure.INVALID_REQUEST, f"dnsapi never {verb} private zones", advice=advice)
+            raise ServiceError(Failure.INVALID_REQUEST, f"private zones are never {verb}", advice=advice)
 
     def allowance(self, zone_id: str, waiting: int) -> Allowance:
         """Allow all waiting changes, or say when to ask again. The engine reserves each name before it sends it."""

@@ -1,13 +1,13 @@
 """Changes one name. Azure has no batches: each record set is a call, with a condition on its ETag."""
 
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from http import HTTPStatus
 
 from azure_controller.api import AzureApi
 from azure_controller.reading import KnownZone
-from azure_controller.records import PRIVATE_TYPES, ListedSet, alias_of, body
+from azure_controller.records import MOST_VALUES, PRIVATE_TYPES, ListedSet, alias_of, body
 from azure_controller.refusals import CHANGED, refused, write_error
 from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.engine.adapter import NameChange, RecordSet
@@ -16,6 +16,8 @@ from libdnsapi.engine.rest.client import ApiRequest
 
 _READ_AGAIN = frozenset({Failure.BATCH_REFUSED, Failure.NO_SUCH_ZONE, Failure.UNKNOWN_OUTCOME})
 """After any other failure, the engine may believe that nothing was applied."""
+REST_SECONDS = 3600
+"""How long a refused successor is not tried again. Each try leaves its name empty for a moment."""
 
 
 @dataclass(slots=True)
@@ -29,13 +31,12 @@ class ZoneWriter:
 
     async def change(self, change: NameChange) -> None:
         """Apply the change of a name. Raises ServiceError."""
-        for record_set in change.after if self.api.scope.private else ():
-            if alias_of(record_set) or record_set.key.type not in PRIVATE_TYPES:
-                what = "aliases" if alias_of(record_set) else f"{record_set.key.type} records"
-                raise refused(record_set.key, Cause.MALFORMED, f"private zones have no {what}")
         try:
+            for record_set in change.after if self.api.scope.private else ():
+                _check_private(record_set)
             await self._in_order(change)
         except ServiceError as error:
+            error.wrote_nothing = error.failure is Failure.BATCH_REFUSED and not self.has_written
             if not self.has_written or error.failure in _READ_AGAIN:
                 raise
             message = f"only a part of the change was applied: {error.message}"
@@ -49,18 +50,36 @@ class ZoneWriter:
         deleted: list[ListedSet] = []
         try:
             for record_set in in_the_way:
+                self._check_rested(change)
                 await self._delete(record_set)
                 deleted.append(record_set)
             for new in change.after:
-                await self._put(new, old.get(new.key), is_new=new.key not in old)
+                await self._put(new, old.get(new.key), is_new=new.key not in old, displaces=bool(deleted))
                 deleted.clear()
         except ServiceError as error:
             if error.failure is Failure.BATCH_REFUSED or error.forbidden:
                 await self._restore(deleted)
+            if deleted:
+                self._rest(change, error)
             raise
         for record_set in going:
             if record_set not in in_the_way:
                 await self._delete(record_set)
+
+    def _rest(self, change: NameChange, error: ServiceError) -> None:
+        """Remember a refusal after which the engine would soon send the same again."""
+        if error.forbidden or any(each.cause is Cause.OTHER for each in error.refusals):
+            self.known.refused[change.after] = self._now() + REST_SECONDS, replace(error)
+
+    def _check_rested(self, change: NameChange) -> None:
+        """Repeat a recent refusal of the same successors without a call."""
+        now = self._now()
+        self.known.refused = {after: each for after, each in self.known.refused.items() if each[0] > now}
+        if recent := self.known.refused.get(change.after):
+            raise replace(recent[1])
+
+    def _now(self) -> float:
+        return self.api.budgets.clock.monotonic()
 
     async def _restore(self, deleted: list[ListedSet]) -> None:
         """Put record sets back whose successor Azure refused. The name would otherwise stay without an answer."""
@@ -68,14 +87,17 @@ class ZoneWriter:
             with suppress(ServiceError):
                 await self._put(record_set, record_set, is_new=True)
 
-    async def _put(self, record_set: RecordSet, old: ListedSet | None, *, is_new: bool) -> None:
+    async def _put(
+        self, record_set: RecordSet, old: ListedSet | None, *, is_new: bool, displaces: bool = False
+    ) -> None:
         key, content = record_set.key, body(record_set, old, private=self.api.scope.private)
         condition = {"If-None-Match": "*"} if is_new or old is None else {"If-Match": old.etag}
         if self.known.keys is not None:
             self.known.keys.add(key)
         path = self.api.path(self.zone_id, key)
         request = ApiRequest("PutRecordSet", "PUT", path, body=content, zone=self.zone_id, headers=condition)
-        await self.api.write(request, partial(write_error, key=key, creates=is_new, alias=bool(alias_of(record_set))))
+        alias = bool(alias_of(record_set))
+        await self.api.write(request, partial(write_error, key=key, creates=is_new, alias=alias, displaces=displaces))
         self.has_written = True
 
     async def _delete(self, old: ListedSet) -> None:
@@ -87,6 +109,16 @@ class ZoneWriter:
         if status == HTTPStatus.NO_CONTENT:  # it did not exist
             raise refused(old.key, Cause.STALE, CHANGED)
         self.has_written = True
+
+
+def _check_private(record_set: RecordSet) -> None:
+    """Refuse what only public zones can store."""
+    key, count = record_set.key, len(record_set.values)
+    if alias_of(record_set) or key.type not in PRIVATE_TYPES:
+        what = "aliases" if alias_of(record_set) else f"{key.type} records"
+        raise refused(key, Cause.MALFORMED, f"private zones have no {what}")
+    if count > MOST_VALUES:
+        raise refused(key, Cause.MALFORMED, f"it has {count} values, and private zones allow {MOST_VALUES}")
 
 
 def _listed(record_set: RecordSet) -> ListedSet:

@@ -33,6 +33,10 @@ def alias(name: str, target: str = PROFILE, type_: str = "A") -> JsonObject:
     return item(name, type_, content={"options": {"alias": {"resourceID": target}}})
 
 
+def texts(count: int) -> JsonObject:
+    return item("www", "TXT", content={"ttl": 300, "txt": {"values": [str(number) for number in range(count)]}})
+
+
 def desired(written: JsonObject) -> RecordSet:
     return DIALECT.desired(RecordSetItem.model_validate(written), DOMAIN)
 

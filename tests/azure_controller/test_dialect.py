@@ -8,8 +8,8 @@ from e2e.emulators.azure.world import SUBSCRIPTION
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns._markers import owners_in
 from libdnsapi.engine.adapter import InvalidPayloadError, UnwritableError, ZonePolicy
-from libdnsapi.testing.items import DOMAIN, a, cname, item, rdata, txt
-from tests.azure_controller.builders import PROFILE, PROVIDERS, alias, desired, scope_of
+from libdnsapi.testing.items import DOMAIN, a, cname, item, ns, rdata, txt
+from tests.azure_controller.builders import PROFILE, PROVIDERS, alias, desired, scope_of, texts
 
 
 def listed(type_: str, name: str = "www", **properties: object) -> ListedSet:
@@ -55,13 +55,17 @@ def test_case_final_dots_and_metadata_have_no_meaning() -> None:
     assert DIALECT.matches(desired(cname("www")), found)
 
 
+def test_the_history_spells_an_alias_as_people_do() -> None:
+    found = listed("A", targetResource={"id": PROFILE.replace("/resourceGroups/", "/resourcegroups/")})
+    assert DIALECT.spec_fields(found) == {"options": {"alias": {"resourceID": PROFILE}}}
+
+
 def test_an_alias_has_no_ttl_and_no_values_and_its_id_has_no_case() -> None:
     found = listed("A", targetResource={"id": PROFILE.upper()}, ARecords=[{"ipv4Address": "192.0.2.1"}])
 
     assert DIALECT.matches(desired(alias("www")), found)
     assert DIALECT.digest(desired(alias("www"))) == DIALECT.digest(found)
     assert not DIALECT.matches(desired(alias("www", f"{PROFILE}2")), found)
-    assert DIALECT.spec_fields(found) == {"options": {"alias": {"resourceID": PROFILE.upper()}}}
     assert DIALECT.shown(found) == "alias to trafficmanagerprofiles/shop"
 
 
@@ -106,12 +110,19 @@ def test_a_marker_is_found_with_the_quotes_that_external_dns_writes_into_it() ->
         ({**alias("www"), "ttl": 300}, "without ttl and values"),
         (a("www", options={"proxied": True}), "do not fit"),
         (item("www", "TXT", content={"ttl": 300, "txt": {"values": ["a" * 4000, "b" * 97]}}), "4097 characters"),
+        (a("www", *(f"192.0.2.{number}" for number in range(21))), "21 values, and Azure allows 20"),
+        (ns("*.sub"), "no NS records at a wildcard"),
         (rdata("www", "SSHFP", f"1 1 {'ab' * 20}"), "no records of type SSHFP"),
     ],
 )
 def test_what_azure_cannot_store_is_refused(written: JsonObject, words: str) -> None:
     with pytest.raises(UnwritableError, match=words):
         desired(written)
+
+
+def test_a_record_set_may_reach_the_limits() -> None:
+    addresses = a("www", *(f"192.0.2.{number}" for number in range(20)))
+    assert [len(desired(each).values) for each in (addresses, texts(400))] == [20, 400]
 
 
 def test_a_zone_has_one_id_however_it_is_named_and_that_hides_the_subscription() -> None:

@@ -1,19 +1,24 @@
 """The calls, where Azure differs from other providers: no batches, no read of one name, pages that shift."""
 
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
 from azure_controller.dialect import DIALECT
+from azure_controller.refusals import refused
 from e2e.emulators.azure.world import Zone
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.errors import Cause, Failure, ServiceError
 from libdnsapi.engine.rest.client import ApiRequest
+from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone
 from libdnsapi.testing.items import DOMAIN, a, cname, leaving, ns, txt
-from tests.azure_controller.builders import PROVIDERS, Azure, alias, desired, scope_of, without_sockets
+from tests.azure_controller.builders import PROVIDERS, Azure, alias, desired, scope_of, texts, without_sockets
 from tests.azure_controller.sdk import with_sockets
+
+MISSING = f"{PROVIDERS}/dnsZones/{DOMAIN}/A/missing"
 
 
 def fill(zone: Zone, count: int) -> None:
@@ -57,21 +62,79 @@ async def test_a_private_zone_refuses_what_only_public_ones_have_without_a_call(
     assert (raised.value.refusals[0].cause, azure.world.calls.total()) == (Cause.MALFORMED, 0)
 
 
-async def test_a_record_set_stays_while_azure_refuses_its_successor() -> None:
+async def test_a_private_zone_refuses_more_than_20_texts_without_a_call() -> None:
+    azure = without_sockets(private=True)
+    with pytest.raises(ServiceError, match="21 values, and private zones allow 20"):
+        await azure.change([], texts(21))
+    assert azure.world.calls.total() == 0
+
+
+@pytest.mark.parametrize(
+    ("successor", "words", "deletions"),
+    [
+        (a("www", *(f"192.0.2.{number}" for number in range(21)), claim="new"), "Azure allows 20", 0),
+        (alias("www", MISSING) | {"recordSetName": "new"}, "only an edit starts the next", 1),
+    ],
+)
+async def test_a_record_set_stays_while_azure_refuses_its_successor(
+    successor: JsonObject, words: str, deletions: int
+) -> None:
     azure = without_sockets()
     world = await served(azure)
     await world.set_items(cname("www"))
     await world.run()
-    too_many = a("www", *(f"192.0.2.{number}" for number in range(21)), claim="new")
-    await world.set_items(leaving(cname("www")), too_many)
-    await world.run(settled=world.settings.unconfirmed_wait / 10)
+    await world.set_items(leaving(cname("www")), successor)
+    for _ in range(2):
+        await world.run()
+        await world.pass_time(timedelta(hours=2))
+        world.start()
+    await world.run()
     await world.check(cname("www"))
-    assert "exceeds the limit" in world.message("new")
+    assert words in world.message("new")
+    assert "stays until RecordSet app/new can replace it" in world.message("www")
+    assert azure.world.calls["DeleteRecordSet"] == deletions
 
     mended = a("www", claim="new", generation=2)
     await world.set_items(leaving(cname("www")), mended)
     await world.run()
     await world.check(mended)
+
+
+@pytest.mark.parametrize(
+    "error",
+    [
+        ServiceError(Failure.ACCESS_DENIED, "not now", forbidden=True),
+        refused(desired(a("www")).key, Cause.OTHER, "not now"),
+    ],
+)
+async def test_a_successor_that_may_succeed_later_empties_its_name_once_an_hour(error: ServiceError) -> None:
+    clock = FakeClock()
+    azure = without_sockets(clock=clock)
+    azure.world.tokens = dict.fromkeys(azure.world.tokens, float("inf"))
+    await azure.change([], cname("www"))
+
+    async def refuse(request: ApiRequest) -> None:
+        if request.path.endswith("/A/www"):
+            raise replace(error)
+
+    azure.before_calls(refuse)
+    deletions = []
+    for minutes in (0, 59, 2):
+        clock.jump(timedelta(minutes=minutes))
+        with pytest.raises(ServiceError, match="not now"):
+            await azure.change([(await azure.read())["www CNAME"]], alias("www"))
+        deletions.append(azure.world.calls["DeleteRecordSet"])
+    assert deletions == [1, 1, 2]
+
+
+@pytest.mark.parametrize("before", [[], [cname("www")]], ids=["alone", "after a deletion"])
+async def test_a_refusal_says_whether_a_call_changed_something(before: list[JsonObject]) -> None:
+    azure = without_sockets()
+    for written in before:
+        await azure.change([], written)
+    with pytest.raises(ServiceError, match="was not found") as raised:
+        await azure.change([*(await azure.read()).values()], alias("www", MISSING))
+    assert raised.value.wrote_nothing == (not before)
 
 
 @pytest.mark.parametrize(("calls", "failure"), [(0, Failure.THROTTLED), (1, Failure.UNKNOWN_OUTCOME)])
@@ -159,12 +222,28 @@ async def test_a_zone_outside_the_identity_is_not_mistaken_for_its_own_of_that_n
     await world.run()
     assert world.zone_condition() == "False ExternalResourceMismatch"
     assert "is outside the subscription, resource group or visibility" in world.zone_message()
+    assert world.zone_message().endswith("of the identity. This Zone cannot use it.")
+
+
+@pytest.mark.parametrize(
+    ("zone_type", "end"),
+    [
+        ("Public", "Adopt it with spec.adoption."),
+        ("Private", "only adopted in this ZoneClass. Name an existing one in spec.adoption."),
+    ],
+)
+async def test_a_zone_without_adoption_gets_advice_that_works_at_azure(zone_type: str, end: str) -> None:
+    azure = without_sockets(private=zone_type == "Private")
+    world = await TestedZone.begin(ProviderSetup(DIALECT, azure.service, parameters={"zoneType": zone_type}))
+    world.put_class({"zoneType": zone_type}, allowedZones={"namespaces": {"from": "All"}, "domainNames": [DOMAIN]})
+    await world.run()
+    assert world.zone_message("Accepted" if zone_type == "Private" else "Programmed").endswith(end)
 
 
 async def test_private_zones_are_never_created_or_deleted() -> None:
     azure = without_sockets(private=True)
     for call in (azure.service.create_zone("other.example", "token"), azure.service.delete_zone(azure.zone_id)):
-        with pytest.raises(ServiceError, match="private zones"):
+        with pytest.raises(ServiceError, match=r"^private zones are never"):
             await call
     assert azure.world.calls.total() == 0
 

@@ -66,8 +66,8 @@ async def test_keys_are_read_from_the_secret_with_white_space_left_out() -> None
 @pytest.mark.parametrize(
     ("values", "encoded", "message"),
     [
-        ({}, False, "the Secret aws has no aws_access_key_id and no aws_secret_access_key"),
-        (GOOD | {"aws_secret_access_key": " "}, False, "the Secret aws has no aws_secret_access_key"),
+        ({}, False, 'the Secret aws has no key "aws_access_key_id" and no key "aws_secret_access_key"'),
+        (GOOD | {"aws_secret_access_key": " "}, False, 'the Secret aws has no key "aws_secret_access_key"'),
         (GOOD | {"aws_access_key_id": "%%%"}, True, "aws_access_key_id of the Secret aws is no printable ASCII text"),
         (GOOD | {"aws_access_key_id": "schlüssel"}, False, "aws_access_key_id of the Secret aws is no printable"),
         (GOOD | {"aws_access_key_id": "a\nb"}, False, "aws_access_key_id of the Secret aws is no printable"),

@@ -145,7 +145,7 @@ class Submission:
         try:
             change_id = await service.submit(self.action.zone_id, [group.change for group in batch])
         except ServiceError as error:
-            if consequence(error).maybe_applied or self._may_be_partly_applied(error):
+            if consequence(error).maybe_applied or (self._may_be_partly_applied(error) and not error.wrote_nothing):
                 self.calls.append(Call(began, batch, confirmed=False))
             return self._failed(batch, error, queue)
         self.calls.append(Call(began, batch, confirmed=True))

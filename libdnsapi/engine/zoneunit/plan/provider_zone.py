@@ -133,8 +133,10 @@ def _known(snapshot: ZoneSnapshot, sight: ZoneSight, zone_id: str) -> Step:
 def _mismatch(snapshot: ZoneSnapshot, zone: ProviderZone) -> str:
     """Return why this is not the zone that the Zone and its class describe, or ""."""
     domain, wanted = snapshot.unit.spec.zone.domain_name, _type(private=snapshot.wants_private)
-    if zone.unfit or zone.domain != domain:
-        return f"{_named(snapshot, zone.id)} {zone.unfit or f'is for {zone.domain}'}, not the {wanted} zone {domain}."
+    if zone.unfit:
+        return f"{_named(snapshot, zone.id)} {zone.unfit}. This Zone cannot use it."
+    if zone.domain != domain:
+        return f"{_named(snapshot, zone.id)} is for {zone.domain}, not the {wanted} zone {domain}."
     if zone.private == snapshot.wants_private:
         return ""
     found = _type(private=zone.private)
@@ -260,7 +262,7 @@ def _creation_refused(snapshot: ZoneSnapshot, sight: ZoneSight) -> Refused | Non
         return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
     message = (
         f"A {_type(private=snapshot.wants_private)} {snapshot.dialect.words.zone} of the same name exists already: "
-        f"{twins[0].id}. Adopt it with spec.adoption, or let the ZoneClass allow another one."
+        f"{twins[0].id}. Adopt it with spec.adoption."
     )
     return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
 
@@ -281,6 +283,8 @@ def _creation_denied(snapshot: ZoneSnapshot) -> Refused:
     policy, words = snapshot.parameters, snapshot.dialect.words
     zone = words.zone
     message = f"The ZoneClass does not allow a {zone} to be created; adopt one with spec.adoption."
+    if isinstance(policy, ZonePolicy) and policy.private and not policy.creates:
+        message = f"Private {zone}s are only adopted in this ZoneClass. Name an existing one in spec.adoption."
     if isinstance(policy, ZonePolicy) and policy.creates and policy.private and not policy.networks:
         message = f"The ZoneClass names no {words.network} of its own {words.account}. A private {zone} needs one."
     return Refused(refused(Reason.DENIED_BY_POLICY, message))

@@ -8,6 +8,7 @@ from structlog.testing import capture_logs
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.engine.adapter import Guard, RecordKey, RecordSet
+from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.zoneunit.plan._written import event_sentences, set_changes
 from libdnsapi.engine.zoneunit.plan.names import Affected, ChangeGroup
 from libdnsapi.engine.zoneunit.snapshot import Item
@@ -141,3 +142,16 @@ async def test_each_write_is_a_log_line_with_values_only_on_request(*, log_value
         ("www.example.com", "Created", "app/www"),
     ]
     assert ("192.0.2.1" in str(lines)) is log_values
+
+
+@pytest.mark.parametrize("wrote_nothing", [False, True])
+async def test_a_refused_write_is_left_out_if_the_provider_wrote_nothing(*, wrote_nothing: bool) -> None:
+    world = HistoryWorld(atomic=False)
+
+    def refuse(_: object) -> None:
+        raise ServiceError(Failure.BATCH_REFUSED, "no", wrote_nothing=wrote_nothing)
+
+    world.services.check_batch = refuse
+    await world.publish(a("www"))
+    assert "refused" in world.message("www")
+    assert {"unconfirmed" in entry for entry in world.entries} == (set() if wrote_nothing else {True})

@@ -21,10 +21,12 @@ from libdnsapi.testing.world import PlainParameters, ZoneWorld
 class HistoryWorld(ZoneWorld):
     """The history is stored only by `store`, so a `start` before that is a crash."""
 
-    def __init__(self, guard: Guard = Guard.CONTENT, server: Kubernetes | None = None, **history: object) -> None:
+    def __init__(
+        self, guard: Guard = Guard.CONTENT, server: Kubernetes | None = None, *, atomic: bool = True, **history: object
+    ) -> None:
         """With a `server`, the pages are there."""
         self._server = server
-        traits = Traits(guard, atomic=True, grants_zones=True)
+        traits = Traits(guard, atomic=atomic, grants_zones=True)
         self.history = HistorySettings("controller", **history)
         self.provider = MemoryProvider(traits)
         self.provider.add_zone(DOMAIN)
