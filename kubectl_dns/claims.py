@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 from kubectl_dns import members, problems
 from kubectl_dns.claimed_record import FROM_ZONE, ClaimedRecord, as_reference
 from kubectl_dns.errors import FORBIDDEN, CommandError, RequestError
+from libdnsapi.api.azure._resources import shown_alias
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.dns import _quoting, _rdata
@@ -98,12 +99,14 @@ def has_finalizer(claim: Document) -> bool:
 
 
 def values(spec: Mapping[str, Any], namespace: str = "") -> tuple[str, ...]:
-    """Return what a RecordSet publishes, as a zone file writes it; an alias as `ALIAS target`."""
+    """Return what a RecordSet publishes, as a zone file writes it; an alias as its target."""
     if child := child_of(spec, namespace):
         return (FROM_ZONE + "/".join(filter(None, child)),)
     alias = (spec.get("options") or {}).get("alias")
-    if isinstance(alias, dict) and (target := alias.get("dnsName", alias.get("resourceID"))) is not None:
-        return (f"{ALIAS}{str(target).rstrip('.')}",)
+    if isinstance(alias, dict) and "dnsName" in alias:
+        return (f"{ALIAS}{str(alias['dnsName']).rstrip('.')}",)
+    if isinstance(alias, dict) and "resourceID" in alias:
+        return (shown_alias(str(alias["resourceID"])),)
     type_ = str(spec.get("type", ""))
     row, body = _rdata.TYPES.get(type_), spec.get(_rdata.body_field(type_))
     return row.texts(body, _WRITER) if row and body and row.key in body else ()

@@ -70,7 +70,8 @@ def command(connection: ConnectionOptions, zone: str, provider: str, **options: 
     """Write RecordSets for the records of FILE (- for standard input).
 
     FILE is a zone file (also from `dig AXFR` or Cloudflare's export), an octoDNS file, the output of `aws route53
-    list-resource-record-sets` or `terraform show -json`, DNSEndpoints, RecordSets, or a result of `export`.
+    list-resource-record-sets`, `gcloud dns record-sets list --format json`, `az network dns record-set list` or
+    `terraform show -json`, DNSEndpoints, RecordSets, or a result of `export`.
 
     The RecordSets are checked by the provider's rules, without a cluster. A summary on standard error names what is
     guessed, changed or left out.

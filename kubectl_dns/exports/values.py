@@ -6,6 +6,7 @@ import dns.exception
 import dns.name
 
 from kubectl_dns.claims import ALIAS
+from libdnsapi.api.azure._resources import ALIAS_TO
 from libdnsapi.dns import _generic, _quoting, _rdata
 
 
@@ -37,7 +38,7 @@ def parsed(type_: str, text: str) -> _rdata.Value:
 
     Raises ValueError if it is no value of this type.
     """
-    if text.startswith(ALIAS) or type_ not in _rdata.TYPES:
+    if text.startswith((ALIAS, ALIAS_TO)) or type_ not in _rdata.TYPES:
         raise ValueError(text)
     return _rdata.TYPES[type_].read(text, _READER, exact=True)
 

@@ -356,7 +356,8 @@ Usage: kubectl dns import [OPTIONS] FILE
   Write RecordSets for the records of FILE (- for standard input).
 
   FILE is a zone file (also from `dig AXFR` or Cloudflare's export), an
-  octoDNS file, the output of `aws route53 list-resource-record-sets` or
+  octoDNS file, the output of `aws route53 list-resource-record-sets`, `gcloud
+  dns record-sets list --format json`, `az network dns record-set list` or
   `terraform show -json`, DNSEndpoints, RecordSets, or a result of `export`.
 
   The RecordSets are checked by the provider's rules, without a cluster. A

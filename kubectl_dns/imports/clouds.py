@@ -20,6 +20,8 @@ class ZoneFacts:
     id: str
     domain: str = ""
     private: bool = False
+    other_ids: tuple[str, ...] = ()
+    """What else --zone-id may call it. Another zone may have the same."""
 
 
 @dataclass(frozen=True, slots=True)

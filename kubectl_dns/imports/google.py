@@ -49,7 +49,8 @@ def _zone(resource: Entry) -> ZoneFacts:
     if not project and (own := re.match("projects/([^/]+)/", values.get("id") or "")):  # a data source may omit it
         project = own[1]
     id_ = f"{project}/{name}" if project else name
-    return ZoneFacts(id_, values.get("dns_name") or "", values.get("visibility") == "private")
+    others = tuple(str(each) for each in (name, values.get("managed_zone_id")) if each)
+    return ZoneFacts(id_, values.get("dns_name") or "", values.get("visibility") == "private", others)
 
 
 FORMATS = CloudFormats(

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from kubectl_dns import members, output
 from kubectl_dns.imports.found import Found, Read
 from kubectl_dns.imports.manifests import ImportResult
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ROUTE53_PROVIDER
 
 SHOWN = 20
 """The maximum number of changed and of skipped record sets that are listed without --all."""
@@ -29,7 +29,8 @@ def tell(read: Read, result: ImportResult, notes: Sequence[str], *, everything: 
         output.say("Next: kubectl dns plan --filename FILE, then kubectl apply --filename FILE.")
     if any("adoption" in one["spec"] for one in result.manifests):
         output.say("The RecordSets adopt existing records. If the provider does not have them, import with --no-adopt.")
-        output.say(f"If clusters share the zone, the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}=true.")
+        if result.manifests[0]["spec"]["provider"]["name"] == ROUTE53_PROVIDER:
+            output.say(f"If clusters share the zone, the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}=true.")
 
 
 def _list(verb: str, reasons: Sequence[tuple[Found, str]], *, everything: bool) -> None:

@@ -79,7 +79,7 @@ def chosen_provider(given: Provider | None, read: Read) -> tuple[Provider, list[
     """Return the provider of the RecordSets, and what the summary must say about that choice."""
     guess = CLOUDFLARE_PROVIDER if read.from_cloudflare else read.origin or BUILT_IN[0].group
     provider, notes = given or read.provider or (guess, VERSION), []
-    if given is None and read.provider is None:
+    if given is None and read.provider is None and not read.origin:
         notes.append(f"the provider {short(provider)} is a guess; if the Zone has another, give --provider")
     if read.provider not in (None, provider):
         notes.append(f"the file names the provider {short(read.provider or provider)}; --provider replaces it")

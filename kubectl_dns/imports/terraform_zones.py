@@ -24,6 +24,7 @@ class StateZone:
     domain: str = ""
     private: bool = False
     records: list[Resource] = field(default_factory=list)
+    other_ids: set[str] = field(default_factory=set)
 
     def __str__(self) -> str:
         """Return a description that distinguishes it from the other zones."""
@@ -50,6 +51,9 @@ def zones_of(resources: Sequence[Resource], records: Sequence[Resource]) -> list
         if id_ not in zones:
             zones[id_] = StateZone(id_, canonical(domains.get(id_, "")), id_ in private)
         zones[id_].records.append(record)
+    for facts in said:
+        if facts.id in zones:
+            zones[facts.id].other_ids.update(facts.other_ids)
     return list(zones.values())
 
 
@@ -67,7 +71,7 @@ def _facts(resource: Resource) -> ZoneFacts | None:
 def chosen(zones: Sequence[StateZone], options: ReadOptions) -> StateZone:
     """Return the zone that the options mean. Raises CommandError if that is not certain."""
     if options.zone_id:
-        fitting = [zone for zone in zones if zone.id == options.zone_id]
+        fitting = [zone for zone in zones if options.zone_id in {zone.id, *zone.other_ids}]
     else:
         fitting = [zone for zone in zones if not options.domain or zone.may_be(options.domain)]
     listed = [f"  {zone}" for zone in (fitting or zones)[:_SHOWN]]

@@ -134,8 +134,11 @@ def _edited_values(one: PlannedChange, before: ClaimedRecord, after: ClaimedReco
 
 def _edits(one: PlannedChange) -> list[str]:
     """Return the fields that differ, except for those that `_edited_values` shows."""
+    before, after, in_values = one.before or {}, one.after or {}, {"ttl", "options.alias.dnsName"}
+    if one.place and not differences.values(before, after).unchanged:  # a value has only the end of this id
+        in_values.add("options.alias.resourceID")
     return [
         f"{path} {differences.shown(old)} -> {differences.shown(new)}"
-        for path, old, new in differences.fields(one.before or {}, one.after or {})
-        if path not in {"ttl", "options.alias.dnsName", "options.alias.resourceID"}
+        for path, old, new in differences.fields(before, after)
+        if path not in in_values
     ]

@@ -31,8 +31,10 @@ def looks_like(type_: str, one: Document, other: Document) -> bool:
     def plain(content: Document) -> object:
         values = claims.values({**content, "type": type_})
         spelt = values if type_ == "TXT" else [value.lower().replace(". ", " ").rstrip(".") for value in values]
-        options = (content.get("options") or {}).items()
-        return content.get("ttl"), sorted(spelt), {name: value for name, value in options if value is not False}
+        options = {name: value for name, value in (content.get("options") or {}).items() if value is not False}
+        if isinstance(alias := options.get("alias"), dict) and "resourceID" in alias:
+            options["alias"] = str(alias["resourceID"]).lower()
+        return content.get("ttl"), sorted(spelt), options
 
     return plain(one) == plain(other)
 

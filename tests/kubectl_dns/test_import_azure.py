@@ -8,6 +8,8 @@ import pytest
 import yaml
 
 from e2e.emulators.azure.world import Zone
+from kubectl_dns.history.writes import shown_content
+from kubectl_dns.undo.manifests import looks_like
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.imported import imported, state
 
@@ -83,7 +85,16 @@ def test_an_alias_is_left_out_at_another_provider(tmp_path: Path) -> None:
 def test_a_plan_accepts_the_aliases_and_shows_their_target(tmp_path: Path) -> None:
     (tmp_path / "records.yaml").write_text(yaml.safe_dump_all(imported(tmp_path, FILES["az"]).manifests))
     done = called("plan", "--offline", "-f", tmp_path / "records.yaml")
-    assert (done.status, done.out.count(f"ALIAS {ADDRESS}")) == (0, 2), done.out + done.err
+    assert (done.status, done.out.count("alias to publicipaddresses/ingress")) == (0, 2), done.out + done.err
+
+
+def test_the_history_shows_an_alias_and_undo_ignores_only_the_case_of_its_id() -> None:
+    one, lower, moved = (
+        {"options": {"alias": {"resourceID": id_}}}
+        for id_ in (ADDRESS, ADDRESS.lower(), ADDRESS.replace("/resourceGroups/", "/resourceGroups/other-"))
+    )
+    assert shown_content("A", one) == "alias to publicipaddresses/ingress"
+    assert (looks_like("A", one, lower), looks_like("A", one, moved)) == (True, False)
 
 
 def test_a_resource_without_a_name_is_not_taken_for_the_apex(tmp_path: Path) -> None:

@@ -57,6 +57,22 @@ def test_all_forms_give_the_same_record_sets(tmp_path: Path, form: str) -> None:
     assert "spaces outside of quotes" in done.left["split", "TXT"]
 
 
+@pytest.mark.parametrize("zone_id", ["acme/main", "main", "4001"])
+def test_a_zone_of_a_state_is_chosen_by_name_or_number(tmp_path: Path, zone_id: str) -> None:
+    zone, *records = resources("main")
+    zone["values"]["managed_zone_id"] = 4001
+    done = imported(tmp_path, state(zone, *records[:2], *resources("second")), f"--zone-id={zone_id}")
+
+    assert list(done.specs) == [("@", "TXT")]
+
+
+def test_the_summary_neither_guesses_the_provider_nor_mentions_shared_zones(tmp_path: Path) -> None:
+    (tmp_path / "in.json").write_text(json.dumps(LISTED))
+    said = called("import", tmp_path / "in.json", "--zone=dns/z").err
+
+    assert [words in said for words in ("adopt existing records", "a guess", "share the zone")] == [True, False, False]
+
+
 def test_the_listing_of_a_private_zone_gets_a_warning(tmp_path: Path) -> None:
     start = LISTED[0] | {"rrdatas": [SOA.replace("cloud-a1", "gcp-private")]}
 

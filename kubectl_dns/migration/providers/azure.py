@@ -86,7 +86,7 @@ def _credentials(draft: Draft) -> None:
     secrets.require(draft, {keys.SECRET_KEY: ""}, "aadClientSecret of azure.json")
     words = f"a client secret is assumed. Otherwise add --set {WORKLOAD_IDENTITY}=true or {keys.MANAGED_IDENTITY}=true"
     draft.note(Fate.REMARK, "the credentials", words)
-    draft.rights.append(Step("The roles of ExternalDNS's application are enough."))
+    draft.note(Fate.REMARK, "the rights", "the roles of ExternalDNS's application are enough")
 
 
 def _known(draft: Draft, key: str) -> str:

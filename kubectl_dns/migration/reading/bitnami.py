@@ -15,6 +15,8 @@ _READ = {
     "rfc2136": {"kerberosConfig", "kerberosPassword", "kerberosUsername", "secretName", "tsigSecret"},
 }
 """The keys that become variables, by provider."""
+_IN_FILE = {"azure": {"aadClientSecret"}}
+"""The keys that go into a file of credentials. The report says how to store them."""
 
 
 def container(values: Document, name: str, provider: str) -> Document:
@@ -29,7 +31,7 @@ def container(values: Document, name: str, provider: str) -> Document:
 
 def unknown(values: Document) -> Iterator[str]:
     """Yield the paths below a provider's key that are not read."""
-    for provider, known in {**{name: set() for name in clouds.NAMES}, **_READ}.items():
+    for provider, known in {**{name: set() for name in clouds.NAMES}, **_READ, **_IN_FILE}.items():
         paths = (f"{provider}.{key}" for key in mapping(values, provider) if key not in known)
         yield from (path for path in paths if path not in CHARTS[BITNAMI].flags)
 

@@ -56,6 +56,7 @@ def test_bitnamis_values_have_the_whole_file_and_its_secret_is_not_shown() -> No
     assert done.spec["config"] == PLACE | APPLICATION | {"azure-cloud": "USGovernment"}
     assert "--from-file=clientSecret=FILE" in done.report
     assert SECRET not in str(done)
+    assert [words for words in ("azure.aadClientSecret", "Grant the rights") if words in done.report] == []
 
 
 def test_the_zone_name_filter_finds_a_zone_above_the_domain_and_the_domain_still_limits_the_names() -> None:
