@@ -197,3 +197,25 @@ def test_a_full_name_is_answered_with_the_relative_one(tmp_path: Path, name: str
     done = planned(tmp_path, [shared("www"), changed(TENANT, spec__name=name)])
 
     assert (done.status, said in done.out, "can add a rule" in done.out) == (1, True, needs_rule)
+
+
+@pytest.mark.parametrize(
+    ("group", "name", "shown"),
+    [("a", "new", "alias to addresses/old -> alias to addresses/new  ("), ("b", "old", "options.alias.resourceID")],
+)
+def test_a_change_of_an_azure_alias_shows_the_whole_id_only_if_needed(
+    group: str, name: str, shown: str, tmp_path: Path
+) -> None:
+    before, after = (
+        changed(
+            RECORD_SET,
+            spec__provider__name="azure.dns.appthrust.io",
+            spec__ttl=ABSENT,
+            spec__a=ABSENT,
+            spec__options={
+                "alias": {"resourceID": "/subscriptions/s/resourceGroups/{}/providers/p/addresses/{}".format(*each)}
+            },
+        )
+        for each in (("a", "old"), (group, name))
+    )
+    assert shown in planned(tmp_path, [after], [before]).out
