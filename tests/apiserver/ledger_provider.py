@@ -3,12 +3,13 @@
 from typing import Any
 
 from e2e.kube import Kube, KubeError
+from libdnsapi.api._providers import BUILT_IN
 from tests.apiserver.manifests import API, Document
 
 FINALIZER = "example.dns.appthrust.io/zoneunit-finalizer"
 SINCE = "2026-01-01T00:00:00Z"
 KINDS = ("ZoneUnit", "ZoneUnitSlice")
-WITHOUT_HOSTED_ZONE_ID = ("cloudflare.dns.appthrust.io", "rfc2136.dns.appthrust.io")
+WITHOUT_HOSTED_ZONE_ID = {row.group for row in BUILT_IN if row.name != "route53"}
 """The webhook refuses data that a Provider does not declare."""
 
 

@@ -53,7 +53,7 @@ def cluster(control_plane: ControlPlane, kube: Kube, tmp_path_factory: pytest.Te
     with (folder / "core.log").open("wb") as log, subprocess.Popen(command, stderr=log) as core:  # noqa: S603 — ours
         try:
             with admission(control_plane, kube, folder):
-                eventually(partial(verdicts, kube), lambda found: "unknown" not in found.values(), what="three Zones")
+                eventually(partial(verdicts, kube), lambda found: "unknown" not in found.values(), what="the Zones")
                 yield kube
         finally:
             core.kill()
@@ -129,7 +129,9 @@ def test_a_plan_says_what_applying_does(cluster: Kube, kubeconfig: Path, tmp_pat
         for kind in ("Zone", "RecordSet"):
             invalid |= applied(cluster, (new[key] for key in sorted(touched & new.keys()) if key[0] == kind))
             settle(cluster, {}, "verdicts on all objects")
-        for key in sorted(touched - new.keys()):
+        # Refused ones go first. The API server can ignore a finalizer that core adds while it deletes the object.
+        before = verdicts(cluster)
+        for key in sorted(touched - new.keys(), key=lambda key: (before.get(key) != "refused", key)):
             cluster.delete(API, *key)
 
         assert {key: plan[key] for key in invalid} == dict.fromkeys(invalid, "refused")
