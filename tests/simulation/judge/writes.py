@@ -150,8 +150,13 @@ class KeyWrite:
         return is_permitted and any(self.objects.admissions(claim, since))
 
     def _only_drops_values(self) -> bool:
-        """Return True if the write is an edit of a record set with ids that needs no new record."""
-        claims = (claim for claim in self.owners if not self.objects.noticed(claim.deleted_at, self.write.sent_at))
+        """Return True if the write is an edit that needs no new record. A retained RecordSet finishes its edit."""
+        sent_at = self.write.sent_at
+        claims = (
+            claim
+            for claim in self.owners
+            if claim.may_be_retained or not self.objects.noticed(claim.deleted_at, sent_at)
+        )
         return any(version.content == self._kept for claim in claims for version in claim.versions.values())
 
     def _withdraws(self) -> bool:
