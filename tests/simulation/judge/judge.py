@@ -196,7 +196,9 @@ class Judge:
         for claim in self.objects.claims.values():
             if held and claim.deleting:
                 claim.tokens.add(held["token"])
-            if self._unanswered and claim.placed_at < inf and (self.ownership.ours_at(claim.key) or not claim.leaves):
+            may_be_created = not claim.was_programmed and not self.objects.noticed(claim.deleted_at, self.objects.now)
+            may_be_written = self.ownership.ours_at(claim.key) or not claim.leaves or may_be_created
+            if self._unanswered and claim.placed_at < inf and may_be_written:
                 self.ownership.unanswered[claim.key].update(each.content for each in claim.versions.values())
 
     def _ledger_changed(self, ledger: Document) -> None:
