@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 from kubectl_dns import members, problems
 from kubectl_dns.claimed_record import FROM_ZONE, ClaimedRecord, as_reference
 from kubectl_dns.errors import FORBIDDEN, CommandError, RequestError
-from libdnsapi.api.azure._resources import shown_alias
+from libdnsapi.api._resource_aliases import shown_alias
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.dns import _quoting, _rdata

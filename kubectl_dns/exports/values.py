@@ -6,7 +6,7 @@ import dns.exception
 import dns.name
 
 from kubectl_dns.claims import ALIAS
-from libdnsapi.api.azure._resources import ALIAS_TO
+from libdnsapi.api._resource_aliases import ALIAS_TO
 from libdnsapi.dns import _generic, _quoting, _rdata
 
 

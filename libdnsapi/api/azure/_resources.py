@@ -13,7 +13,6 @@ GROUP_PATTERN = "^[^/?#% ]*[^/?#% .]$"
 """Azure allows letters of all scripts. These characters would change the path of a request."""
 GUID_WORDS = "must be a GUID such as 11111111-1111-1111-1111-111111111111"
 GROUP_WORDS = "must be the name of a resource group, not its id"
-ALIAS_TO = "alias to "
 _RESOURCE = re.compile(
     r"/subscriptions/([^/]+)/resourceGroups/([^/]+)/providers/Microsoft\.Network/(private)?dnsZones/([^/]+)"
     r"(?:/[a-z]+/([^/]+))?",
@@ -57,12 +56,6 @@ class DnsResource:
     scope: ZoneScope
     domain: str
     name: str = ""
-
-
-def shown_alias(resource_id: str) -> str:
-    """Return kind and name of an alias's target, for people. Its whole id would show the subscription."""
-    _, provider, rest = resource_id.lower().partition("/providers/")
-    return ALIAS_TO + (rest.partition("/")[2] if provider else "an Azure resource")
 
 
 def dns_resource(resource_id: str) -> DnsResource | None:
