@@ -1,5 +1,6 @@
 """Stories about a shared hosted zone. The judge checks each; the assertions add what a user sees."""
 
+from libdnsapi.api.names import SHARED_TAG
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_group_stories import BLUE, GREEN, members
 from tests.simulation.test_stories import WWW, answers, publish, status
@@ -62,3 +63,16 @@ def test_blue_and_green_shift_their_weights_and_leave_separately() -> None:
         s.tenants.delete(BLUE)
         s.time.wait(60)
         assert members(s) == {"green": (300, 100)}
+
+
+def test_a_deletion_from_before_the_tag_is_not_repeated_for_foreign_content() -> None:
+    with Simulation("route53", clusters=2) as s:
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(60)
+        s.machine.kill("engine", down_for=7200)
+        s.owner.edit_class(tags={SHARED_TAG: "true"})
+        s.machine.kill_at("write", after=True, down_for=1)
+        s.stranger.write("add", "www", "A")
+        s.tenants.delete("team-a/www-a")
+        s.time.wait(7400)
+        assert answers(s) == ["192.0.1.1", "192.0.9.1"]

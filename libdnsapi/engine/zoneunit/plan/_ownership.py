@@ -49,6 +49,8 @@ def own_part(item: Item, observed: RecordSet, context: NameContext) -> RecordSet
     intents, deleted = context.intents.get(item.key, ()), context.deleted.get(item.key, ())
     digest = context.dialect.digest(observed) if intents or deleted else ""
     is_deleted_again = fingerprints.replaced(digest) in deleted and not observed.handles
+    if is_deleted_again and context.is_shared and item.facts.mark is not None and not item.facts.mark.digest:
+        is_deleted_again = _is_as_marked(item, observed, context)  # before the tag, it may have been for drift
     return observed if digest in intents or is_deleted_again else None
 
 
