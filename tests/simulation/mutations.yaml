@@ -94,7 +94,7 @@
   new: return
   provider: rfc2136
 - rule: A reconcile request causes a comparison
-  seed: 23
+  story: test_a_reconcile_request_finds_an_edit_without_a_new_serial
   function: engine.observe:_read_on
   old: whole=_needs_all(snapshot, memory)
   new: whole=not memory.list_at or snapshot.now >= memory.list_at

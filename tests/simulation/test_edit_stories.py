@@ -115,3 +115,13 @@ def test_the_id_of_a_change_outlasts_a_failed_write_of_the_ledger(*, applied: bo
         s.tenants.edit(WWW, series=2)
         s.time.wait(60)
         assert (answers(s), status(s).partition(":")[0]) == (["192.0.2.1"], "ProviderChangePending")
+
+
+def test_a_reconcile_request_finds_an_edit_without_a_new_serial() -> None:
+    with Simulation("rfc2136") as s:
+        publish(s, "www")
+        s.stranger.write("put", "www", "A", new_version=False)
+        s.time.wait(90)
+        s.owner.ask_for_comparison()
+        s.time.wait(200)
+        assert answers(s) == ["192.0.1.1"]
