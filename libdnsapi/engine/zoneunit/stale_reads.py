@@ -75,11 +75,14 @@ def _is_new(item: Item) -> bool:
 def _meets_records(item: Item, records: Records, owned: Owned, dialect: Dialect) -> bool:
     """Return True if the known records prevent this item from being published, or if it would adopt them.
 
-    Records of other items do not count, because these hand over the name or are deleted. An adoption with `whenMissing:
-    Create` is not refused if there is no record set. A CNAME conflicts with every other type.
+    Records of other items are no obstacle, because these hand over the name or are deleted. One that is retained can be
+    adopted. An adoption with `whenMissing: Create` is not refused if there is no record set. A CNAME conflicts with
+    every other type.
     """
-    if item.desired is None or (item.name, item.set_key) in owned:
+    if item.desired is None:
         return False
+    if (item.name, item.set_key) in owned:
+        return item.adopts
     seen = records.get(item.name, ())
     others = [found for found in seen if (item.name, found.key.set_key) not in owned]
     if blocked_by(item.desired, others, dialect) is not None or any(found.key.type == item.type for found in others):
