@@ -18,6 +18,7 @@ from core_controller.zoneunit.caches import (
     CoreCaches,
 )
 from core_controller.zoneunit.gather import CoreGatherer
+from core_controller.zoneunit.late_finalizers import LateFinalizers
 from core_controller.zoneunit.reconciler import CoreReconciler, DirtyNames
 from core_controller.zoneunit.status_backfill import Renewal
 from core_controller.zoneunit.statuses import ClaimStatuses
@@ -123,4 +124,5 @@ def zoneunit_caches(manager: Manager) -> CoreCaches:
             ZONE_UNIT_SLICES, ZoneUnitSlice, indexers=SLICE_INDEXES, parsed=PARSED_LEDGERS, page=LEDGERS_A_PAGE
         ).store,
         unwritable=UnwritableClaims(manager.clock),
+        late_finalizers=LateFinalizers(manager.clock),
     )

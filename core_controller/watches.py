@@ -72,6 +72,7 @@ class Mappers:
 
     def record_set(self, change: Change[RecordSet]) -> None:
         """Mark a claim's owner name in its Zone, unless the only change is the status that core wrote."""
+        self._caches.late_finalizers.note(change, from_list=self._caches.record_sets.is_replacing)
         old, new = change.old, change.new
         if old is not None and new is not None and self._is_own_write(old, new):
             return

@@ -4,6 +4,7 @@ from collections import OrderedDict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+from core_controller.zoneunit.late_finalizers import LateFinalizers
 from core_controller.zoneunit.unwritable import UnwritableClaims
 from core_controller.zoneunit.usage import Rooms
 from libdnsapi.api.dns.provider import Provider
@@ -146,6 +147,7 @@ class CoreCaches:
     units: Store[ZoneUnit]
     slices: Store[ZoneUnitSlice]
     unwritable: UnwritableClaims
+    late_finalizers: LateFinalizers
     rooms: Rooms = field(default_factory=Rooms)
     own_statuses: OwnStatuses = field(default_factory=OwnStatuses)
     published: PublishedNames = field(default_factory=PublishedNames)

@@ -158,11 +158,14 @@ class CoreGatherer:
     def _owner(self, unit: ObjectKey, placed: PlacedItem) -> OwnerState:
         """Return whether the claim of an item still exists."""
         item = placed.item
-        claim = self._claim(item.key) if item is not None else None
-        if item is None or claim is None:
+        if item is None:
             return OwnerState.MISSING
+        if (claim := self._claim(item.key)) is None:
+            last = self._caches.late_finalizers.deleted(item.key)
+            is_deleted = last is not None and last.zone_key == unit and is_item_of(item, last)
+            return OwnerState.DELETED if is_deleted else OwnerState.MISSING
         same = claim.zone_key == unit and is_item_of(item, claim)
-        return OwnerState.PRESENT if same else OwnerState.REPLACED
+        return OwnerState.PRESENT if same else OwnerState.DELETED
 
     def _claim(self, key: ObjectKey) -> RecordSet | None:
         """Return a claim. One that cannot be parsed counts as missing, which never causes a deletion."""

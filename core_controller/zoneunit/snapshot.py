@@ -124,8 +124,8 @@ class OwnerState(Enum):
     """The claim exists and asks for this zone and record set."""
     MISSING = "missing"
     """There is no claim with that key. This alone never causes a deletion."""
-    REPLACED = "replaced"
-    """The claim with that key has another name or type. These are immutable, so the old claim was deleted."""
+    DELETED = "deleted"
+    """The claim's finalizer came too late, or the claim with that key has another name or type, which are immutable."""
 
 
 @dataclass(frozen=True, slots=True)

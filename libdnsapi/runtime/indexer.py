@@ -91,6 +91,8 @@ class Indexer(ABC, Generic[T, E, C]):
         self._entries: dict[ObjectKey, E] = {}
         self._tombstones: OrderedDict[ObjectKey, int] = OrderedDict()
         self._lists = 0
+        self.is_replacing = False
+        """True while a list replaces the content. Listeners may then have missed changes in between."""
         self._postings = {name: Postings() for name in self._indexers}
         self._listeners: list[Callable[[C], None]] = []
 
@@ -209,6 +211,13 @@ class Indexer(ABC, Generic[T, E, C]):
         """
         if rewound:
             self._rewind()
+        self.is_replacing = True
+        try:
+            await self._replace(objects, version)
+        finally:
+            self.is_replacing = False
+
+    async def _replace(self, objects: Sequence[RawObject], version: int) -> None:
         seen: set[ObjectKey] = set()
         async for batch in in_batches(objects):
             for found in batch:

@@ -519,6 +519,18 @@
   new: 'False'
   provider: route53
   story: test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name
+- rule: A RecordSet that went in spite of its new finalizer leaves no record
+  function: core.late_finalizers:_is_admitted
+  old: is_added and
+  new: False and
+  provider: rfc2136
+  story: test_a_late_finalizer_leaves_no_orphan
+- rule: An adoption reads a name that another item still seems to own
+  function: engine.stale_reads:_meets_records
+  old: "owned:\n        return item.adopts"
+  new: "owned:\n        return False"
+  provider: rfc2136
+  story: test_an_adoption_reads_the_name_although_the_cache_still_shows_its_former_owner
 
 # The history
 - rule: A batch that a crash has lost is a gap

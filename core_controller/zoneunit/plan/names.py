@@ -53,7 +53,7 @@ def _evict(snapshot: UnitSnapshot, group: NameGroup, placement: ItemPlacement) -
 
 
 def _clean_up(group: NameGroup, placement: ItemPlacement) -> None:
-    """Remove old copies of moved items and items whose deletion is over; mark items of replaced claims as deleted.
+    """Remove old copies of moved items and items whose deletion is over; mark items of former claims as deleted.
 
     The old copy of a moved item goes first: if it outlived the new one it would count as the item again. It goes only
     once the provider has seen the new copy, because the caches may show a slice that does not exist any more.
@@ -69,7 +69,7 @@ def _clean_up(group: NameGroup, placement: ItemPlacement) -> None:
             if newest[key].is_reported:
                 placement.remove(placed, successor=newest[key])
             continue
-        if group.owners.get(key) is OwnerState.REPLACED and not placed.item.is_leaving:
+        if group.owners.get(key) is OwnerState.DELETED and not placed.item.is_leaving:
             placement.update(placed, leaving(placed.item))
         claim = claims.get(key)
         if placed.item.is_leaving and _is_released(claim, placed.item) and places[key] == 1 and placed.is_clean:

@@ -124,7 +124,7 @@ def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[Obj
     for key, placed in newest_places(group.items).items():
         state = group.owners.get(key, OwnerState.MISSING)
         if placed.item is not None:
-            goes = key in going or state is OwnerState.REPLACED
+            goes = key in going or state is OwnerState.DELETED
             found.append(ItemOwner(leaving(placed.item) if goes else placed.item, state))
     return found
 

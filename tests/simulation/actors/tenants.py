@@ -94,6 +94,20 @@ class Tenants:
         for claim in claims:
             self._world.delete(RECORD_SETS, _key(claim))
 
+    def delete_while_admitted(self, claim: str, *, lasts: float) -> None:
+        """Begin a deletion just before core adds the finalizer, which then does not stop it.
+
+        For the judge it is an ordinary deletion that must be over in two minutes.
+        """
+        while not self._api.read(RECORD_SETS, _key(claim))["metadata"].get("finalizers"):
+            self._world.run(self._api.changed[RECORD_SETS].wait())
+        self._world.wait(lasts)
+        last = self._api.drop(RECORD_SETS, _key(claim))
+        last = {**last, "metadata": {**last["metadata"], "deletionTimestamp": "now"}}
+        self._world.judge.object_changed("RecordSet", "MODIFIED", last)
+        self._world.wait(120)
+        self._world.judge.object_changed("RecordSet", "DELETED", last)
+
     def retain(self, claim: str, *, policy: str | None = "Retain") -> None:
         self._world.annotate(RECORD_SETS, _key(claim), "deletion-policy", policy)
 

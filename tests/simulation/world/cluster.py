@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
-from libdnsapi.api.meta import JsonObject, ResourceType
+from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.runtime.kubernetes import EventType, WatchEvent
 from libdnsapi.testing.faults import WRITES
 from libdnsapi.testing.kubernetes import FakeKubernetes
@@ -28,10 +28,21 @@ class ApiServer(FakeKubernetes):
         self.changed: dict[ResourceType, asyncio.Event] = defaultdict(asyncio.Event)
         self.watchers: list[Watcher] = []
 
-    def _tell(self, kind: EventType, resource: ResourceType, old: JsonObject | None, new: JsonObject) -> None:
-        del old
+    def drop(self, resource: ResourceType, key: ObjectKey) -> JsonObject:
+        """End a deletion that began before the object had a finalizer. The caller tells the watchers."""
+        self._version += 1
+        last = self._objects[resource].pop(key)
+        last = {**last, "metadata": {**last["metadata"], "resourceVersion": str(self._version)}}
+        self._send("DELETED", resource, last)
+        return last
+
+    def _send(self, kind: EventType, resource: ResourceType, new: JsonObject) -> None:
         self.changes[resource].append((self._version, kind, new))
         self.changed.pop(resource, asyncio.Event()).set()
+
+    def _tell(self, kind: EventType, resource: ResourceType, old: JsonObject | None, new: JsonObject) -> None:
+        del old
+        self._send(kind, resource, new)
         for watcher in self.watchers:
             watcher(resource.kind, kind, new)
 

@@ -1,0 +1,47 @@
+"""Stories about deletions that race with other steps. The judge checks each; the assertions add what a user sees."""
+
+import pytest
+
+from tests.simulation.simulation import Simulation
+from tests.simulation.test_stories import WWW, answers, status
+
+
+@pytest.mark.parametrize("lasts", [0, 0.02, 0.1])
+def test_a_record_set_that_is_deleted_in_spite_of_its_new_finalizer_leaves_nothing(lasts: float) -> None:
+    with Simulation("route53") as s:
+        s.time.wait(60)
+        s.tenants.create("team-a", "www", "A")
+        s.tenants.delete_while_admitted(WWW, lasts=lasts)
+        assert answers(s) == []
+        s.tenants.create("team-b", "www", "A", series=2)
+        s.time.wait(120)
+        assert answers(s) == ["192.0.2.1"]
+
+
+def test_a_late_finalizer_leaves_no_orphan() -> None:
+    with Simulation("rfc2136") as s:
+        s.time.wait(60)
+        s.tenants.create("team-a", "www", "A")
+        s.tenants.delete_while_admitted(WWW, lasts=0.1)
+        s.time.wait(10)
+        assert answers(s) == []
+
+
+def test_an_adoption_reads_the_name_although_the_cache_still_shows_its_former_owner() -> None:
+    with Simulation("rfc2136", deletes_zones=True) as s:
+        s.tenants.create("dns", "shop", "SRV", series=2, size=12, twin="-b")
+        s.tenants.create("team-b", "api", "NS", series=1, size=12, twin="")
+        s.tenants.create("team-a", "shop", "SRV", series=3, size=2, twin="-b")
+        s.tenants.create("team-a", "shop", "NS", series=1, size=12, twin="")
+        s.tenants.replace("dns/shop-srv-b", "NS", series=1, pause=1)
+        s.tenants.delete("dns/shop-ns")
+        s.time.wait(5)
+        s.tenants.adopt("dns", "shop", "NS", twin="-b")
+        s.tenants.abandon("team-a/shop-srv-b")
+        s.tenants.retain("team-a/shop-ns")
+        s.owner.allow("mail")
+        s.time.wait(1)
+        s.machine.delay_watch("engine", "ZoneUnitSlice", 800)
+        s.tenants.delete("team-a/shop-ns")
+        s.time.wait(10)
+        assert status(s, "dns/shop-ns-b").startswith("Programmed:")
