@@ -98,3 +98,32 @@ def test_an_entry_describes_old_records_with_different_ttls(provider: str) -> No
         s.owner.ask_for_comparison()
         s.time.wait(60)
         assert "text" in s.world.judge.history.entries[-1]["old"]
+
+
+def test_a_ledger_that_goes_while_the_controller_is_down_takes_the_gap_with_it() -> None:
+    with Simulation("no-promises", deletes_zones=True) as s:
+        s.tenants.create("team-a", "api", "SRV", series=3, size=1, twin="")
+        s.tenants.create("team-b", "www", "SRV", series=2, size=12, twin="-b")
+        s.tenants.create("team-a", "mail", "SRV", series=1, size=2, twin="")
+        s.time.wait(60)
+        s.tenants.replace("team-a/api-srv", "CNAME", series=2, pause=0)
+        s.time.wait(1)
+        s.owner.delete_zone(with_ledger=True)
+        s.machine.replace_leader("write", skip=0, frozen_for=16)
+        s.tenants.delete(
+            "team-a/shop-ns",
+            "team-a/mail-srv-b",
+            "dns/www-ds",
+            "team-a/shop-ds-b",
+            "team-b/www-srv-b",
+            "team-a/mail-srv",
+            "team-a/api-cname",
+            "team-b/shop-ns",
+        )
+        s.time.wait(40)
+        s.tenants.retain("team-a/mail-srv")
+        s.time.wait(0.3)
+        s.owner.confirm()
+        s.time.wait(5)
+        s.owner.keep()
+    assert not s.world.judge.history.gaps

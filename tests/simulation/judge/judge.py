@@ -185,6 +185,7 @@ class Judge:
         if gone:
             self.ownership.markers.disown(self.ownership.records.values())
             self.networks.ledger_gone()
+            self.history.ledger_gone()
         self._unit, status = unit, unit.get("status", {})
         changes = status.get("provider", {}).get("state", {}).get("pendingRecordSetChanges", ())
         self._unanswered = [_sent_at(each) for each in changes if each["id"] in ("", "partly")]
