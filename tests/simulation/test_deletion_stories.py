@@ -45,3 +45,18 @@ def test_an_adoption_reads_the_name_although_the_cache_still_shows_its_former_ow
         s.tenants.delete("team-a/shop-ns")
         s.time.wait(10)
         assert status(s, "dns/shop-ns-b").startswith("Programmed:")
+
+
+def test_a_record_goes_when_the_zone_bars_the_successor_that_blocks_a_second_one() -> None:
+    with Simulation("no-promises", deletes_zones=True) as s:
+        s.owner.allow_adoption(allowed=True)
+        s.external_dns.publish("blue", "api", "AAAA", series=1)
+        s.tenants.create("team-a", "api", "TXT", series=2, size=3, twin="-b")
+        s.time.wait(60)
+        s.tenants.take_over("team-a/api-cname-b", owner="blue", overwrite=True, preview=False, series=1, size=2)
+        s.time.wait(1)
+        s.tenants.replace("team-a/api-txt-b", "CNAME", series=1, pause=1)
+        s.time.wait(1)
+        s.owner.allow_adoption(allowed=False)
+        s.time.wait(10)
+        assert answers(s, "api", "TXT") == []

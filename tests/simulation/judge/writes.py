@@ -211,14 +211,20 @@ class KeyWrite:
         return is_sibling and touched_at > self.write.sent_at - COMPARISON
 
     def _is_refused_second(self, new: Claim) -> bool:
-        """Return True if core refuses this successor, and had asked for the deletion for one that is deleted by now."""
+        """Return True if core refuses this successor, and had asked for the deletion for one that is out by now."""
         since = min((old.deleted_at for old in self.owners), default=inf)
         others = (
             *self.objects.at(self.key.name),
             *(old for old in self.objects.former if old.key.name == new.key.name),
         )
         firsts = (each for each in others if each.namespace == new.namespace and each not in self.owners)
-        return new.placed_at == inf and any(each.placed_at < inf and since <= each.deleted_at < inf for each in firsts)
+        placed = (each for each in firsts if each.placed_at < inf)
+        return new.placed_at == inf and any(since <= each.deleted_at < inf or self._is_barred(each) for each in placed)
+
+    def _is_barred(self, claim: Claim) -> bool:
+        """Return True if the Zone may have stopped allowing a claim that still exists."""
+        objects, sent_at = self.objects, self.write.sent_at
+        return not claim.deleting and not all((*objects.admissions(claim, sent_at), *objects.permits(claim, sent_at)))
 
     def _spares(self, new: Claim) -> bool:
         """Return True if the call leaves alone exactly the successor's records, which a stranger has deleted since."""
