@@ -71,6 +71,15 @@ class Traits:
     """
     names_zones: bool = False
     """`Dialect.adopted_zone` may return a `ProviderZone.name` instead of an id, and `Service.zone` takes both."""
+    bulk: bool = False
+    """Without `atomic`: one call takes up to 50 names, and a failed call may have applied any part of them."""
+    adjusts_ttl: bool = False
+    """The provider may store another TTL than it gets. The record set is still ours, and has a warning."""
+    best_effort: bool = False
+    """Without any error, a list may lack records and a write may be ignored.
+
+    The engine then believes an absence only after two lists, and a change only when a list shows it.
+    """
 
 
 @dataclass(frozen=True, slots=True)

@@ -34,6 +34,18 @@ class IdentityAdapter(ServiceSource[IdentityT_contra], Protocol[IdentityT_contra
     Inherit from this class. Only `check` and `service` have no default.
     """
 
+    def serves(self, identity: IdentityT_contra) -> bool:
+        """Return False if the identity is for another process. Pure.
+
+        This process then writes no status for it, and never passes it to the other methods.
+        """
+        del identity
+        return True
+
+    def served(self) -> str:
+        """Return which identities `serves` accepts. The text completes the sentence "It serves only ..."."""
+        return "other ones"
+
     def refusal(self, identity: IdentityT_contra) -> Verdict | None:
         """Return why this spec can never work (`api.verdicts.refused`), or None. Pure: it makes no call.
 
