@@ -28,6 +28,7 @@ jobs:
           - rfc2136
           - google
           - azure
+          - bridge
           # End of providers.
           - webhook
           - cli

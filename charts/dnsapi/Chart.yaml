@@ -26,6 +26,9 @@ dependencies:
   - name: azure
     version: 0.3.0
     condition: azure.enabled
+  - name: bridge
+    version: 0.3.0
+    condition: bridge.enabled
   # End of providers.
   - name: webhook
     version: 0.3.0

@@ -127,6 +127,10 @@ azure:
   # Install the Azure controller.
   enabled: false
 
+bridge:
+  # Install the bridge to webhook providers.
+  enabled: false
+
 # End of providers.
 
 webhook:

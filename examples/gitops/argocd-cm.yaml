@@ -313,6 +313,44 @@ data:
       end
     end
     return health
+  resource.customizations.health.bridge.dns.appthrust.io_BridgeIdentity: |
+    local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local wanted = { "Accepted", "Ready" }
+    local health = { status = "Progressing", message = "Nobody has decided about it yet" }
+    if obj.metadata.deletionTimestamp ~= nil then
+      health.message = "Being deleted"
+      return health
+    end
+    if obj.status ~= nil and obj.status.paused ~= nil then
+      return { status = "Suspended", message = "Paused since " .. obj.status.paused.since }
+    end
+    local found = {}
+    if obj.status ~= nil and obj.status.conditions ~= nil then
+      for _, condition in ipairs(obj.status.conditions) do
+        found[condition.type] = condition
+      end
+    end
+    for _, name in ipairs(wanted) do
+      local condition = found[name]
+      if condition == nil or (condition.observedGeneration or 0) < obj.metadata.generation then
+        return health
+      end
+      if condition.status ~= "True" then
+        health.message = condition.reason .. ": " .. (condition.message or "")
+        if condition.status == "False" and not waiting[condition.reason] then
+          health.status = "Degraded"
+        end
+        return health
+      end
+    end
+    health.status = "Healthy"
+    health.message = table.concat(wanted, ", ")
+    if obj.status.warnings ~= nil then
+      for _, warning in ipairs(obj.status.warnings) do
+        health.message = health.message .. "; " .. warning.reason .. ": " .. warning.message
+      end
+    end
+    return health
   resource.customizations.health.externaldns.k8s.io_DNSProvider: |
     local waiting = { ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Ready" }

@@ -77,6 +77,14 @@ spec:
         has(status.conditions) && status.conditions.exists(c, c.type in ['Accepted', 'Ready'] && c.status == 'False' && c.observedGeneration == metadata.generation && !(c.reason in ['ProviderChangeDeferred', 'ProviderChangePending', 'ProviderIdentityNotReady', 'ProviderUnavailable', 'ReconcileError', 'WouldAdopt', 'WouldCorrect', 'WouldCreate', 'WouldOverwrite']))
       current: >-
         has(status.conditions) && status.conditions.exists(c, c.type == 'Accepted' && c.status == 'True' && c.observedGeneration == metadata.generation) && status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' && c.observedGeneration == metadata.generation)
+    - apiVersion: bridge.dns.appthrust.io/v1alpha1
+      kind: BridgeIdentity
+      inProgress: >-
+        !(has(status.conditions) && status.conditions.exists(c, c.type in ['Accepted', 'Ready'] && c.status == 'False' && c.observedGeneration == metadata.generation && !(c.reason in ['ProviderChangeDeferred', 'ProviderChangePending', 'ProviderIdentityNotReady', 'ProviderUnavailable', 'ReconcileError', 'WouldAdopt', 'WouldCorrect', 'WouldCreate', 'WouldOverwrite']))) && !(has(status.conditions) && status.conditions.exists(c, c.type == 'Accepted' && c.status == 'True' && c.observedGeneration == metadata.generation) && status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' && c.observedGeneration == metadata.generation))
+      failed: >-
+        has(status.conditions) && status.conditions.exists(c, c.type in ['Accepted', 'Ready'] && c.status == 'False' && c.observedGeneration == metadata.generation && !(c.reason in ['ProviderChangeDeferred', 'ProviderChangePending', 'ProviderIdentityNotReady', 'ProviderUnavailable', 'ReconcileError', 'WouldAdopt', 'WouldCorrect', 'WouldCreate', 'WouldOverwrite']))
+      current: >-
+        has(status.conditions) && status.conditions.exists(c, c.type == 'Accepted' && c.status == 'True' && c.observedGeneration == metadata.generation) && status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' && c.observedGeneration == metadata.generation)
     - apiVersion: externaldns.k8s.io/v1alpha1
       kind: DNSProvider
       inProgress: >-

@@ -190,7 +190,7 @@ import|--zone|zone|The Zone of the RecordSets. NAMESPACE/NAME needs no cluster. 
 import|--domain|text|The zone's domain, if FILE does not contain it.
 import|--owner|text|Put these names into another namespace, such as 'team-a=*.apps,www'; can be given several times.
 import|--format|bind,route53,gcloud,azure,octodns,terraform,dnsendpoint,manifests|The file's format. Default: detected from the content.
-import|--provider|text|The Zone's provider: route53, cloudflare, rfc2136, google, azure or NAME/VERSION. Default: the one that FILE names, else a guess.
+import|--provider|text|The Zone's provider: route53, cloudflare, rfc2136, google, azure, bridge or NAME/VERSION. Default: the one that FILE names, else a guess.
 import|--zone-id|text|The zone's id at its provider. Chooses a zone of a Terraform state, and is needed for aliases within a zone.
 import|--default-ttl|text|TTL of records for which FILE has none. Default: 3600 for octoDNS, 300 for DNSEndpoints.
 import|--octodns-target|text|The provider's name in octoDNS's configuration, for records with `included` or `excluded`.

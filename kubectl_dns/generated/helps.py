@@ -376,9 +376,9 @@ Options:
                                   The file's format. Default: detected from
                                   the content.
   --provider PROVIDER             The Zone's provider: route53, cloudflare,
-                                  rfc2136, google, azure or NAME/VERSION.
-                                  Default: the one that FILE names, else a
-                                  guess.
+                                  rfc2136, google, azure, bridge or
+                                  NAME/VERSION. Default: the one that FILE
+                                  names, else a guess.
   --zone-id ID                    The zone's id at its provider. Chooses a
                                   zone of a Terraform state, and is needed for
                                   aliases within a zone.

@@ -8,6 +8,7 @@ from typing import cast
 from pydantic import JsonValue
 
 from libdnsapi.api.azure._identity import AzureIdentity
+from libdnsapi.api.bridge.identity import BridgeIdentity
 from libdnsapi.api.cloudflare.identity import CloudflareIdentity
 from libdnsapi.api.dns._zonegrant import ZoneGrant
 from libdnsapi.api.dns._zonehistory import ZoneHistory
@@ -35,6 +36,7 @@ MODELS: Mapping[str, type[KubernetesObject]] = {
         ZoneGrant,
         ZoneHistory,
         AzureIdentity,
+        BridgeIdentity,
         GoogleIdentity,
         Route53Identity,
         CloudflareIdentity,

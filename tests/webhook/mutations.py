@@ -23,6 +23,7 @@ BUILDERS: dict[str, Callable[[], JsonObject]] = {
     "ZoneGrant": objects.zone_grant,
     "ZoneHistory": objects.zone_history,
     "AzureIdentity": objects.azure_identity,
+    "BridgeIdentity": objects.bridge_identity,
     "GoogleIdentity": objects.google_identity,
     "Route53Identity": objects.identity,
     "CloudflareIdentity": objects.cloudflare_identity,

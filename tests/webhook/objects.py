@@ -16,6 +16,7 @@ _GROUPS = {
     "dns": "dns.appthrust.io",
     "route53": "route53.dns.appthrust.io",
     "google": "google.dns.appthrust.io",
+    "bridge": "bridge.dns.appthrust.io",
     "azure": "azure.dns.appthrust.io",
     "cloudflare": "cloudflare.dns.appthrust.io",
     "rfc2136": "rfc2136.dns.appthrust.io",
@@ -235,6 +236,12 @@ def google_identity(**changes: JsonValue) -> JsonObject:
     """Return a valid GoogleIdentity."""
     spec: JsonObject = {"projectID": "acme-dns", "visibility": "Public", "credentials": {"runtime": {}}}
     return changed(_object("GoogleIdentity", "account", spec, group="google"), **changes)
+
+
+def bridge_identity(**changes: JsonValue) -> JsonObject:
+    """Return a valid BridgeIdentity."""
+    zone: JsonObject = {"domain": "example.com", "witness": {"name": "_dnsapi", "type": "TXT"}}
+    return changed(_object("BridgeIdentity", "home", {"instance": "home", "zones": [zone]}, group="bridge"), **changes)
 
 
 def cloudflare_identity(**changes: JsonValue) -> JsonObject:

@@ -329,6 +329,25 @@ groups:
       annotations:
         summary: '{{ $value | humanizePercentage }} of the calls of {{ $labels.identity }} get no answer.'
         runbook_url: RUNBOOKS/DnsapiAzureUnavailable.md
+  - name: dnsapi.bridge
+    rules:
+    - alert: DnsapiBridgeAbsent
+      expr: absent(leader_election_master_status{namespace="NAMESPACE",name="dnsapi-bridge"})
+      for: 5m
+      labels:
+        severity: critical
+      annotations:
+        summary: 'No pod of bridge in {{ $labels.namespace }} reports metrics: no change reaches Webhook providers.'
+        runbook_url: RUNBOOKS/DnsapiBridgeAbsent.md
+    - alert: DnsapiBridgeUnavailable
+      expr: sum by (namespace, identity) (rate(bridge_api_calls_total{outcome=~"Unavailable|UnknownOutcome"}[10m]))
+        / sum by (namespace, identity) (rate(bridge_api_calls_total[10m])) > 0.25
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: '{{ $value | humanizePercentage }} of the calls of {{ $labels.identity }} get no answer.'
+        runbook_url: RUNBOOKS/DnsapiBridgeUnavailable.md
   # End of providers.
   - name: dnsapi.webhook
     rules:

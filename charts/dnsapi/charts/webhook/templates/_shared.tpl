@@ -204,6 +204,14 @@ least:
     historyMaxAge: 1.0
     retryInitial: 0.1
     retryMax: 1.0
+  bridge:
+    apiTimeout: 1.0
+    credentialCheckInterval: 10.0
+    credentialRetryInterval: 1.0
+    driftInterval: 1.0
+    historyMaxAge: 1.0
+    retryInitial: 0.1
+    retryMax: 1.0
   cloudflare:
     apiTimeout: 1.0
     credentialCheckInterval: 10.0
@@ -271,6 +279,10 @@ most: 31622400.0
   identities: azureidentities
   name: azure
   pipelineType: azure
+- group: bridge.dns.appthrust.io
+  identities: bridgeidentities
+  name: bridge
+  pipelineType: ''
 {{- end }}
 
 {{- define "dnsapi.providerNames" -}}
@@ -279,6 +291,7 @@ most: 31622400.0
 - rfc2136
 - google
 - azure
+- bridge
 {{- end }}
 
 {{/*

@@ -40,7 +40,7 @@ webhooks:
       - name: "spec-or-status-changes"
         expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec))"
       - name: "not-the-built-in-provider"
-        expression: "request.operation != 'CREATE' || !(request.name in ['route53.dns.appthrust.io', 'cloudflare.dns.appthrust.io', 'rfc2136.dns.appthrust.io', 'google.dns.appthrust.io', 'azure.dns.appthrust.io'])"
+        expression: "request.operation != 'CREATE' || !(request.name in ['route53.dns.appthrust.io', 'cloudflare.dns.appthrust.io', 'rfc2136.dns.appthrust.io', 'google.dns.appthrust.io', 'azure.dns.appthrust.io', 'bridge.dns.appthrust.io'])"
     failurePolicy: "Fail"
     sideEffects: "None"
     admissionReviewVersions:
@@ -577,6 +577,41 @@ webhooks:
       - "v1"
     matchPolicy: "Equivalent"
     timeoutSeconds: {{ .Values.timeoutSeconds }}
+  - name: "bridgeidentity.validate.bridge.dns.appthrust.io"
+    clientConfig:
+      service:
+        namespace: {{ .Release.Namespace }}
+        name: {{ include "dnsapi.fullname" . }}
+        path: "/validate-bridge-dns-appthrust-io-v1alpha1-bridgeidentity"
+        port: 443
+      {{- with (include "webhook.caBundle" .) }}
+      caBundle: {{ . }}
+      {{- end }}
+    rules:
+      - apiGroups:
+          - "bridge.dns.appthrust.io"
+        apiVersions:
+          - "v1alpha1"
+        operations:
+          - "CREATE"
+          - "UPDATE"
+        resources:
+          - "bridgeidentities"
+          - "bridgeidentities/status"
+        scope: "Namespaced"
+    matchConditions:
+      - name: "not-by-our-controllers"
+        expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
+      - name: "not-being-deleted"
+        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
+      - name: "spec-or-status-changes"
+        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec))"
+    failurePolicy: "Fail"
+    sideEffects: "None"
+    admissionReviewVersions:
+      - "v1"
+    matchPolicy: "Equivalent"
+    timeoutSeconds: {{ .Values.timeoutSeconds }}
   - name: "dnsprovider.validate.externaldns.k8s.io"
     clientConfig:
       service:
@@ -1033,6 +1068,40 @@ webhooks:
           - "UPDATE"
         resources:
           - "azureidentities"
+        scope: "Namespaced"
+    matchConditions:
+      - name: "not-by-our-controllers"
+        expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
+      - name: "not-being-deleted"
+        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
+      - name: "spec-annotations-or-status-change"
+        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
+    failurePolicy: "Ignore"
+    sideEffects: "None"
+    admissionReviewVersions:
+      - "v1"
+    matchPolicy: "Equivalent"
+    timeoutSeconds: 3
+  - name: "bridgeidentity.warn.bridge.dns.appthrust.io"
+    clientConfig:
+      service:
+        namespace: {{ .Release.Namespace }}
+        name: {{ include "dnsapi.fullname" . }}
+        path: "/warn-bridge-dns-appthrust-io-v1alpha1-bridgeidentity"
+        port: 443
+      {{- with (include "webhook.caBundle" .) }}
+      caBundle: {{ . }}
+      {{- end }}
+    rules:
+      - apiGroups:
+          - "bridge.dns.appthrust.io"
+        apiVersions:
+          - "v1alpha1"
+        operations:
+          - "CREATE"
+          - "UPDATE"
+        resources:
+          - "bridgeidentities"
         scope: "Namespaced"
     matchConditions:
       - name: "not-by-our-controllers"

@@ -1,0 +1,20 @@
+"""`python -m e2e.emulators.bridge --port N --port-file PATH`: run it on loopback."""
+
+import argparse
+import asyncio
+import sys
+
+from e2e.emulators import program
+from e2e.emulators.bridge.app import serving
+from e2e.emulators.bridge.world import World
+
+
+async def run(parsed: argparse.Namespace) -> None:
+    """Serve until a signal."""
+    async with serving(World(), parsed.port) as url:
+        program.announce({"http": url}, parsed.port_file)
+        await asyncio.Event().wait()
+
+
+if __name__ == "__main__":
+    sys.exit(program.main("bridge", run(program.command_line("bridge", "Webhook provider for tests").parse_args())))

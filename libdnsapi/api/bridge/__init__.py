@@ -1,0 +1,1 @@
+"""The kinds of the bridge to ExternalDNS's webhook providers."""

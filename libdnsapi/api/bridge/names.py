@@ -1,0 +1,19 @@
+"""The names that follow from an instance of the bridge. Clusters store them, so they must never change."""
+
+from libdnsapi.api.names import GROUP
+
+BRIDGE_GROUP = f"bridge.{GROUP}"
+"""The API group of the identities, and the name of the Provider object."""
+INSTANCE_PATTERN = "^[a-z]([-a-z0-9]{0,18}[a-z0-9])?$"
+"""Short, because it becomes a part of the names of Kubernetes objects."""
+INSTANCE_WORDS = "must be a key of the chart value bridge.instances: up to 20 lower-case letters, digits and hyphens"
+
+
+def controller_name(instance: str) -> str:
+    """Return the `controllerName` of the ZoneClasses that an instance serves."""
+    return f"{BRIDGE_GROUP}/{instance}"
+
+
+def lease_name(instance: str) -> str:
+    """Return the name of an instance's Lease."""
+    return f"dnsapi-bridge-{instance}"

@@ -1,0 +1,1 @@
+"""The bridge to ExternalDNS's webhook providers: the protocol (`webhook`), its records (`entries`), and the adapter."""

@@ -1,0 +1,28 @@
+"""What the bridge can write, and what it promises: the engine's `Dialect`. Pure."""
+
+from bridge_controller.values import is_plain_text
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.engine.adapter import Guard, RecordSet, Terms, Traits, UnwritableError
+from libdnsapi.engine.dialect import ZoneFileDialect
+
+
+class BridgeDialect(ZoneFileDialect):
+    """The engine sees values as zone files write them. `values` translates them to and from the protocol."""
+
+    words = Terms(
+        provider="the webhook provider", zone="zone", event="Bridge", change="ApplyChanges", account="instance"
+    )
+    traits = Traits(guard=Guard.NONE, grants_zones=True, bulk=True, adjusts_ttl=True, best_effort=True)
+
+    def desired(self, item: RecordSetItem, domain: str) -> RecordSet:
+        """Return the record set that an item asks for. Refuses TXT values that providers would read differently."""
+        record_set = super().desired(item, domain)
+        if record_set.key.type == "TXT" and not all(map(is_plain_text, record_set.values)):
+            raise UnwritableError(
+                "a TXT value must have 1 to 255 printable ASCII characters, without quotes or backslashes: "
+                "webhook providers do not agree on how to write others"
+            )
+        return record_set
+
+
+DIALECT = BridgeDialect()

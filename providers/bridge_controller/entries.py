@@ -1,0 +1,55 @@
+"""The records of the protocol, which ExternalDNS calls endpoints, and the record sets that they make. Pure."""
+
+from collections.abc import Mapping, Sequence
+
+import msgspec
+
+from bridge_controller.values import canonical_name, value_of
+from libdnsapi.api.bridge.identity import TxtForm
+from libdnsapi.dns.presentation import meaning
+from libdnsapi.engine.adapter import RecordKey, RecordSet
+
+
+class Entry(msgspec.Struct, frozen=True, rename="camel", omit_defaults=True):
+    """One endpoint. Go leaves empty fields out, and other languages write null."""
+
+    dns_name: str | None = None
+    record_type: str | None = None
+    targets: tuple[str, ...] | None = None
+    ttl: int | None = msgspec.field(default=None, name="recordTTL")
+    set_identifier: str | None = None
+    labels: dict[str, str] | None = None
+    provider_specific: tuple[dict[str, str | None], ...] | None = None
+
+
+Entries = Mapping[RecordKey, Sequence[Entry]]
+_DECODER = msgspec.json.Decoder(list[Entry | None] | None)
+
+
+def read_entries(content: bytes) -> Entries:
+    """Return the entries of a JSON list by name and type. Raises ValueError.
+
+    One entry that cannot be read spoils the list: without it, a record would seem to be absent.
+    """
+    found: dict[RecordKey, list[Entry]] = {}
+    for entry in filter(None, _DECODER.decode(content) or ()):
+        if entry.dns_name and not entry.record_type:
+            raise ValueError("an entry has no type")
+        key = RecordKey(canonical_name(entry.dns_name or ""), (entry.record_type or "").upper())
+        found.setdefault(key, []).append(entry)
+    return found
+
+
+def record_set_of(key: RecordKey, entries: Sequence[Entry], txt: TxtForm) -> RecordSet:
+    """Merge the entries of one name and type. A TTL of 0 means that the provider has or tells none."""
+    values = sorted({value_of(key.type, target, txt) for entry in entries for target in entry.targets or ()})
+    ttl = min((entry.ttl for entry in entries if entry.ttl and entry.ttl > 0), default=None)
+    return RecordSet(key, ttl, tuple(values), foreign=_why_foreign(key, entries, values))
+
+
+def _why_foreign(key: RecordKey, entries: Sequence[Entry], values: Sequence[str]) -> str:
+    if any(entry.set_identifier for entry in entries):
+        return "a routing policy"
+    if not values:
+        return "an entry without values"
+    return "an alias" if key.type in {"A", "AAAA"} and meaning(key.type, values) is None else ""

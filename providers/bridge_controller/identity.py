@@ -1,0 +1,89 @@
+"""The identities of one instance: who may use it, and whether the provider lists their zones."""
+
+from bridge_controller.entries import Entries
+from bridge_controller.metrics import BridgeMetrics
+from bridge_controller.service import BridgeService
+from bridge_controller.settings import BridgeSettings
+from bridge_controller.transport import HttpTransport, Transport
+from bridge_controller.webhook import Webhook
+from bridge_controller.zones import ZoneView
+from libdnsapi.api.bridge.identity import BridgeIdentity
+from libdnsapi.api.conditions import Verdict
+from libdnsapi.api.dns.identity import IdentityStatus
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import ready, refused
+from libdnsapi.engine.context import AdapterContext
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.identity.adapter import CheckedCredentials, IdentityAdapter
+
+
+class BridgeIdentities(IdentityAdapter[BridgeIdentity]):
+    """The engine's `IdentityAdapter`. All identities share the one provider in the pod."""
+
+    def __init__(self, settings: BridgeSettings, context: AdapterContext, transport: Transport | None = None) -> None:
+        """Call nobody yet."""
+        self._settings, self._clock = settings, context.clock
+        self._transport = transport or HttpTransport(
+            settings.webhook_url, settings.api_timeout, settings.max_answer_bytes
+        )
+        self._webhook = Webhook(self._transport, context.clock, BridgeMetrics(context.registry), context.permit)
+
+    def serves(self, identity: BridgeIdentity) -> bool:
+        """Return True for the identities of this instance."""
+        return identity.spec.instance == self._settings.instance
+
+    def served(self) -> str:
+        """Say which identities these are."""
+        return f"those with spec.instance {self._settings.instance}"
+
+    def refusal(self, identity: BridgeIdentity) -> Verdict | None:
+        """Refuse namespaces that may not use the provider's credentials, and zones that can never work."""
+        instance = identity.spec.instance
+        if not self.serves(identity):
+            message = f"The identity is for the instance {instance}, but the ZoneClass's controllerName names another"
+        elif identity.metadata.namespace not in self._settings.identity_namespaces:
+            message = (
+                "Identities in this namespace may not use the instance. The operator must add the namespace to the "
+                f"chart value bridge.instances.{instance}.identityNamespaces (--identity-namespaces)."
+            )
+        else:
+            message = "; ".join(f"{path} {words}" for path, words in identity.spec.problems())
+        return refused(Reason.DENIED_BY_POLICY, message) if message else None
+
+    def service(self, identity: BridgeIdentity, *, cleanup: bool = False) -> BridgeService:
+        """Return the provider as this identity sees it. Raises CREDENTIALS_UNAVAILABLE."""
+        del cleanup
+        if refusal := self.refusal(identity):
+            raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, refusal.message, advice="")
+        return BridgeService(self._webhook, identity.spec, str(identity.key))
+
+    async def check(self, identity: BridgeIdentity) -> CheckedCredentials:
+        """Look for the witnesses. One zone without its witness does not stop the others."""
+        caller, spec = str(identity.key), identity.spec
+        accepted = await self._webhook.domain_filter(caller)
+        entries = await self._entries(identity)
+        views = [ZoneView(spec, zone, entries) for zone in spec.zones]
+        unlisted = [view for view in views if not view.has_witness]
+        message = "The webhook provider lists the witness of each zone"
+        if unlisted:
+            problem, advice = unlisted[0].why_unlisted(accepted)
+            if len(unlisted) == len(views):
+                raise ServiceError(Failure.UNAVAILABLE, problem, advice=advice)
+            message = f"{len(unlisted)} of {len(views)} zones cannot be used: {problem}; {advice}"
+        elif outside := [view.witness.name for view in views if not accepted.has(view.witness.name)]:
+            message += f", but {outside[0]} is outside its domain filter; names outside it are not written"
+        elif any(view.is_txt_unclear for view in views):
+            message += ", but TXT values without quotes; set spec.txt before TXT records can be written"
+        return CheckedCredentials(ready(message), IdentityStatus())
+
+    async def _entries(self, identity: BridgeIdentity) -> Entries:
+        """Return a recent list with all witnesses, or else a new one. Lists can cost the provider many requests."""
+        latest, spec = self._webhook.latest, identity.spec
+        is_recent = latest and self._clock.now() - latest.read_at < self._settings.credential_check_interval
+        if latest and is_recent and all(ZoneView(spec, zone, latest.entries).has_witness for zone in spec.zones):
+            return latest.entries
+        return (await self._webhook.records(str(identity.key))).entries
+
+    async def aclose(self) -> None:
+        """Close the connections."""
+        await self._transport.aclose()

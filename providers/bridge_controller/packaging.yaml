@@ -1,0 +1,9 @@
+# What the chart, the CRD and the alerts need beyond the code. tools/providers/packaging.py explains the fields.
+service: ExternalDNS's webhook providers
+controller: bridge to webhook providers
+metrics: bridge_controller.metrics:BridgeMetrics
+columns: {Instance: .spec.instance}
+nextStep: a BridgeIdentity, a ZoneClass and a Zone
+alerts:
+  Throttled: null # The protocol reports every failure alike.
+  Denied: null

@@ -1,0 +1,99 @@
+# The contract of the bridge to ExternalDNS's webhook providers: what its ZoneClasses, Zones and RecordSets may say.
+apiVersion: dns.appthrust.io/v1alpha1
+kind: Provider
+metadata:
+  name: bridge.dns.appthrust.io
+spec:
+  display:
+    name: Webhook providers of ExternalDNS
+    description: Existing zones at any provider that speaks ExternalDNS's webhook protocol. Best effort.
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      identity:
+        resource:
+          group: bridge.dns.appthrust.io
+          kind: BridgeIdentity
+          scope: Namespaced
+      zoneClass:
+        schemas:
+          parameters:
+            openAPIV3Schema:
+              type: object
+              description: Settings of a ZoneClass for a webhook provider; there are none.
+              additionalProperties: false
+      zone:
+        schemas:
+          statusProviderData:
+            openAPIV3Schema:
+              type: object
+              description: Public data of a Zone; there is none.
+              additionalProperties: false
+      recordSet:
+        supportedTypes: [A, AAAA, TXT, CNAME, MX, NS]
+        rdataTypes: [SRV]
+        schemas:
+          adoption:
+            openAPIV3Schema:
+              type: object
+              description: How an existing record set is adopted.
+              additionalProperties: false
+              required: [enabled]
+              properties:
+                enabled:
+                  type: boolean
+                  description: >-
+                    Whether dnsapi may adopt an existing record set that equals what the RecordSet asks for.
+                whenMissing:
+                  type: string
+                  enum: [Fail, Create]
+                  description: >-
+                    What happens when there is no record set to adopt: Fail reports it, Create creates it. Omitted means
+                    Fail.
+                whenDifferent:
+                  type: string
+                  enum: [Fail, Overwrite]
+                  description: >-
+                    What happens when the existing record set differs: Fail reports it, Overwrite takes it over and
+                    corrects it. Omitted means Fail. Outside the Zone's namespace, Overwrite needs the Zone's
+                    annotation dns.appthrust.io/allow-adoption.
+                marker:
+                  type: object
+                  description: >-
+                    Adopt only a record set whose TXT marker of ExternalDNS names this owner. The members are that
+                    deployment's flags. Outside the Zone's namespace, this needs the Zone's annotation
+                    dns.appthrust.io/allow-adoption.
+                  additionalProperties: false
+                  required: [txtOwnerId]
+                  properties:
+                    txtOwnerId:
+                      type: string
+                      minLength: 1
+                      maxLength: 253
+                      description: Its --txt-owner-id.
+                    txtPrefix:
+                      type: string
+                      maxLength: 253
+                      pattern: '^([-A-Za-z0-9_.]|%\{record_type\})*$'
+                      description: Its --txt-prefix.
+                    txtSuffix:
+                      type: string
+                      maxLength: 253
+                      pattern: '^([-A-Za-z0-9_.]|%\{record_type\})*$'
+                      description: Its --txt-suffix.
+                    txtWildcardReplacement:
+                      type: string
+                      maxLength: 63
+                      pattern: '^[-A-Za-z0-9_]*$'
+                      description: Its --txt-wildcard-replacement.
+                preview:
+                  type: boolean
+                  description: >-
+                    Only compare with the provider, and report what would happen. The RecordSet writes nothing and
+                    owns nothing. It can be removed later, but not added.
+          statusProviderData:
+            openAPIV3Schema:
+              type: object
+              description: Public data of a RecordSet; there is none.
+              additionalProperties: false

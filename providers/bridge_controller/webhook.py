@@ -1,0 +1,118 @@
+"""The four calls of ExternalDNS's webhook protocol. No text of the provider gets into an error."""
+
+import asyncio
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from http import HTTPStatus
+from typing import TypeVar
+
+import msgspec
+
+from bridge_controller.entries import Entries, Entry, read_entries
+from bridge_controller.filters import DomainFilter, read_filter
+from bridge_controller.transport import SEE_LOG, Transport
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine.calls import CallMetrics
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.runtime.clock import Clock
+
+ResultT = TypeVar("ResultT")
+Changes = Mapping[str, Sequence[Entry]]
+"""The lists `create`, `updateOld`, `updateNew` and `delete`."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Call:
+    action: str
+    method: str
+    path: str
+    failure: Failure
+    """What an error status means. After BATCH_REFUSED the engine reads what was applied, and halves the rest."""
+
+
+_NEGOTIATE = _Call("Negotiate", "GET", "/", Failure.UNAVAILABLE)
+_LIST = _Call("ListRecords", "GET", "/records", Failure.UNAVAILABLE)
+_ADJUST = _Call("AdjustEndpoints", "POST", "/adjustendpoints", Failure.BATCH_REFUSED)
+_APPLY = _Call("ApplyChanges", "POST", "/records", Failure.BATCH_REFUSED)
+_WRONG_SERVER = "check that the port is that of the webhook protocol, not that of the provider's health checks"
+
+
+@dataclass(frozen=True, slots=True)
+class Listing:
+    """All records of the provider, and when they were read."""
+
+    entries: Entries
+    read_at: datetime
+
+
+class Webhook:
+    """One provider. It gets one call at a time, as from ExternalDNS: many providers are not safe for more.
+
+    `caller` is always the identity's name for the metrics.
+    """
+
+    def __init__(self, transport: Transport, clock: Clock, metrics: CallMetrics, permit: Callable[[], None]) -> None:
+        """Call nobody yet. `permit` raises where another process leads."""
+        self._transport, self._clock, self._metrics, self._permit = transport, clock, metrics, permit
+        self._turn = asyncio.Lock()
+        self._begun = 0
+        self._outcome: tuple[int, Listing | ServiceError] | None = None
+        self.latest: Listing | None = None
+        """The last list that could be read."""
+
+    async def domain_filter(self, caller: str) -> DomainFilter:
+        """Return the names that the provider accepts."""
+        async with self._turn:
+            return await self._call(_NEGOTIATE, caller, None, read_filter)
+
+    async def records(self, caller: str) -> Listing:
+        """Return all records. Callers share a request only if it began after they asked."""
+        asked = self._begun
+        async with self._turn:
+            if self._outcome is None or self._outcome[0] <= asked:
+                self._begun += 1
+                self._outcome = (self._begun, await self._list(caller))
+            if isinstance(outcome := self._outcome[1], ServiceError):
+                raise replace(outcome)
+            return outcome
+
+    async def _list(self, caller: str) -> Listing | ServiceError:
+        try:
+            self.latest = Listing(await self._call(_LIST, caller, None, read_entries), self._clock.now())
+        except ServiceError as error:
+            return error
+        return self.latest
+
+    async def adjusted(self, caller: str, entries: Sequence[Entry]) -> Entries:
+        """Return what the provider would make of these entries. This changes nothing."""
+        async with self._turn:
+            return await self._call(_ADJUST, caller, entries, read_entries)
+
+    async def apply(self, caller: str, changes: Changes) -> None:
+        """Send changes. After an error, any part of them may have been applied."""
+        async with self._turn:
+            await self._call(_APPLY, caller, changes, bytes)
+
+    async def _call(self, call: _Call, caller: str, body: object, read: Callable[[bytes], ResultT]) -> ResultT:
+        self._permit()
+        with self._metrics.counted(call.action, caller):
+            content = await self._send(call, None if body is None else msgspec.json.encode(body))
+            try:
+                return read(content)
+            except (ValueError, RecursionError, msgspec.MsgspecError):
+                message = f"the answer to {call.method} {call.path} does not follow ExternalDNS's webhook protocol"
+                raise ServiceError(Failure.UNAVAILABLE, message, advice=_WRONG_SERVER, wrote_nothing=True) from None
+
+    async def _send(self, call: _Call, body: bytes | None) -> bytes:
+        harmless = call is not _APPLY
+        try:
+            status, content = await self._transport.send(call.method, call.path, body)
+        except ServiceError as error:
+            raise (replace(error, failure=Failure.UNAVAILABLE, wrote_nothing=True) if harmless else error) from None
+        if status in (HTTPStatus.OK, HTTPStatus.NO_CONTENT):
+            return content
+        message = f"the webhook provider answered {call.method} {call.path} with status {status}"
+        advice = _WRONG_SERVER if status == HTTPStatus.NOT_FOUND else SEE_LOG
+        reason = Reason.PROVIDER_UNAVAILABLE  # the status does not tell a bad record from an outage
+        raise ServiceError(call.failure, message, str(status), advice=advice, reason=reason, wrote_nothing=harmless)

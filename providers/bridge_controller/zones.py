@@ -1,0 +1,71 @@
+"""One zone's part of the list of all records. Pure."""
+
+from dataclasses import dataclass, replace
+from operator import attrgetter
+
+from bridge_controller.entries import Entries, record_set_of
+from bridge_controller.filters import DomainFilter
+from bridge_controller.values import is_quoted
+from libdnsapi.api.bridge.identity import BridgeIdentitySpec, BridgeZone, TxtForm
+from libdnsapi.dns.names import is_subdomain
+from libdnsapi.engine.adapter import RecordKey, RecordSet
+
+WITNESS = "it is the witness of the BridgeIdentity"
+
+
+@dataclass(frozen=True, slots=True)
+class ZoneView:
+    """A zone of an identity, in one list."""
+
+    spec: BridgeIdentitySpec
+    zone: BridgeZone
+    entries: Entries
+
+    @property
+    def txt(self) -> TxtForm:
+        """How the provider writes TXT values."""
+        return self.spec.txt or "Quoted"
+
+    @property
+    def witness(self) -> RecordKey:
+        """The record without which the list is not believed."""
+        return RecordKey(self.zone.witness_name, self.zone.witness.type)
+
+    @property
+    def has_witness(self) -> bool:
+        """True if the list shows the zone."""
+        return self.witness in self.entries
+
+    @property
+    def is_txt_unclear(self) -> bool:
+        """True if the identity does not say how to write TXT, and the witness speaks against the default."""
+        entries = self.entries.get(self.witness, ()) if self.spec.txt is None and self.witness.type == "TXT" else ()
+        return not all(is_quoted(target) for entry in entries for target in entry.targets or ())
+
+    def record_sets(self) -> tuple[RecordSet, ...]:
+        """Return the record sets whose longest domain is this zone's."""
+        domain, domains = self.zone.domain, {zone.domain for zone in self.spec.zones}
+        keys = sorted((key for key in self.entries if is_subdomain(key.name, domain)), key=attrgetter("name", "type"))
+        return tuple(self.record_set(key) for key in keys if _longest(key.name, domains) == domain)
+
+    def record_set(self, key: RecordKey) -> RecordSet:
+        """Return a listed record set. The witness can never be ours."""
+        found = record_set_of(key, self.entries[key], self.txt)
+        return replace(found, foreign=WITNESS) if key == self.witness else found
+
+    def why_unlisted(self, accepted: DomainFilter) -> tuple[str, str]:
+        """Return what is wrong with a list that lacks the witness, and the remedy."""
+        name, domain = self.witness.name, self.zone.domain
+        if not accepted.has(name):
+            return f"{name} is outside the webhook provider's domain filter", "add the zone to that filter"
+        if not any(is_subdomain(key.name, domain) for key in self.entries):
+            advice = "create the zone's witness at the provider; if it exists, see the log of the provider's container"
+            return f"the webhook provider lists no records of {domain}", advice
+        advice = "create that record at the provider, or name another witness in the BridgeIdentity"
+        return f"the webhook provider does not list the witness {name} {self.witness.type}", advice
+
+
+def _longest(name: str, domains: set[str]) -> str:
+    while name and name not in domains:
+        name = name.partition(".")[2]
+    return name
