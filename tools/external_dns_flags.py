@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.report import PAGE
 from kubectl_dns.migration.table import providers
+from kubectl_dns.migration.table.bridge import SERVED
 from kubectl_dns.migration.table.lookup import SECTIONS
 from kubectl_dns.migration.table.rows import Row
 from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
@@ -55,6 +56,7 @@ could not check.
 | --- | --- |
 | a value needs a variable | `--var NAME=VALUE` |
 | a flag must change, or you accept that it is dropped | `--set FLAG=VALUE`, `--set FLAG=` |
+| a zone of the bridge needs a witness | `--witness DOMAIN=NAME/TYPE` |
 | no role names the AWS account | `--aws-account-id ID` |
 | the cluster has Zones for these domains | `--zone NAMESPACE/NAME`, or `--create-zones` if the zones differ |
 
@@ -68,8 +70,34 @@ call, so that the chart values fit both.
 | owner id | `default` |
 | policy | `sync`; from Helm values `upsert-only` |
 | types | A, AAAA and CNAME |
-| TTL | 300 at Route 53, Auto at Cloudflare. On DNS servers ExternalDNS writes 0, which becomes 300. |
+| TTL | Auto at Cloudflare, otherwise 300. On DNS servers ExternalDNS writes 0, which becomes 300. |
 | namespaces and names | all, with the apex and wildcards |
+"""
+BRIDGED = f"""
+## Other providers
+
+`--provider=webhook` and these built-in providers become a pipeline of the type `webhook`, and an instance of
+[the bridge](../providers/bridge.md): {", ".join(f"`{name}`" for name in sorted(SERVED))}.
+`aws-sd` is refused.
+
+- A webhook keeps its image, command, arguments, variables, resources, security context, probes and volumes.
+- A built-in provider runs in the same image with `--webhook-server --source=fake`, from v0.14.0. It keeps its flags,
+  the filters for domains and zones, the variables and the volumes. `--dry-run` and caches are off.
+- Values without `image.tag` need `--var IMAGE_TAG=TAG` for a built-in provider. That also chooses another version.
+- Commands copy Secrets and ConfigMaps to dnsapi's namespace as `bridge-INSTANCE-NAME`. The copies do not follow the
+  originals.
+- Of inline values, only booleans and those with names such as `*_HOST`, `*_URL` or `*_FILTER` are printed. A command
+  copies the others from the running Deployment to the Secret `bridge-INSTANCE`.
+- Other containers, `hostNetwork`, `hostAliases` and pull Secrets are not copied; the report names them.
+
+These are refused:
+
+- a webhook outside the pod. Set up an instance yourself, and name its Zones with `--zone`;
+- a privileged container, a `hostPath` volume, or a projected token;
+- Bitnami's values for a built-in provider. Translate the running Deployment, or the output of `helm template`.
+
+The provider's container gets no token of the cluster. So OCI's `useWorkloadIdentity`, and webhooks that use a cloud's
+workload identity or call the Kubernetes API, need other credentials.
 """
 
 
@@ -90,7 +118,9 @@ def page() -> str:
     """Return the page."""
     flags = "".join(_table(title, rows, "--") for title, rows in SECTIONS.items())
     others = ", ".join(f"`--{start}`" for start in providers.OTHER_PROVIDERS)
-    foreign = f"\n## Other providers\n\nFlags that begin so are not needed with a provider of dnsapi: {others}.\n"
+    foreign = (
+        f"{BRIDGED}\nFlags that begin so are copied for their own provider, and not needed with others: {others}.\n"
+    )
     variables = _table("Variables", providers.VARIABLES, "")
     return f"{HEAD}{flags}{foreign}{variables}\nThe report names all other variables as not supported.\n"
 

@@ -57,6 +57,13 @@ def _pairs(ctx: click.Context, param: click.Parameter, given: tuple[str, ...]) -
     metavar="NAMESPACE/NAME",
     help="Publish into this existing Zone; can be given several times. Default: the controller creates Zones.",
 )
+@click.option(
+    "--witness",
+    "witnesses",
+    multiple=True,
+    metavar="DOMAIN=NAME/TYPE",
+    help="For the type webhook: a zone, and a record in it that you manage yourself; can be given several times.",
+)
 @click.option("--create-zones", is_flag=True, help="Create Zones although others have the same domains.")
 @click.option(
     "--pipeline-namespace",

@@ -241,6 +241,7 @@ migrate external-dns|--set|text|Translate as if ExternalDNS had this value for a
 migrate external-dns|--aws-account-id|text|The AWS account, if no role names it.
 migrate external-dns|--name|text|The name of the pipeline. Default: that of the Deployment.
 migrate external-dns|--zone|zone|Publish into this existing Zone; can be given several times. Default: the controller creates Zones.
+migrate external-dns|--witness|text|For the type webhook: a zone, and a record in it that you manage yourself; can be given several times.
 migrate external-dns|--create-zones||Create Zones although others have the same domains.
 migrate external-dns|--pipeline-namespace|namespace|The namespace of the pipeline's Zones and Secret. Default: that of dnsapi.
 migrate external-dns|--values-file|files|Write the values for dnsapi's chart to this file.

@@ -492,6 +492,9 @@ Options:
   --zone NAMESPACE/NAME           Publish into this existing Zone; can be
                                   given several times. Default: the controller
                                   creates Zones.
+  --witness DOMAIN=NAME/TYPE      For the type webhook: a zone, and a record
+                                  in it that you manage yourself; can be given
+                                  several times.
   --create-zones                  Create Zones although others have the same
                                   domains.
   --pipeline-namespace NAMESPACE  The namespace of the pipeline's Zones and

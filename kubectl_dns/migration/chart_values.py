@@ -10,6 +10,7 @@ from kubectl_dns.migration.reading.shapes import at, mapping, merged, nested, te
 from kubectl_dns.migration.table.lookup import FLAGS
 from kubectl_dns.migration.target import Target
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.bridge.names import lease_name
 
 SETTINGS = "sources.settings"
 _LISTS = {
@@ -43,6 +44,7 @@ def joined(drafts: Sequence[Draft], target: Target) -> Document:
         _check_setting(key, drafts, values, has_others=bool(others))
     _check_role(drafts, values, target)
     _check_running(drafts, target)
+    _check_instances(drafts, target)
     if any("sources" not in one["spec"] for one in others):
         words = (
             "pipelines without spec.sources publish every kind that the controller reads, including a kind that is "
@@ -81,3 +83,10 @@ def _check_running(drafts: Sequence[Draft], target: Target) -> None:
         running = ",".join(target.setting("sources", flag))
         for one in (one for one in drafts if running not in {"", ",".join(one.many(flag))}):
             one.note(fate, f"the controller's --{flag}", "is already set, and also applies to this pipeline")
+
+
+def _check_instances(drafts: Sequence[Draft], target: Target) -> None:
+    for one in drafts:
+        for name in (name for name in mapping(one.values, "bridge.instances") if lease_name(name) in target.leases):
+            words = "exists, and these values change it and its Secrets. If it serves another provider, add --name"
+            one.note(Fate.REMARK, f"the instance {name}", words)

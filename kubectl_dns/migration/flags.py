@@ -44,7 +44,7 @@ def read(installation: Installation, changes: Mapping[str, Sequence[str]]) -> tu
     """
     notes: list[Note] = []
     arguments: dict[str, list[str]] = {}
-    for name, value in _arguments(installation.arguments, notes):
+    for name, value in arguments_of(installation.arguments, notes):
         arguments.setdefault(name, []).append(value)
     found = {name: _given(name, values, f"--{name}") for name, values in arguments.items()}
     for name, values in installation.defaults.items():
@@ -69,7 +69,7 @@ def _given(name: str, values: Sequence[str], subject: str) -> Given:
     return Given(tuple(dict.fromkeys(filter(None, values))), subject)
 
 
-def _arguments(words: Sequence[str], notes: list[Note]) -> Iterator[tuple[str, str]]:
+def arguments_of(words: Sequence[str], notes: list[Note]) -> Iterator[tuple[str, str]]:
     """Yield each flag with its value.
 
     A word that is not a flag is named by its position, because it may be a secret.

@@ -3,8 +3,11 @@
 import re
 from dataclasses import dataclass, field
 
+from kubectl_dns.cluster import Document
 from kubectl_dns.migration.notes import Note
 
+OF_POD = ("dnsConfig", "dnsPolicy", "hostAliases", "hostNetwork", "imagePullSecrets", "nodeSelector")
+"""Fields of a pod that a provider's container may depend on. Both charts have values of the same names."""
 _PLACEHOLDER = re.compile(r"\$\(([\w.-]+)\)|\$\{([A-Za-z_][\w.-]*)[^{}]{0,200}\}")
 _HELM = re.compile(r"\{\{-? *(?:\$?\.(?:Values|Release|Chart)\b|include |tpl |template )")
 
@@ -43,6 +46,13 @@ class Installation:
     mounts: list[str] = field(default_factory=list)
     defaults: dict[str, list[str]] = field(default_factory=dict)
     """Arguments that a chart adds for values that are not set."""
+    pod: Document = field(default_factory=dict)
+    """The spec of the pod. Like `container`, it may have secrets."""
+    container: Document = field(default_factory=dict)
+    words: list[str] = field(default_factory=list)
+    """The arguments before `$(NAME)` is replaced."""
+    gap: str = ""
+    """Why `container` lacks parts that a chart adds, and what to do."""
     notes: list[Note] = field(default_factory=list)
 
     @property

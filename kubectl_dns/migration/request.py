@@ -19,6 +19,7 @@ class Request:
     aws_account_id: str = ""
     name: str = ""
     zones: Sequence[str] = ()
+    witnesses: Sequence[str] = ()
     create_zones: bool = False
     pipeline_namespace: str = ""
     values_file: str | None = None

@@ -33,6 +33,8 @@ class Target:
     pods: Sequence[Document] = ()
     zones: Sequence[Document] = ()
     pipelines: Sequence[Document] = ()
+    leases: Sequence[str] = ()
+    """The names of the Leases."""
     namespace: str = ""
     unchecked: list[str] = field(default_factory=list)
     """What could not be checked, and why."""
@@ -78,6 +80,7 @@ def look(cluster: Cluster) -> Target:
         )
     homes = [*found.pods, *(one for one in leases if text(one, "metadata.name") == CORE)]
     found.namespace = next((text(one, "metadata.namespace") for one in homes), "")
+    found.leases = [text(one, "metadata.name") for one in leases]
     found.zones = listed("zones")
     kinds = (CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS)
     found.pipelines = [one for kind in kinds for one in listed(kind.plural, API_VERSION)]

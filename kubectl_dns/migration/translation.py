@@ -33,7 +33,7 @@ def translate(draft: Draft) -> None:
     provider = OTHER_NAMES.get(draft.one("provider"), draft.one("provider"))
     if provider not in PROVIDERS and (provider or "provider" not in given or not given["provider"].values):
         words = f"dnsapi has no provider {provider[:63]}" if provider else "is missing"
-        draft.revise("provider", Fate.REFUSED, f"{words}. Supported are {', '.join(PROVIDERS)}")
+        draft.revise("provider", Fate.REFUSED, f"{words}. Supported are {', '.join((*PROVIDERS, *OTHER_NAMES))}")
     draft.spec = {"type": provider, "preview": True}
     draft.values = {"sources": {"enabled": True}}
     selection.sources(draft)

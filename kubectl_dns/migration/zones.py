@@ -13,6 +13,7 @@ from kubectl_dns.migration.reading.shapes import at, mapping, text, texts
 from kubectl_dns.migration.table.lookup import FLAGS, VARIABLES
 from kubectl_dns.migration.target import Target
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
+from libdnsapi.api.bridge._pipeline import zones_of as bridged_zones
 from libdnsapi.api.externaldns._described import SETTINGS
 from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
@@ -93,7 +94,13 @@ def _is_of_provider(zone: Document, draft: Draft) -> bool:
 
 def domains_of(draft: Draft) -> list[str]:
     """Return the domains at or below which a managed pipeline has zones; [""] stands for all."""
-    return zones_of(draft.spec.get("config", {})) or texts(draft.spec, "domainFilter.include") or [""]
+    return _named_domains(draft) or texts(draft.spec, "domainFilter.include") or [""]
+
+
+def _named_domains(draft: Draft) -> list[str]:
+    """Return the zones of a provider that cannot list them."""
+    config = draft.spec.get("config", {})
+    return zones_of(config) or [zone.domain for zone in bridged_zones(config)]
 
 
 def finds_parents(draft: Draft) -> bool:
@@ -115,7 +122,7 @@ def _would_find(draft: Draft, zone: Document) -> bool:
     domain, filters = text(zone, "spec.domainName"), mapping(draft.spec, "domainFilter")
     if zone_types.type_of(zone) not in zone_types.types_of(draft):
         return False
-    if named := zones_of(draft.spec.get("config", {})):
+    if named := _named_domains(draft):
         return domain in named
     ids, known = texts(draft.spec, "zoneIDFilter"), str((at(zone, "spec.adoption"), at(zone, "status.provider.data")))
     if ids:

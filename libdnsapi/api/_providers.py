@@ -105,7 +105,7 @@ BUILT_IN = (
         adopts_by_name=True,
         import_format="azure",
     ),
-    ProviderRow("bridge", "Webhook providers", "BridgeIdentity", adopts_by_name=True),
+    ProviderRow("bridge", "Webhook providers", "BridgeIdentity", pipeline_type="webhook", adopts_by_name=True),
 )
 
 PIPELINE_PROVIDERS = {

@@ -8,13 +8,12 @@ from dataclasses import dataclass, field
 
 from pydantic import JsonValue
 
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
-from libdnsapi.api.externaldns._described import DESCRIBED, RUNTIME_TYPES
+from libdnsapi.api.externaldns._described import DESCRIBED, RUNTIME_TYPES, SECRETLESS_TYPES
 from libdnsapi.api.externaldns._labels import hashed
-from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ORDINARY_NAMES, ClusterDNSProvider
+from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ORDINARY_NAMES, ClusterDNSProvider, PipelineSpec
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PREVIEW_ANNOTATION, VERSION
@@ -62,7 +61,8 @@ def spec_problem(source: PipelineObject) -> str | None:
     spec = source.spec
     if spec.type not in ACCOUNT_TYPES:
         return f"zones is required when type is {spec.type}"
-    if spec.credentials_ref is None and (source.metadata.namespace or spec.type not in RUNTIME_TYPES):
+    has_runtime = spec.type in RUNTIME_TYPES and not source.metadata.namespace
+    if spec.credentials_ref is None and not has_runtime and spec.type not in SECRETLESS_TYPES:
         return "credentialsRef is required without spec.zones"
     if isinstance(source, ClusterDNSProvider) and source.spec.allowed_namespaces is None:
         return "allowedNamespaces is required without spec.zones"
@@ -112,7 +112,7 @@ def managed_objects(
         classes[Visibility.PRIVATE] = name + PRIVATE_CLASS_SUFFIX, account.private_parameters
     made = [ManagedObject(account.identities.resource, ObjectKey(home, name), labels, account.identity(source.spec))]
     made += [
-        ManagedObject(ZONE_CLASSES, ObjectKey(home, own), labels, _zone_class(source.spec.type, name, parameters))
+        ManagedObject(ZONE_CLASSES, ObjectKey(home, own), labels, _zone_class(source.spec, name, parameters))
         for own, parameters in classes.values()
     ]
     for zone in sorted((zone for zone in found if is_wanted(pipeline, zone.domain)), key=lambda zone: zone.id):
@@ -142,11 +142,11 @@ def _zone_annotations(source: PipelineObject) -> JsonObject:
     return annotations if source.spec.preview else {**annotations, PREVIEW_ANNOTATION: None}
 
 
-def _zone_class(type_: str, identity: str, parameters: JsonObject) -> JsonObject:
+def _zone_class(spec: PipelineSpec, identity: str, parameters: JsonObject) -> JsonObject:
     """Return a class that only adopts, and keeps what it has adopted."""
     return {
-        "provider": {"name": PROVIDERS[type_], "version": VERSION},
-        "controllerName": PIPELINE_PROVIDERS[type_].controller_name,
+        "provider": {"name": PROVIDERS[spec.type], "version": VERSION},
+        "controllerName": ACCOUNT_TYPES[spec.type].controller_name(spec),
         "identityRef": {"name": identity},
         "parameters": parameters,
         "allowedZones": {"namespaces": {"from": "Same"}},

@@ -12,6 +12,7 @@ from libdnsapi.api.externaldns.dnsprovider import DNSProvider, PipelineStatus, P
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from sources_controller.pipelines.accounts.account import FoundZone
+from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
 from sources_controller.pipelines.managed import spec_problem
 from sources_controller.pipelines.model import Pipeline, PipelineObject
 from sources_controller.pipelines.status_notes import left_out, without_records
@@ -113,7 +114,10 @@ def _identity_verdict(state: PipelineState) -> Verdict | None:
         condition = find_condition(conditions, type_)
         if condition is not None and condition.is_false:
             return _ready(ConditionStatus.FALSE, reason, f"{condition.reason}: {condition.message}")
-    return None
+    if state.identity is None or conditions:
+        return None
+    advice = ACCOUNT_TYPES[state.source.spec.type].unchecked(state.source.spec, state.identity)
+    return _ready(ConditionStatus.FALSE, ZONE_NOT_FOUND, advice) if advice else None
 
 
 def _zone_verdict(state: PipelineState) -> Verdict:

@@ -10,7 +10,9 @@ from libdnsapi.api.names import ROUTE53_PROVIDER
 
 ZONE_TYPE = "aws-zone-type"
 PRIVATE_CLASS_SUFFIX = "-private"
-_WITH_PRIVATE_ZONES = frozenset(PIPELINE_PROVIDERS[type_].group for type_ in DESCRIBED)
+_WITH_PRIVATE_ZONES = frozenset(
+    PIPELINE_PROVIDERS[name].group for name, type_ in DESCRIBED.items() if type_.has_private_zones
+)
 
 
 class Visibility(StrEnum):

@@ -27,12 +27,15 @@ from tests.kubectl_dns.migration.installations import (
     AWS,
     BIND,
     CLOUDFLARE,
+    PDNS,
     SAMPLES,
+    WITNESS,
     deployment,
     from_secret,
     holder,
     translated,
     variables,
+    with_sidecar,
 )
 
 HOME, THEIRS = "dns-migrated", "edns"
@@ -65,7 +68,7 @@ def migrate(kubeconfig: Path, *arguments: object) -> Ended:
 
 @pytest.mark.parametrize("sample", SAMPLES)
 def test_the_crd_and_the_webhook_accept_the_pipelines_and_drop_no_field(sample: str, kube: Kube) -> None:
-    pipelines = translated(*SAMPLES[sample]).pipelines
+    pipelines = translated(*SAMPLES[sample], options=WITNESS).pipelines
 
     assert [refusal(kube, one) for one in pipelines] == [""] * len(SAMPLES[sample])
     assert [kube.apply(one, dry_run=True)["spec"] for one in pipelines] == [one["spec"] for one in pipelines]
@@ -114,6 +117,49 @@ def test_the_printed_commands_copy_the_credentials_and_show_none(
 
     assert {key: base64.b64decode(value).decode() for key, value in copy["data"].items()} == wanted
     assert [value for value in wanted.values() if value in shown.stdout + shown.stderr + done.out + done.err] == []
+
+
+ODD = 'a "b"\\c\n{{é}}'
+SOURCES = [{"secretRef": {"name": "one"}}, {"configMapRef": {"name": "flags"}}]
+
+
+@pytest.mark.parametrize(
+    ("workload", "inline"),
+    [
+        (
+            with_sidecar(args=["--token=fifth", "--user", "sixth"], env=variables(PASS=ODD), envFrom=SOURCES),
+            {"ARG_TOKEN": "fifth", "ARG_USER": "sixth", "PASS": ODD},
+        ),
+        (deployment(*PDNS, "--pdns-api-key", "fifth", envFrom=SOURCES), {"ARG_PDNS_API_KEY": "fifth"}),
+    ],
+)
+def test_the_printed_commands_copy_what_a_providers_container_needs(
+    workload: Document, inline: dict[str, str], kube: Kube, kubeconfig: Path, applied: list[Document]
+) -> None:
+    secret = {"a.b": "first", "c": "second"}
+    applied += map(kube.apply, (holder("Secret", "one", secret), holder("ConfigMap", "flags", {"A": ODD}), workload))
+    done = migrate(kubeconfig, f"{THEIRS}/external-dns", *WITNESS.split())
+    lines = [line for line in done.err.splitlines() if line.lstrip().startswith("kubectl get")]
+    script = "\n".join(lines).replace("--namespace dns-system", f"--namespace {HOME}")
+    environment = {**os.environ, "KUBECONFIG": str(kubeconfig)}
+    shown = subprocess.run(["/bin/sh", "-ec", script], env=environment, capture_output=True, text=True, check=True)  # noqa: S603 — what we printed
+    names = (("Secret", ""), ("Secret", "-one"), ("ConfigMap", "-flags"))
+    applied += (copies := [kube.get("v1", kind, HOME, f"bridge-external-dns{end}") for kind, end in names])
+
+    decoded = [{key: base64.b64decode(value).decode() for key, value in one["data"].items()} for one in copies[:2]]
+    assert [*decoded, copies[2]["data"]] == [inline, secret, {"A": ODD}]
+    everything = shown.stdout + shown.stderr + done.out + done.err
+    assert [value for value in (*inline.values(), *secret.values()) if value in everything] == []
+
+
+def test_a_pipeline_keeps_its_instance_and_has_no_zone_ids(kube: Kube, applied: list[Document]) -> None:
+    (pipeline,) = translated(with_sidecar(), options=WITNESS).pipelines
+    applied.append(kube.apply(pipeline))
+    config = pipeline["spec"]["config"]
+
+    assert refusal(kube, changed(pipeline, spec__config=config | {"webhook-zones": "example.org=@/A"})) == ""
+    assert "cannot change" in refusal(kube, changed(pipeline, spec__config=config | {"webhook-instance": "other"}))
+    assert "have no id" in refusal(kube, changed(pipeline, spec__zoneIDFilter=["a"]))
 
 
 def test_a_domain_that_has_a_zone_gets_no_second_one(kube: Kube, kubeconfig: Path, applied: list[Document]) -> None:

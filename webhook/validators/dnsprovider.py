@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordType
-from libdnsapi.api.externaldns._described import ONLY_RUNTIME_TYPES, RUNTIME_TYPES
+from libdnsapi.api.externaldns._described import ONLY_RUNTIME_TYPES, RUNTIME_TYPES, SECRETLESS_TYPES
 from libdnsapi.api.externaldns.dnsprovider import (
     ClusterDNSProvider,
     ClusterDNSProviderSpec,
@@ -136,14 +136,14 @@ def _selection_problems(zones: ZoneSelection | None, *, cluster: bool) -> Iterat
 
 
 def _namespaced_problems(spec: DNSProviderSpec) -> Iterator[Problem]:
-    if spec.type != "dns-api" and spec.is_managed and spec.credentials_ref is None:
+    if spec.type not in {"dns-api", *SECRETLESS_TYPES} and spec.is_managed and spec.credentials_ref is None:
         text = "is required without spec.zones: a DNSProvider may not use the controller's own role"
         yield Problem("spec.credentialsRef", text)
 
 
 def _cluster_problems(spec: ClusterDNSProviderSpec) -> Iterator[Problem]:
     if spec.type != "dns-api" and spec.is_managed:
-        if spec.type not in RUNTIME_TYPES and spec.credentials_ref is None:
+        if spec.type not in {*RUNTIME_TYPES, *SECRETLESS_TYPES} and spec.credentials_ref is None:
             text = f"is required without spec.zones: {ONLY_RUNTIME_TYPES}"
             yield Problem("spec.credentialsRef", text)
         grants = {"allowedNamespaces": spec.allowed_namespaces, "allowedRecords": spec.allowed_records}

@@ -42,7 +42,8 @@ spec:
             properties:
               type:
                 description: 'aws: Zones at Route 53; cloudflare: at Cloudflare; rfc2136: on DNS servers; google:
-                  at Google Cloud DNS; azure: at Azure; azure-private-dns: at Azure; dns-api: of any Provider.'
+                  at Google Cloud DNS; azure: at Azure; azure-private-dns: at Azure; webhook: at Webhook providers;
+                  dns-api: of any Provider.'
                 enum:
                 - aws
                 - azure
@@ -51,6 +52,7 @@ spec:
                 - dns-api
                 - google
                 - rfc2136
+                - webhook
                 type: string
               zones:
                 description: 'Existing Zones to publish into; omitted: the controller makes the Zones from config
@@ -559,19 +561,28 @@ spec:
             - fieldPath: .zoneIDFilter
               message: zones on a DNS server have no id
               rule: self.type != 'rfc2136' || !has(self.zoneIDFilter)
+            - fieldPath: .zoneIDFilter
+              message: zones of the type webhook have no id
+              rule: self.type != 'webhook' || !has(self.zoneIDFilter)
+            - fieldPath: .config
+              message: webhook-instance cannot change, because Zones are bound to it; write a pipeline with another
+                name
+              rule: '!has(self.config) || !(''webhook-instance'' in self.config) || !has(oldSelf.config) || !(''webhook-instance''
+                in oldSelf.config) || self.config[''webhook-instance''] == oldSelf.config[''webhook-instance'']'
             - fieldPath: .config
               message: known settings are aws-account-id, aws-assume-role, aws-assume-role-external-id, aws-evaluate-target-health,
                 aws-prefer-cname, aws-region, aws-routing-policies, aws-zone-match-parent, aws-zone-type, cloudflare-account-id,
                 cloudflare-proxied, cloudflare-record-comment, rfc2136-host, rfc2136-port, rfc2136-tsig-keyname,
                 rfc2136-tsig-secret-alg, rfc2136-zone, google-impersonate-service-account, google-project, google-zone-visibility,
-                azure-subscription-id, azure-resource-group, azure-tenant-id, azure-client-id, azure-cloud, azure-use-managed-identity
+                azure-subscription-id, azure-resource-group, azure-tenant-id, azure-client-id, azure-cloud, azure-use-managed-identity,
+                webhook-instance, webhook-txt, webhook-types, webhook-zones
               rule: '!has(self.config) || self.config.all(k, k in [''aws-account-id'', ''aws-assume-role'', ''aws-assume-role-external-id'',
                 ''aws-evaluate-target-health'', ''aws-prefer-cname'', ''aws-region'', ''aws-routing-policies'',
                 ''aws-zone-match-parent'', ''aws-zone-type'', ''cloudflare-account-id'', ''cloudflare-proxied'',
                 ''cloudflare-record-comment'', ''rfc2136-host'', ''rfc2136-port'', ''rfc2136-tsig-keyname'', ''rfc2136-tsig-secret-alg'',
                 ''rfc2136-zone'', ''google-impersonate-service-account'', ''google-project'', ''google-zone-visibility'',
                 ''azure-subscription-id'', ''azure-resource-group'', ''azure-tenant-id'', ''azure-client-id'', ''azure-cloud'',
-                ''azure-use-managed-identity''])'
+                ''azure-use-managed-identity'', ''webhook-instance'', ''webhook-txt'', ''webhook-types'', ''webhook-zones''])'
             - fieldPath: .config
               message: aws-zone-type must be public, private or any
               rule: '!has(self.config) || !(''aws-zone-type'' in self.config) || self.config[''aws-zone-type'']
@@ -626,7 +637,7 @@ spec:
               message: 'credentialsRef is required without spec.zones: only aws, google, azure, azure-private-dns
                 can use the controller''s own credentials'
               rule: has(self.zones) || has(self.credentialsRef) || self.type in ['aws', 'google', 'azure', 'azure-private-dns',
-                'dns-api']
+                'webhook', 'dns-api']
             - fieldPath: .allowedNamespaces
               message: allowedNamespaces and allowedRecords are required without spec.zones
               rule: has(self.zones) || (has(self.allowedNamespaces) && has(self.allowedRecords))

@@ -8,6 +8,10 @@ from kubectl_dns.migration.reading.shapes import at, mapping, objects, text, tex
 from kubectl_dns.migration.request import BITNAMI
 from kubectl_dns.migration.table import clouds
 
+GAP = (
+    "Bitnami's chart builds the flags and Secrets of this provider itself. Translate the running Deployment, or the "
+    "output of helm template"
+)
 _READ = {
     "aws": {"credentials", "region"},
     "cloudflare": {"apiKey", "apiToken", "email", "secretName"},

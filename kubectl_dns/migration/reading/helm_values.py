@@ -5,13 +5,13 @@ from collections.abc import Iterator
 
 from kubectl_dns.cluster import Document
 from kubectl_dns.errors import CommandError
-from kubectl_dns.migration.installation import Installation
+from kubectl_dns.migration.installation import OF_POD, Installation
 from kubectl_dns.migration.notes import Fate, Note
-from kubectl_dns.migration.reading import bitnami
+from kubectl_dns.migration.reading import bitnami, official
 from kubectl_dns.migration.reading.charts import BITNAMI_DEFAULTS, CHARTS
 from kubectl_dns.migration.reading.shapes import as_text, at, mapping, objects, text, texts
 from kubectl_dns.migration.reading.surroundings import Surroundings
-from kubectl_dns.migration.reading.workloads import SIDECAR, installation_of
+from kubectl_dns.migration.reading.workloads import installation_of
 from kubectl_dns.migration.request import BITNAMI, OFFICIAL, Request
 
 NAME = "external-dns"
@@ -58,15 +58,16 @@ def from_values(values: Document, chart: str, release: str, around: Surroundings
     if values.get("namespaced" if chart == OFFICIAL else "watchReleaseNamespace"):
         watched = (chart == OFFICIAL and text(values, "sourceNamespace")) or namespace or "$(RELEASE_NAMESPACE)"
         arguments = [*(one for one in arguments if not one.startswith("--namespace=")), f"--namespace={watched}"]
-    container = {"args": arguments, "volumeMounts": objects(values, "extraVolumeMounts")}
-    container |= (
-        bitnami.container(values, name, provider or "aws") if chart == BITNAMI else _official(values, container)
-    )
+    container = {"name": NAME, "args": arguments, "volumeMounts": objects(values, "extraVolumeMounts")}
+    container |= bitnami.container(values, name, provider or "aws") if chart == BITNAMI else official.container(values)
+    others = objects(values, "sidecars") if chart == BITNAMI else official.sidecars(values, provider)
     pod = {
         "metadata": {"annotations": mapping(values, "podAnnotations") | mapping(values, "serviceAccount.annotations")},
         "spec": {
             "serviceAccountName": text(values, "serviceAccount.name") or name,
-            "containers": [container, *objects(values, "sidecars" if chart == BITNAMI else "extraContainers")],
+            "containers": [container, *others],
+            "volumes": values.get("extraVolumes") if chart == BITNAMI else official.volumes(values, name),
+            **{key: values[key] for key in OF_POD if key in values},
         },
     }
     kind = "DaemonSet" if chart == BITNAMI and values.get("useDaemonset") else "Deployment"
@@ -74,6 +75,7 @@ def from_values(values: Document, chart: str, release: str, around: Surroundings
     found = installation_of(workload, container, around, request)
     if not (chart == BITNAMI and values.get("args")):
         found.defaults = _defaults(values, chart, provider)
+    found.gap = bitnami.GAP if chart == BITNAMI else ""
     found.notes += _notes(values, chart)
     return found
 
@@ -84,11 +86,6 @@ def _defaults(values: Document, chart: str, provider: str) -> dict[str, list[str
     if "rfc2136-tsig-keyname" in defaults and at(values, "rfc2136.tsigKeyname") == "":
         defaults["rfc2136-insecure"] = ["true"]
     return {flag: given for flag, given in defaults.items() if flag not in replaced}
-
-
-def _official(values: Document, container: Document) -> Document:
-    mounted = [mapping(values, "secretConfiguration")] if at(values, "secretConfiguration.enabled") else []
-    return {"env": objects(values, "env"), "volumeMounts": [*container["volumeMounts"], *mounted]}
 
 
 def _flags(values: Document, chart: str) -> Iterator[str]:
@@ -130,7 +127,7 @@ def _notes(values: Document, chart: str) -> Iterator[Note]:
         yield Note(
             Fate.NOT_NEEDED, f"values {', '.join(rest)}", "the chart turns them into no flag that dnsapi could use"
         )
-    if at(values, "provider.webhook"):
-        yield Note(Fate.UNSUPPORTED, "values provider.webhook", SIDECAR)
+    if at(values, "provider.webhook") and at(values, "provider.name") != official.WEBHOOK:
+        yield Note(Fate.NOT_NEEDED, "values provider.webhook", "the chart reads them only for the provider webhook")
     if chart == BITNAMI and (unknown := list(bitnami.unknown(values))):
         yield Note(Fate.UNSUPPORTED, f"values {', '.join(unknown)}", "not known here, and not translated")

@@ -17,7 +17,7 @@ TEMPLATES = {
     "CronJob": "spec.jobTemplate.spec.template",
 }
 """Where each kind of workload has its pod."""
-SIDECAR = "dnsapi runs no sidecars or init containers; its flags and variables are not translated"
+SIDECAR = "is not copied: dnsapi runs no init containers, and no sidecar but a webhook provider"
 _IMAGE = re.compile(r"(?:^|/)external-?dns(?:-rhel\d+|-fips)?(?:[:@][^/]*)?$")
 _REFERENCE = re.compile(r"\$\$|\$\(([\w.-]+)\)")
 
@@ -56,7 +56,8 @@ def installation_of(workload: Document, container: Document, around: Surrounding
         found.variables[name] = request.variable(name) or ""
     for variable in objects(container, "env"):
         _add(found, variable, around, request)
-    found.arguments = [_expanded(word, found, request) for word in _arguments(container, found)]
+    found.pod, found.container, found.words = mapping(pod, "spec"), container, _arguments(container, found)
+    found.arguments = [_expanded(word, found, request) for word in found.words]
     found.literals = {*texts(container, "command"), *texts(container, "args")}
     found.literals |= {f"{text(one, 'name')}={text(one, 'value')}" for one in objects(container, "env")}
     found.mounts = [text(one, "mountPath") for one in objects(container, "volumeMounts")]

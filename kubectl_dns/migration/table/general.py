@@ -14,7 +14,7 @@ WITHOUT_MARKERS = (
 _ONE_GATEWAY = f"or a value in {_SETTINGS} if spec.gateways cannot express the three flags"
 
 NAMES = (
-    coded("provider", "spec.type", remark=f"supported are {', '.join(PIPELINE_PROVIDERS)}"),
+    coded("provider", "spec.type", remark=f"{', '.join(PIPELINE_PROVIDERS)}; other built-in providers become webhook"),
     coded("domain-filter", "spec.domainFilter", MANY),
     coded("exclude-domains", "spec.domainFilter", MANY),
     coded("regex-domain-filter", "spec.domainFilter.regexInclude"),

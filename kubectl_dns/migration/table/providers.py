@@ -95,11 +95,11 @@ RFC2136 = (
 _OF_EXTERNAL_DNS = (
     *("akamai-", "alibaba-cloud-", "aws-sd-", "azure-", "bluecat-", "coredns-", "digitalocean-", "dyn-", "exoscale-"),
     *("godaddy-", "google-", "ibmcloud-", "infoblox-", "inmemory-", "ns1-", "oci-", "ovh-", "pdns-", "pihole-"),
-    *("plural-", "tencent-cloud-", "transip-", "webhook-provider-", "zone-name-filter"),
+    *("plural-", "rcodezero-", "tencent-cloud-", "transip-", "zone-name-filter"),
 )
 OTHER_PROVIDERS = tuple(one for one in _OF_EXTERNAL_DNS if one.removesuffix("-") not in {*clouds.NAMES, *clouds.FLAGS})
-"""The flag prefixes of providers that dnsapi does not support."""
-OF_ANOTHER = Row("", _NOT_NEEDED, "only for a provider that dnsapi does not have", MANY)
+"""The flag prefixes of providers that only the bridge reaches."""
+OF_ANOTHER = Row("", _NOT_NEEDED, "only for another provider", MANY)
 UNKNOWN = Row("", Fate.WIDER, "not known here, so it may restrict what ExternalDNS publishes", MANY)
 
 VARIABLES = (

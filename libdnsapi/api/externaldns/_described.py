@@ -7,6 +7,8 @@ DESCRIBED: dict[str, PipelineType] = {
     name: type_ for module in own_modules("libdnsapi.api.{}._pipeline").values() for name, type_ in module.TYPES.items()
 }
 SETTINGS = {key: setting for type_ in DESCRIBED.values() for key, setting in type_.settings.items()}
+SECRETLESS_TYPES = tuple(name for name, type_ in DESCRIBED.items() if not type_.secret_key)
+"""The types whose identity has no credentials. Their controller decides which namespaces it serves."""
 RUNTIME_TYPES = ("aws", *(name for name, type_ in DESCRIBED.items() if type_.has_runtime))
 """The types with which a ClusterDNSProvider needs no Secret."""
 ONLY_RUNTIME_TYPES = f"only {', '.join(RUNTIME_TYPES)} can use the controller's own credentials"

@@ -16,6 +16,8 @@ class Setting:
     """True if it has no effect beside `spec.zones`, because existing Zones have their own identity."""
     names_account: bool = False
     """True if two pipelines with different values never find the same zone."""
+    is_immutable: bool = False
+    """True if it cannot change, because the pipeline's Zones are bound to its value."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,11 +26,13 @@ class PipelineType:
 
     settings: Mapping[str, Setting] = field(default_factory=dict)
     secret_key: str = ""
-    """The key in the Secret of `spec.credentialsRef`."""
+    """The key in the Secret of `spec.credentialsRef`. Empty if the identity has no credentials."""
     has_runtime: bool = False
     """True if a ClusterDNSProvider without `spec.credentialsRef` uses the controller's own credentials."""
     visibility: str = "public"
     """Or private."""
+    has_private_zones: bool = True
+    """False if the provider's Zones never report that they are private."""
     visibility_key: str = ""
     """A setting that replaces `visibility`. Without it in `spec.config`, existing Zones of both kinds are used."""
     zone_ids: tuple[tuple[str, ...], ...] = ()

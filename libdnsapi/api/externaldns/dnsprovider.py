@@ -17,7 +17,13 @@ from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns.references import FullRef, LocalRef, NameRef
 from libdnsapi.api.dns.zone import AllowedNamespaces, NamePattern
-from libdnsapi.api.externaldns._described import DESCRIBED, ONLY_RUNTIME_TYPES, RUNTIME_TYPES, SETTINGS
+from libdnsapi.api.externaldns._described import (
+    DESCRIBED,
+    ONLY_RUNTIME_TYPES,
+    RUNTIME_TYPES,
+    SECRETLESS_TYPES,
+    SETTINGS,
+)
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType, WireModel
 from libdnsapi.api.schema import CONDITIONS_LIST, rule, validations
@@ -233,6 +239,23 @@ class PublishedRecords(WireModel):
 _COMMON_RULES = (
     rule("self.type != 'dns-api' || has(self.zones)", "zones is required when type is dns-api", "zones"),
     rule("self.type != 'rfc2136' || !has(self.zoneIDFilter)", "zones on a DNS server have no id", "zoneIDFilter"),
+    *(
+        rule(
+            f"self.type != '{name}' || !has(self.zoneIDFilter)", f"zones of the type {name} have no id", "zoneIDFilter"
+        )
+        for name, type_ in DESCRIBED.items()
+        if not type_.zone_ids
+    ),
+    *(
+        rule(
+            f"!has(self.config) || !('{key}' in self.config) || !has(oldSelf.config) || !('{key}' in oldSelf.config)"
+            f" || self.config['{key}'] == oldSelf.config['{key}']",
+            f"{key} cannot change, because Zones are bound to it; write a pipeline with another name",
+            "config",
+        )
+        for key, setting in SETTINGS.items()
+        if setting.is_immutable
+    ),
     rule(
         f"!has(self.config) || self.config.all(k, k in {list(CONFIG_KEYS)})",
         f"known settings are {', '.join(CONFIG_KEYS)}",
@@ -279,7 +302,7 @@ _TYPE_WORDS = (
 )
 _SECRET_WORDS = (
     "The identity's Secret. Keys: aws_access_key_id, aws_secret_access_key; token (cloudflare); secret (rfc2136)"
-    + "".join(f"; {type_.secret_key} ({name})" for name, type_ in DESCRIBED.items())
+    + "".join(f"; {type_.secret_key} ({name})" for name, type_ in DESCRIBED.items() if type_.secret_key)
     + "."
 )
 
@@ -359,7 +382,7 @@ class DNSProviderSpec(PipelineSpec):
         json_schema_extra=validations(
             *_COMMON_RULES,
             rule(
-                "has(self.zones) || has(self.credentialsRef)",
+                f"has(self.zones) || has(self.credentialsRef) || self.type in {[*SECRETLESS_TYPES]}",
                 "credentialsRef is required without spec.zones: a DNSProvider may not use the controller's own role",
                 "credentialsRef",
             ),
@@ -379,7 +402,8 @@ class ClusterDNSProviderSpec(PipelineSpec):
                 "gateways",
             ),
             rule(
-                f"has(self.zones) || has(self.credentialsRef) || self.type in {[*RUNTIME_TYPES, 'dns-api']}",
+                "has(self.zones) || has(self.credentialsRef)"
+                f" || self.type in {[*RUNTIME_TYPES, *SECRETLESS_TYPES, 'dns-api']}",
                 f"credentialsRef is required without spec.zones: {ONLY_RUNTIME_TYPES}",
                 "credentialsRef",
             ),

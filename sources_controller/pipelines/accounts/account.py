@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Generic, NamedTuple
 
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.identity import IdentityKind, IdentityT
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
@@ -39,6 +40,9 @@ class AccountType(Generic[IdentityT]):
     """Returns the private zones that ExternalDNS would serve, and that the pipeline leaves out by default."""
     private_parameters: JsonObject | None = None
     """The parameters of the class for private zones; None if the provider has none."""
+    controller_name: Callable[[PipelineSpec], str] = lambda spec: PIPELINE_PROVIDERS[spec.type].controller_name
+    unchecked: Callable[[PipelineSpec, IdentityT], str] = lambda _spec, _identity: ""
+    """Returns what to look at while no controller has checked the identity."""
 
 
 def discovery(spec: PipelineSpec) -> JsonObject:

@@ -23,13 +23,17 @@ AZURE = (
     *("--provider=azure", "--source=ingress", "--azure-resource-group=dns"),
     *(f"--azure-{name}-id={GUID}" for name in ("subscription", "tenant", "client")),
 )
-BASES = {"aws": AWS, "azure": AZURE, "google": GOOGLE, "cloudflare": CLOUDFLARE, "rfc2136": BIND}
+WEBHOOK = ("--provider=webhook", "--source=ingress")
+PDNS = ("--provider=pdns", "--source=ingress", "--pdns-server=http://pdns:8081")
+WITNESS = "--witness example.com=_dnsapi/TXT"
+BASES = {"webhook": WEBHOOK, "aws": AWS, "azure": AZURE, "google": GOOGLE, "cloudflare": CLOUDFLARE, "rfc2136": BIND}
 
 
 def deployment(*arguments: str, name: str = "external-dns", namespace: str = "edns", **container: object) -> Document:
-    """Return a Deployment that an API server accepts."""
+    """Return a Deployment that an API server accepts. For the provider webhook it has a sidecar."""
     own = {"name": "external-dns", "image": "registry.k8s.io/external-dns/external-dns:v0.20.0", "args": [*arguments]}
-    pod = {"metadata": {"labels": {"app": name}}, "spec": {"containers": [own | container]}}
+    others = [{"name": "unifi", "image": "ghcr.io/acme/unifi:v1"}] if WEBHOOK[0] in arguments else []
+    pod = {"metadata": {"labels": {"app": name}}, "spec": {"containers": [own | container, *others]}}
     spec = {"replicas": 0, "selector": {"matchLabels": {"app": name}}, "template": pod}
     return {
         "apiVersion": "apps/v1",
@@ -37,6 +41,15 @@ def deployment(*arguments: str, name: str = "external-dns", namespace: str = "ed
         "metadata": {"name": name, "namespace": namespace},
         "spec": spec,
     }
+
+
+def with_sidecar(*arguments: str, pod: Document | None = None, **container: object) -> Document:
+    """Return a Deployment whose webhook provider has these members."""
+    found = deployment(*WEBHOOK, *arguments)
+    spec = found["spec"]["template"]["spec"]
+    spec["containers"][1] |= container
+    spec |= pod or {}
+    return found
 
 
 def variables(**values: str) -> list[Document]:
@@ -102,6 +115,19 @@ SAMPLES = {
         deployment(
             *(*AZURE, "--azure-use-managed-identity", "--azure-cloud=AzureChinaCloud"),
             f"--azure-user-assigned-identity-client-id={GUID}",
+        )
+    ],
+    "a built-in provider": [deployment(*PDNS, *EVERYTHING, "--pdns-api-key=key", "--pdns-skip-tls-verify")],
+    "a sidecar": [
+        with_sidecar(
+            "--webhook-provider-url=http://localhost:8889",
+            pod={"volumes": [{"name": "tmp", "secret": {"secretName": "one"}}]},
+            args=["serve", "--token=t"],
+            env=[*variables(UNIFI_HOST="https://192.0.2.1", UNIFI_PASS="p"), from_secret("KEY", "one", "a.b")],  # noqa: S106 — made up
+            envFrom=[{"configMapRef": {"name": "flags"}}],
+            ports=[{"name": "health", "containerPort": 8081}],
+            readinessProbe={"tcpSocket": {"port": "health"}},
+            volumeMounts=[{"name": "tmp", "mountPath": "/etc/unifi"}],
         )
     ],
     "expressions": [deployment(*AWS, r"--regex-domain-filter=\.com$", "--regex-domain-exclusion=^x")],

@@ -17,7 +17,16 @@ from kubectl_dns.migration.translation import PROVIDERS
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
 from tests.docs.test_iam import PERMISSIONS, granted
-from tests.kubectl_dns.migration.installations import AWS, BASES, SAMPLES, Translated, deployment, translated, variables
+from tests.kubectl_dns.migration.installations import (
+    AWS,
+    BASES,
+    SAMPLES,
+    WITNESS,
+    Translated,
+    deployment,
+    translated,
+    variables,
+)
 
 SOURCES = [f"--source={name}" for name in SOURCE_NAMES]
 VALUES = {
@@ -30,6 +39,7 @@ VALUES = {
     "aws-assume-role": "arn:aws:iam::123456789012:role/other",
     "rfc2136-tsig-secret-alg": "hmac-sha384",
     "source": "crd",
+    "webhook-provider-url": "http://localhost:8889",
     "provider": "cloudflare",
     **dict.fromkeys(("min-ttl", "rfc2136-min-ttl", "rfc2136-port"), "77"),
     **dict.fromkeys(("target-net-filter", "exclude-target-net"), "10.0.0.0/8"),
@@ -46,7 +56,7 @@ VALUES = {
 @cache
 def unchanged(arguments: tuple[str, ...]) -> tuple[str, Translated]:
     text = yaml.safe_dump(deployment(*arguments, *SOURCES))
-    return text, translated(text)
+    return text, translated(text, options=WITNESS)
 
 
 def test_no_name_has_two_rows() -> None:
@@ -71,7 +81,7 @@ def test_a_flag_is_named_and_does_what_its_row_says(flag: str) -> None:
     row = FLAGS[flag]
     base, before = unchanged(BASES.get(row.only, AWS))
     value = VALUES.get(flag, "true" if row.takes is Takes.NOTHING else "other")
-    after = translated(base, options=f"--set {flag}={value}")
+    after = translated(base, options=f"{WITNESS} --set {flag}={value}")
 
     assert f"--{flag} (from --set)" in after.report
     assert after.status == (1 if row.fate in {Fate.WIDER, Fate.REFUSED} else 0)

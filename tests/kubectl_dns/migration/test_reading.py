@@ -119,7 +119,7 @@ def test_charts_have_their_own_defaults(values: Document, options: str, path: st
     assert at(translated(values, options=options).spec, path) == value
 
 
-SIDECAR = deployment("--provider=webhook", "--source=ingress")
+SIDECAR = deployment(*FLAGS)
 SIDECAR["spec"]["template"]["spec"]["containers"].insert(0, {"name": "unifi", "image": "x/external-dns-unifi-webhook"})
 BOMB = variables(V0="x" * 10, **{f"V{number + 1}": f"$(V{number})" * 10 for number in range(12)})
 
@@ -134,7 +134,7 @@ BOMB = variables(V0="x" * 10, **{f"V{number + 1}": f"$(V{number})" * 10 for numb
             "--var EXTERNAL_DNS_NAMESPACE=",
         ),
         ([deployment(". /env; external-dns " + " ".join(FLAGS), command=["sh", "-c"])], 1, "runs something before"),
-        ([SIDECAR], 1, "container unifi: dnsapi runs no sidecars"),
+        ([SIDECAR], 0, "container unifi: is not copied"),
         ([release(OFFICIAL, valuesFrom=[{"kind": "Secret", "name": "v"}])], 1, "valuesFrom Secret v: cannot be read"),
         ([release(OFFICIAL, postRenderers=[{}])], 1, "postRenderers: may change any flag"),
         ([release({**OFFICIAL, "txtOwnerId": "${ID:=a}"})], 1, "--var ID=VALUE"),
@@ -146,9 +146,9 @@ BOMB = variables(V0="x" * 10, **{f"V{number + 1}": f"$(V{number})" * 10 for numb
         ([{**OFFICIAL, "env": {"A": "b"}}], 2, "env must be a list of objects"),
         ([{"provider": "rfc2136", "rfc2136": {"tsigKeyname": ""}}], 1, "must be signed with a TSIG key"),
         (
-            [{"provider": {"name": "webhook", "webhook": {"args": ["a"]}}}],
-            1,
-            "provider.webhook: dnsapi runs no sidecars",
+            [{"provider": {"name": "cloudflare", "webhook": {"args": ["a"]}}}],
+            0,
+            "provider.webhook: the chart reads them only for the provider webhook",
         ),
         ([{**OFFICIAL, "sources": ["node", "crd"], "registry": "noop"}], 1, "--source=node: dnsapi does not read"),
         ([{"kind": "Application"}], 2, "An Application of Argo CD is not read"),

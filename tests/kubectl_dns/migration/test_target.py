@@ -14,7 +14,7 @@ from kubectl_dns.migration.reading.search import in_files
 from kubectl_dns.migration.request import Request
 from kubectl_dns.migration.run import drafted
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.migration.installations import AWS, Document, deployment
+from tests.kubectl_dns.migration.installations import AWS, Document, deployment, with_sidecar
 
 
 @dataclass
@@ -130,3 +130,21 @@ def test_an_existing_zone_above_the_domains_counts_if_parents_match(flags: str, 
     (draft,) = drafted(found, Request(), target.Target(is_installed=True, zones=[zone("public")]))
 
     assert any("Add --zone dns/public" in one.text for one in draft.notes) == is_found
+
+
+@pytest.mark.parametrize(("lease", "is_named"), [("dnsapi-bridge-external-dns", True), ("dnsapi-bridge-other", False)])
+def test_an_instance_that_the_values_would_change_is_named(lease: str, is_named: bool) -> None:
+    request, installed = Request(witnesses=["example.com=@/A"]), target.Target(leases=[lease])
+    drafts = drafted(in_files([with_sidecar()], None, request), request, installed)
+    chart_values.joined(drafts, installed)
+
+    assert ("the instance external-dns" in [one.subject for one in drafts[0].notes]) is is_named
+
+
+def test_a_bridged_zone_that_exists_gets_no_second_one() -> None:
+    spec = {"domainName": "example.com", "provider": {"name": "bridge.dns.appthrust.io"}}
+    installed = target.Target(zones=[{"metadata": {"namespace": "dns", "name": "home"}, "spec": spec}])
+    requests = [Request(witnesses=[f"{domain}=@/A"]) for domain in ("example.com", "example.org")]
+    drafts = [drafted(in_files([with_sidecar()], None, one), one, installed)[0] for one in requests]
+
+    assert [one.has(Fate.REFUSED) for one in drafts] == [True, False]

@@ -90,7 +90,7 @@ def test_flags_keep_their_meaning(arguments: tuple[str, ...], path: str, value: 
 @pytest.mark.parametrize(
     ("arguments", "words"),
     [
-        (("--provider=oci", "--source=ingress"), "dnsapi has no provider oci"),
+        (("--provider=aws-sd", "--source=ingress"), "dnsapi has no provider aws-sd"),
         (("--source=ingress",), "--provider: is missing"),
         (("--provider=aws", "--source=ingress"), "Add --aws-account-id"),
         (("--provider=cloudflare", "--source=node"), "--source: names none of"),

@@ -430,3 +430,29 @@ def test_a_managed_pipeline_of_the_cluster_needs_a_secret_and_a_policy(type_: st
 def test_adoption_at_cloudflare_draws_no_warning() -> None:
     answer = _check(creation(dns_provider(spec__type="cloudflare", spec__config=None, spec__adoption="Matching")))
     assert (answer.problems, answer.warnings) == ((), ())
+
+
+@pytest.mark.parametrize(
+    ("config", "secret", "told"),
+    [
+        ({}, None, ""),
+        ({}, {"name": "keys"}, "webhook-instance: has its own credentials: remove spec.credentialsRef"),
+        ({"webhook-instance": None}, None, "webhook-instance: is required without spec.zones"),
+        ({"webhook-instance": "UniFi"}, None, "webhook-instance: must be a key of the chart value"),
+        ({"webhook-zones": None}, None, "webhook-zones: is required without spec.zones"),
+        ({"webhook-zones": " ,"}, None, "webhook-zones: must name 1 to 100 zones"),
+        ({"webhook-zones": "a.test=@/A, b.test"}, None, 'webhook-zones: has "b.test": write DOMAIN=NAME/TYPE'),
+        ({"webhook-zones": "a.test=x.a.test/A"}, None, "the witness is relative to the zone: write x"),
+        ({"webhook-types": "A,CAA"}, None, "webhook-types: must list some of A, AAAA"),
+        ({"webhook-txt": "bare"}, None, "webhook-txt: must be one of Quoted, "),
+    ],
+)
+def test_a_managed_webhook_pipeline_names_its_instance_and_witnesses(
+    config: JsonObject, secret: JsonValue, told: str
+) -> None:
+    given: JsonObject = {"webhook-instance": "unifi", "webhook-zones": "example.com=_dnsapi/TXT", **config}
+    present: JsonObject = {key: value for key, value in given.items() if value is not None}
+
+    for kind in (dns_provider, cluster_dns_provider):
+        problems = _told(kind(spec__type="webhook", spec__config=present, spec__credentialsRef=secret))
+        assert [told in one for one in problems] == [True] * bool(told)

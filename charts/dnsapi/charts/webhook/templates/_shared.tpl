@@ -282,7 +282,7 @@ most: 31622400.0
 - group: bridge.dns.appthrust.io
   identities: bridgeidentities
   name: bridge
-  pipelineType: ''
+  pipelineType: webhook
 {{- end }}
 
 {{- define "dnsapi.providerNames" -}}

@@ -1,0 +1,46 @@
+"""The containers and volumes that the official chart gives the pod of ExternalDNS."""
+
+from kubectl_dns.cluster import Document
+from kubectl_dns.migration.reading.shapes import at, mapping, merged, objects, text
+
+WEBHOOK = "webhook"
+"""The name of the provider that is a sidecar, and of its container."""
+_REPOSITORY = "registry.k8s.io/external-dns/external-dns"
+_SECRETS = "secrets"
+_PROBE = {"httpGet": {"path": "/healthz", "port": "http-webhook"}, "timeoutSeconds": 5}
+
+
+def container(values: Document) -> Document:
+    """Return members of the container of ExternalDNS. The default tag is left out: each chart has another."""
+    mounts = objects(values, "extraVolumeMounts")
+    if at(values, "secretConfiguration.enabled"):
+        paths = {key: text(values, f"secretConfiguration.{key}") for key in ("mountPath", "subPath")}
+        mounts = [*mounts, {"name": _SECRETS} | {key: path for key, path in paths.items() if path}]
+    return {**_members(values, _REPOSITORY), "volumeMounts": mounts}
+
+
+def sidecars(values: Document, provider: str) -> list[Document]:
+    """Return the other containers."""
+    own = mapping(values, "provider.webhook")
+    if provider != WEBHOOK or not own:
+        return objects(values, "extraContainers")
+    probes = {key: merged(_PROBE, mapping(own, key)) for key in ("livenessProbe", "readinessProbe")}
+    members = {"name": WEBHOOK, "args": own.get("args"), "volumeMounts": own.get("extraVolumeMounts")}
+    ports = [{"name": "http-webhook", "containerPort": 8080}]
+    return [{**_members(own, ""), **members, **probes, "ports": ports}, *objects(values, "extraContainers")]
+
+
+def volumes(values: Document, name: str) -> list[Document]:
+    """Return the volumes. `name` is that of the Deployment, and of the chart's own Secret."""
+    own = [{"name": _SECRETS, "secret": {"secretName": name}}] if at(values, "secretConfiguration.enabled") else []
+    return [*own, *objects(values, "extraVolumes")]
+
+
+def _members(values: Document, repository: str) -> Document:
+    repository, tag = text(values, "image.repository") or repository, text(values, "image.tag")
+    return {
+        "image": f"{repository}:{tag}" if tag and repository else repository,
+        "imagePullPolicy": at(values, "image.pullPolicy"),
+        "env": objects(values, "env"),
+        **{key: values.get(key) for key in ("resources", "securityContext")},
+    }
