@@ -55,6 +55,9 @@ def follow(
     heard = [ask(server, record, recursive=private) for server in named]
     steps = [delegation(zone["spec"]["domainName"], named)] if zone is not None and named and not servers else []
     steps += [step(record, heard, siblings)] if heard else []
+    if not servers and zone_facts.hides_name_servers(zone):
+        words = "the Zone's provider reports no name servers; name one with --name-server"
+        steps.append(Step("answer", ExplanationResult.INFO, words))
     if live and not servers and record.has_full_name and not any(one.stops for one in steps):
         steps.append(caches(record, siblings=siblings, private=private))
     return steps, heard

@@ -30,6 +30,11 @@ def name_servers(zone: Zone | None) -> tuple[str, ...]:
     return () if zone is None or is_private(zone) else tuple((zone.get("status") or {}).get("nameServers") or ())
 
 
+def hides_name_servers(zone: Zone | None) -> bool:
+    """Return True if a public Zone is ready, and its provider does not report name servers."""
+    return zone is not None and visibility(zone) == PUBLIC and not name_servers(zone)
+
+
 def is_paused(zone: Zone) -> bool:
     """Return True if a Zone is paused, or is about to be."""
     return bool((zone.get("status") or {}).get("paused")) or _annotation(zone, PAUSED_ANNOTATION) == "true"

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 
-from kubectl_dns import zone_facts
+from kubectl_dns import output, zone_facts
 from kubectl_dns.check.finding import Finding
 from kubectl_dns.claims import Document
 from kubectl_dns.cluster import Cluster
@@ -29,6 +29,8 @@ def asked(zones: Sequence[Document]) -> list[Step]:
 
 def _asked(zone: Document) -> Step:
     servers = zone_facts.name_servers(zone)
+    if zone_facts.hides_name_servers(zone):
+        return Step("delegation", ExplanationResult.UNKNOWN, "its provider reports no name servers")
     if not servers:
         return Step("delegation", ExplanationResult.UNKNOWN, "it has no name servers yet")
     return delegation(zone["spec"]["domainName"], servers)
@@ -42,13 +44,17 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
         if error.status not in {FORBIDDEN, NOT_FOUND}:
             raise
         return
-    zones = [one for one in listed if not zone_facts.is_private(one)]
+    public = [one for one in listed if not zone_facts.is_private(one)]
+    zones = [one for one in public if not zone_facts.hides_name_servers(one)]
+    if hidden := len(public) - len(zones):
+        message = f"not checked for {output.count(hidden, 'Zone')} whose provider reports no name servers"
+        yield Finding("delegation", ExplanationResult.INFO, message)
     if not zones:
         return
     steps = asked(zones)
     missing = [step for step in steps if step.result is ExplanationResult.FAIL]
     right = sum(step.result is ExplanationResult.OK for step in steps)
-    message = f"the parent zones delegate to {right} of {len(zones)} {'public ' * (len(zones) < len(listed))}Zones"
+    message = f"the parent zones delegate to {right} of {len(zones)} {'public ' * (len(public) < len(listed))}Zones"
     if missing:
         yield Finding("delegation", ExplanationResult.WAIT, f"{message}: {missing[0].message}", "how-to/zones.md")
     else:

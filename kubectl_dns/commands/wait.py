@@ -143,6 +143,9 @@ def _resolvable(record: ClaimedRecord, cluster: Cluster, servers: tuple[str, ...
             State.LIVE,
             "DNS was not queried, because the Zone is private; give a resolver in its networks with --name-server",
         )
+    if zone_facts.hides_name_servers(zone) and not servers:
+        message = f"the provider of Zone {'/'.join(record.zone)} reports no name servers"
+        raise CommandError(message, "Name one with --name-server, or wait --for programmed.")
     heard = [dns_queries.ask(one, record, recursive=private) for one in servers or zone_facts.name_servers(zone)]
     step = dns_queries.step(record, heard)
     state = State.LIVE if step.result in {ExplanationResult.OK, ExplanationResult.INFO} else State.PENDING

@@ -254,3 +254,19 @@ def test_waiting_gives_the_other_members_some_seconds_to_follow_an_edit(
 
     assert called("wait", "-l", "app=shop", "-n", "team-a").status == status
     assert sum(pauses) == min(fits_after, wait.GROUP_SECONDS)
+
+
+def test_a_zone_without_name_servers_is_asked_only_at_a_named_one(server: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = MemoryCluster(monkeypatch, zone("bridged"), claim("www", "bridged", "192.0.2.2"))
+    status, (record,) = explained(WWW)
+    waited = [
+        called("wait", "www", "-n", "team-a", "--for=resolvable", *more) for more in ([], [f"--name-server={server}"])
+    ]
+    (finding,) = delegations.findings(cluster)
+
+    assert (status, steps(record)["answer"][:5], steps(record)["caches"][:3]) == (0, "info:", "ok:")
+    assert ([one.status for one in waited], "Name one with --name-server" in waited[0].err) == ([2, 0], True)
+    assert (finding.result, finding.message) == (
+        "info",
+        "not checked for 1 Zone whose provider reports no name servers",
+    )
