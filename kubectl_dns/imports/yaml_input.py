@@ -8,6 +8,7 @@ from typing import Any
 import yaml
 
 from kubectl_dns.errors import CommandError
+from kubectl_dns.imports.anchors import distinct
 from kubectl_dns.imports.expansion import TOO_DEEP, Expansion, LimitError
 from kubectl_dns.imports.includes import IncludeError, Includes
 from kubectl_dns.imports.yaml_values import INCLUDE, LOADER, MERGE, PLAIN, error_at
@@ -20,6 +21,7 @@ def documents(text: str, name: str, expansion: Expansion, includes: Includes | N
     """Return the documents that are not empty. With `plain`, all values but null are texts."""
     kind = PLAIN if plain else LOADER
     with _errors_of(text, name):
+        text = distinct(text, kind)
         included = _Scan(expansion, includes, kind).file(text, name)
         return [one for one in _load(kind(text), included) if one]
 

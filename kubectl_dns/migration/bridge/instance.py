@@ -16,6 +16,7 @@ from libdnsapi.api.bridge.names import INSTANCE_PATTERN
 from libdnsapi.api.externaldns._labels import hashed
 
 _IMAGE = re.compile(r"(?P<repository>[^@\s]+?)(?::(?P<tag>[^/:@\s]+))?(?:@(?P<digest>sha256:[0-9a-f]{64}))?")
+_SHORT_NAME = re.compile(r"://(?!localhost\b)([a-z][-a-z0-9]{0,62})(?=[:/,]|$)")
 _IDENTITIES = ("eks.amazonaws.com/role-arn", "iam.gke.io/gcp-service-account", "azure.workload.identity/client-id")
 
 
@@ -43,11 +44,12 @@ def values(draft: Draft, container: Document, original: Document, port: int) -> 
         "port": port if port != PORT else None,
         "extraVolumeMounts": mounts,
     }
-    webhook = {key: value for key, value in own.items() if value} | dict(_probes(draft, container))
+    webhook: Document = {key: value for key, value in own.items() if value} | dict(_probes(draft, container))
     found = {"identityNamespaces": [draft.home], "webhook": webhook} | ({"extraVolumes": mounted} if mounted else {})
     if problem := unresolved(json.dumps(found).replace("$(", "")):
         draft.note(Fate.REFUSED, "the provider's container", problem)
     _surroundings(draft, container)
+    _short_names(draft, [*arguments, *(text(one, "value") for one in webhook.get("env", ()))])
     draft.steps += copies.steps()
     return found
 
@@ -85,3 +87,11 @@ def _surroundings(draft: Draft, container: Document) -> None:
     for key in found.annotations.keys() & _IDENTITIES:
         words = "not copied: the provider's container gets no token of the cluster, so give it a key"
         draft.note(Fate.UNSUPPORTED, key, words)
+
+
+def _short_names(draft: Draft, printed: list[str]) -> None:
+    """Name the hosts that mean a Service of the pod's own namespace."""
+    if (own := draft.installation.namespace) != draft.release_namespace:
+        for host in dict.fromkeys(host for value in printed for host in _SHORT_NAME.findall(value)):
+            words = f"is now looked up in {draft.release_namespace}. For a Service, write {host}.{own or 'NAMESPACE'}"
+            draft.note(Fate.UNSUPPORTED, f"the host {host}", f"{words} in the values")

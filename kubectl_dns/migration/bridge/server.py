@@ -47,15 +47,13 @@ def container(draft: Draft, given: Mapping[str, Given]) -> Document | None:
     dropped = {flags.variable_of(name) for name in given if name not in kept} - found.referenced
     variables = [one for one in objects(found.container, "env") if text(one, "name") not in dropped]
     _report(draft, given, kept)
-    probe = {"httpGet": {"path": "/healthz", "port": HEALTH_PORT}}
     return {
         **found.container,
         "image": _image(draft),
         "command": [one for one in texts(found.container, "command")[:1] if one.endswith("external-dns")],
         "args": [*arguments, *_arguments(draft, kept)],
         "env": variables,
-        "livenessProbe": probe,
-        "readinessProbe": probe,
+        **{key: {"httpGet": {"path": "/healthz", "port": HEALTH_PORT}} for key in ("livenessProbe", "readinessProbe")},
         "startupProbe": None,
     }
 

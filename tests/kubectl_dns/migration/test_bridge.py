@@ -189,6 +189,7 @@ def test_what_cannot_be_bridged_gives_no_pipeline_and_says_why(document: Documen
         (with_sidecar(pod={"hostNetwork": True}), 0, "the pod's hostNetwork: not copied"),
         (with_sidecar("--managed-record-types=A", "--managed-record-types=CAA"), 0, "the bridge has no such type"),
         (deployment("--provider=pihole", "--source=crd"), 0, "Replace takeOver by `adoption: Matching`"),
+        (deployment(*PDNS), 0, "For a Service, write pdns.edns"),
         (OCI, 0, "useWorkloadIdentity does not work"),
     ],
 )

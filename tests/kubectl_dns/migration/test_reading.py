@@ -165,3 +165,15 @@ def test_what_is_not_known_is_named(documents: list[Document | str], status: int
     done = translated(*documents)
 
     assert (done.status, words in done.report) == (status, True), done.report
+
+
+def test_an_alias_means_the_latest_anchor_of_its_name() -> None:
+    values = """# é 🙂 &id
+provider: {name: cloudflare}
+fullnameOverride: &id first
+txtOwnerId: *id
+nameOverride: &id second
+txtPrefix: *id
+"""
+
+    assert translated(values).spec["takeOver"] == {"txtOwnerId": "first", "txtPrefix": "second"}
