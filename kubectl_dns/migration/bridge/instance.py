@@ -65,7 +65,7 @@ def _image(draft: Draft, container: Document) -> Document:
 
 def _probes(draft: Draft, container: Document) -> Iterator[tuple[str, Document]]:
     """Yield the probes, with numbers for named ports. An empty one turns off the chart's default."""
-    ports = {text(one, "name"): one.get("containerPort") for one in objects(container, "ports")}
+    ports = {text(one, "name"): one.get("containerPort") for one in objects(container, "ports") if one.get("name")}
     for key in ("livenessProbe", "readinessProbe", "startupProbe"):
         probe = mapping(container, key)
         if "exec" in probe or at(probe, "httpGet.httpHeaders"):

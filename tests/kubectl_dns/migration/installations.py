@@ -125,7 +125,7 @@ SAMPLES = {
             args=["serve", "--token=t"],
             env=[*variables(UNIFI_HOST="https://192.0.2.1", UNIFI_PASS="p"), from_secret("KEY", "one", "a.b")],  # noqa: S106 — made up
             envFrom=[{"configMapRef": {"name": "flags"}}],
-            ports=[{"name": "health", "containerPort": 8081}],
+            ports=[{"name": "health", "containerPort": 8081}, {"containerPort": 8889}],
             readinessProbe={"tcpSocket": {"port": "health"}},
             volumeMounts=[{"name": "tmp", "mountPath": "/etc/unifi"}],
         )
