@@ -87,6 +87,8 @@ def _sections() -> Iterator[str]:
     yield _section(SHARED, {path: row for path, row in first.items() if path in common})
     for name, own in components.items():
         yield _section(name, {path: row for path, row in own.items() if path not in common})
+        if (instance := CHART / "charts" / name / "files" / "instance.yaml").is_file():
+            yield _section(f"An instance of {name}", rows(instance))
 
 
 def _section(title: str, table: Mapping[str, tuple[str, str]]) -> str:

@@ -15,12 +15,14 @@ from tools.providers.values import own_schemas, setting_schemas
 from tools.values_names import OTHER_NAMES, elsewhere, let_pass
 from tools.values_types import (
     BOOLEAN,
+    DIGEST,
     DURATION,
     LABELS,
     LEVEL,
     OBJECT,
     OBJECTS,
     PORT,
+    PULL_POLICY,
     STRING,
     STRINGS,
     SWITCH,
@@ -136,8 +138,7 @@ def _global(*more_components: str) -> JsonObject:
 def _common() -> dict[str, JsonObject]:
     """Return the values that every component has, beside `global` and its settings."""
     image: dict[str, JsonObject] = {"registry": STRING, "repository": {"type": "string", "minLength": 1}, "tag": STRING}
-    image |= {"digest": {"type": "string", "pattern": "^(sha256:[0-9a-f]{64})?$"}}
-    image |= {"pullPolicy": {"enum": ["Always", "IfNotPresent", "Never"]}}
+    image |= {"digest": DIGEST, "pullPolicy": PULL_POLICY}
     return {
         "enabled": BOOLEAN,
         "fullnameOverride": {"type": "string", "maxLength": 63},

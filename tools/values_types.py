@@ -12,7 +12,10 @@ TEXTS: JsonObject = {"type": "object", "additionalProperties": {"type": "string"
 _STANDARD = ("name", "component", "instance", "version", "part-of", "managed-by")
 LABELS: JsonObject = {
     **TEXTS,
-    "properties": {"helm.sh/chart": False, **{f"app.kubernetes.io/{one}": False for one in _STANDARD}},
+    "properties": dict.fromkeys(
+        ("helm.sh/chart", *(f"app.kubernetes.io/{one}" for one in _STANDARD), "dns.appthrust.io/provider-instance"),
+        False,
+    ),
 }
 """Labels beside the chart's own, by which its selectors find the pods."""
 NAMESPACES: JsonObject = {
@@ -26,6 +29,8 @@ TEXT: JsonObject = {"type": ["string", "null"]}
 DURATION: JsonObject = {"type": ["string", "number", "null"], "description": "A duration such as 90s or 1h30m."}
 SWITCH: JsonObject = {"type": ["boolean", "null"]}
 LEVEL: JsonObject = {"enum": ["debug", "info", "warning", "error", None]}
+DIGEST: JsonObject = {"type": "string", "pattern": "^(sha256:[0-9a-f]{64})?$"}
+PULL_POLICY: JsonObject = {"enum": ["Always", "IfNotPresent", "Never"]}
 
 
 def whole(least: int | None, most: int | None = None) -> JsonObject:

@@ -128,7 +128,7 @@ azure:
   enabled: false
 
 bridge:
-  # Install the bridge to webhook providers.
+  # Install the bridge to webhook providers. It runs one Deployment for each entry of bridge.instances.
   enabled: false
 
 # End of providers.

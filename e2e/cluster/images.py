@@ -21,6 +21,8 @@ BASE = "docker.io/library/python:3.13-slim-bookworm"
 KUBECTL = "registry.k8s.io/kubectl:v1.36.3"
 """Where Dockerfile.cli copies kubectl from."""
 COMPONENTS = ("core", "webhook", *(provider.name for provider in BUILT_IN))
+STARTED = ("core", "webhook", *(provider.name for provider in BUILT_IN if not provider.has_instances))
+"""An instance would need the image of another project, so its image is only built."""
 CLI = "cli"
 """The image of the command line: no pod of the charts runs it."""
 TAG = "e2e"

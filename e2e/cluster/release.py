@@ -16,8 +16,8 @@ from libdnsapi.api._providers import BUILT_IN
 
 RELEASE = "dnsapi"
 WAIT = ("--wait", "--timeout", "5m")
-DEPLOYED = (*images.COMPONENTS, "sources")
-"""The components of the chart. The sources run from core's image."""
+DEPLOYED = (*images.STARTED, "sources")
+"""The components of the chart that run here. The sources run from core's image."""
 
 
 def install(layout: Layout, say: Say) -> None:

@@ -107,7 +107,7 @@ def _answered(path: str) -> float:
 
 def main(directory: str) -> int:
     """Print a line for each image."""
-    for component in images.COMPONENTS:
+    for component in images.STARTED:
         start = measured(Layout(Path(directory)), component)
         times = f"healthy {start.healthy:.2f} s, ready {start.ready:.2f} s, processor {start.processor:.2f} s"
         sys.stdout.write(f"{component:10} {times} (median of {TIMES})\n")

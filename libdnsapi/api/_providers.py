@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from importlib import import_module
 from types import ModuleType
 
+from libdnsapi.api.bridge.names import INSTANCE_PATTERN
 from libdnsapi.api.names import GROUP, VERSION
 
 
@@ -41,6 +42,13 @@ class ProviderRow:
     """Further types, where ExternalDNS has several providers for one cloud."""
     import_format: str = ""
     """The `--format` of its own listing. `kubectl_dns/imports/<name>.py` reads that, and its Terraform resources."""
+    instance_pattern: str = ""
+    """The pattern for names of its instances, if it has any."""
+
+    @property
+    def has_instances(self) -> bool:
+        """True if it runs once for each instance: Lease `<process>-<instance>`, controllerName `<group>/<instance>`."""
+        return bool(self.instance_pattern)
 
     @property
     def group(self) -> str:
@@ -105,7 +113,14 @@ BUILT_IN = (
         adopts_by_name=True,
         import_format="azure",
     ),
-    ProviderRow("bridge", "Webhook providers", "BridgeIdentity", pipeline_type="webhook", adopts_by_name=True),
+    ProviderRow(
+        "bridge",
+        "Webhook providers",
+        "BridgeIdentity",
+        pipeline_type="webhook",
+        adopts_by_name=True,
+        instance_pattern=INSTANCE_PATTERN,
+    ),
 )
 
 PIPELINE_PROVIDERS = {

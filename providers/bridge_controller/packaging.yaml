@@ -3,7 +3,13 @@ service: ExternalDNS's webhook providers
 controller: bridge to webhook providers
 metrics: bridge_controller.metrics:BridgeMetrics
 columns: {Instance: .spec.instance}
-nextStep: a BridgeIdentity, a ZoneClass and a Zone
+nextStep: a BridgeIdentity, a ZoneClass and a Zone (docs/providers/bridge.md)
+hints:
+  enabled: It runs one Deployment for each entry of bridge.instances.
+  serviceAccount.annotations: All instances share it.
 alerts:
   Throttled: null # The protocol reports every failure alike.
   Denied: null
+  Unavailable:
+    outcomes: Unavailable|UnknownOutcome|BatchRefused
+    summary: "{{ $value | humanizePercentage }} of the calls to the webhook provider of {{ $labels.identity }} fail."

@@ -3,6 +3,7 @@
 from dataclasses import dataclass, field
 
 from libdnsapi.api._providers import BUILT_IN
+from tests.charts.values import NEEDED, workload
 
 Series = dict[str, str]
 """Values by series, in promtool's notation: `0+1x60` grows by one a minute, `_x30 1x30` is born after half an hour."""
@@ -57,6 +58,11 @@ def _azure(outcome: str, values: str) -> Series:
     return {f"azure_api_calls_total{{{labels}}}": values}
 
 
+def _bridge(outcome: str, values: str) -> Series:
+    labels = f'{HERE},pod="dnsapi-bridge-home-1",action="ApplyChanges",identity="team/main",outcome="{outcome}"'
+    return {f"bridge_api_calls_total{{{labels}}}": values}
+
+
 def _leader(name: str, pod: str, values: str) -> Series:
     return {f'leader_election_master_status{{{HERE},name="dnsapi-{name}",pod="{pod}"}}': values}
 
@@ -65,7 +71,7 @@ def of_component(component: str, values: str, namespace: str = "dns-system") -> 
     """Return the series by which a component is seen, of a pod that does not lead where it has the value nought."""
     if component == "webhook":
         return {f'dnsapi_webhook_certificate_days_left{{namespace="{namespace}",pod="w"}}': values}
-    return {f'leader_election_master_status{{namespace="{namespace}",name="dnsapi-{component}",pod="a"}}': values}
+    return {f'leader_election_master_status{{namespace="{namespace}",name="{workload(component)}",pod="a"}}': values}
 
 
 def others_of(component: str) -> Series:
@@ -76,6 +82,7 @@ def others_of(component: str) -> Series:
 ABSENT = {
     "core": ("core", "Zones and RecordSets are not processed"),
     **{row.name: (row.name, f"no change reaches {row.title}") for row in BUILT_IN},
+    **{one: (workload(one), "no change reaches its provider") for one in NEEDED},
     "webhook": ("the webhook", "nobody can create or change Zones and RecordSets"),
     "sources": ("the sources", "records do not follow routes, Services and Ingresses"),
 }
@@ -275,12 +282,19 @@ CASES: dict[str, Case] = {
         f"Dnsapi{component.title()}Absent": Case(
             {**others_of(component), **of_component(component, "1x90", namespace="dns-elsewhere")},
             10,
-            {"namespace": "dns-system"} | ({} if component == "webhook" else {"name": f"dnsapi-{component}"}),
+            {"namespace": "dns-system"} | ({} if component == "webhook" else {"name": workload(component)}),
             f"No pod of {who} in dns-system reports metrics: {effect}.",
             {**others_of(component), **of_component(component, "0x90")},
         )
         for component, (who, effect) in ABSENT.items()
     },
+    "DnsapiBridgeUnavailable": Case(
+        _bridge("BatchRefused", "0+3x90") | _bridge("Unavailable", "0+3x90") | _bridge("Success", "0+6x90"),
+        40,
+        _IDENTITY,
+        "50% of the calls to the webhook provider of team/main fail.",
+        _bridge("BatchRefused", "0+1x90") | _bridge("Success", "0+9x90"),
+    ),
     "DnsapiGoogleThrottled": Case(
         _google("Throttled", "0+12x90"),
         40,

@@ -11,7 +11,7 @@ import pytest
 
 from e2e.kube import Document, load_documents
 from e2e.toolchain.helm import find_helm
-from tests.charts.values import OPTIONAL
+from tests.charts.values import OPTIONAL, switched
 
 CHART = Path(__file__).parents[2] / "charts" / "dnsapi"
 Render = Callable[..., list[Document]]
@@ -54,7 +54,7 @@ def render(helm: Path, tmp_path: Path) -> Render:
 def all_rules(helm: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A file of rules for Prometheus: all alerts, as the chart renders them with every component switched on."""
     folder = tmp_path_factory.mktemp("rules")
-    on = {one: {"enabled": True} for one in OPTIONAL}
+    on = {one: switched(one) for one in OPTIONAL}
     return rules_file(rendered(helm, folder, {**ALERTS_ON, **on}), folder)
 
 

@@ -13,6 +13,7 @@ from e2e.pages import commands, words
 from e2e.toolchain.promtool import find_promtool
 from tests.charts.alerts import ABSENT, CASES, HERE, Case, Series, of_component, others_of
 from tests.charts.conftest import ALERTS_ON, CHART, Render, rules_file
+from tests.charts.values import switched
 
 ROOT = CHART.parents[1]
 GROUPS = yaml.safe_load((CHART / "files" / "alerts.yaml").read_text())["groups"]
@@ -99,7 +100,7 @@ def test_a_zone_stays_paused_though_another_pod_leads_meanwhile(all_rules: Path,
 
 @pytest.mark.parametrize("component", ABSENT)
 def test_a_component_that_is_switched_off_is_missed_by_nobody(component: str, render: Render, tmp_path: Path) -> None:
-    switches = {one: {"enabled": one != component} for one in ABSENT}
+    switches = {one: switched(one, one != component) for one in ABSENT}
     rules = rules_file(render({**ALERTS_ON, **switches}), tmp_path)
     tests = [
         question(name, CASES[name], {}, fires=one != component)

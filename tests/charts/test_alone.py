@@ -11,7 +11,7 @@ import yaml
 
 from e2e.kube import Document
 from tests.charts.conftest import CHART, Render, RenderError
-from tests.charts.values import COMPONENTS, PROVIDERS, VALUES, of_kind, pods
+from tests.charts.values import COMPONENTS, NEEDED, PROVIDERS, VALUES, of_kind, pods
 
 FOREIGN = {"apiVersion": "v2", "name": "platform", "type": "application", "version": "1.0.0"}
 
@@ -20,6 +20,11 @@ FOREIGN = {"apiVersion": "v2", "name": "platform", "type": "application", "versi
 def alone(request: pytest.FixtureRequest, tmp_path: Path) -> Path:
     """A component's chart, taken out of the umbrella."""
     return Path(shutil.copytree(CHART / "charts" / request.param, tmp_path / request.param))
+
+
+def running(chart: Path, shared: dict[str, Any]) -> dict[str, Any]:
+    """Return values with which a component's own chart has pods, and this `global`."""
+    return {"global": shared, **NEEDED.get(chart.name, {})}
 
 
 def of_component(documents: list[Document], component: str) -> list[Document]:
@@ -35,11 +40,11 @@ def in_files(values: dict[str, Any], component: str) -> dict[str, Any]:
 
 @pytest.mark.parametrize("values", VALUES.values(), ids=VALUES.keys())
 def test_it_is_what_the_umbrella_makes_of_it(render: Render, alone: Path, values: dict[str, Any]) -> None:
-    whole = {**values, alone.name: {**values.get(alone.name, {}), "enabled": True}}
+    whole = {**values, alone.name: {**NEEDED.get(alone.name, {}), **values.get(alone.name, {}), "enabled": True}}
     expected = of_component(render(whole), alone.name)
 
     assert len(expected) > 5
-    assert of_component(render(in_files(values, alone.name), chart=alone), alone.name) == expected
+    assert of_component(render(in_files(whole, alone.name), chart=alone), alone.name) == expected
 
 
 def test_it_makes_nothing_of_other_components(render: Render, alone: Path) -> None:
@@ -49,14 +54,15 @@ def test_it_makes_nothing_of_other_components(render: Render, alone: Path) -> No
 
 
 def test_what_is_switched_off_stays_off(render: Render, alone: Path) -> None:
-    documents = render({"global": {"networkPolicy": {"enabled": False}}}, chart=alone)
+    documents = render(running(alone, {"networkPolicy": {"enabled": False}}), chart=alone)
 
-    assert of_kind(documents, "NetworkPolicy") == []
+    # An instance keeps its policy, because the port of its provider has no authentication.
+    assert len(of_kind(documents, "NetworkPolicy")) == (1 if alone.name in NEEDED else 0)
     assert of_kind(documents, "Deployment")
 
 
 def test_one_value_of_a_security_context_leaves_the_others(render: Render, alone: Path) -> None:
-    (pod,) = pods(render({"global": {"podSecurityContext": {"runAsUser": 1000650000}}}, chart=alone))
+    (pod,) = pods(render(running(alone, {"podSecurityContext": {"runAsUser": 1000650000}}), chart=alone))
 
     assert pod["securityContext"] == {
         "runAsNonRoot": True,
@@ -68,7 +74,7 @@ def test_one_value_of_a_security_context_leaves_the_others(render: Render, alone
 
 
 def test_a_platform_may_assign_users(render: Render, alone: Path) -> None:
-    (pod,) = pods(render({"global": {"platformAssignsUsers": True}}, chart=alone))
+    (pod,) = pods(render(running(alone, {"platformAssignsUsers": True}), chart=alone))
 
     assert pod["securityContext"] == {"runAsNonRoot": True, "seccompProfile": {"type": "RuntimeDefault"}}
 

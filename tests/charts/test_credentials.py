@@ -3,7 +3,7 @@
 import pytest
 
 from tests.charts.conftest import Render, RenderError
-from tests.charts.values import COMPONENTS, OPTIONAL, VALUES, deployed, named
+from tests.charts.values import COMPONENTS, OPTIONAL, VALUES, deployed, named, switched
 
 ROLE = "eks.amazonaws.com/role-arn"
 
@@ -50,7 +50,7 @@ def test_keys_and_a_role_are_refused_at_first_and_kept_by_an_upgrade(render: Ren
 
 @pytest.mark.parametrize("values", ["IRSA", "static keys"])
 def test_nobody_but_the_provider_controller_gets_credentials(render: Render, values: str) -> None:
-    documents = render(VALUES[values] | {one: {"enabled": True} for one in OPTIONAL})
+    documents = render(VALUES[values] | {one: switched(one) for one in OPTIONAL})
 
     for component in sorted(set(COMPONENTS) - {"route53"}):
         assert "env" not in deployed(documents, component)["containers"][0]

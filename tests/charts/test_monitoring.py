@@ -10,7 +10,7 @@ import yaml
 
 from libdnsapi.api._providers import BUILT_IN, ProviderRow
 from tests.charts.conftest import ALERTS_ON, CHART, Render
-from tests.charts.values import COMPONENTS, VALUES, named, of_kind
+from tests.charts.values import COMPONENTS, INSTANCE, VALUES, named, of_kind, switched
 from tools.metrics import names
 
 RUNBOOKS = CHART.parents[1] / "docs" / "runbooks"
@@ -95,7 +95,7 @@ def test_the_rules_reach_the_prometheus_operator_with_links_to_the_pages(render:
     rendered = [alert for group in rule["spec"]["groups"] for alert in group["rules"]]
 
     assert [alert["expr"] for alert in rendered] == [
-        alert["expr"].replace("NAMESPACE", "dns-system") for alert in ALERTS
+        alert["expr"].replace("NAMESPACE", "dns-system").replace("INSTANCE", INSTANCE) for alert in ALERTS
     ]
     assert [alert["labels"] for alert in rendered] == [alert["labels"] for alert in ALERTS]
     assert rendered[0]["annotations"]["runbook_url"] == "https://x.test/r/DnsapiNoLeader.md"
@@ -104,7 +104,7 @@ def test_the_rules_reach_the_prometheus_operator_with_links_to_the_pages(render:
 
 @pytest.mark.parametrize("component", COMPONENTS)
 def test_a_component_that_is_switched_off_has_no_rules(render: Render, component: str) -> None:
-    switches = {one: {"enabled": one != component} for one in COMPONENTS}
+    switches = {one: switched(one, one != component) for one in COMPONENTS}
     groups = named(render({**ALERTS_ON, **switches}), "PrometheusRule", "dnsapi")["spec"]["groups"]
 
     assert {group["name"] for group in groups} == {

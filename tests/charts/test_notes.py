@@ -34,3 +34,19 @@ def test_a_provider_that_needs_secrets_and_may_read_none_causes_a_warning(
     helm: Path, chart: str, values: str, named: list[str]
 ) -> None:
     assert warnings(helm, CHART / chart, values) == named
+
+
+INSTANCE = "bridge.instances.a.identityNamespaces={dns},bridge.instances.a.webhook.image.repository=r,"
+INSTANCE += "bridge.instances.a.webhook.image.tag=v1"
+
+
+@pytest.mark.parametrize(
+    ("values", "named"),
+    [
+        ("bridge.enabled=true", ["bridge.instances"]),
+        (INSTANCE, ["bridge.enabled"]),
+        (f"bridge.enabled=true,{INSTANCE}", []),
+    ],
+)
+def test_a_bridge_that_runs_nothing_causes_a_warning(helm: Path, values: str, named: list[str]) -> None:
+    assert warnings(helm, CHART, values) == named

@@ -7,7 +7,7 @@ import pytest
 from e2e.kube import Document
 from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS, ProviderRow
 from tests.charts.conftest import Render, RenderError
-from tests.charts.values import VALUES, named, of_kind
+from tests.charts.values import VALUES, named, of_kind, switched, workload
 from tools.kinds import KINDS
 
 Right = tuple[str, str, str]
@@ -21,7 +21,7 @@ READ_PATCH = "get list patch watch"
 
 
 def leases(component: str) -> set[Right]:
-    return {(LEASES, "leases", "create"), (LEASES, f"leases/=dnsapi-{component}", "get update")}
+    return {(LEASES, "leases", "create"), (LEASES, f"leases/={workload(component)}", "get update")}
 
 
 EXPECTED: dict[str, set[Right]] = {
@@ -134,13 +134,15 @@ def test_secrets_are_readable_only_in_the_named_namespaces(render: Render) -> No
 
 @pytest.mark.parametrize("row", BUILT_IN, ids=lambda row: row.name)
 def test_a_providers_controller_has_the_rights_of_route_53s_on_its_own_kind(render: Render, row: ProviderRow) -> None:
-    found = rights(render({row.name: {"enabled": True, "settings": {"secretNamespaces": ["team-a"]}}}))
+    secrets = {} if row.has_instances else {"secretNamespaces": ["team-a"]}
+
+    found = rights(render({row.name: {**switched(row.name), "settings": secrets}}))
 
     own = {(row.group, row.identity_plural, READ_PATCH), (row.group, f"{row.identity_plural}/status", "update")}
     own |= {(one.group, name, " ".join(sorted(one.verbs))) for one in row.extra_rights for name in one.resources}
     assert found[row.name] == own | {right for right in EXPECTED["route53"] if right[0] != ROUTE53}
     assert found[f"{row.name} in dns-system"] == leases(row.name)
-    assert found[f"{row.name} in team-a"] == {("", "secrets", FOLLOW)}
+    assert found.get(f"{row.name} in team-a") == ({("", "secrets", FOLLOW)} if secrets else None)
 
 
 def test_without_a_certificate_of_its_own_the_webhook_writes_nothing(render: Render) -> None:

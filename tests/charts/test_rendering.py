@@ -26,7 +26,7 @@ def test_pods_fit_the_restricted_standard_and_write_nothing_to_their_image(
         assert pod["securityContext"]["runAsNonRoot"] is True
         assert pod["securityContext"]["runAsUser"] > 0
         assert pod["securityContext"]["seccompProfile"] == {"type": "RuntimeDefault"}
-        assert {"emptyDir", "secret"} >= {
+        assert {"emptyDir", "secret", "projected"} >= {
             kind for volume in pod.get("volumes", []) for kind in volume if kind != "name"
         }
         for container in pod["containers"]:

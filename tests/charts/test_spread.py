@@ -1,5 +1,5 @@
 from tests.charts.conftest import Render
-from tests.charts.values import PROVIDERS, VALUES, deployed, of_kind
+from tests.charts.values import PROVIDERS, VALUES, deployed, of_kind, workload
 
 
 def test_replicas_are_spread_over_nodes_and_zones(render: Render) -> None:
@@ -51,6 +51,4 @@ def test_constraints_of_the_values_take_the_place_of_the_charts_and_mean_the_com
 def test_a_budget_can_be_switched_off(render: Render) -> None:
     budgets = of_kind(render(VALUES["everything set"]), "PodDisruptionBudget")
 
-    assert {one["metadata"]["name"] for one in budgets} == {
-        f"dnsapi-{one}" for one in (*PROVIDERS, "sources", "webhook")
-    }
+    assert {one["metadata"]["name"] for one in budgets} == {workload(one) for one in (*PROVIDERS, "sources", "webhook")}

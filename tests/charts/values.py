@@ -10,6 +10,30 @@ PROVIDERS = tuple(row.name for row in BUILT_IN)
 COMPONENTS = ("core", *PROVIDERS, "webhook", "sources")
 OPTIONAL = frozenset({"sources", *(package.row.name for package in PACKAGES if not package.packaging.enabled)})
 """Components that are off by default."""
+INSTANCE = "home"
+WEBHOOK: dict[str, Any] = {
+    "image": {"repository": "registry.example/webhook", "tag": "v1"},
+    "resources": {"requests": {"cpu": "10m", "memory": "32Mi"}, "limits": {"memory": "64Mi"}},
+    "startupProbe": {"httpGet": {"path": "/healthz", "port": "http-webhook"}},
+}
+NEEDED: dict[str, dict[str, Any]] = {
+    row.name: {"instances": {INSTANCE: {"identityNamespaces": ["team-a"], "webhook": WEBHOOK}}}
+    for row in BUILT_IN
+    if row.has_instances
+}
+"""The values without which a component has no pods."""
+
+
+def switched(component: str, on: bool = True) -> dict[str, Any]:
+    """Return the values of a component that runs with its defaults, or does not run."""
+    return {"enabled": on, **NEEDED.get(component, {})}
+
+
+def workload(component: str) -> str:
+    """Return the name of its Deployment and its Lease with these values."""
+    return f"dnsapi-{component}-{INSTANCE}" if component in NEEDED else f"dnsapi-{component}"
+
+
 VALUES: dict[str, dict[str, Any]] = {
     "defaults": {},
     "cert-manager": {"webhook": {"tls": {"mode": "certManager", "certManager": {"issuerRef": {"name": "internal"}}}}},
@@ -17,7 +41,7 @@ VALUES: dict[str, dict[str, Any]] = {
         "webhook": {"tls": {"mode": "secret", "secretName": "tls", "caBundle": "Q0E="}},
     },
     "everything set": {
-        **{one: {"enabled": True} for one in PROVIDERS},
+        **{one: switched(one) for one in PROVIDERS},
         "global": {
             "image": {"registry": "registry.example/dns", "tag": "1.2.3"},
             "imagePullSecrets": [{"name": "registry"}],
@@ -94,11 +118,40 @@ VALUES: dict[str, dict[str, Any]] = {
         },
     },
     "sources": {"sources": {"enabled": True}},
-    **{row.title: {row.name: {"enabled": True}} for row in BUILT_IN if row.name in OPTIONAL},
+    **{row.title: {row.name: {"enabled": True}} for row in BUILT_IN if row.name in OPTIONAL - NEEDED.keys()},
+    "two instances of the bridge": {
+        "bridge": {
+            "enabled": True,
+            "podLabels": {"team": "dns", "site": "all"},
+            "settings": {"driftInterval": "1h", "debugPage": True},
+            "instances": {
+                INSTANCE: {"identityNamespaces": ["team-a"], "webhook": WEBHOOK},
+                "no": {
+                    "identityNamespaces": ["team-a", "team-b"],
+                    "webhook": {
+                        **WEBHOOK,
+                        "image": {"repository": "registry.example/external-dns", "digest": "sha256:" + "b" * 64},
+                        "args": ["--webhook-server", "--source=empty", "--provider=pdns", "--txt-prefix={{ x }}"],
+                        "env": [{"name": "KEY", "valueFrom": {"secretKeyRef": {"name": "pdns", "key": "key"}}}],
+                        "envFrom": [{"secretRef": {"name": "pdns"}}],
+                        "port": 8889,
+                        "healthPort": 7979,
+                        "extraVolumeMounts": [{"name": "ca", "mountPath": "/etc/ssl/ca"}],
+                    },
+                    "extraVolumes": [{"name": "ca", "secret": {"secretName": "ca"}}],
+                    "podLabels": {"site": "oslo"},
+                    "podAnnotations": {"note": "x"},
+                    "settings": {"debugPage": False, "maxDeleteCount": 0},
+                    "replicas": 1,
+                    "nodeSelector": {"site": "oslo"},
+                },
+            },
+        },
+    },
     "static keys": {"route53": {"aws": {"region": "eu-central-1", "secretName": "aws-keys"}}},
     "IRSA": {"route53": {"aws": {"roleARN": "arn:aws:iam::123456789012:role/dnsapi"}}},
     "IPv6 only": {"global": {"bindAddress": "[::]"}},
-    **{f"{alone} alone": {one: {"enabled": one == alone} for one in COMPONENTS} for alone in COMPONENTS},
+    **{f"{alone} alone": {one: switched(one, one == alone) for one in COMPONENTS} for alone in COMPONENTS},
     "large numbers, as a file of values gives them": {
         "global": {"podSecurityContext": {"runAsUser": 1000650000}},
         "core": {"terminationGracePeriodSeconds": 1000000, "settings": {"ledgerObjectBytes": 1048576}},

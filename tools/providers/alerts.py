@@ -9,7 +9,7 @@ _OUTCOMES = {"Throttled": "Throttled", "Denied": "AccessDenied", "Unavailable": 
 
 
 def alert_group(package: ProviderPackage) -> JsonObject:
-    """Return the group of rules. It has the placeholders NAMESPACE and RUNBOOKS/. Raises ValueError."""
+    """Return the group of rules. It has the placeholders NAMESPACE, INSTANCE and RUNBOOKS/. Raises ValueError."""
     common, own = _common(package), package.packaging.alerts
     rules = []
     for name in common | own:
@@ -23,11 +23,16 @@ def alert_group(package: ProviderPackage) -> JsonObject:
 def _common(package: ProviderPackage) -> dict[str, Alert]:
     """Return the alerts that every provider has, as far as it serves their metrics."""
     row = package.row
+    lease, who, whom = (
+        (f"{row.process}-INSTANCE", "{{ $labels.name }}", "its provider")
+        if row.has_instances
+        else (row.process, row.name, row.title)
+    )
     alerts = {
         "Absent": _alert(
-            f'absent(leader_election_master_status{{namespace="NAMESPACE",name="{row.process}"}})',
+            f'absent(leader_election_master_status{{namespace="NAMESPACE",name="{lease}"}})',
             "5m",
-            f"No pod of {row.name} in {{{{ $labels.namespace }}}} reports metrics: no change reaches {row.title}.",
+            f"No pod of {who} in {{{{ $labels.namespace }}}} reports metrics: no change reaches {whom}.",
             "critical",
         )
     }

@@ -8,10 +8,13 @@ from pathlib import Path
 from libdnsapi import __version__
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.identity import Identity
+from tools.providers import instances
 from tools.providers.package import ProviderPackage
 from tools.providers.values import comment, group_lines, setting_lines, setting_schemas
 
 TEMPLATE = Path(__file__).parent / "chart"
+INSTANCE_TEMPLATE = Path(__file__).parent / "instance_chart"
+"""For a provider with instances, its files are added to those of `chart/` or replace them."""
 _NO_SECRETS = (
     "{{ if not .Values.settings.secretNamespaces }}"
     "{{ if not .Chart.IsRoot }}{{ .Chart.Name }}.{{ end }}settings.secretNamespaces is empty, so the controller "
@@ -28,10 +31,11 @@ def chart_files(package: ProviderPackage, origin: str) -> dict[str, str]:
     """Return the files by their path in the chart. `origin` is the sentence that says where they come from."""
     fillings = _fillings(package)
     found = {}
-    for file in sorted(path for path in TEMPLATE.rglob("*") if path.is_file()):
-        header = f"{{{{- /* {origin} */ -}}}}\n" if file.parent.name == "templates" else f"# {origin}\n"
-        text = re.sub(r"@([\w.]+)@", lambda name: fillings[name[1]], file.read_text())
-        found[file.relative_to(TEMPLATE).as_posix()] = header + text
+    for folder in (TEMPLATE, INSTANCE_TEMPLATE) if package.row.has_instances else (TEMPLATE,):
+        for file in sorted(path for path in folder.rglob("*") if path.is_file()):
+            header = f"{{{{- /* {origin} */ -}}}}\n" if file.parent.name == "templates" else f"# {origin}\n"
+            text = re.sub(r"@([\w.]+)@", lambda name: fillings[name[1]], file.read_text())
+            found[file.relative_to(folder).as_posix()] = header + text
     return found
 
 
@@ -47,21 +51,29 @@ def _fillings(package: ProviderPackage) -> dict[str, str]:
     comments = {
         path: comment(text, packaging.hints.get(path, ""), indent=indent) for path, (text, indent) in _COMMENTS.items()
     }
-    return comments | {
-        "name": row.name,
-        "partOf": " Part of the chart dnsapi, and installable alone." if row in BUILT_IN else "",
-        "version": __version__,
-        "service": packaging.service or row.title,
-        "controller": package.controller_title,
-        "controllerName": package.settings.model_fields["controller_name"].default,
-        "group": identities.resource.group,
-        "identities": identities.resource.plural,
-        "extraRights": "".join(_extra_rights(package)),
-        "nextStep": packaging.next_step or f"an identity ({row.identity_kind}), a ZoneClass and a Zone",
+    controller_name = package.settings.model_fields["controller_name"].default
+    pods = {
+        "controllerName": f'{{{{ .Values.settings.controllerName | default "{controller_name}" }}}}',
+        "healthPort": "8080",
         "warning": packaging.warning or (_NO_SECRETS if reads_secrets else ""),
-        "groups": "".join(f"{line}\n" for line in group_lines(package)),
-        "settings": "\n".join(setting_lines(package)),
     }
+    return (
+        comments
+        | (instances.fillings(row) if row.has_instances else pods)
+        | {
+            "name": row.name,
+            "partOf": " Part of the chart dnsapi, and installable alone." if row in BUILT_IN else "",
+            "version": __version__,
+            "service": packaging.service or row.title,
+            "controller": package.controller_title,
+            "group": identities.resource.group,
+            "identities": identities.resource.plural,
+            "extraRights": "".join(_extra_rights(package)),
+            "nextStep": packaging.next_step or f"an identity ({row.identity_kind}), a ZoneClass and a Zone",
+            "groups": "".join(f"{line}\n" for line in group_lines(package)),
+            "settings": "\n".join(setting_lines(package)),
+        }
+    )
 
 
 def _extra_rights(package: ProviderPackage) -> Iterator[str]:

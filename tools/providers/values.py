@@ -11,6 +11,7 @@ from pydantic.fields import FieldInfo
 
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.runtime.settings import RuntimeSettings
+from tools.providers import instances
 from tools.providers.package import ProviderPackage
 from tools.values_types import BOOLEAN, DURATION, LEVEL, NAMESPACES, NUMBER, STRINGS, SWITCH, TEXT, closed, whole
 
@@ -49,6 +50,8 @@ def own_schemas(package: ProviderPackage) -> dict[str, JsonObject]:
         name: closed({key: {"type": "string", "pattern": text.pattern} for key, text in group.texts.items()})
         for name, group in package.packaging.values.items()
     }
+    if package.row.has_instances:
+        groups["instances"] = instances.instances_schema(package.row, setting_schemas(package))
     return {"provider": closed({"install": BOOLEAN}), **groups}
 
 
@@ -64,6 +67,8 @@ def setting_lines(package: ProviderPackage) -> Iterator[str]:
 
 def group_lines(package: ProviderPackage) -> Iterator[str]:
     """Yield the lines of values.yaml for the provider's own groups of values."""
+    if package.row.has_instances:
+        yield from ("", comment(instances.DESCRIPTION), "instances: {}")
     for name, group in package.packaging.values.items():
         yield from ("", comment(group.description), f"{name}:")
         for key, text in group.texts.items():
@@ -80,7 +85,8 @@ def comment(*sentences: str, indent: int = 0) -> str:
 
 
 def _options(package: ProviderPackage) -> dict[str, FieldInfo]:
-    return {to_camel(name): field for name, field in package.settings.model_fields.items() if name not in _NO_VALUES}
+    hidden = _NO_VALUES | instances.NOT_SETTINGS if package.row.has_instances else _NO_VALUES
+    return {to_camel(name): field for name, field in package.settings.model_fields.items() if name not in hidden}
 
 
 def _schema(package: ProviderPackage, name: str, field: FieldInfo) -> JsonObject:

@@ -332,21 +332,22 @@ groups:
   - name: dnsapi.bridge
     rules:
     - alert: DnsapiBridgeAbsent
-      expr: absent(leader_election_master_status{namespace="NAMESPACE",name="dnsapi-bridge"})
+      expr: absent(leader_election_master_status{namespace="NAMESPACE",name="dnsapi-bridge-INSTANCE"})
       for: 5m
       labels:
         severity: critical
       annotations:
-        summary: 'No pod of bridge in {{ $labels.namespace }} reports metrics: no change reaches Webhook providers.'
+        summary: 'No pod of {{ $labels.name }} in {{ $labels.namespace }} reports metrics: no change reaches its provider.'
         runbook_url: RUNBOOKS/DnsapiBridgeAbsent.md
     - alert: DnsapiBridgeUnavailable
-      expr: sum by (namespace, identity) (rate(bridge_api_calls_total{outcome=~"Unavailable|UnknownOutcome"}[10m]))
+      expr: sum by (namespace, identity) (rate(bridge_api_calls_total{outcome=~"Unavailable|UnknownOutcome|BatchRefused"}[10m]))
         / sum by (namespace, identity) (rate(bridge_api_calls_total[10m])) > 0.25
       for: 15m
       labels:
         severity: warning
       annotations:
-        summary: '{{ $value | humanizePercentage }} of the calls of {{ $labels.identity }} get no answer.'
+        summary: '{{ $value | humanizePercentage }} of the calls to the webhook provider of {{ $labels.identity }}
+          fail.'
         runbook_url: RUNBOOKS/DnsapiBridgeUnavailable.md
   # End of providers.
   - name: dnsapi.webhook

@@ -1,4 +1,5 @@
-{{/* Names and labels. The context is the root of a subchart; a subchart is named as its component. */}}
+{{/* Names and labels. The context is the root of a subchart; a subchart is named as its component. A component with
+     several Deployments makes a context for each, which also has `Instance`. */}}
 
 {{- define "dnsapi.fullname" -}}
 {{- .Values.fullnameOverride | default (printf "%s-%s" .Release.Name .Chart.Name) | trunc 63 | trimSuffix "-" -}}
@@ -8,6 +9,18 @@
 app.kubernetes.io/name: dnsapi
 app.kubernetes.io/component: {{ .Chart.Name }}
 app.kubernetes.io/instance: {{ .Release.Name }}
+{{- with .Instance }}
+dns.appthrust.io/provider-instance: {{ . | quote }}
+{{- end }}
+{{- end }}
+
+{{/* The names of a component's instances, from its values. Helm may keep one that was removed with null. */}}
+{{- define "dnsapi.instanceNames" -}}
+{{- range $name, $instance := .instances }}
+{{- if not (kindIs "invalid" $instance) }}
+- {{ $name | quote }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{- define "dnsapi.labels" -}}

@@ -40,10 +40,18 @@ subjects:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]
+{{- $process := printf "dnsapi-%s" .Chart.Name }}
+{{- $leases := ternary list (list $process) (hasKey .Values "instances") }}
+{{- range include "dnsapi.instanceNames" .Values | fromYamlArray }}
+{{- $leases = append $leases (printf "%s-%s" $process .) }}
+{{- end }}
+{{- /* An empty list of names would mean all Leases. */}}
+{{- with $leases }}
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
-  resourceNames: [dnsapi-{{ .Chart.Name }}]
+  resourceNames: [{{ join ", " . }}]
   verbs: [get, update]
+{{- end }}
 {{- end }}
 
 {{- define "dnsapi.eventRules" -}}

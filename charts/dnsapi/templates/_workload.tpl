@@ -1,11 +1,14 @@
 {{/*
 What every component has: service account, Deployment, disruption budget, network policy, monitors.
-"dnsapi.workload" takes a dict: root, and optionally args, ports, volumes, volumeMounts (YAML text).
+"dnsapi.workload" takes a dict: root, and optionally args, ports, volumes, volumeMounts, sidecar (YAML text).
 */}}
 {{- define "dnsapi.workload" -}}
-{{- $root := .root }}
-{{- include "dnsapi.refuseProblems" $root }}
-{{- with $root }}
+{{- include "dnsapi.refuseProblems" .root }}
+{{- include "dnsapi.serviceAccount" .root }}
+{{- include "dnsapi.pods" . }}
+{{- end }}
+
+{{- define "dnsapi.serviceAccount" }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -17,6 +20,11 @@ metadata:
   annotations:
     {{- . | nindent 4 }}
   {{- end }}
+{{- end }}
+
+{{/* All but the service account, from the same dict. */}}
+{{- define "dnsapi.pods" -}}
+{{- with .root }}
 {{- if ne (toString (.Values.podDisruptionBudget | default dict).enabled) "false" }}
 ---
 apiVersion: policy/v1
@@ -74,7 +82,8 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: {{ include "dnsapi.account" . }}
-      automountServiceAccountToken: true
+      {{- /* Kubernetes would mount the token into the sidecar too. */}}
+      automountServiceAccountToken: {{ not $parts.sidecar }}
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ include "dnsapi.scalar" .Values.terminationGracePeriodSeconds }}
       {{- with .Values.priorityClassName }}
@@ -144,6 +153,9 @@ spec:
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
+        {{- with $parts.sidecar }}
+        {{- . | nindent 8 }}
+        {{- end }}
       volumes:
         - name: tmp
           emptyDir:

@@ -13,7 +13,19 @@ spec:
     {{- range ($text | replace "NAMESPACE" .Release.Namespace | fromYaml).groups }}
     {{- $component := trimPrefix "dnsapi." .name }}
     {{- if or (eq $component "controllers") (dig $component "enabled" false $.Values.AsMap) }}
-    - {{- toYaml . | nindent 6 }}
+    {{- /* An expression with INSTANCE is asked for each instance. Without instances its rule is left out. */}}
+    {{- $rules := list }}
+    {{- range $rule := .rules }}
+    {{- if contains "INSTANCE" $rule.expr }}
+    {{- $each := list }}
+    {{- range include "dnsapi.instanceNames" (index $.Values $component) | fromYamlArray }}
+    {{- $each = append $each (replace "INSTANCE" . $rule.expr) }}
+    {{- end }}
+    {{- $_ := set $rule "expr" (join " or " $each) }}
+    {{- end }}
+    {{- if $rule.expr }}{{ $rules = append $rules $rule }}{{ end }}
+    {{- end }}
+    - {{- toYaml (set . "rules" $rules) | nindent 6 }}
     {{- end }}
     {{- end }}
 {{- end }}

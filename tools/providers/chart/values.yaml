@@ -31,7 +31,7 @@ priorityClassName: ""
 # Seconds that a pod has to finish its work when it stops.
 terminationGracePeriodSeconds: 30
 # Port of /healthz, /readyz and /metrics.
-healthPort: 8080
+healthPort: @healthPort@
 
 @resources@
 resources:

@@ -20,7 +20,7 @@ image:
   pullPolicy: IfNotPresent
 
 serviceAccount:
-  # Annotations of the service account.
+  # Annotations of the service account. All instances share it.
   annotations: {}
 
 # Additional labels of the pods.
@@ -32,7 +32,7 @@ priorityClassName: ""
 # Seconds that a pod has to finish its work when it stops.
 terminationGracePeriodSeconds: 30
 # Port of /healthz, /readyz and /metrics.
-healthPort: 8080
+healthPort: 9440
 
 # CPU and memory. The need grows with the number of RecordSets.
 resources:
@@ -66,6 +66,10 @@ extraVolumeMounts: []
 # Additional command line arguments.
 extraArgs: []
 
+# The instances by name. Each is a Deployment with this controller and the provider's container. files/instance.yaml of
+# this component explains their values.
+instances: {}
+
 provider:
   # Install the Provider object. Turn this off in a second release. An uninstall keeps the object, because Zones refer
   # to it.
@@ -77,9 +81,6 @@ settings:
   logLevel: info
   # Serve /debug on the health port, for local callers only. It shows queues, caches, lease, tasks and recent errors.
   debugPage: false
-  # The controller manages ZoneClasses with this controllerName. A second controller in the cluster needs another name
-  # and namespace. Default: bridge.dns.appthrust.io/controller.
-  controllerName: null
   # The controller's Provider object. Default: bridge.dns.appthrust.io.
   providerName: null
   # The Provider's storage version. Default: v1alpha1.
@@ -106,19 +107,10 @@ settings:
   # Log the old and new values of each record that is written. Readers of the log then see the zones' contents. Default:
   # false.
   logRecordValues: null
-  # Namespaces in which identities may use Secrets. The controller can read Secrets only there.
-  secretNamespaces: []
   # Time between two checks of working credentials. Default: 10m.
   credentialCheckInterval: null
   # Time between two checks of failed credentials. Default: 15s.
   credentialRetryInterval: null
-  # Serve the identities with this spec.instance. The defaults of the controller name and the lease end with it.
-  # Required.
-  instance: null
-  # Where the webhook provider's container listens. It must be a loopback address. Default: http://127.0.0.1:8888.
-  webhookUrl: null
-  # Namespaces whose identities may use this instance, and so the webhook provider's credentials. Empty: none.
-  identityNamespaces: []
   # Longest wait for an answer of the webhook provider. Default: 1m.
   apiTimeout: null
   # Maximum size of the webhook provider's list of records, in bytes. A record set takes about 100. Default: 33554432.

@@ -323,7 +323,8 @@ Each template of a component starts with this; nothing is printed.
 {{- toYaml $given }}
 {{- end }}
 
-{{/* Names and labels. The context is the root of a subchart; a subchart is named as its component. */}}
+{{/* Names and labels. The context is the root of a subchart; a subchart is named as its component. A component with
+     several Deployments makes a context for each, which also has `Instance`. */}}
 
 {{- define "dnsapi.fullname" -}}
 {{- .Values.fullnameOverride | default (printf "%s-%s" .Release.Name .Chart.Name) | trunc 63 | trimSuffix "-" -}}
@@ -333,6 +334,18 @@ Each template of a component starts with this; nothing is printed.
 app.kubernetes.io/name: dnsapi
 app.kubernetes.io/component: {{ .Chart.Name }}
 app.kubernetes.io/instance: {{ .Release.Name }}
+{{- with .Instance }}
+dns.appthrust.io/provider-instance: {{ . | quote }}
+{{- end }}
+{{- end }}
+
+{{/* The names of a component's instances, from its values. Helm may keep one that was removed with null. */}}
+{{- define "dnsapi.instanceNames" -}}
+{{- range $name, $instance := .instances }}
+{{- if not (kindIs "invalid" $instance) }}
+- {{ $name | quote }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{- define "dnsapi.labels" -}}
@@ -557,10 +570,18 @@ subjects:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]
+{{- $process := printf "dnsapi-%s" .Chart.Name }}
+{{- $leases := ternary list (list $process) (hasKey .Values "instances") }}
+{{- range include "dnsapi.instanceNames" .Values | fromYamlArray }}
+{{- $leases = append $leases (printf "%s-%s" $process .) }}
+{{- end }}
+{{- /* An empty list of names would mean all Leases. */}}
+{{- with $leases }}
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
-  resourceNames: [dnsapi-{{ .Chart.Name }}]
+  resourceNames: [{{ join ", " . }}]
   verbs: [get, update]
+{{- end }}
 {{- end }}
 
 {{- define "dnsapi.eventRules" -}}
@@ -575,12 +596,15 @@ subjects:
 
 {{/*
 What every component has: service account, Deployment, disruption budget, network policy, monitors.
-"dnsapi.workload" takes a dict: root, and optionally args, ports, volumes, volumeMounts (YAML text).
+"dnsapi.workload" takes a dict: root, and optionally args, ports, volumes, volumeMounts, sidecar (YAML text).
 */}}
 {{- define "dnsapi.workload" -}}
-{{- $root := .root }}
-{{- include "dnsapi.refuseProblems" $root }}
-{{- with $root }}
+{{- include "dnsapi.refuseProblems" .root }}
+{{- include "dnsapi.serviceAccount" .root }}
+{{- include "dnsapi.pods" . }}
+{{- end }}
+
+{{- define "dnsapi.serviceAccount" }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -592,6 +616,11 @@ metadata:
   annotations:
     {{- . | nindent 4 }}
   {{- end }}
+{{- end }}
+
+{{/* All but the service account, from the same dict. */}}
+{{- define "dnsapi.pods" -}}
+{{- with .root }}
 {{- if ne (toString (.Values.podDisruptionBudget | default dict).enabled) "false" }}
 ---
 apiVersion: policy/v1
@@ -649,7 +678,8 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: {{ include "dnsapi.account" . }}
-      automountServiceAccountToken: true
+      {{- /* Kubernetes would mount the token into the sidecar too. */}}
+      automountServiceAccountToken: {{ not $parts.sidecar }}
       enableServiceLinks: false
       terminationGracePeriodSeconds: {{ include "dnsapi.scalar" .Values.terminationGracePeriodSeconds }}
       {{- with .Values.priorityClassName }}
@@ -719,6 +749,9 @@ spec:
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
+        {{- with $parts.sidecar }}
+        {{- . | nindent 8 }}
+        {{- end }}
       volumes:
         - name: tmp
           emptyDir:
