@@ -16,7 +16,7 @@ CORE = "dnsapi-core"
 
 
 def findings(cluster: Cluster, namespace: str, providers: Sequence[InstalledProvider]) -> Iterator[Finding]:
-    """Yield one finding for core and one for each provider."""
+    """Yield one finding for core and one for each provider or instance."""
     try:
         listed = cluster.list("leases", group="coordination.k8s.io/v1")
     except RequestError as error:
@@ -43,10 +43,12 @@ def _controllers(
     """Yield a finding for each provider. One that never ran fails if a ZoneClass needs it, or if no other one ran."""
     classes, whole = readable_classes
     used = {one["spec"]["provider"]["name"] for one in classes}
-    some_ran = any(_lease_name(one) in leases or not one.row for one in providers)
+    some_ran = any(_lease_name(one) in leases or _instance_leases(one, leases) or not one.row for one in providers)
     for provider in providers:
         name = _lease_name(provider)
-        if name in leases:
+        if instances := [*_instances(provider, leases, now, readable_classes)]:
+            yield from instances
+        elif name in leases:
             yield leader(name, leases[name], now, provider.page("Absent"))
         elif provider.row is None:
             message = f"no Lease has this name; the controller of {provider.name} may use another one"
@@ -57,6 +59,33 @@ def _controllers(
             yield Finding(name, ExplanationResult.INFO, "it has never run, and no ZoneClass needs it")
         else:
             yield Finding(name, ExplanationResult.UNKNOWN, "it has never run, and you may not list all ZoneClasses")
+
+
+def _instances(
+    provider: InstalledProvider,
+    leases: Mapping[str, Sequence[Document]],
+    now: datetime,
+    readable_classes: tuple[list[Document], bool],
+) -> Iterator[Finding]:
+    """Yield a finding for each instance that has a Lease or a ZoneClass. The Lease of a removed instance stays."""
+    row, (classes, whole) = provider.row, readable_classes
+    if row is None or not row.has_instances:
+        return
+    named = (one["spec"]["controllerName"].partition("/") for one in classes)
+    needed = {f"{row.process}-{instance}" for group, _, instance in named if group == row.group}
+    for name in sorted(needed | _instance_leases(provider, leases)):
+        found = leader(name, leases.get(name, ()), now, provider.page("Absent"))
+        if found.result is ExplanationResult.OK or name in needed:
+            yield found
+        elif whole:
+            yield Finding(name, ExplanationResult.INFO, "it has no leader, and no ZoneClass needs it")
+        else:
+            yield Finding(name, ExplanationResult.UNKNOWN, "it has no leader, and you may not list all ZoneClasses")
+
+
+def _instance_leases(provider: InstalledProvider, leases: Mapping[str, object]) -> set[str]:
+    row = provider.row
+    return {name for name in leases if row is not None and row.has_instances and name.startswith(f"{row.process}-")}
 
 
 def _lease_name(provider: InstalledProvider) -> str:

@@ -73,7 +73,9 @@ def accounts(cluster: Cluster, providers: Sequence[InstalledProvider]) -> Findin
         result = ExplanationResult.WAIT if _summary(first).state.passes else ExplanationResult.FAIL
         where = f" --namespace {namespace}" if (namespace := first["metadata"].get("namespace")) else ""
         hint = f"kubectl describe {first['kind'].lower()} {first['metadata']['name']}{where}"
-        return Finding("accounts", result, message, provider.page("Denied"), hint)
+        # An instance cannot tell a denial from other failures, so it has no alert for it.
+        alert = "Unavailable" if provider.row and provider.row.has_instances else "Denied"
+        return Finding("accounts", result, message, provider.page(alert), hint)
     ready = [f"{len(found)} of {len(found)} are ready"] if found or not unread else []
     result = ExplanationResult.UNKNOWN if unread else ExplanationResult.OK
     return Finding("accounts", result, "; ".join((*ready, *unread)))

@@ -9,11 +9,13 @@ from typing import TYPE_CHECKING, cast
 import dns.resolver
 import pytest
 
-from kubectl_dns.check import delegations, pods
+from kubectl_dns.check import delegations, leaders, pods
 from kubectl_dns.check.finding import Finding
+from kubectl_dns.check.providers import InstalledProvider
 from kubectl_dns.claims import Document
 from kubectl_dns.errors import FORBIDDEN, RequestError
 from libdnsapi import __version__
+from libdnsapi.api.bridge.names import BRIDGE_GROUP, controller_name, lease_name
 from tests.kubectl_dns.name_server import serving
 from tests.kubectl_dns.test_explain import resolver_at
 from webhook.tls.authority import AUTHORITY_LIFE, new_authority
@@ -29,7 +31,7 @@ class Listed:
     objects: dict[str, list[Document]]
     texts: dict[str, str] = field(default_factory=dict)
 
-    def list(self, resource: str, **_: object) -> Sequence[Document]:
+    def list(self, resource: str, *_namespace: str, **_: object) -> Sequence[Document]:
         """Return the objects of a kind."""
         if resource not in self.objects:
             raise RequestError("no", FORBIDDEN)
@@ -117,3 +119,31 @@ def test_where_dns_is_blocked_delegations_are_unknown(monkeypatch: pytest.Monkey
     (found,) = delegations.findings(cast("Cluster", Listed({"zones": [zone]})))
 
     assert found.result == "unknown"
+
+
+def lease(instance: str, holder: str) -> Document:
+    spec = {"holderIdentity": holder, "leaseDurationSeconds": 3600, "renewTime": datetime.now(UTC).isoformat()}
+    return {"metadata": {"name": lease_name(instance)}, "spec": spec}
+
+
+@pytest.mark.parametrize(
+    ("holders", "needed", "results"),
+    [
+        ({"a": "pod", "b": ""}, ["a", "b"], {"dnsapi-bridge-a": "ok", "dnsapi-bridge-b": "fail"}),
+        ({"home": "pod"}, ["hoem"], {"dnsapi-bridge-hoem": "fail", "dnsapi-bridge-home": "ok"}),
+        ({"removed": ""}, [], {"dnsapi-bridge-removed": "info"}),
+        ({"a": ""}, None, {"dnsapi-bridge-a": "unknown"}),
+        ({}, [], {"dnsapi-bridge": "fail"}),
+    ],
+)
+def test_an_instance_without_a_leader_fails_if_a_class_needs_it(
+    holders: dict[str, str], needed: list[str] | None, results: dict[str, str]
+) -> None:
+    objects = {"leases": [lease(instance, holder) for instance, holder in holders.items()]}
+    if needed is not None:
+        specs = [{"provider": {"name": BRIDGE_GROUP}, "controllerName": controller_name(one)} for one in needed]
+        objects["zoneclasses"] = [{"spec": spec} for spec in specs]
+
+    _core, *found = leaders.findings(cast("Cluster", Listed(objects)), "dns", [InstalledProvider(BRIDGE_GROUP, ())])
+
+    assert {one.id: one.result for one in found} == results
