@@ -57,7 +57,7 @@ $(VENV): pyproject.toml uv.lock | $(UV)
 # ---- the stack on this machine --------------------------------------------------------------------------------------
 
 .PHONY: demo up down status binaries
-demo: $(VENV) ## from nothing to records in Route 53 (emulated): the quickstart example; KEEP=1 leaves it running, PROVIDER=cloudflare and PROVIDER=rfc2136 are other providers
+demo: $(VENV) ## from nothing to records in Route 53 (emulated): the quickstart example; KEEP=1 leaves it running, PROVIDER=name is another provider, such as cloudflare or bridge
 	$(call say,demo: manifests in and records out)
 	@$(PY) -m $(if $(PROVIDER),e2e.$(PROVIDER).demo,e2e.stack demo) $(if $(KEEP),--keep)
 

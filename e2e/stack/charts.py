@@ -92,8 +92,13 @@ def _at_url(configuration: Document, address: str) -> Document:
 
 def only(provider: str, secret_namespaces: Iterable[str]) -> Document:
     """Return the values for one provider's controller alone, which runs beside a stack."""
+    return alone({provider: {"enabled": True, "settings": {"secretNamespaces": list(secret_namespaces)}}})
+
+
+def alone(values: Document) -> Document:
+    """Return these values, without the components and roles that a stack has already."""
     return {
         **{component: {"enabled": False} for component in ("core", "route53", "webhook")},
         "rbac": {"aggregateToDefaultRoles": False, "platformRole": False},
-        provider: {"enabled": True, "settings": {"secretNamespaces": list(secret_namespaces)}},
+        **values,
     }

@@ -42,14 +42,29 @@ def published(
     """
     metadata = {"namespace": namespace, "name": "keys"}
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": keys}
-    misspelt, pipeline = (
-        document(EXTERNAL_DNS, "DNSProvider", namespace, "main", {**spec, "credentialsRef": {"name": name}})
-        for name in ("kyes", "keys")
-    )
-    service = document("v1", "Service", namespace, "web", {"ports": [{"port": 80}]}, hostname=NAME, target=ADDRESS)
-    cluster.apply(secret, misspelt, service)
+    wrong, right = ({**spec, "credentialsRef": {"name": name}} for name in ("kyes", "keys"))
+    cluster.apply(secret)
     try:
-        cluster.having(misspelt, "Ready", "False/AuthFailed")
+        with corrected(cluster, namespace, (wrong, right), "False/AuthFailed", unblock):
+            yield
+    finally:
+        cluster.delete(secret)
+
+
+@contextmanager
+def corrected(
+    cluster: Cluster,
+    namespace: str,
+    specs: tuple[Document, Document],
+    at_first: str,
+    unblock: Callable[[Document], None] = lambda _: None,
+) -> Iterator[None]:
+    """Do the same with any wrong spec and its correction. `at_first` is the condition Ready of the wrong one."""
+    misspelt, pipeline = (document(EXTERNAL_DNS, "DNSProvider", namespace, "main", spec) for spec in specs)
+    service = document("v1", "Service", namespace, "web", {"ports": [{"port": 80}]}, hostname=NAME, target=ADDRESS)
+    cluster.apply(misspelt, service)
+    try:
+        cluster.having(misspelt, "Ready", at_first)
         cluster.apply(pipeline)
         cluster.having(pipeline, "Ready", "True/ProviderInitialized")
         (record,) = eventually(lambda: cluster.kube.list(DNS, "RecordSet", namespace), what="a RecordSet")
@@ -62,7 +77,6 @@ def published(
         eventually(lambda: not cluster.kube.list(DNS, "RecordSet", namespace), what="the end of the RecordSet")
         cluster.delete(pipeline)
         withdraw_managed(cluster, (namespace,))
-        cluster.delete(secret)
 
 
 def test_one_object_publishes_on_a_dns_server(cluster: Cluster, stack: Stack, tmp_path: Path) -> None:
