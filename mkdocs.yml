@@ -33,6 +33,7 @@ nav:
       - Cloudflare: providers/cloudflare.md
       - Google Cloud DNS: providers/google.md
       - DNS servers: providers/rfc2136.md
+      - Other providers: providers/bridge.md
       - Write a provider: providers/write-one.md
   - Zones and records:
       - Zones: how-to/zones.md
