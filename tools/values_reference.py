@@ -88,7 +88,8 @@ def _sections() -> Iterator[str]:
     for name, own in components.items():
         yield _section(name, {path: row for path, row in own.items() if path not in common})
         if (instance := CHART / "charts" / name / "files" / "instance.yaml").is_file():
-            yield _section(f"An instance of {name}", rows(instance))
+            table = {f"instances.NAME.{path}": row for path, row in rows(instance).items()}
+            yield _section(f"An instance of {name}", table)
 
 
 def _section(title: str, table: Mapping[str, tuple[str, str]]) -> str:

@@ -22,7 +22,7 @@ NOT_SETTINGS = frozenset({"instance", "webhook_url", "identity_namespaces", "con
 """Options that follow from an instance's values. The credentials are in the other container, so it reads no Secrets."""
 DESCRIPTION = (
     "The instances by name. Each is a Deployment with this controller and the provider's container. "
-    "files/instance.yaml of this component explains their values."
+    "Their values are in files/instance.yaml of this component, and in the reference."
 )
 _WARNING = (
     '{{ if not (include "dnsapi.instanceNames" .Values) }}{{ if not .Chart.IsRoot }}{{ .Chart.Name }}.{{ end }}'

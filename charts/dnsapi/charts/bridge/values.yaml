@@ -66,8 +66,8 @@ extraVolumeMounts: []
 # Additional command line arguments.
 extraArgs: []
 
-# The instances by name. Each is a Deployment with this controller and the provider's container. files/instance.yaml of
-# this component explains their values.
+# The instances by name. Each is a Deployment with this controller and the provider's container. Their values are in
+# files/instance.yaml of this component, and in the reference.
 instances: {}
 
 provider:
