@@ -57,6 +57,10 @@ WARNINGS: dict[str, Advice] = {
         "An A alias was taken over, and no RecordSet manages the AAAA alias beside it.",
         'Use the pipeline\'s `takeOver`, annotate the object with `dualstack: "true"`, or delete it at Route 53.',
     ),
+    WarningReason.TTL_ADJUSTED: Advice(
+        "The provider has stored another TTL than the RecordSet asks for.",
+        "Set `ttl` to the value in the message, or change the provider's limits.",
+    ),
     WarningReason.ENDS_WILDCARD: Advice(
         "A new name hides a wildcard that answered before (RFC 4592). This is reported once, by an Event to both "
         "owners.",

@@ -250,3 +250,4 @@ class WarningReason(StrEnum):
     HIDES_RECORD_SETS = "HidesRecordSets"
     ENDS_WILDCARD = "EndsWildcard"
     ALIAS_LEFT_BEHIND = "AliasLeftBehind"
+    TTL_ADJUSTED = "TTLAdjusted"

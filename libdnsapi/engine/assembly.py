@@ -18,6 +18,7 @@ from libdnsapi.engine._history.writer import HistoryWriter
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.controller import ProviderController, SettingsT
+from libdnsapi.engine.identity._scope import Unserved, scope_of, serves_all
 from libdnsapi.engine.identity.adapter import IdentityAdapter
 from libdnsapi.engine.identity.gather import IdentityGatherer
 from libdnsapi.engine.identity.observe import CredentialObserver
@@ -77,7 +78,7 @@ def assemble(controller: ProviderController[Any, Any], settings: EngineSettings,
         storage_version=settings.provider_version,
     )
     adapter = add_identities(controller, settings, manager, caches)
-    add_zone_classes(controller, settings, manager, caches, parameters)
+    add_zone_classes(controller, settings, manager, caches, parameters, unserved=scope_of(adapter))
     add_zone_units(controller, settings, manager, caches, parameters, adapter)
 
 
@@ -146,6 +147,8 @@ def add_zone_classes(
     manager: Manager,
     caches: SharedCaches,
     parameters: ClassParameters,
+    *,
+    unserved: Unserved = serves_all,
 ) -> None:
     """Add the controller for ZoneClasses."""
     queue = manager.queue(ZONE_CLASS_CONTROLLER)
@@ -160,6 +163,7 @@ def add_zone_classes(
         clock=manager.clock,
         controller_name=settings.controller_name,
         rule=controller.class_rule,
+        unserved=unserved,
     )
     writer = StatusWriter(manager.client, ZONE_CLASSES, store, manager.recorder, "Accept")
     manager.controller(ZONE_CLASS_CONTROLLER, ZoneClassReconciler(gatherer, writer), queue)
@@ -191,6 +195,7 @@ def add_zone_units(
         random,
         ZoneMetrics(manager.metrics.registry, names.metrics),
         history=_add_history(dialect, settings, manager, stores),
+        unserved=scope_of(adapter),
     )
     reconciler = ZoneUnitReconciler(means, settings.zone_units)
 
@@ -204,7 +209,8 @@ def add_zone_units(
     uses: WorkQueue[UseKey] = WorkQueue(IN_USE_CONTROLLER, manager.clock, metrics=manager.metrics)
     UseMappers(caches, names.unit_finalizer, uses.add).attach()
     keeper = UseKeeper(manager.client, stores, names, kind, settings.controller_name)
-    manager.controller(IN_USE_CONTROLLER, InUseReconciler(keeper, stores, manager.recorder, dialect.words.event), uses)
+    in_use = InUseReconciler(keeper, stores, manager.recorder, dialect.words.event, unserved=means.unserved)
+    manager.controller(IN_USE_CONTROLLER, in_use, uses)
 
 
 def _add_history(dialect: Dialect, settings: EngineSettings, manager: Manager, stores: Stores) -> HistoryRecorder:

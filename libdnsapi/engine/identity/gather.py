@@ -6,6 +6,7 @@ from typing import Any
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine.identity._scope import scope_of
 from libdnsapi.engine.identity.adapter import IdentityAdapter
 from libdnsapi.engine.identity.snapshot import Basis, CheckIntervals, IdentitySnapshot, LiveCheck
 from libdnsapi.engine.secrets import IdentitySecrets
@@ -29,9 +30,9 @@ class IdentityGatherer:
     checks: dict[ObjectKey, LiveCheck] = field(default_factory=dict)
 
     def snapshot(self, key: ObjectKey) -> IdentitySnapshot | None:
-        """Return everything that a decision about this identity needs, or None if it is gone."""
+        """Return everything that a decision about this identity needs, or None if it is gone or not ours."""
         identity = self.identities.get(key)
-        if identity is None:
+        if identity is None or scope_of(self.adapter)(identity):
             return None
         secret = self.secrets.secret(identity)
         basis = Basis(identity.metadata.uid, identity.metadata.generation, secret.data if secret else None)

@@ -11,6 +11,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns.problems import Problem
 from libdnsapi.engine.adapter import ZonePolicy
+from libdnsapi.engine.identity._scope import Unserved, serves_all
 from libdnsapi.engine.parameters import ClassParameters
 from libdnsapi.engine.zoneclass.snapshot import ClassSnapshot
 from libdnsapi.runtime.clock import Clock
@@ -36,6 +37,7 @@ class ClassGatherer:
     clock: Clock
     controller_name: str
     rule: ClassRule = no_rule
+    unserved: Unserved = serves_all
 
     async def snapshot(self, key: ObjectKey) -> ClassSnapshot | None:
         """Return everything that a decision about this class needs.
@@ -47,14 +49,16 @@ class ClassGatherer:
             return None
         provider = self.providers.get(ObjectKey("", zone_class.spec.provider.name))
         parameters = await self.parameters.read(zone_class, provider)
+        identity = self.identities.get(zone_class.identity_key)
         return ClassSnapshot(
             zone_class=zone_class,
             now=self.clock.now(),
             parameters=parameters,
-            identity=self.identities.get(zone_class.identity_key),
+            identity=identity,
             identity_kind=self.identity_kind,
             rule_problems=self._rule_problems(zone_class, provider),
             refusal=self.rule(parameters) if isinstance(parameters, ZonePolicy) else None,
+            unserved=self.unserved(identity),
         )
 
     def _rule_problems(self, zone_class: ZoneClass, provider: Provider | None) -> tuple[Problem, ...]:

@@ -52,7 +52,7 @@ def _holds(snapshot: ClassSnapshot) -> bool:
     zones themselves do not change until the identity has been checked.
     """
     condition = find_condition(snapshot.zone_class.status.conditions, ConditionType.ACCEPTED)
-    was_accepted = condition is not None and condition.is_true
+    was_accepted = condition is not None and condition.is_true and not snapshot.unserved
     return was_accepted and snapshot.identity is not None and snapshot.identity.is_looked_at_again
 
 
@@ -89,6 +89,8 @@ def _identity(snapshot: ClassSnapshot) -> Verdict | None:
     identity, name = snapshot.identity, f"{snapshot.identity_kind} {snapshot.zone_class.spec.identity_ref.name}"
     if identity is None:
         return _unresolved(f"The {name} does not exist in this namespace")
+    if snapshot.unserved:
+        return refused(Reason.INVALID_IDENTITY_REF, f"The {name} {snapshot.unserved}")
     condition = find_condition(identity.status.conditions, ConditionType.ACCEPTED)
     if condition is None or not is_current(condition, identity.metadata.generation):
         return _unresolved(f"The {name} has not been checked yet")

@@ -25,3 +25,5 @@ class ClassSnapshot:
     identity_kind: str
     rule_problems: tuple[Problem, ...] = ()
     refusal: Verdict | None = None
+    unserved: str = ""
+    """Why this process does not serve the identity. Empty if it does."""

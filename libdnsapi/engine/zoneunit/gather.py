@@ -15,6 +15,7 @@ from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import ZonePolicy
+from libdnsapi.engine.identity._scope import Unserved, serves_all
 from libdnsapi.engine.parameters import Parameters, ParametersProblem, ParametersSource
 from libdnsapi.engine.zoneunit.ledger import NOTHING_SEEN, LedgerReader, item_facts, merge, read_object, unit_state
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
@@ -39,8 +40,11 @@ class Gatherer:
         reader: LedgerReader,
         identity_kind: str,
         settings: ZoneUnitSettings,
+        *,
+        unserved: Unserved = serves_all,
     ) -> None:
         """Store the dependencies."""
+        self._unserved = unserved
         self._reader = reader
         self._identity_kind = identity_kind
         self._stores = stores
@@ -74,6 +78,7 @@ class Gatherer:
             namespace_labels=self._stores.namespace_labels(unit.metadata.namespace),
             identity=identity,
             identity_kind=self._identity_kind,
+            unserved=self._unserved(identity),
             holder=holder,
             rival=self._rival(unit, state, identity, private=isinstance(parameters, ZonePolicy) and parameters.private),
             namesakes=self._namesakes(unit, state),

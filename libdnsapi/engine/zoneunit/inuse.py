@@ -12,6 +12,7 @@ from typing import Any
 from libdnsapi.api.dns.identity import Identity, IdentityKind
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
 from libdnsapi.api.meta import ObjectKey, ResourceType, reference_to
+from libdnsapi.engine.identity._scope import Unserved, serves_all
 from libdnsapi.engine.names import ControllerNames
 from libdnsapi.engine.status import Recorder
 from libdnsapi.engine.zoneunit.ledger import unit_state
@@ -120,8 +121,11 @@ class InUseReconciler:
     If a class or identity cannot be deleted yet, an Event names the Zones that still need it.
     """
 
-    def __init__(self, keeper: UseKeeper, stores: Stores, recorder: Recorder, event: str) -> None:
+    def __init__(
+        self, keeper: UseKeeper, stores: Stores, recorder: Recorder, event: str, *, unserved: Unserved = serves_all
+    ) -> None:
         """Store the dependencies. `event` is the prefix for the reasons of our Events."""
+        self._unserved = unserved
         self._event = event
         self._keeper = keeper
         self._stores = stores
@@ -133,6 +137,8 @@ class InUseReconciler:
         found = stores.classes.get(key.key) if key.kind is Used.ZONE_CLASS else stores.identities.get(key.key)
         if found is None or self._keeper.finalizer not in found.metadata.finalizers:
             return Result()
+        if self._unserved(stores.identities.get(found.identity_key) if isinstance(found, ZoneClass) else found):
+            return Result()  # the process that serves it uses the same finalizer
         zones = list(islice(self._keeper.needed_by(key), NAMED + 1))
         if not zones:
             await self._keeper.release(key)

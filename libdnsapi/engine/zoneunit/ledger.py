@@ -20,7 +20,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.names import APEX, fqdn
 from libdnsapi.engine.adapter import Adoption, Dialect, InvalidPayloadError, RecordSet, UnwritableError
 from libdnsapi.engine.dialect import parsed
-from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, ItemFacts, LedgerObject, Mark
+from libdnsapi.engine.zoneunit.snapshot import AdjustedTtl, ConditionValue, Item, ItemFacts, LedgerObject, Mark
 from libdnsapi.engine.zoneunit.state import UnitState
 
 Seen = Mapping[str, tuple[RecordSet, ...]]
@@ -148,7 +148,9 @@ def _mark(state: JsonObject) -> Mark | None:
     zone, name, type_ = (state.get(field) for field in ("hostedZoneID", "recordName", "recordType"))
     if isinstance(zone, str) and isinstance(name, str) and isinstance(type_, str):
         identifier, digest = (str(state.get(field) or "") for field in ("setIdentifier", "digest"))
-        return Mark(sys.intern(zone), sys.intern(_canonical(name)), sys.intern(type_), identifier, digest)
+        asked, stored = state.get("askedTTL"), state.get("storedTTL")
+        ttl = AdjustedTtl(asked, stored) if isinstance(asked, int) and isinstance(stored, int) else None
+        return Mark(sys.intern(zone), sys.intern(_canonical(name)), sys.intern(type_), identifier, digest, ttl=ttl)
     return None
 
 
@@ -165,6 +167,7 @@ def mark_state(mark: Mark) -> JsonObject:
         "recordType": mark.record_type,
         **({"setIdentifier": mark.set_identifier} if mark.set_identifier else {}),
         **({"digest": mark.digest} if mark.digest else {}),
+        **({"askedTTL": mark.ttl.asked, "storedTTL": mark.ttl.stored} if mark.ttl else {}),
     }
 
 

@@ -13,12 +13,15 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import Dialect, ProviderZone, ZonePolicy
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import consequence
+from libdnsapi.engine.zoneunit._bulk_memory import BulkMemory
 from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey, is_marker
 from libdnsapi.engine.zoneunit._network_memory import NetworkMemory
 from libdnsapi.engine.zoneunit._rereads import Rereads
 from libdnsapi.engine.zoneunit._retry_state import RetryState as RetryState  # noqa: PLC0414 — users import it here
+from libdnsapi.engine.zoneunit._two_lists import TwoLists
 from libdnsapi.engine.zoneunit.dirty_names import Attention
 from libdnsapi.engine.zoneunit.listing import RecordListing, Records
+from libdnsapi.engine.zoneunit.plan._halving import batch_limit
 from libdnsapi.engine.zoneunit.plan.actions import Plan
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup, same_set
 from libdnsapi.engine.zoneunit.snapshot import (
@@ -85,6 +88,8 @@ class ZoneMemory:
     """When to read the whole zone, whatever its version says. Not every change at a provider raises the version."""
     listing: RecordListing | None = None
     """The complete list that is being read. Changes of the ledger may interrupt it."""
+    lists: TwoLists | None = field(default=None, kw_only=True)
+    """With `Traits.best_effort`, all record sets are read through this."""
     changed: set[str] = field(default_factory=set)
     """Names that we have changed since they were read."""
     settled: dict[str, frozenset[str]] = field(default_factory=dict)
@@ -98,6 +103,8 @@ class ZoneMemory:
 
     rejections: dict[ObjectKey, Rejection] = field(default_factory=dict)
     """Items that the provider refused, and when to send them again."""
+    bulk: BulkMemory = field(default_factory=BulkMemory, kw_only=True)
+    """With `Traits.bulk`: the search for the wrong record sets of failed batches."""
     repeats: dict[ObjectKey, Repeat] = field(default_factory=dict)
     """Contents that the provider accepted more than once, because they did not appear or disappeared again."""
     stale: dict[ObjectKey, int] = field(default_factory=dict)
@@ -226,6 +233,8 @@ class ZoneMemory:
         self.tags, self.records, self.listing, self.refresh_at, self.version = None, None, None, None, ""
         self.list_at, self.ask_at, self.rereads, self.edited_from = None, None, Rereads(), {}
         self.attention.forget()
+        if self.lists is not None:
+            self.lists.sent(())
         for known in (self.doubtful, self.changed, self.settled, self.decided_at, self.rejections, self.repeats):
             known.clear()
 
@@ -412,6 +421,18 @@ class ZoneMemory:
             self.listing.touched.update(names)
         self.sent_at, self.outdated = now, True
 
+    def call_began(self, batch: Sequence[ChangeGroup]) -> None:
+        """Note that these changes are being sent."""
+        self.bulk.suspects_first = not any(batch_limit(group, self.rejections) for group in batch)
+        if self.lists is not None:
+            self.lists.sent(batch)
+
+    def bulk_failed(
+        self, batch: Sequence[ChangeGroup], error: ServiceError, now: datetime, settings: ZoneUnitSettings
+    ) -> None:
+        """Note that a call failed at a provider with `Traits.bulk`, and that no record set was named."""
+        self.rejections.update(self.bulk.failed(batch, error, self.rejections, now, settings))
+
     def batch_accepted(
         self, batch: Sequence[ChangeGroup], change_id: str, now: datetime, settings: ZoneUnitSettings
     ) -> None:
@@ -419,6 +440,7 @@ class ZoneMemory:
         self.names_changed(group.name for group in batch)
         self.ask_at = (self.ask_at or now + settings.change_poll_first) if change_id else now
         self.writing.clear()
+        self.bulk.failures = 0
         for affected in (affected for group in batch for affected in group.affected):
             self.rejections.pop(affected.key, None)
             self.stale.pop(affected.key, None)
@@ -533,6 +555,7 @@ class ZoneMemory:
             read_again=self.rereads.checked,
             edited_from=dict(self.edited_from),
             markers=self.markers,
+            suspects_first=self.bulk.suspects_first,
             networks=self.networks.sight(),
         )
 

@@ -112,6 +112,11 @@ class Look:
 
 async def _read_on(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, priority: Priority) -> None:
     """Read the next page of the current list. If there is none, begin one by reading version, zone and tags."""
+    if memory.listing is not None and memory.lists is not None:
+        expected = None if memory.doubtful or memory.changed else memory.records
+        memory.listing.found = await memory.lists.whole(service, memory.zone_id, priority, expected)
+        memory.listing.complete = True
+        return
     if memory.listing is not None:
         start, is_whole = memory.listing.start, memory.listing.whole or memory.listing.start is not None
         page = service.page(memory.zone_id, start, priority=priority) if is_whole else service.catch_up(memory.zone_id)
@@ -192,7 +197,10 @@ async def _check_account(snapshot: ZoneSnapshot, service: Service) -> None:
 
 async def _see_doubtful(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look) -> None:
     priority, size = verifying(snapshot), len(memory.records or ())
-    found = dict(await service.look_up(memory.zone_id, memory.doubtful, size, look.goes_on, priority))
+    if memory.lists is None:
+        found = dict(await service.look_up(memory.zone_id, memory.doubtful, size, look.goes_on, priority))
+    else:
+        found = await memory.lists.look_up(service, memory.zone_id, priority, memory.doubtful) if look.goes_on() else {}
     there = at_names(found, snapshot.objects, snapshot.items)
     share((item for items in there.values() for item in items), found)
     markers = outdated_markers(snapshot, memory.records or {}, found)

@@ -11,9 +11,11 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine.adapter import Dialect, Service, ServiceSource
 from libdnsapi.engine.errors import ServiceError
+from libdnsapi.engine.identity._scope import Unserved, serves_all
 from libdnsapi.engine.names import ControllerNames
 from libdnsapi.engine.parameters import ParametersSource
 from libdnsapi.engine.status import Recorder
+from libdnsapi.engine.zoneunit._two_lists import TwoLists
 from libdnsapi.engine.zoneunit.apply import Applier
 from libdnsapi.engine.zoneunit.gather import Gatherer
 from libdnsapi.engine.zoneunit.inuse import UseKeeper
@@ -60,6 +62,7 @@ class Dependencies:
     random: Random
     metrics: ZoneMetrics = field(default_factory=ZoneMetrics)
     history: HistoryRecorder | None = field(default=None, kw_only=True)
+    unserved: Unserved = field(default=serves_all, kw_only=True)
 
 
 class ZoneUnitReconciler:
@@ -74,10 +77,11 @@ class ZoneUnitReconciler:
         self._stores = means.stores
         self._services = means.services
         self._clock = means.clock
+        self._dialect = means.dialect
         self._metrics = means.metrics
         reader = LedgerReader(means.dialect, means.names.unit_finalizer)
         kind = means.identities.resource.kind
-        self._gatherer = Gatherer(means.stores, means.parameters, reader, kind, settings)
+        self._gatherer = Gatherer(means.stores, means.parameters, reader, kind, settings, unserved=means.unserved)
         self._observer = Observer(means.random, self._gatherer.is_outdated)
         self._writer = LedgerWriter(means.kubernetes, means.stores, means.names.unit_finalizer)
         keeper = UseKeeper(means.kubernetes, means.stores, means.names, means.identities, settings.controller_name)
@@ -156,7 +160,8 @@ class ZoneUnitReconciler:
         known = self._memories.get(unit.key)
         if known is None or known.uid != unit.metadata.uid:
             tried_at = self._clock.now() if unit_state(unit).zone_token else None
-            known = self._memories[unit.key] = ZoneMemory(unit.metadata.uid, tried_at=tried_at)
+            lists = TwoLists(self._dialect, self._clock) if self._dialect.traits.best_effort else None
+            known = self._memories[unit.key] = ZoneMemory(unit.metadata.uid, tried_at=tried_at, lists=lists)
         return known
 
     def _service(self, snapshot: ZoneSnapshot, memory: ZoneMemory) -> Service | None:
@@ -206,7 +211,7 @@ class ZoneUnitReconciler:
 
 def _identity_is_looked_at_again(snapshot: ZoneSnapshot) -> bool:
     """Return True while an edited identity is not checked yet. Nothing changes until it is."""
-    return snapshot.identity is not None and snapshot.identity.is_looked_at_again
+    return snapshot.identity is not None and snapshot.identity.is_looked_at_again and not snapshot.unserved
 
 
 def _circumstances(snapshot: ZoneSnapshot) -> tuple[object, ...]:

@@ -51,6 +51,13 @@ class ConditionValue(NamedTuple):
         return self.status == _TRUE and self._replace(message="") == other._replace(message="")
 
 
+class AdjustedTtl(NamedTuple):
+    """The TTL that an item asked for, and the other one that the provider stored. 0: none."""
+
+    asked: int
+    stored: int
+
+
 @dataclass(frozen=True, slots=True)
 class Mark:
     """The ownership mark: the record set that was programmed for an item. `record_name` has no final dot.
@@ -64,6 +71,7 @@ class Mark:
     record_type: str
     set_identifier: str = ""
     digest: str = field(default="", compare=False)
+    ttl: AdjustedTtl | None = field(default=None, compare=False, kw_only=True)
 
     @property
     def set_key(self) -> RecordSetKey:
@@ -274,6 +282,8 @@ class ZoneSnapshot:
     identity: Identity | None
     identity_kind: str = "Identity"
     """The name of the identity's kind in messages."""
+    unserved: str = field(default="", kw_only=True)
+    """Why this process does not serve the identity. Empty if it does."""
     holder: ObjectKey | None = None
     """Another, older unit that manages the zone that this unit wants."""
     rival: ObjectKey | None = None
@@ -366,6 +376,8 @@ class Rejection:
     failures: int = 1
     suspects: tuple[tuple[ObjectKey, str], ...] = ()
     """The items and digests that were refused together. An edit of one of them ends the wait of all."""
+    batch_limit: int = field(default=0, kw_only=True)
+    """With `Traits.bulk`: the size of the largest batch that may contain it next. 0: any."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -436,6 +448,8 @@ class Observation:
     """For items with an edit that is not sent yet: the digest of what they had published, if this process saw it."""
     markers: MarkerSurvey | None = None
     """What the last decision about records knew about ExternalDNS's markers."""
+    suspects_first: bool = field(default=False, kw_only=True)
+    """With `Traits.bulk`: True if it is the turn of the record sets from failed batches."""
     networks: NetworkSight = field(default_factory=NetworkSight, kw_only=True)
 
 

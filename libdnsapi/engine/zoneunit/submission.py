@@ -2,7 +2,7 @@
 
 If the provider refuses the batch, the wrong record sets are removed and the rest is sent again. The stored intent
 covers these further calls, so they need no write to the ledger. After a call without an answer, nothing more is sent
-until the names have been read.
+until the names have been read. With `Traits.bulk`, that is so after each failure.
 """
 
 from collections import deque
@@ -81,7 +81,8 @@ class Submission:
         ref = intent(self.action.batch, self.now).ref
         others = [change for change in state.pending_record_set_changes if change.ref != ref]
         atomic = self.dialect.traits.atomic
-        queue = deque[Batch]([self.action.batch] if atomic else [(group,) for group in self.action.batch])
+        is_one_call = atomic or self.dialect.traits.bulk
+        queue = deque[Batch]([self.action.batch] if is_one_call else [(group,) for group in self.action.batch])
         self.memory.batch_sent((group.name for group in self.action.batch), self.now)
         while queue and self._is_young() and await self._send(queue.popleft(), queue, service):
             if queue and not await self._may_go_on(queue[0], service):
@@ -111,7 +112,10 @@ class Submission:
         if not names:
             return batch
         size = len(self.memory.records or ()) if is_guarded else len(names)
-        found = await service.look_up(self.action.zone_id, names, size, lambda: True, Priority.USER)
+        if self.memory.lists is None:
+            found = await service.look_up(self.action.zone_id, names, size, lambda: True, Priority.USER)
+        else:
+            found = await self.memory.lists.before_write(service, self.action.zone_id, names)
         fresh = tuple(
             group
             for group in batch
@@ -142,6 +146,7 @@ class Submission:
         if not batch:
             return True
         began = self.clock.now()
+        self.memory.call_began(batch)
         try:
             change_id = await service.submit(self.action.zone_id, [group.change for group in batch])
         except ServiceError as error:
@@ -179,7 +184,11 @@ class Submission:
                 )
 
     def _failed(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> bool:
-        if batch and (error.failure in _REFUSALS or is_denied(error)):
+        if batch and self.dialect.traits.bulk and not self.dialect.traits.atomic:
+            self._bulk_failed(batch, error)
+            if error.failure in _REFUSALS or is_denied(error):
+                return False
+        elif batch and (error.failure in _REFUSALS or is_denied(error)):
             return self._refused(batch, error, queue)
         if error.failure is Failure.NO_SUCH_ZONE:
             self.memory.zone_in_doubt()
@@ -188,6 +197,20 @@ class Submission:
             self.sent.append(intent(batch, self.now))
         self.memory.writing.note(error, self.now, self.settings)
         return False
+
+    def _bulk_failed(self, batch: Batch, error: ServiceError) -> None:
+        """Note the suspects. The next round reads what was applied, and sends the rest."""
+        now, names = self.clock.now(), {group.name for group in batch}
+        if self._may_be_partly_applied(error) and not error.wrote_nothing:
+            self.partly.extend(batch)
+            self.memory.names_changed(names)
+        if consequence(error).maybe_applied:  # slow lists may have made the call much later than its intent
+            self.memory.answer_missing(intent(batch, self.now).ref, now + self.settings.unconfirmed_wait)
+        named = [refusal for refusal in error.refusals if refusal.name in names]
+        if named and (isolation := isolate(batch, named, self.dialect)).offences:
+            self._note_all(isolation)
+        elif error.failure in _REFUSALS or is_denied(error) or error.failure is Failure.UNKNOWN_OUTCOME:
+            self.memory.bulk_failed(batch, error, now, self.settings)
 
     def _refused(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> bool:
         self.refusals += 1

@@ -8,9 +8,10 @@ from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.zoneunit.plan._differences import difference, in_full
 from libdnsapi.engine.zoneunit.plan._marker_proofs import marker_of, needed_markers, proves
 from libdnsapi.engine.zoneunit.plan._ownership import is_marked
+from libdnsapi.engine.zoneunit.plan._ttls import adjusted
 from libdnsapi.engine.zoneunit.plan.actions import Notice
-from libdnsapi.engine.zoneunit.plan.names import ChangeGroup, NameContext, NameDraft, own_mark
-from libdnsapi.engine.zoneunit.plan.outcomes import UNREAD_MESSAGE, outcome, programmed, short_hash, unprogrammed
+from libdnsapi.engine.zoneunit.plan.names import ChangeGroup, NameContext, NameDraft, programmed_outcome
+from libdnsapi.engine.zoneunit.plan.outcomes import UNREAD_MESSAGE, short_hash, unprogrammed
 from libdnsapi.engine.zoneunit.plan.refusals import shown
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item
 
@@ -19,18 +20,23 @@ OWNER_SHOWN = 64
 
 def decide_foreign(item: Item, desired: RecordSet, observed: RecordSet, draft: NameDraft, context: NameContext) -> None:
     """Take the record set over as it is, replace exactly what was read, or say why it is left alone."""
-    same = context.dialect.matches(desired, observed)
+    same = _is_same(item, desired, observed, context)
     is_restored = same and _is_meant(item, observed) and short_hash(item.key) in context.covered
     if not is_restored and (conflict := _shared_conflict(item, observed, context, same=same)):
         draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, conflict), item.facts.mark)
     elif not is_restored and (obstacle := _obstacle(item, desired, observed, context)):
         draft.say(item, obstacle)
     elif same:
-        data = context.dialect.record_set_data(observed)
-        draft.outcomes[item.key] = outcome(item, programmed(item), mark=own_mark(item, context, observed), data=data)
+        draft.outcomes[item.key] = programmed_outcome(item, observed, context)
     else:
         draft.delete(item, observed)
         draft.create(item, desired, overwrites=in_full(observed, context.dialect))
+
+
+def _is_same(item: Item, desired: RecordSet, observed: RecordSet, context: NameContext) -> bool:
+    """Return True if a record set can be taken over as it is. An adjusted TTL may be one that no item can ask for."""
+    is_adjusted = not item.overwrites and adjusted(item, observed, context.dialect) is not None
+    return is_adjusted or context.dialect.matches(desired, observed)
 
 
 def overwrite_notices(batch: Iterable[ChangeGroup]) -> Iterator[Notice]:
@@ -70,7 +76,7 @@ def _obstacle(item: Item, desired: RecordSet, observed: RecordSet, context: Name
         return unprogrammed(item, Reason.PROVIDER_CONFLICT, message)
     if unproven := _unproven(item, observed, context):
         return unproven
-    if not item.overwrites and not dialect.matches(desired, observed):
+    if not item.overwrites and not _is_same(item, desired, observed, context):
         theirs, ours = difference(observed, desired, dialect)
         message = f"{provider} has {theirs}, this RecordSet {ours}. Make them equal to adopt it."
     elif not _is_meant(item, observed):

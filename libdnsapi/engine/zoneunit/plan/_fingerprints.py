@@ -13,7 +13,7 @@ from libdnsapi.engine.zoneunit.plan.names import Affected, ChangeGroup
 from libdnsapi.engine.zoneunit.snapshot import Item
 from libdnsapi.engine.zoneunit.state import FINGERPRINT_SIZE, PendingChange
 
-_REPLACED, _DELETED, _VALUE, _RECORD = b"p", b"d", b"v", b"r"
+_REPLACED, _DELETED, _VALUE, _RECORD, _OLD_VALUE = b"p", b"d", b"v", b"r", b"o"
 """The first byte of a fingerprint says what it stands for."""
 
 
@@ -34,8 +34,33 @@ def deleted(handle: str) -> bytes:
 
 def written(record_set: RecordSet, value: str, dialect: Dialect, *, value_only: bool) -> bytes:
     """Return the fingerprint of one record that a change writes, with or without its TTL and other settings."""
-    ttl, extra = (None, None) if value_only else (record_set.ttl, record_set.extra)
-    return _hash(_VALUE if value_only else _RECORD, dialect.digest(RecordSet(record_set.key, ttl, (value,), extra)))
+    if value_only:
+        return _hash(_VALUE, _value_digest(record_set, value, dialect))
+    return _hash(_RECORD, dialect.digest(RecordSet(record_set.key, record_set.ttl, (value,), record_set.extra)))
+
+
+def _value_digest(record_set: RecordSet, value: str, dialect: Dialect) -> str:
+    return dialect.digest(RecordSet(record_set.key, None, (value,)))
+
+
+def alters(dialect: Dialect) -> bool:
+    """Return True if a change can leave a record set that is neither the old nor the new one."""
+    traits = dialect.traits
+    return traits.adjusts_ttl or traits.bulk or traits.best_effort
+
+
+def is_made_of(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
+    """Return True if the changes with these fingerprints write or replace each value of a record set."""
+    digests = (_value_digest(observed, value, dialect) for value in observed.values)
+    return bool(observed.values) and all(
+        _hash(_VALUE, digest) in prints or _hash(_OLD_VALUE, digest) in prints for digest in digests
+    )
+
+
+def has_written_values(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
+    """Return True if a record set has exactly the values that a change writes, whatever its TTL is."""
+    shown = {written(observed, value, dialect, value_only=True) for value in observed.values}
+    return bool(shown) and shown == {each for each in prints if each.startswith(_VALUE)}
 
 
 def is_before(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
@@ -52,7 +77,7 @@ def is_before(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -
 
 def with_fingerprints(group: ChangeGroup, dialect: Dialect) -> ChangeGroup:
     """Return the group with the fingerprints of each item."""
-    if not group.before and dialect.traits.guard is Guard.CONTENT:
+    if not group.before and not _needs_values(dialect):
         return group
     affected = (replace(each, fingerprints=tuple(_of_item(each, group, dialect))) for each in group.affected)
     return replace(group, affected=tuple(affected))
@@ -74,16 +99,20 @@ def _of_item(affected: Affected, group: ChangeGroup, dialect: Dialect) -> Iterat
         yield from map(deleted, sorted(set(before.handles).difference(after.handles if after else ())))
     elif before is not None:
         yield replaced(dialect.digest(before))
+        if alters(dialect) and not affected.overwrites:
+            yield from (_hash(_OLD_VALUE, _value_digest(before, value, dialect)) for value in before.values)
     if after is not None and affected.digest:
         yield from _values(after, dialect)
 
 
-def _values(record_set: RecordSet, dialect: Dialect) -> Iterator[bytes]:
-    """Yield the fingerprints of new records.
+def _needs_values(dialect: Dialect) -> bool:
+    """Return False if whole contents are enough. A provider that compares them never adds to a foreign record set."""
+    return dialect.traits.guard is not Guard.CONTENT or alters(dialect)
 
-    A provider that compares contents never adds them to a foreign record set.
-    """
-    for value in () if dialect.traits.guard is Guard.CONTENT else record_set.values:
+
+def _values(record_set: RecordSet, dialect: Dialect) -> Iterator[bytes]:
+    """Yield the fingerprints of new records."""
+    for value in record_set.values if _needs_values(dialect) else ():
         yield from (written(record_set, value, dialect, value_only=only) for only in (True, False))
 
 

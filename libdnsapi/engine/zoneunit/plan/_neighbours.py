@@ -12,6 +12,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason, WarningReason
 from libdnsapi.dns.visibility import ancestors
 from libdnsapi.engine.adapter import Advising, RecordSet
+from libdnsapi.engine.zoneunit.plan._ttls import ttl_warnings
 from libdnsapi.engine.zoneunit.plan.names import blocked_by
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, says_programmed, unprogrammed
 from libdnsapi.engine.zoneunit.plan.refusals import shown
@@ -33,6 +34,7 @@ def note_neighbours(
         warnings += tuple(StatusWarning(reason=WarningReason.LIKELY_MISTAKE, message=text) for text in texts)
         result = results.get(item.key)
         warnings += _left_alias(item, result, snapshot, records)
+        warnings += ttl_warnings(item, (result or item.facts).mark, snapshot.dialect)
         if result is None and (rival or warnings != item.facts.warnings) and says_programmed(item):
             result = outcome(item, item.facts.programmed, mark=item.facts.mark)
         if result is None:

@@ -5,7 +5,7 @@ There are three proofs:
 - The mark in the item's status. It covers whatever has the item's name and type, so an edit by somebody else is drift.
   It stops counting when a deletion is sent: from then on, only what that deletion names is ours.
 - A stored change. It covers the content that it writes. If the provider compares contents and accepted the change, it
-  counts like a mark.
+  counts like a mark. If the provider alters changes, it covers any mixture of its old and new values, with any TTL.
 - The ids in the item's status, if records have ids. While one of our records exists, all others are somebody else's.
 
 In a shared zone, other content may be another cluster's. There, mark and stored changes cover only what they wrote.
@@ -51,7 +51,15 @@ def own_part(item: Item, observed: RecordSet, context: NameContext) -> RecordSet
     is_deleted_again = fingerprints.replaced(digest) in deleted and not observed.handles
     if is_deleted_again and context.is_shared and item.facts.mark is not None and not item.facts.mark.digest:
         is_deleted_again = _is_as_marked(item, observed, context)  # before the tag, it may have been for drift
-    return observed if digest in intents or is_deleted_again else None
+    return observed if digest in intents or is_deleted_again or _is_altered(item, observed, context) else None
+
+
+def _is_altered(item: Item, observed: RecordSet, context: NameContext) -> bool:
+    """Return True if a record set is what remains of the item's changes with another TTL, or applied in part."""
+    if not fingerprints.alters(context.dialect) or context.is_shared or fingerprints.has_ids(observed):
+        return False
+    prints = context.written.get(item.key, frozenset()) | context.deleted.get(item.key, frozenset())
+    return bool(prints) and fingerprints.is_made_of(observed, prints, context.dialect)
 
 
 def _is_as_marked(item: Item, observed: RecordSet, context: NameContext) -> bool:

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._pacing_limits import BETWEEN_EDITS
 from libdnsapi.engine.zoneunit.plan import outcomes
-from libdnsapi.engine.zoneunit.plan.names import NameContext, NameDraft, Seen
+from libdnsapi.engine.zoneunit.plan.names import NameContext, NameDraft, Seen, is_as_desired
 from libdnsapi.engine.zoneunit.plan.outcomes import unprogrammed
 from libdnsapi.engine.zoneunit.plan.refusals import leaves
 from libdnsapi.engine.zoneunit.snapshot import Item, earliest
@@ -81,7 +81,7 @@ def _say_on_its_way(item: Item, draft: NameDraft, context: NameContext) -> None:
         return
     change, _ = context.in_flight[item.key]
     age = context.now - change.submitted_at
-    if item.key in context.unseen and age >= context.quiet:
+    if item.key in context.unseen and age >= context.quiet and not context.dialect.traits.best_effort:
         draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, outcomes.LAGGING_MESSAGE), item.facts.mark)
     elif timedelta() <= age < context.quiet:
         draft.outcomes[item.key] = outcomes.under_way(item)
@@ -116,4 +116,4 @@ def _says_of_present(item: Item, draft: NameDraft, context: NameContext) -> bool
     if desired is None or not served or not outcomes.claims_programmed(item):
         return True
     observed = draft.observed(item)
-    return observed is not None and context.dialect.matches(desired, observed)
+    return observed is not None and is_as_desired(item, observed, context)

@@ -89,6 +89,8 @@ def _identity_resolves(snapshot: ZoneSnapshot) -> Acceptance | None:
     named = f"{snapshot.identity_kind} {_identity_key(snapshot)}"
     if identity is None:
         return _unknown(Reason.IDENTITY_NOT_RESOLVED, f"{named} does not exist.")
+    if snapshot.unserved:
+        return _denied(Reason.INVALID_IDENTITY_REF, f"{named} {snapshot.unserved}.", Extent.NOTHING)
     condition = find_condition(identity.status.conditions, ConditionType.ACCEPTED)
     if condition is None or not is_current(condition, identity.metadata.generation):
         return _unknown(Reason.IDENTITY_NOT_RESOLVED, f"{named} was not checked yet.")

@@ -13,7 +13,7 @@ from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
 
 Groups = Sequence[ChangeGroup]
 MOST_CALLS = 50
-"""The maximum number of names in one intent, if each name is sent in a call of its own."""
+"""The maximum number of names in one intent, unless the provider is atomic."""
 
 
 def in_order(groups: Groups, dialect: Dialect) -> list[ChangeGroup]:
@@ -33,13 +33,13 @@ def least_waiting(group: ChangeGroup, waiting: Counter[str]) -> int:
 def pack(groups: Groups, record_sets: int, dialect: Dialect) -> tuple[ChangeGroup, ...]:
     """Return the first groups that fit into one batch with at most this many record sets.
 
-    If the provider is not atomic, each name gets its own call. The result then contains what can be sent in a few
-    seconds.
+    If the provider is not atomic, the result contains what can be sent in a few seconds. Without `Traits.bulk`, each
+    name then gets its own call.
     """
     atomic, nothing = dialect.traits.atomic, (0,) * len(dialect.traits.batch_load)
     total = nothing
     for taken, group in enumerate(groups if atomic else groups[:MOST_CALLS]):
-        before = total if atomic else nothing
+        before = total if atomic or dialect.traits.bulk else nothing
         total = tuple(map(sum, zip(before, dialect.load(group.record_sets), strict=True)))
         record_sets -= len(group.affected)
         if record_sets < 0 or not fits(total, dialect):

@@ -14,6 +14,7 @@ from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine.adapter import Clashing, Dialect, NameChange, RecordKey, RecordSet
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.zoneunit.plan import outcomes
+from libdnsapi.engine.zoneunit.plan._ttls import adjusted
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, Mark, Rejection, Repeat
 from libdnsapi.engine.zoneunit.state import NOTHING, PendingChange, item_hash
@@ -128,6 +129,10 @@ class NameContext:
     """False in a shared zone, unless its owner allows adoption."""
     edited_from: Mapping[ObjectKey, str] = field(default_factory=dict)
     """For items with an edit that is not sent yet: the digest of what they had published, if this process saw it."""
+    shown: Mapping[ObjectKey, str] = field(default_factory=dict)
+    """With `Traits.adjusts_ttl`: the digest of each item's last change, if reads show its values."""
+    ignored: Mapping[ObjectKey, str] = field(default_factory=dict)
+    """With `Traits.best_effort`: the digest of each item's last change, if it was accepted and had no effect."""
 
     def observed(self, item: Item) -> RecordSet | None:
         """Return the record set at the provider that can be this item's."""
@@ -245,10 +250,10 @@ class NameDraft:
         self.creates[item.key] = desired
         self.affected[item.key] = _affected(item, item.digest, again=again, overwrites=overwrites)
 
-    def delete(self, item: Item, observed: RecordSet) -> None:
+    def delete(self, item: Item, observed: RecordSet, *, again: bool = False) -> None:
         """Plan to delete an observed record set for an item."""
         self.deletes[observed.key] = observed
-        self.affected.setdefault(item.key, _affected(item, ""))
+        self.affected.setdefault(item.key, _affected(item, "", again=again))
 
     def keep(self, item: Item) -> None:
         """Cancel the changes for an item. A deletion that another item needs stays."""
@@ -320,9 +325,24 @@ def _is_settled(item: Item, seen: Seen, context: NameContext) -> bool:
         return False
     record_sets = seen if len(seen) == 1 else in_place_of(item, seen)
     is_there = mark.set_key == item.set_key and len(record_sets) == 1 and record_sets[0].key == desired.key
-    if not is_there or not context.dialect.matches(desired, record_sets[0]):
+    if not is_there or not is_as_desired(item, record_sets[0], context):
         return False
-    return context.dialect.record_set_data(record_sets[0]) in (None, item.facts.data)
+    has_ttl = mark.ttl == adjusted(item, record_sets[0], context.dialect)
+    return has_ttl and context.dialect.record_set_data(record_sets[0]) in (None, item.facts.data)
+
+
+def is_as_desired(item: Item, observed: RecordSet, context: NameContext) -> bool:
+    """Return True if a record set is what the item asks for, or what the provider made of that request."""
+    if item.desired is not None and context.dialect.matches(item.desired, observed):
+        return True
+    ttl, mark = adjusted(item, observed, context.dialect), item.facts.mark
+    return ttl is not None and (context.shown.get(item.key) == item.digest or (mark is not None and mark.ttl == ttl))
+
+
+def programmed_outcome(item: Item, observed: RecordSet, context: NameContext) -> RecordOutcome:
+    """Return the result for an item whose record set is `observed` and needs no change."""
+    mark = replace(own_mark(item, context, observed), ttl=adjusted(item, observed, context.dialect))
+    return outcome(item, outcomes.programmed(item), mark=mark, data=context.dialect.record_set_data(observed))
 
 
 def own_mark(item: Item, context: NameContext, observed: RecordSet | None = None) -> Mark:

@@ -162,7 +162,7 @@ def says_nothing_new(item: Item, result: RecordOutcome) -> bool:
 
 def is_same_mark(one: Mark | None, other: Mark | None) -> bool:
     """Return True if two marks have the same stored form."""
-    return one == other and (one is None or other is None or one.digest == other.digest)
+    return one == other and (one is None or other is None or (one.digest, one.ttl) == (other.digest, other.ttl))
 
 
 def says_programmed(item: Item) -> bool:

@@ -195,9 +195,12 @@ def _zone_programmed(
 
 
 def _cannot_store(snapshot: ZoneSnapshot, observation: Observation) -> ConditionValue | None:
-    """Return Programmed=False if the provider fails to store a record set. Its operator must act, not the author."""
+    """Return Programmed=False if the provider fails to store a record set. Its operator must act, not the author.
+
+    After a failed call with `Traits.bulk`, that is not known: one author's wrong record set must not mark the zone.
+    """
     for key, rejection in (observation.rejections or {}).items():
-        item = snapshot.items.get(key)
+        item = None if rejection.batch_limit else snapshot.items.get(key)
         if item is not None and rejection.reason == Reason.PROVIDER_UNAVAILABLE and not item.calm:
             return zone_unprogrammed(snapshot, rejection.reason, rejection.message)
     return None

@@ -19,8 +19,10 @@ from libdnsapi.engine.zoneunit.plan.names import (
     NameContext,
     NameDraft,
     in_place_of,
+    is_as_desired,
     is_settled,
     own_mark,
+    programmed_outcome,
 )
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, unprogrammed
 from libdnsapi.engine.zoneunit.plan.refusals import (
@@ -122,9 +124,10 @@ def _decide_live(item: Item, leaving: Sequence[Item], draft: NameDraft, context:
     if item.desired is None or item.invalid_adoption:
         refuse_content(item, draft, context.dialect)
         return
-    if is_rejected(item, draft, context):
-        return
     observed = draft.observed(item)
+    was_applied = context.dialect.traits.bulk and observed is not None and is_as_desired(item, observed, context)
+    if not was_applied and is_rejected(item, draft, context):
+        return
     if obstacle := _in_the_way(item, leaving, draft, context):
         draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, obstacle), item.facts.mark)
     elif observed is None:
@@ -172,8 +175,8 @@ def _decide_owned(
 
     `added` are records that somebody else has added. With them, nothing is changed.
     """
-    if context.dialect.matches(desired, observed):
-        _say_programmed(item, observed, draft, context)
+    if is_as_desired(item, observed, context):
+        draft.outcomes[item.key] = programmed_outcome(item, observed, context)
     elif added is not None:
         message = (
             f"{context.dialect.words.provider} has {shown(added, context.dialect)} in this record set, and no "
@@ -186,7 +189,7 @@ def _decide_owned(
         draft.create(item, desired, again=comes_again(item, context))
 
 
-def _delete(item: Item, observed: RecordSet, own: RecordSet, draft: NameDraft) -> None:
+def _delete(item: Item, observed: RecordSet, own: RecordSet, draft: NameDraft, *, again: bool = False) -> None:
     """Plan to delete the item's own records. Those of somebody else in the same record set stay.
 
     Some providers add a record to an existing record set, whoever created that.
@@ -194,16 +197,9 @@ def _delete(item: Item, observed: RecordSet, own: RecordSet, draft: NameDraft) -
     earlier = next((owner for owner, rest in draft.kept.items() if rest.key == observed.key), None)
     remaining = observed if earlier is None else draft.kept.pop(earlier)
     is_deleted_whole = earlier is None and observed.key in draft.deletes
-    draft.delete(item, observed)
+    draft.delete(item, observed, again=again)
     if not is_deleted_whole and (rest := others(remaining, [own])) is not None:
         draft.kept[item.key] = rest
-
-
-def _say_programmed(item: Item, observed: RecordSet, draft: NameDraft, context: NameContext) -> None:
-    data = context.dialect.record_set_data(observed)
-    draft.outcomes[item.key] = outcome(
-        item, outcomes.programmed(item), mark=own_mark(item, context, observed), data=data
-    )
 
 
 def _predecessors(item: Item, leaving: Sequence[Item]) -> list[Item]:
@@ -225,8 +221,8 @@ def _decide_leaving(item: Item, live: Sequence[Item], draft: NameDraft, context:
         draft.say(item, outcomes.pending(item), item.facts.mark)
         if heir.key in draft.creates:
             draft.delete(item, observed)
-    elif not is_rejected(item, draft, context):
-        _delete(item, observed, own, draft)
+    elif not is_rejected(item, draft, context) and not is_repeated(item, observed, draft, context):
+        _delete(item, observed, own, draft, again=comes_again(item, context))
 
 
 def _absence_is_unproven(item: Item, context: NameContext) -> bool:
@@ -274,9 +270,8 @@ def _decide_twin(item: Item, live: Sequence[Item], draft: NameDraft, context: Na
 def _decide_withheld(item: Item, draft: NameDraft, context: NameContext) -> None:
     """Set the status of an item that may be neither created nor changed now."""
     observed = draft.observed(item)
-    right = item.desired is not None and observed is not None and context.dialect.matches(item.desired, observed)
-    if observed is not None and right and owns(item, observed, context):
-        _say_programmed(item, observed, draft, context)
+    if observed is not None and is_as_desired(item, observed, context) and owns(item, observed, context):
+        draft.outcomes[item.key] = programmed_outcome(item, observed, context)
         return
     message = "Policy does not allow this record set now: it is neither created nor changed."
     draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message), item.facts.mark)

@@ -20,11 +20,20 @@ SHOWN = 60
 _TOO_LARGE = (
     "The provider's records at this name are too large to change in one batch. Remove some values at the provider."
 )
+_ALTERED = "Somebody else changes it, or the provider cannot store it unchanged."
+_IGNORED = (
+    "It may ignore this name or type (check its domain filter and its log), or list old data (turn its cache off). "
+    "Or somebody else undoes the change."
+)
 
 
 def leaves(item: Item, context: NameContext) -> bool:
     """Return True if the item's record set is to be deleted, alone or with its zone."""
     return item.leaving or item.key in context.leaving
+
+
+def _wanted(item: Item, context: NameContext) -> str:
+    return "" if leaves(item, context) else item.digest
 
 
 def refuse_content(item: Item, draft: NameDraft, dialect: Dialect) -> None:
@@ -39,7 +48,7 @@ def refuse_content(item: Item, draft: NameDraft, dialect: Dialect) -> None:
 
 def is_rejected(item: Item, draft: NameDraft, context: NameContext) -> bool:
     """Return True if the provider refused this content and it must not be sent now. The item's status then says so."""
-    digest = "" if leaves(item, context) else item.digest
+    digest = _wanted(item, context)
     rejection = context.rejections.get(item.key)
     if rejection is not None and rejection.digest == digest:
         if rejection.retry_at is not None and rejection.retry_at <= context.now:
@@ -71,23 +80,25 @@ def _say_rejected(item: Item, rejection: Rejection, draft: NameDraft) -> None:
 
 
 def comes_again(item: Item, context: NameContext) -> bool:
-    """Return True if the provider accepted this same content before but does not show it."""
+    """Return True if the provider accepted this same change before but does not show it."""
     repeat = context.repeats.get(item.key)
-    return item.digest in (context.left.get(item.key), repeat.digest if repeat is not None else None)
+    accepted = (context.left.get(item.key), context.ignored.get(item.key), repeat.digest if repeat else None)
+    return _wanted(item, context) in accepted
 
 
 def is_repeated(item: Item, observed: RecordSet | None, draft: NameDraft, context: NameContext) -> bool:
-    """Return True if this content was accepted several times and must not be sent again yet.
+    """Return True if this change was accepted several times and must not be sent again yet.
 
     The item's status then says so.
     """
     repeat = context.repeats.get(item.key)
-    if repeat is None or repeat.digest != item.digest or repeat.retry_at <= context.now:
+    if repeat is None or repeat.digest != _wanted(item, context) or repeat.retry_at <= context.now:
         return False
     found = "nothing" if observed is None else shown(observed, context.dialect)
+    what = "this record set" if repeat.digest else "the deletion"
+    why = _IGNORED if context.dialect.traits.best_effort else _ALTERED
     message = (
-        f"{context.dialect.words.provider} accepted this record set but shows {found}. Somebody else changes it, or "
-        "the provider cannot store it unchanged. It is sent again from time to time."
+        f"{context.dialect.words.provider} accepted {what} but shows {found}. {why} It is sent again from time to time."
     )
     draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
     draft.retry_at = earliest(repeat.retry_at, draft.retry_at)

@@ -16,6 +16,7 @@ from libdnsapi.engine.zoneunit._marker_survey import is_marker, marker_key
 from libdnsapi.engine.zoneunit.plan import deletions, outcomes
 from libdnsapi.engine.zoneunit.plan._adoptions import overwrite_notices
 from libdnsapi.engine.zoneunit.plan._fingerprints import with_fingerprints
+from libdnsapi.engine.zoneunit.plan._halving import next_changes
 from libdnsapi.engine.zoneunit.plan._pacing import collected_until as collected_until  # noqa: PLC0414 — moved
 from libdnsapi.engine.zoneunit.plan._pacing import small_changes
 from libdnsapi.engine.zoneunit.plan.actions import Notice, Plan, SubmitChanges, Waiting
@@ -54,7 +55,8 @@ def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, wor
 
 def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> None:
     queue = in_order(groups, snapshot.dialect)
-    batch = pack(queue, _room(snapshot, work), snapshot.dialect)
+    together = next_changes(queue, observation.rejections or {}, suspects_first=observation.suspects_first)
+    batch = pack(together, _room(snapshot, work), snapshot.dialect)
     if queue and not batch:
         _rest(queue, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.DEFERRED_MESSAGE)
     due_at = collected_until(queue, observation.sent_at, snapshot.arrived_at)

@@ -36,6 +36,10 @@ class StoredChanges:
     """The item's last change, if that is over but reads do not show it yet."""
     listed: set[ObjectKey] = field(default_factory=set)
     """The items whose pending change was accepted, and reads show it already."""
+    shown: dict[ObjectKey, str] = field(default_factory=dict)
+    """With `Traits.adjusts_ttl`: the content of the item's last change, if reads show its values."""
+    ignored: dict[ObjectKey, str] = field(default_factory=dict)
+    """With `Traits.best_effort`: the content of the item's last change, if it was accepted and had no effect."""
 
     def note(
         self,
@@ -68,7 +72,8 @@ class StoredChanges:
 def read_changes(snapshot: ZoneSnapshot, observation: Observation, items: Collection[Item]) -> StoredChanges:
     """Return what the stored changes say about these items.
 
-    Reads can lag behind writes. An accepted change therefore stays pending for an item until a read shows it.
+    Reads can lag behind writes. An accepted change therefore stays pending for an item until a read shows it. With
+    `Traits.best_effort`, one that no read shows counts like a refused one, and so do all before the item's last change.
     """
     found, changes = StoredChanges(), snapshot.state.pending_record_set_changes
     for item in items if changes else ():
@@ -76,17 +81,41 @@ def read_changes(snapshot: ZoneSnapshot, observation: Observation, items: Collec
         for change in own:
             digest, over = _digest(item, change), change.ref in observation.settled
             prints = fingerprints.stored(change, item, digest, snapshot.dialect) if over else frozenset()
-            may_lag = (
-                over and change is own[-1] and abs(snapshot.now - change.submitted_at) < snapshot.settings.read_lag
-            )
-            if may_lag and _shows_earlier_state(item, digest, prints, snapshot, observation):
+            is_last = over and change is own[-1]
+            is_missing = is_last and _shows_earlier_state(item, digest, prints, snapshot, observation)
+            is_void = snapshot.dialect.traits.best_effort and over and not is_last
+            if is_missing and _is_ignored(item, change, snapshot, observation):
+                found.ignored[item.key], is_void = digest, True
+            if is_missing and abs(snapshot.now - change.submitted_at) < snapshot.settings.read_lag:
                 found.unseen[item.key] = change
-                over = change.id in UNPROVEN
+                over = is_void or change.id in UNPROVEN
+            if is_last and _shows_values(item, change, prints, snapshot, observation):
+                found.shown[item.key] = digest
             listed = not over and item.key not in found.unseen and _is_listed(item, change, snapshot, observation)
-            found.note(item, change, digest, over=over, fingerprints=prints, listed=listed)
+            counted = change.model_copy(update={"id": PARTLY}) if is_void else change
+            found.note(item, counted, digest, over=over, fingerprints=prints, listed=listed)
         if own and _is_of_another(item, found.left.get(item.key, "")):
             del found.left[item.key]
     return found
+
+
+def _is_ignored(item: Item, change: PendingChange, snapshot: ZoneSnapshot, observation: Observation) -> bool:
+    """Return True if an accepted change that reads do not show is not waited for any longer."""
+    if not snapshot.dialect.traits.best_effort or change.id in UNPROVEN:
+        return False
+    is_old = abs(snapshot.now - change.submitted_at) >= snapshot.settings.unconfirmed_wait
+    return is_old or item.key in (observation.repeats or ())
+
+
+def _shows_values(
+    item: Item, change: PendingChange, prints: frozenset[bytes], snapshot: ZoneSnapshot, observation: Observation
+) -> bool:
+    """Return True if a provider that adjusts TTLs has applied a change. Only its answer can tell for the TTL alone."""
+    dialect = snapshot.dialect
+    observed = same_set(item, (observation.records or {}).get(item.name, ())) if dialect.traits.adjusts_ttl else None
+    if observed is None or not fingerprints.has_written_values(observed, prints, dialect):
+        return False
+    return change.id not in UNPROVEN or fingerprints.replaced(dialect.digest(observed)) not in prints
 
 
 def _is_of_another(item: Item, written: str) -> bool:
@@ -117,10 +146,15 @@ def _shows_earlier_state(
     observed = same_set(item, (observation.records or {}).get(item.name, ()))
     if observed is None:
         return bool(digest)
-    if item.facts.mark is not None and item.key in (observation.repeats or ()):
+    dialect = snapshot.dialect
+    if dialect.traits.adjusts_ttl and fingerprints.has_written_values(observed, prints, dialect):
+        return False
+    if not digest and fingerprints.is_made_of(observed, prints, dialect):
+        return True
+    if item.facts.mark is not None and item.key in (observation.repeats or ()) and not dialect.traits.best_effort:
         return False  # the provider showed other content after the last write too, so it alters what it gets
-    is_result = not prints or snapshot.dialect.digest(observed) == digest
-    return not is_result and fingerprints.is_before(observed, prints, snapshot.dialect)
+    is_result = not prints or dialect.digest(observed) == digest
+    return not is_result and fingerprints.is_before(observed, prints, dialect)
 
 
 def drop_settled(
@@ -143,7 +177,8 @@ def drop_settled(
         if change in under_way:
             left.append(change)
             continue
-        repeats = [later for later in changes[place + 1 :] if not (change.id or later.id or later in under_way)]
+        finished = (later for later in changes[place + 1 :] if later not in under_way)
+        repeats = [later for later in finished if _can_stand_for(later, change, snapshot)]
         proof = {key for key in staying & change.contents.keys() if not _is_repeated(key, change, repeats)}
         if hidden := _out_of_sight(change, known, snapshot):
             proof |= hidden
@@ -156,6 +191,12 @@ def drop_settled(
     work.state = work.state.with_changes(tuple(left))
 
 
+def _can_stand_for(later: PendingChange, earlier: PendingChange, snapshot: ZoneSnapshot) -> bool:
+    """Return True if the provider's answer to the earlier change proves nothing that the later one lacks."""
+    traits = snapshot.dialect.traits
+    return traits.best_effort or {earlier.id, later.id} <= (UNPROVEN if traits.bulk else {""})
+
+
 def _is_repeated(item: bytes, change: PendingChange, others: Iterable[PendingChange]) -> bool:
     """Return True if another change proves the same. This keeps retries during an outage from filling the state."""
     same = (change.contents[item], change.fingerprints_of(item))
@@ -163,7 +204,7 @@ def _is_repeated(item: bytes, change: PendingChange, others: Iterable[PendingCha
 
 
 def _in_sync(change: PendingChange, keys: Iterable[ObjectKey], snapshot: ZoneSnapshot) -> Iterable[Notice]:
-    if change.id in UNPROVEN:
+    if change.id in UNPROVEN or snapshot.dialect.traits.best_effort:
         return ()
     words = snapshot.dialect.words
     note = f"{named(change.id)} of {words.zone} {snapshot.state.zone_id} is in sync."

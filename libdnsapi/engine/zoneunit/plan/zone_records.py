@@ -129,6 +129,8 @@ def name_context(
         deleted=changes.deleted,
         unseen=changes.unseen,
         listed=changes.listed,
+        shown=changes.shown,
+        ignored=changes.ignored,
         is_shared=observation.zone.is_shared,
         may_adopt=not is_shared(snapshot, observation.zone) or snapshot.allows_adoption,
         edited_from=observation.edited_from,

@@ -1,0 +1,26 @@
+"""Tells the identities of this process from those of other processes of the same provider."""
+
+from collections.abc import Callable
+from typing import Any
+
+from libdnsapi.api.dns.identity import Identity
+from libdnsapi.engine.identity.adapter import IdentityAdapter
+
+Unserved = Callable[[Identity | None], str]
+"""Returns why this process does not serve an identity, or "". The text follows the identity's name in a message."""
+
+
+def serves_all(_: Identity | None) -> str:
+    """Serve every identity."""
+    return ""
+
+
+def scope_of(adapter: IdentityAdapter[Any]) -> Unserved:
+    """Return the adapter's scope. An earlier adapter that does not inherit from IdentityAdapter serves all."""
+
+    def unserved(identity: Identity | None) -> str:
+        if identity is None or adapter.serves(identity):
+            return ""
+        return f"is not served by the controller that the ZoneClass names. It serves only {adapter.served()}"
+
+    return unserved if hasattr(adapter, "serves") else serves_all
