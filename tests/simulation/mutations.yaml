@@ -31,8 +31,8 @@
 - rule: An accepted change waits for a read that shows it
   seed: 57
   function: engine.plan.stored_changes:read_changes
-  old: if may_lag and
-  new: if False and
+  old: if is_missing and abs
+  new: if False and abs
   provider: rfc2136
 
 # Proofs of ownership
@@ -124,7 +124,7 @@
   provider: no-promises
 - rule: Programmed needs equal content
   function: engine.plan.names:_is_settled
-  old: not context.dialect.matches(desired, record_sets[0])
+  old: not is_as_desired(item, record_sets[0], context)
   new: 'False'
   provider: cloudflare
 - rule: One empty list does not complete a deletion
