@@ -3,7 +3,7 @@
 import pytest
 
 from tests.charts.conftest import Render
-from tests.kubectl_dns.migration.installations import SAMPLES, translated
+from tests.kubectl_dns.migration.installations import SAMPLES, WITNESS, translated
 
 
 @pytest.mark.parametrize("sample", ["everything at cloudflare", "plain rfc2136", "a role and a Gateway"])
@@ -11,3 +11,11 @@ def test_the_chart_accepts_the_values_and_gives_the_sources_their_kinds(sample: 
     done = translated(*SAMPLES[sample], options="--pipeline-namespace dns")
 
     assert f"--source={','.join(done.spec['sources'])}" in str(render(done.values))
+
+
+@pytest.mark.parametrize("sample", ["a sidecar", "a built-in provider"])
+def test_the_chart_runs_the_providers_container_with_its_arguments(sample: str, render: Render) -> None:
+    done = translated(*SAMPLES[sample], options=WITNESS)
+    arguments = done.values["bridge"]["instances"]["external-dns"]["webhook"]["args"]
+
+    assert f"'args': {arguments}" in str(render(done.values))
