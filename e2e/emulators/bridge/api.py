@@ -59,6 +59,8 @@ def _listed(world: World) -> list[Json]:
 
 
 def _shown(world: World, entry: Json) -> Json:
+    if not world.lists_ttl:
+        entry = {name: value for name, value in entry.items() if name != "recordTTL"}
     if entry["recordType"] == "TXT" and world.txt == "Quoted":
         return entry | {"targets": [f'"{text}"' for text in entry["targets"]]}
     return entry
@@ -98,6 +100,8 @@ def _apply(world: World, changes: Json) -> None:
 
 def _step(world: World, old: Json | None, new: Json | None) -> None:
     key = _key(new or old or {})
+    if any(entry is not None and "labels" not in entry for entry in (old, new)):
+        raise ProviderError  # designate: it writes into the labels, and crashes without them
     if not world.accepts(key[0]):
         return
     there = world.records.get(key)

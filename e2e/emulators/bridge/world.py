@@ -28,25 +28,27 @@ class World:
     """So many of the next lists lack the records that `omits` chooses. Source: rfc2136, when a transfer breaks."""
     omits: Callable[[Key], bool] = lambda key: not key[0].startswith(f"{WITNESS}.")
     unlisted_types: set[str] = field(default_factory=set)
-    """Stored, but never listed. Source: rfc2136 with MX."""
+    """Stored, but never listed. Source: rfc2136 with MX, designate with AAAA."""
     cached_lists: int = 0
-    """After a change, so many lists still show the zone before it. Source: ExternalDNS's --provider-cache-time."""
+    """After a change, so many lists still show the zone before it. Assumed: a cache, or a slow API."""
     ignores_writes: bool = False
     """Changes are answered with 204 and dropped. Source: rfc2136 with --dry-run."""
     min_ttl: int = 0
     """Lower TTLs are raised. Source: rfc2136 with --rfc2136-min-ttl."""
+    lists_ttl: bool = True
+    """False: no record has a TTL. Source: adguard."""
     fails_after: int | None = None
     """The next change applies this many endpoints and answers 500. Source: rfc2136, which sends several messages."""
     fails_after_writes: int = 0
     """So many of the next changes are applied and answered with 500. Assumed: a timeout behind the provider."""
     bad_names: set[str] = field(default_factory=set)
-    """Writing one of these answers 500. The endpoints before it stay applied. Assumed: one API call for each record."""
+    """Writing one of these answers 500. The endpoints before it stay applied. Source: unifi."""
     dropped_types: set[str] = field(default_factory=set)
     """`/adjustendpoints` leaves these out. Assumed."""
     added_settings: dict[str, str] = field(default_factory=dict)
     """`/adjustendpoints` adds these to `providerSpecific`. Source: ExternalDNS's cloudflare and aws."""
     txt: str = "Quoted"
-    """Quoted: TXT is taken and listed in quotes (pdns). Bare: quotes are content (assumed). QuotedWrites: it is taken
+    """Quoted: TXT is taken and listed in quotes (pdns). Bare: quotes are content (adguard). QuotedWrites: it is taken
     as in a zone file and listed bare (rfc2136)."""
     overwrites: bool = False
     """Creating replaces what exists, and old entries are not compared (pdns). Otherwise that is an error (inmemory)."""
