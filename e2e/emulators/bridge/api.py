@@ -28,9 +28,10 @@ def answer(world: World, method: str, path: str, body: bytes | None) -> tuple[in
             case "POST", "/records":
                 _apply(world, json.loads(body or b""))
                 return HTTPStatus.NO_CONTENT, b""
+            case _:
+                return HTTPStatus.NOT_FOUND, b""
     except ProviderError:
         return HTTPStatus.INTERNAL_SERVER_ERROR, b""
-    return HTTPStatus.NOT_FOUND, b""
 
 
 @dataclass
@@ -105,6 +106,8 @@ def _step(world: World, old: Json | None, new: Json | None) -> None:
     if not world.accepts(key[0]):
         return
     there = world.records.get(key)
+    if world.appends and there and new and not old:
+        old, new = _shown(world, there), new | {"targets": [*_shown(world, there)["targets"], *new["targets"]]}
     is_expected = there is None if old is None else there and there["targets"] == _stored(world, old)["targets"]
     if not (is_expected or world.overwrites) or (new and key[0] in world.bad_names):
         raise ProviderError

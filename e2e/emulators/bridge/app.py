@@ -16,7 +16,8 @@ def create_app(world: World) -> web.Application:
 
     async def respond(request: web.Request) -> web.Response:
         body = await request.read()
-        if world.strict_media_type and request.headers.get("Accept") != MEDIA_TYPE:
+        has_answer = (request.method, request.path) != ("POST", "/records")
+        if world.strict_media_type and has_answer and request.headers.get("Accept") != MEDIA_TYPE:
             return web.Response(status=HTTPStatus.NOT_ACCEPTABLE)
         if world.strict_media_type and body and request.headers.get("Content-Type") != MEDIA_TYPE:
             return web.Response(status=HTTPStatus.UNSUPPORTED_MEDIA_TYPE)

@@ -52,6 +52,8 @@ class World:
     as in a zone file and listed bare (rfc2136)."""
     overwrites: bool = False
     """Creating replaces what exists, and old entries are not compared (pdns). Otherwise that is an error (inmemory)."""
+    appends: bool = False
+    """Creating adds its targets to what exists. Source: rfc2136, adguard."""
     strict_media_type: bool = True
     """Other media types get 406 or 415. Source: adguard."""
     domain_filter: Json = field(default_factory=dict)

@@ -17,6 +17,7 @@ from libdnsapi.testing.conformance._markers import TestMarkers
 from libdnsapi.testing.conformance._take_over import TestTakeOver
 from libdnsapi.testing.conformance._traits import TestTraits
 from libdnsapi.testing.conformance._types import TestTypes, declared_types
+from libdnsapi.testing.conformance._weaknesses import TestWeaknesses
 from libdnsapi.testing.conformance.adoption import TestAdoption
 from libdnsapi.testing.conformance.failures import TestFailures
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
@@ -34,6 +35,7 @@ __all__ = [
     "TestTakeOver",
     "TestTraits",
     "TestTypes",
+    "TestWeaknesses",
     "TestZones",
     "TestedZone",
     "declared_types",

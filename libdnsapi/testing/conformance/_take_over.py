@@ -27,6 +27,12 @@ async def _zone_with(provider: ProviderSetup, *items: JsonObject) -> TestedZone:
     return world
 
 
+async def _has_other_ttl(world: TestedZone, item: JsonObject) -> bool:
+    """Return True if the provider has adjusted the TTL. A takeover that overwrites then sends the TTL once."""
+    wanted = world.written(item)
+    return not world.provider.keeps_ttl and (await world.standing())[wanted.key].ttl != wanted.ttl
+
+
 class TestTakeOver:
     """`whenDifferent`, `marker` and `preview` of an adoption. The engine reads them, whatever the dialect."""
 
@@ -54,7 +60,7 @@ class TestTakeOver:
         await world.set_items(a("www", adoption=BY_MARKER))
         await world.run()
         world.check_programmed(a("www"))
-        assert not world.service.calls["submit"]
+        assert world.service.calls["submit"] == int(await _has_other_ttl(world, a("www")))
 
         await world.set_items(leaving(a("www", generation=2, adoption=BY_MARKER)))
         await world.run()
@@ -111,7 +117,8 @@ class TestTakeOver:
         await world.set_items(*(a(name, adoption=PREVIEW) for name in names))
         await world.pass_time(timedelta(minutes=15))
         assert [world.programmed(name) for name in names] == [
-            *(f"False Would{name.capitalize()}" for name in names[:-1]),
+            "False WouldCorrect" if await _has_other_ttl(world, marked[0]) else "False WouldAdopt",
+            *(f"False Would{name.capitalize()}" for name in names[1:-1]),
             "False ExternalResourceNotMarked",
         ]
         assert world.aggregate() == "True Programmed"

@@ -48,6 +48,10 @@ class ProviderSetup:
     """Removes one that stands there. None: by the service itself."""
     types: Collection[str] = ("A", "CNAME", "TXT")
     """The record types to test. Pass those of your Provider object, with `declared_types`."""
+    permanent: Collection[RecordKey] = ()
+    """Record sets that must stand in the zone from the start. The scenarios overlook them."""
+    keeps_ttl: bool = True
+    """False if the provider stores other TTLs than 300 and 600 for them. That needs `Traits.adjusts_ttl`."""
 
 
 class TestedZone(ZoneWorld):
@@ -97,6 +101,7 @@ class TestedZone(ZoneWorld):
             record_set.key: record_set
             for record_set in found
             if record_set.key.name != self.domain or record_set.key.type not in OWN_TYPES
+            if record_set.key not in self.provider.permanent
         }
 
     def written(self, item: JsonObject) -> RecordSet:
@@ -107,7 +112,14 @@ class TestedZone(ZoneWorld):
         """Whether exactly this stands at the item's name and type."""
         wanted = self.written(item)
         found = (await self.standing()).get(wanted.key)
-        return found is not None and self.dialect.matches(wanted, found)
+        return found is not None and self._matches(wanted, found)
+
+    def _matches(self, wanted: RecordSet, found: RecordSet) -> bool:
+        return self.dialect.matches(self.as_stored(wanted, found), found)
+
+    def as_stored(self, wanted: RecordSet, found: RecordSet) -> RecordSet:
+        """Return a record set with the listed TTL if the provider keeps none."""
+        return wanted if self.provider.keeps_ttl else replace(wanted, ttl=found.ttl)
 
     async def check(self, *items: JsonObject) -> None:
         """Raise AssertionError unless exactly the record sets of these items stand in the zone."""
@@ -116,7 +128,7 @@ class TestedZone(ZoneWorld):
         wrong = [
             f"{key.name} {key.type}: {_shown(wanted.get(key))} was expected, {_shown(standing.get(key))} stands there"
             for key in {**wanted, **standing}
-            if key not in wanted or key not in standing or not self.dialect.matches(wanted[key], standing[key])
+            if key not in wanted or key not in standing or not self._matches(wanted[key], standing[key])
         ]
         assert not wrong, "\n".join(sorted(wrong))
 

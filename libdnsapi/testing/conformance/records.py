@@ -11,6 +11,8 @@ from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
 from libdnsapi.testing.items import a, cname, leaving, txt
 
 MANY = 60
+BEST_EFFORT_LISTS = 3
+"""The lists for one edit, if lists can be short."""
 
 
 class TestRecordSets:
@@ -88,7 +90,7 @@ class TestRecordSets:
         await world.run()
         await world.check(*good)
         assert world.programmed("bad") == "False ProviderInvalidRequest"
-        assert "this address is not allowed" in world.message("bad")
+        assert "this address is not allowed" in world.message("bad").lower()
 
         await world.set_items(*good[:4], a("bad", "192.0.2.67", generation=2), *good[4:])
         await world.run()
@@ -112,7 +114,7 @@ class TestRecordSets:
         assert not world.events
 
     async def test_a_change_costs_no_list_of_the_zone(self, provider: ProviderSetup) -> None:
-        """Only its name is read again, now and in the minutes after."""
+        """Only its name is read again, now and in the minutes after. With `best_effort`, that takes whole lists."""
         world = await TestedZone.open(provider)
         others = [a(f"n{number}") for number in range(5)]
         await world.set_items(*others, a("www"))
@@ -126,4 +128,5 @@ class TestRecordSets:
             await world.pass_time(timedelta(minutes=1))
         await world.check(*others, a("www", "192.0.2.2"))
         assert world.service.calls["submit"] == 1, world.service.calls
-        assert not world.service.calls["page"], world.service.calls
+        lists = BEST_EFFORT_LISTS if world.dialect.traits.best_effort else 0
+        assert world.service.calls["page"] <= lists, world.service.calls

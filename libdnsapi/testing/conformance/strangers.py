@@ -146,6 +146,10 @@ class Intrusion:
         """Check what stands and what is said of it; then delete ours, and return whether theirs is still there."""
         world, name = self.world, self.name
         details = f"{world.programmed(name)}, {world.message(name)!r}; a stranger wrote at {self.call!r}"
+        if self.was_free and self._is_lost() and await world.has(a(name, THEIRS, "192.0.2.1")):
+            # The provider has added our creation to theirs. That record set is not ours, so only they can mend it.
+            assert world.programmed(name) == "False ProviderConflict", details
+            await world.stranger_puts(self.theirs)
         stands = await world.has(self.theirs)
         if self.was_free and not self._is_lost():
             assert stands, f"what a stranger wrote is gone: {details}"
