@@ -11,8 +11,10 @@ import pkgutil
 import sys
 import tempfile
 from contextlib import AsyncExitStack
+from dataclasses import replace
 from importlib import import_module
 from pathlib import Path
+from types import ModuleType
 
 import structlog
 
@@ -30,17 +32,25 @@ from tools.providers.package import PACKAGES
 PROVIDERS = tuple(module.name for module in pkgutil.iter_modules(providers.__path__))
 
 
+def _module(provider: str) -> ModuleType:
+    return import_module(f"{providers.__name__}.{provider}")
+
+
 def _options(arguments: list[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser("make live", description="Test a provider. Without ZONE, test its emulator.")
     parser.add_argument("provider", choices=PROVIDERS, metavar="PROVIDER", help=", ".join(PROVIDERS))
     parser.add_argument("--zone", default="", help="ZONE: the domain of an existing zone")
     parser.add_argument("--identity", type=Path, help="IDENTITY: a file with an identity and its Secret")
+    parser.add_argument("--url", default="", help="URL: where a webhook provider listens on this machine")
     parser.add_argument("--zone-id", default="", help="ZONE_ID: needed if several zones have that domain")
     parser.add_argument("--only", default="", help="ONLY: run the checks whose title has this text")
     parser.add_argument("--clean", default="", help="CLEAN: only delete what a run has left below this label")
     options = parser.parse_args(arguments)
     if bool(options.zone) != bool(options.identity) or (not options.zone and (options.zone_id or options.clean)):
         parser.error("a real zone needs both ZONE and IDENTITY")
+    needs_url = bool(options.zone) and hasattr(_module(options.provider), "settings_for")
+    if needs_url != bool(options.url):
+        parser.error("URL is needed for a real zone of a webhook provider, and only then")
     if options.clean and not LABEL.fullmatch(options.clean):
         parser.error("CLEAN must be the label that a run has printed, such as dnsapi-live-0123456789ab")
     return options
@@ -48,18 +58,23 @@ def _options(arguments: list[str]) -> argparse.Namespace:
 
 async def _live(options: argparse.Namespace) -> int:
     (package,) = (each for each in PACKAGES if each.row.name == options.provider)
-    own = import_module(f"{providers.__name__}.{options.provider}")
+    own = _module(options.provider)
     async with AsyncExitStack() as stack:
-        if options.zone:
+        if options.url:
+            target = named(package, options.zone, options.identity, options.zone_id, has_secret=False)
+            target = replace(target, settings=own.settings_for(options.url, target.identity))
+        elif options.zone:
             target = named(package, options.zone, options.identity, options.zone_id)
         else:
             folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="dnsapi-live-")))
             target = await stack.enter_async_context(own.emulated(folder))
         connection = await stack.enter_async_context(connected(package, target))
-        every = () if options.clean else (*probes(package, own.PROBES, connection.identity), *scenarios(package))
+        types = own.usable_types(connection.identity) if hasattr(own, "usable_types") else ()
+        every = () if options.clean else (*probes(package, own.PROBES, connection.identity), *scenarios(package, types))
         checks = [check for check in every if options.only.lower() in check.title.lower()]
         if every and not checks:
             raise SetupError(f"no check has {options.only!r} in its title")
+        checks = [check for check in every if check.is_needed or check in checks]
         run = Run(Fence(connection.service, connection.zone, options.clean or new_label()), package.controller.dialect)
         say(f"writing only below {run.fence.domain}")
         await run.perform(checks)
@@ -84,7 +99,8 @@ def main(arguments: list[str]) -> int:
     try:
         return asyncio.run(_live(options))
     except (SetupError, ServiceError) as error:
-        say(f"error: {error}")
+        advice = getattr(error, "advice", None)
+        say(f"error: {error}{f'; {advice}' if advice else ''}")
         return 2
     except KeyboardInterrupt:
         return 130

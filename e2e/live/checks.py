@@ -3,7 +3,7 @@
 import inspect
 import traceback
 from collections.abc import Awaitable, Callable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from functools import partial
 from itertools import product
@@ -34,6 +34,9 @@ class Check:
 
     title: str
     work: Callable[[Fence], Awaitable[str]]
+    is_needed: bool = False
+    notes: list[str] = field(default_factory=list)
+    """What it has found out."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +46,7 @@ class Result:
     title: str
     outcome: Outcome
     detail: str = ""
+    notes: tuple[str, ...] = ()
 
 
 async def result_of(check: Check, fence: Fence) -> Result:
@@ -54,29 +58,34 @@ async def result_of(check: Check, fence: Fence) -> Result:
         frames = traceback.extract_tb(error.__traceback__)
         places = " > ".join(f"{Path(frame.filename).name}:{frame.lineno}" for frame in frames[2:][-3:])
         return Result(check.title, Outcome.FAILED, f"{type(error).__name__} at {places}: {error if is_ours else ''}")
-    return Result(check.title, Outcome.DIFFERED if difference else Outcome.PASSED, difference)
+    return Result(check.title, Outcome.DIFFERED if difference else Outcome.PASSED, difference, tuple(check.notes))
 
 
 def probes(package: ProviderPackage, own: Sequence[Probe], identity: Identity) -> Iterator[Check]:
     """Yield a provider's probes."""
 
-    async def work(probe: Probe, fence: Fence) -> str:
-        seen = await probe.run(ProbeZone(replace(fence, waits=True), package.controller.dialect, identity))
+    async def work(probe: Probe, notes: list[str], fence: Fence) -> str:
+        zone = ProbeZone(replace(fence, waits=True), package.controller.dialect, identity)
+        seen = await probe.run(zone)
+        notes += zone.notes
         return "" if seen == probe.expected else f"assumed: {probe.expected}; seen: {seen}"
 
-    return (Check(f"probe: {probe.assumption}", partial(work, probe)) for probe in own)
+    for probe in own:
+        notes: list[str] = []
+        yield Check(f"probe: {probe.assumption}", partial(work, probe, notes), probe.is_needed, notes)
 
 
-def scenarios(package: ProviderPackage) -> Iterator[Check]:
-    """Yield each scenario of the conformance suite, once for each of its parameters."""
-    dialect, types = without_zones(package.controller.dialect), conformance.declared_types(package.provider_file)
+def scenarios(package: ProviderPackage, types: Sequence[str] = ()) -> Iterator[Check]:
+    """Yield each scenario of the conformance suite, once for each of its parameters. Default types: all declared."""
+    dialect = without_zones(package.controller.dialect)
+    types = types or conformance.declared_types(package.provider_file)
 
     async def work(group: type, name: str, arguments: dict[str, Any], fence: Fence) -> str:
         # Only these scenarios wait in real time. In all others the engine's clock jumps.
         service = replace(fence, waits=group is conformance.TestTraits)
-        await getattr(group(), name)(
-            conformance.ProviderSetup(dialect, service, fence.domain, types=types), **arguments
-        )
+        keeps_ttl = not dialect.traits.adjusts_ttl  # a probe reports what it does
+        setup = conformance.ProviderSetup(dialect, service, fence.domain, types=types, keeps_ttl=keeps_ttl)
+        await getattr(group(), name)(setup, **arguments)
         return ""
 
     for group in (getattr(conformance, name) for name in conformance.__all__ if name.startswith("Test")):

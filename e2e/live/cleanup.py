@@ -18,6 +18,7 @@ BATCH = 100
 async def clean(fence: Fence, dialect: Dialect, pauses: Sequence[float] = PAUSES) -> bool:
     """Return True once a list shows that nothing is left."""
     await asyncio.gather(*fence.writes, return_exceptions=True)
+    size = BATCH if dialect.traits.atomic else BATCH // 2 if dialect.traits.bulk else 1
     for number, pause in enumerate(pauses):
         await asyncio.sleep(pause)
         with suppress(ServiceError):
@@ -25,7 +26,7 @@ async def clean(fence: Fence, dialect: Dialect, pauses: Sequence[float] = PAUSES
             if not left:
                 return True
             # After the first try each name goes alone, so that one refusal keeps no other name.
-            for batch in _batches(left, BATCH if dialect.traits.atomic and number == 0 else 1):
+            for batch in _batches(left, size if number == 0 else 1):
                 with suppress(ServiceError):
                     await fence.submit(fence.real.id, batch)
     return False

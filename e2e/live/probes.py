@@ -53,6 +53,7 @@ class ProbeZone:
         self.dialect, self.identity = dialect, identity
         self.domain, self.zone_id, self.zone_domain = fence.domain, fence.real.id, fence.real.domain
         self.answers: list[Answer] = []
+        self.notes: list[str] = []
         self.service = fence
         self._api: RestClient | None = None
         if isinstance(fence.inner, RestService):
@@ -65,6 +66,10 @@ class ProbeZone:
     def last(self) -> Answer:
         """The latest answer of the API."""
         return self.answers[-1]
+
+    def note(self, text: str) -> None:
+        """Add a finding to the report."""
+        self.notes.append(text)
 
     def name(self, relative: str) -> str:
         """Return the full name."""
@@ -113,3 +118,5 @@ class Probe:
     assumption: str
     expected: str
     run: Callable[[ProbeZone], Awaitable[str]]
+    is_needed: bool = False
+    """If it does not pass, the run ends: further checks could leave records that cannot be found or deleted."""

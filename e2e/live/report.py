@@ -12,7 +12,7 @@ from e2e.live.target import Connection, Target
 LONGEST_DETAIL = 600
 _HIDDEN = "***"
 _IDS = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|\b[0-9a-f]{32}\b|\b[0-9]{12,}\b|[\w.+-]+@[\w.-]+"
-_NO_IDS = frozenset({"key", "type", "status", "visibility", "cloud", "algorithm"})
+_NO_IDS = frozenset({"key", "type", "status", "visibility", "cloud", "algorithm", "txt", "types"})
 """Fields of identities whose values are ordinary words."""
 
 
@@ -53,6 +53,7 @@ def report(head: str, results: Sequence[Result], planned: int, unprobed: Mapping
             for one in results
             if one.outcome is not Outcome.PASSED
         ],
+        "Findings": [hidden(note, private) for one in results for note in one.notes],
         "Assumptions that hold": [
             one.title.removeprefix("probe: ")
             for one in results

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
-from e2e.live.checks import Check, Result, result_of
+from e2e.live.checks import Check, Outcome, Result, result_of
 from e2e.live.cleanup import PAUSES, clean
 from e2e.live.fence import Fence
 from libdnsapi.engine.adapter import Dialect
@@ -60,6 +60,9 @@ class Run:
             say(f"    {self.results[-1].outcome} in {time.monotonic() - started:.1f} s")
             if not await clean(own, self.dialect, self.pauses):  # Some plans allow only 200 records.
                 say("stopping, because records cannot be deleted")
+                return
+            if check.is_needed and self.results[-1].outcome is not Outcome.PASSED:
+                say("stopping, because the other checks rely on this one")
                 return
 
     async def _clean(self) -> None:

@@ -23,6 +23,8 @@ from tools.providers.package import ProviderPackage
 
 NAMESPACE = "live"
 Document = Mapping[str, Any]
+NO_SECRET: Document = {"metadata": {"name": ""}, "data": {}}
+"""For a provider whose credentials are in another process."""
 
 
 class SetupError(Exception):
@@ -57,8 +59,9 @@ def secret(name: str, values: Mapping[str, str]) -> Document:
     }
 
 
-def named(package: ProviderPackage, domain: str, file: Path, zone_id: str) -> Target:
+def named(package: ProviderPackage, domain: str, file: Path, zone_id: str, *, has_secret: bool = True) -> Target:
     """Read a file with one identity and one Secret, as they would be applied to a cluster. Raises SetupError."""
+    domain = domain.lower().removesuffix(".")
     try:
         documents = [one for one in yaml.safe_load_all(file.read_bytes()) if isinstance(one, dict)]
     except OSError as error:
@@ -68,6 +71,10 @@ def named(package: ProviderPackage, domain: str, file: Path, zone_id: str) -> Ta
         raise SetupError(f"{file} is not valid YAML{f' at line {mark.line + 1}' if mark else ''}") from None
     kind = package.row.identity_kind
     identities, secrets = ([one for one in documents if one.get("kind") == wanted] for wanted in (kind, "Secret"))
+    if not has_secret:
+        if len(identities) != 1:
+            raise SetupError(f"{file} must have one {kind}; it has {len(identities)}")
+        return Target(domain, identities[0], NO_SECRET, zone_id=zone_id)
     if (len(identities), len(secrets)) != (1, 1):
         raise SetupError(f"{file} must have one {kind} and one Secret; it has {len(identities)} and {len(secrets)}")
     try:
@@ -77,15 +84,16 @@ def named(package: ProviderPackage, domain: str, file: Path, zone_id: str) -> Ta
         CredentialSecret.model_validate(found)
     except (AttributeError, KeyError, TypeError, ValueError):
         raise SetupError(f"the Secret in {file} needs a name, and texts as its values") from None
-    return Target(domain.lower().removesuffix("."), identities[0], found, zone_id=zone_id)
+    return Target(domain, identities[0], found, zone_id=zone_id)
 
 
 @asynccontextmanager
 async def connected(package: ProviderPackage, target: Target) -> AsyncIterator[Connection]:
     """Test the credentials and find the zone. Raises SetupError or ServiceError."""
-    identity = _identity(package, target)
+    identity, fields = _identity(package, target), package.settings.model_fields
     try:
-        settings = package.settings().model_copy(update=target.settings)
+        required = {name: value for name, value in target.settings.items() if fields[name].is_required()}
+        settings = package.settings(**required).model_copy(update=target.settings)  # type: ignore[arg-type]
     except ValidationError as error:
         raise SetupError(f"a variable for the controller is wrong: {_problems(error)}") from None
     adapter = package.controller.connect(settings, _context(package, target))
@@ -122,7 +130,7 @@ def _problems(error: ValidationError) -> str:
 def _context(package: ProviderPackage, target: Target) -> AdapterContext:
     kubernetes = FakeKubernetes()
     informer = Informer(kubernetes, SECRETS, CredentialSecret)
-    metadata = {"namespace": NAMESPACE, "name": target.secret["metadata"]["name"]}
+    metadata = {"namespace": NAMESPACE, "name": target.secret["metadata"]["name"] or "none"}
     informer.store.observe(kubernetes.seed(SECRETS, {"metadata": metadata, "data": target.secret["data"]}))
     secrets = IdentitySecrets({NAMESPACE: informer}, package.row.title)
     return AdapterContext(secrets, SystemClock(), CollectorRegistry(), lambda: None, lambda _: None)
