@@ -171,16 +171,20 @@ e2e: $(VENV) ## the end-to-end suite on a fresh local stack of its own
 	@$(if $(E2E_ARGS),echo "rights: only a run of the whole suite tells",$(PY) -m e2e.rights .local/e2e)
 
 EXTERNAL_DNS ?= external-dns
-.PHONY: interop
-interop: $(VENV) ## switch from a real ExternalDNS and go back, at each provider; EXTERNAL_DNS=PATH names its binary
+.PHONY: interop interop-bridge
+interop: interop-bridge ## the bridge, then a switch from a real ExternalDNS and back at each provider; EXTERNAL_DNS=PATH names its binary
 	$(call say,from ExternalDNS and back)
+	@EXTERNAL_DNS="$(EXTERNAL_DNS)" $(PY) -m e2e.stack run --directory .local/e2e -- $(PY) -m pytest -q $(E2E_ARGS) e2e/interop/test_external_dns.py
+
+interop-bridge: $(VENV) ## the conformance suite through that ExternalDNS as a webhook server; it needs port 8888
+	$(call say,the bridge in front of ExternalDNS)
 	@command -v "$(EXTERNAL_DNS)" >/dev/null || { echo "error: name the binary of ExternalDNS: make interop EXTERNAL_DNS=PATH" >&2; exit 1; }
-	@EXTERNAL_DNS="$(EXTERNAL_DNS)" $(PY) -m e2e.stack run --directory .local/e2e -- $(PY) -m pytest -q $(E2E_ARGS) e2e/interop
+	@EXTERNAL_DNS="$(EXTERNAL_DNS)" $(PY) -m pytest -q --maxfail=5 $(BRIDGE_ARGS) e2e/interop/test_bridge_*.py
 
 .PHONY: live
 live: $(VENV) ## test PROVIDER=name in the real zone ZONE=domain with IDENTITY=file; without these, at its emulator
 	@exec $(PY) -m e2e.live "$(PROVIDER)" $(call given,ZONE,zone) $(call given,IDENTITY,identity) \
-	  $(call given,ZONE_ID,zone-id) $(call given,ONLY,only) $(call given,CLEAN,clean)
+	  $(call given,URL,url) $(call given,ZONE_ID,zone-id) $(call given,ONLY,only) $(call given,CLEAN,clean)
 
 KUBERNETES ?= 1.31 1.32 1.33 1.34
 kubernetes-versions: $(VENV) ## the quickstart on each promised Kubernetes that has packages; KUBERNETES="1.36 1.37" for others
