@@ -10,12 +10,12 @@ from tests.simulation.world.providers import PROVIDERS
 STORIES = 20
 SHARES = dict.fromkeys(KINDS, 6) | dict.fromkeys(PROVIDERS, 14) | {"route53": 12, "route53-groups": 8}
 """How many stories are of each kind."""
-ADDED = {"google": 5, "azure": 5}
+ADDED = {"google": 5, "azure": 5, "bridge": 5}
 """These kinds get their seeds after the others, which so keep theirs."""
 SHARES |= ADDED
 
 
-@pytest.mark.parametrize(("place", "kind"), [*enumerate(sorted(KINDS, key=ADDED.__contains__))])
+@pytest.mark.parametrize(("place", "kind"), [*enumerate([*(kind for kind in KINDS if kind not in ADDED), *ADDED])])
 def test_no_story_breaks_a_promise(place: int, kind: str) -> None:
     found = search(kind, range(place * STORIES, place * STORIES + SHARES[kind]))
     assert found.failure is None, found.failure.report()

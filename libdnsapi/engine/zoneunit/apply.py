@@ -68,7 +68,7 @@ class Applier:
         failed provider call is stored in `memory` and not raised. Raises KubernetesError if the ledger cannot be
         written; in that case nothing was sent without a stored intent.
         """
-        if self._history is not None:
+        if self._history is not None and not snapshot.unserved:
             self._history.planned(snapshot, plan)
         if not await self._live_checks.stand(snapshot, plan, memory):
             return True

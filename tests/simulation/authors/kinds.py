@@ -1,6 +1,7 @@
 """The kinds of story: the usual one for each provider, and those about what only Route 53 has."""
 
 from tests.simulation.authors.author import Author
+from tests.simulation.authors.bridge import BridgeAuthor
 from tests.simulation.authors.delegation import DelegationAuthor
 from tests.simulation.authors.edits import EditsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
@@ -10,6 +11,7 @@ from tests.simulation.world.providers import PROVIDERS
 
 KINDS: dict[str, tuple[str, type[Author]]] = {
     **{provider: (provider, Author) for provider in PROVIDERS},
+    "bridge": ("bridge", BridgeAuthor),
     "route53-edits": ("route53", EditsAuthor),
     "route53-groups": ("route53", GroupsAuthor),
     "route53-shared": ("route53", SharingAuthor),

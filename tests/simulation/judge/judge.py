@@ -187,7 +187,7 @@ class Judge:
             self.networks.ledger_gone()
         self._unit, status = unit, unit.get("status", {})
         changes = status.get("provider", {}).get("state", {}).get("pendingRecordSetChanges", ())
-        self._unanswered = [_sent_at(each) for each in changes if each["id"] in ("", "partly")]
+        self._unanswered = self._unanswered_since(changes)
         self._propagation.stored(changes)
         self._has_changes = bool(changes)
         if not changes:
@@ -200,6 +200,9 @@ class Judge:
             may_be_written = self.ownership.ours_at(claim.key) or not claim.leaves or may_be_created
             if self._unanswered and claim.placed_at < inf and may_be_written:
                 self.ownership.unanswered[claim.key].update(each.content for each in claim.versions.values())
+
+    def _unanswered_since(self, changes: list[Document]) -> list[float]:
+        return [_sent_at(each) for each in changes if each["id"] in ("", "partly")]
 
     def _ledger_changed(self, ledger: Document) -> None:
         entries = {_claim_key(entry): entry for entry in ledger.get("status", {}).get("recordSets", ())}

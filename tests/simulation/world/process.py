@@ -80,9 +80,13 @@ def assemble_core(manager: Manager) -> None:
 
 def assemble_engine(provider_name: str, dialect: Dialect, connect: Callable[[], Service], manager: Manager) -> None:
     """Add the controller of zones. Classes and identities are accepted from the start."""
-    controller, settings = ProviderController(NAMES, ACCOUNTS, dialect, None), _engine_settings(provider_name)
+    assemble_instance(CONTROLLER_NAME, provider_name, dialect, Interceptor(connect()), manager)
+
+
+def assemble_instance(name: str, provider_name: str, dialect: Dialect, adapter: object, manager: Manager) -> None:
+    controller, settings = ProviderController(NAMES, ACCOUNTS, dialect, None), _engine_settings(name, provider_name)
     caches = shared_caches(controller, settings, manager)
-    add_zone_units(controller, settings, manager, caches, PlainParameters(dialect), Interceptor(connect()))
+    add_zone_units(controller, settings, manager, caches, PlainParameters(dialect), adapter)
 
 
 @cache
@@ -98,10 +102,10 @@ def _core_settings() -> CoreSettings:
 
 
 @cache
-def _engine_settings(provider_name: str) -> EngineSettings:
+def _engine_settings(controller_name: str, provider_name: str) -> EngineSettings:
     return EngineSettings(
         _cli_parse_args=[],
-        controller_name=CONTROLLER_NAME,
+        controller_name=controller_name,
         provider_name=provider_name,
         workers=1,
         max_delete_count=MOST_DELETIONS,

@@ -8,6 +8,7 @@ from pathlib import Path
 import yaml
 
 from azure_controller.dialect import DIALECT as AZURE
+from bridge_controller.dialect import DIALECT as BRIDGE
 from cloudflare_controller.dialect import DIALECT as CLOUDFLARE
 from cloudflare_controller.service import CloudflareService
 from google_controller.dialect import DIALECT as GOOGLE
@@ -18,6 +19,7 @@ from libdnsapi.testing.memory import MemoryDialect
 from rfc2136_controller.dialect import Rfc2136Dialect
 from route53_controller.dialect import ROUTE53
 from tests.simulation.world import azure
+from tests.simulation.world.bridge import SimulatedBridge
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.cloudflare import SimulatedCloudflare
 from tests.simulation.world.google import SimulatedGoogle
@@ -92,4 +94,5 @@ PROVIDERS = {
     "no-promises": SimulatedProvider("rfc2136", MemoryDialect(Traits(grants_zones=True)), _plain),
     "google": SimulatedProvider("google", GOOGLE, _google, "managedZoneID", id_form="1{:018d}"),
     "azure": SimulatedProvider("azure", AZURE, lambda zones, _: partial(azure.connect, zones[0]), "zoneID"),
+    "bridge": SimulatedProvider("bridge", BRIDGE, lambda zones, _: SimulatedBridge(zones[0])),
 }

@@ -14,6 +14,7 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, ResourceType
 from libdnsapi.testing.world import ACCOUNTS
 from tests.core_controller.zoneunit.objects import condition, namespace
+from tests.simulation.judge.bridge import BridgeJudge
 from tests.simulation.judge.judge import Judge
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.clock import VirtualClock
@@ -76,12 +77,14 @@ class World:
         self.api = ApiServer(self.clock)
         self.events = Events()
         deletes_zones = self.parameters.get("zoneDeletionPolicy") == "Delete"
-        self.judge = Judge(provider, self.zone, self.child, self.network, deletes_zones=deletes_zones)
+        new_judge = BridgeJudge if provider.dialect.traits.best_effort else Judge
+        self.judge = new_judge(provider, self.zone, self.child, self.network, deletes_zones=deletes_zones)
         self.zone.logs[self.network], self.child.logs[self.network] = self.judge, self.judge.delegation
         stage.judges.append(self.judge)
         self.api.watchers.append(self.judge.object_changed)
         self._install()
         connect = provider.serve([Calls(zone, self.network) for zone in (self.zone, self.child)], provider.dialect)
+        self.connect = self.judge.server = connect
         engine = partial(assemble_engine, self.reference["name"], provider.dialect, connect)
         self.processes = {
             route: Process(route, self.api, self.network, self.events, assemble)

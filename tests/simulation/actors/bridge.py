@@ -1,0 +1,93 @@
+"""What only a webhook provider does, and a second instance of the bridge in the same cluster."""
+
+import asyncio
+from functools import partial
+
+from libdnsapi.api.dns.identity import Identity
+from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
+from libdnsapi.engine.adapter import Service
+from libdnsapi.engine.identity.adapter import IdentityAdapter
+from tests.simulation.actors import contents
+from tests.simulation.world.bridge import RETRY
+from tests.simulation.world.network import Network
+from tests.simulation.world.process import CONTROLLER_NAME, Process, assemble_instance
+from tests.simulation.world.records import Record
+from tests.simulation.world.world import CLASS, World
+
+OTHER_CONTROLLER = f"{CONTROLLER_NAME}-b"
+
+
+class OtherInstance(IdentityAdapter[Identity]):
+    """It serves no identity of this cluster."""
+
+    def __init__(self, world: World) -> None:
+        self._world = world
+
+    def serves(self, _: Identity) -> bool:
+        return False
+
+    def service(self, _: Identity, **__: object) -> Service:
+        self._world.judge.broken("One owner", "another instance used the identity")
+        return self._world.connect()
+
+
+class Bridge:
+    """Its steps need the provider `bridge`."""
+
+    def __init__(self, world: World) -> None:
+        self._world, self._server = world, world.connect
+
+    def list_nothing(self, seconds: float) -> None:
+        """Answer with empty lists, however long and often."""
+        zone = self._world.zone
+        zone.empty_until = max(zone.empty_until, zone.now + seconds)
+        zone.out_of_order(seconds + RETRY)
+
+    def cut_list(self, *, skip: int = 0, name: str = "", only_values: bool = False) -> None:
+        """Leave a name out of one list, or all but the witness. `only_values` spares the first value of series 1."""
+        full = contents.key(name, "").name
+
+        def lacks(record: Record) -> bool:
+            is_first = record.value == contents.values(record.key.type, 1, 1)[0]
+            return (not name or record.key.name == full) and not (only_values and is_first)
+
+        self._server.cuts.append((skip, lacks))
+
+    def ignore_writes(self, seconds: float) -> None:
+        """The next try may come as long after the end as the writes were ignored."""
+        self._server.ignores_until = max(self._server.ignores_until, self._world.zone.now + seconds)
+        self._world.zone.out_of_order(2 * seconds + 2 * RETRY)
+
+    def break_write(self, *, after: int) -> None:
+        """Answer the next write with a 500 after so many values, or after all if it has fewer."""
+        self._server.breaks_after.append(after)
+
+    def raise_ttls(self, minimum: int) -> None:
+        self._server.min_ttl = minimum
+
+    def return_witness_after(self, seconds: float) -> None:
+        """Set how long a witness stays away that a stranger has removed."""
+        self._server.witness_returns_in = seconds
+
+    def start_second_instance(self) -> None:
+        """Accidents do not happen to it."""
+        world = self._world
+        assemble = partial(
+            assemble_instance, OTHER_CONTROLLER, world.reference["name"], world.provider.dialect, OtherInstance(world)
+        )
+        Process("engine", world.api, Network(world.clock, world.network.counts), world.events, assemble)
+
+    def misdirect_class(self, seconds: float) -> None:
+        """Have the class name the second instance for a while, although the identity is for the first."""
+
+        async def name(controller: str, delay: float) -> None:
+            await asyncio.sleep(delay)
+            await self._world.api.merge_patch(ZONE_CLASSES, CLASS, {"spec": {"controllerName": controller}})
+            found = self._world.api.read(ZONE_CLASSES, CLASS)
+            generation = {"observedGeneration": found["metadata"]["generation"]}
+            status = {"conditions": [each | generation for each in found["status"]["conditions"]]}
+            await self._world.api.merge_patch(ZONE_CLASSES, CLASS, {"status": status}, subresource="status")
+
+        self._world.zone.out_of_order(seconds)
+        self._world.run(name(OTHER_CONTROLLER, 0))
+        self._world.clock.loop.create_task(name(CONTROLLER_NAME, seconds))

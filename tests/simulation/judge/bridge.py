@@ -1,0 +1,105 @@
+"""The judge for the bridge. It accepts the windows that docs/reliability.md states for it, and no others.
+
+The usual rules see no TTLs here, because the provider may change them. `_check_ttl` has the rule for those.
+"""
+
+from copy import deepcopy
+from math import inf
+from typing import Any
+
+from tests.simulation.judge.history import _seconds
+from tests.simulation.judge.judge import Judge
+from tests.simulation.judge.objects import Claim, Document, condition
+from tests.simulation.judge.ownership import Ownership, changed_keys, content
+from tests.simulation.world.bridge import TTL, WITNESS, SimulatedBridge
+from tests.simulation.world.records import at
+from tests.simulation.world.zone import Write
+
+
+class BridgeOwnership(Ownership):
+    """A write may be applied in part."""
+
+    def _offer(self, claim: Claim, *, in_doubt: bool) -> None:
+        """While a change is stored, nobody can tell a mixture of its old and new values from its remains."""
+        super()._offer(claim, in_doubt=in_doubt)
+        seen = at(self.shown, claim.key)
+        if in_doubt and content(seen) <= frozenset().union(*self.unanswered[claim.key]):
+            self._grant(claim, seen)
+
+
+class BridgeJudge(Judge):
+    """Set `server` before the first step."""
+
+    server: SimulatedBridge
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:  # noqa: ANN401 — those of Judge
+        super().__init__(*args, **kwargs)
+        self.ownership = BridgeOwnership(self.objects, self.zone, self._provider)
+        self._ttls: dict[str, int] = {}
+        self._deleted_while_refused: set[Claim] = set()
+
+    def broken(self, promise: str, what: str) -> None:
+        """A Zone that is not accepted admits no successor."""
+        going = (claim for claim in self._deleted_while_refused if claim.gone_at == inf)
+        if promise != "No gap" or not any(what.startswith(f"{claim.key} ") for claim in going):
+            super().broken(promise, what)
+
+    def written(self, write: Write) -> None:
+        if write.ours and WITNESS in changed_keys(write):
+            self.broken("Strangers are safe", "the witness was written")
+        super().written(write)
+
+    def object_changed(self, kind: str, event: str, document: Document) -> None:
+        if kind == "RecordSet":
+            self._ttls[document["metadata"]["uid"]] = document["spec"]["ttl"]
+            document = _claim_without_ttl(document)
+        elif kind == "ZoneHistory":
+            document = self._page_without_ttls(document)
+        super().object_changed(kind, event, document)
+        if condition(self._unit.get("status", {}).get("zone", {}), "Accepted")["status"] == "False":
+            self._deleted_while_refused.update(claim for claim in self.objects.claims.values() if claim.deleting)
+
+    def _first_programmed(self, claim: Claim) -> None:
+        if claim.key == WITNESS:
+            self.broken("Strangers are safe", f"{claim} took the witness")
+        super()._first_programmed(claim)
+
+    def _unanswered_since(self, changes: list[Document]) -> list[float]:
+        """No answer proves anything."""
+        return [-inf for _ in changes]
+
+    def check_end(self) -> None:
+        for claim in self.objects.claims.values():
+            if claim.condition("Programmed")["status"] == "True" and not claim.deleting:
+                self._check_ttl(claim)
+        super().check_end()
+
+    def _check_ttl(self, claim: Claim) -> None:
+        """The provider has the TTL, or it was asked for it and a warning shows the stored one."""
+        wanted = self._ttls[claim.document["metadata"]["uid"]]
+        warnings = (each for each in claim.document["status"].get("warnings", ()) if each["reason"] == "TTLAdjusted")
+        said = "".join(each["message"] for each in warnings)
+        for record in at(self.ownership.records, claim.key)[:1]:
+            asked, stored = self.server.ttls.get(record.id, (wanted, TTL))
+            if (f"TTL {stored} " not in said) if stored != wanted else said:
+                self.broken("The status is true", f"{claim} wants the TTL {wanted}, has {stored}, and says {said!r}")
+            if wanted not in (asked, stored) and not claim.adopts:
+                self.broken("The status is true", f"{claim} wants the TTL {wanted}, but only {asked} was sent")
+
+    def _page_without_ttls(self, page: Document) -> Document:
+        """The history has what the provider accepted, also if it then ignored that."""
+        page = deepcopy(page)
+        for entry in page["spec"]["entries"]:
+            for side in {"old", "new"} & entry.keys():
+                entry[side]["ttl"] = TTL
+            if any(abs(time - _seconds(entry["time"])) < 0.01 for time in self.server.ignored_at):
+                entry["unconfirmed"] = True
+        return page
+
+
+def _claim_without_ttl(document: Document) -> Document:
+    document = deepcopy(document)
+    document["spec"]["ttl"] = TTL
+    for each in document.get("status", {}).get("conditions", ()):
+        each["reason"] = each["reason"].replace("WouldCorrect", "WouldAdopt")
+    return document

@@ -1,0 +1,165 @@
+"""A webhook provider on the simulated zone: the `Transport` of the real bridge.
+
+It is as careless as the protocol allows. It overwrites on creation, compares nothing, and writes one value at a time.
+"""
+
+import json
+from collections.abc import Callable, Iterator
+from functools import partial
+from itertools import islice
+from math import inf
+from typing import Any
+
+from libdnsapi.engine.adapter import Service
+from tests.bridge_controller.builders import adapter, identity
+from tests.bridge_controller.builders import zone as zone_entry
+from tests.simulation.world.calls import Calls
+from tests.simulation.world.records import DOMAIN, Key, Record, Records, at, plain, remove
+from tests.simulation.world.zone import Write
+
+Json = dict[str, Any]
+WITNESS = Key(f"watch.{DOMAIN}", "TXT")
+WITNESS_TEXT = "heritage=external-dns,external-dns/owner=blue"
+"""The witness is also a marker, so that a removal of markers meets it."""
+TTL = 300
+"""The TTL of all records in the provider's log. The real ones are in `SimulatedBridge.ttls`."""
+PAIRED = 5.5
+"""Seconds between the two lists before a write, at most."""
+RETRY = 60
+
+
+class FailedError(Exception):
+    """It becomes an empty 500."""
+
+
+class SimulatedBridge:
+    """Call it to get the service of a new process."""
+
+    def __init__(self, calls: Calls) -> None:
+        self._calls, self._zone = calls, calls.zone
+        self.ttls: dict[str, tuple[int, int]] = {}
+        """For each record that we wrote: the TTL that was asked for, and the stored one."""
+        self.ignored_at: list[float] = []
+        self.min_ttl = 0
+        self.ignores_until = -inf
+        self.cuts: list[tuple[int, Callable[[Record], bool]]] = []
+        """How many lists are still whole, and what the next one then lacks."""
+        self.breaks_after: list[int] = []
+        """For each of the next writes: how many values it changes before it answers 500."""
+        self.witness_returns_in = 40.0
+        self._last_list: tuple[float, Records, bool] = (-inf, {}, False)
+        self._change: tuple[float, list[Key]] = (0, [])
+        self._is_witness_missed = False
+        self._put_witness()
+
+    def __call__(self) -> Service:
+        spec = {"zones": [zone_entry(name="watch")], "types": ["A", "AAAA", "CNAME", "TXT", "NS", "SRV"]}
+        return adapter(self, self._zone.clock).service(identity(**spec))
+
+    def stored_ttl(self, record: Record) -> int:
+        return self.ttls.get(record.id, (TTL, TTL))[1]
+
+    async def send(self, method: str, path: str, body: bytes | None) -> tuple[int, bytes]:
+        """Only lists and writes go over the network. A change begins with `GET /`."""
+        match method, path:
+            case "GET", "/":
+                self._change = self._zone.now, []
+                return 200, b"{}"
+            case "POST", "/adjustendpoints":
+                self._change[1].extend(map(_key, json.loads(body)))
+                return 200, body
+            case "GET", "/records":
+                return 200, json.dumps(await self._calls.ask(self._list)).encode()
+        changes, (began, creates) = json.loads(body), self._change
+        deletes = [*map(_key, changes.get("delete", ()))]
+        try:
+            await self._calls.change(partial(self._apply, changes, began), deletes, creates, atomic=False, began=began)
+        except FailedError:
+            return 500, b""
+        return 204, b""
+
+    def _list(self) -> list[Json]:
+        zone = self._zone
+        self._miss_witness()
+        whole = {} if zone.now < zone.empty_until else zone.visible
+        shown = self._cut(whole) if at(whole, WITNESS) else whole
+        if at(whole, WITNESS):
+            self._tell_judge(whole, shown)
+        return [self._entry(at(shown, key)) for key in sorted({each.key for each in shown.values()})]
+
+    def _cut(self, whole: Records) -> Records:
+        """No promise covers what two lists in a row lack, so a whole list follows each short one."""
+        if not self.cuts or self._last_list[2]:
+            return whole
+        skip, lacks = self.cuts.pop(0)
+        if skip:
+            self.cuts.insert(0, (skip - 1, lacks))
+            return whole
+        self._calls.network.out_of_order()
+        self._zone.counts["short lists"] += 1
+        return {id_: each for id_, each in whole.items() if each.key == WITNESS or not lacks(each)}
+
+    def _tell_judge(self, whole: Records, shown: Records) -> None:
+        """A short list is no excuse, except for a record that came after a list a moment ago."""
+        listed_at, earlier, _ = self._last_list
+        is_paired = self._zone.now - listed_at <= PAIRED
+        known = {id_: each for id_, each in whole.items() if id_ in shown or earlier.get(id_) == each or not is_paired}
+        self._last_list = self._zone.now, shown, shown != whole
+        self._calls.log.read(known, None)
+
+    def _entry(self, records: list[Record]) -> Json:
+        key, ttl = records[0].key, self.stored_ttl(records[0])
+        targets = [f'"{each.value}"' if key.type == "TXT" else each.value for each in records]
+        return {"dnsName": key.name, "recordType": key.type, "targets": targets, "recordTTL": ttl}
+
+    def _apply(self, changes: Json, began: float, records: Records) -> None:
+        if self._zone.now < self.ignores_until:
+            self.ignored_at.append(began)
+            self._zone.counts["ignored writes"] += 1
+            for new in changes.get("updateNew", ()):  # this cannot be told from an adjusted TTL
+                self.ttls |= {each.id: (new["recordTTL"], self.stored_ttl(each)) for each in at(records, _key(new))}
+            return
+        limit = self.breaks_after.pop(0) if self.breaks_after else None
+        list(islice(self._steps(changes, records), limit))
+        if limit is not None:
+            self._calls.network.out_of_order(RETRY)
+            self._zone.counts["broken writes"] += 1
+            raise FailedError
+
+    def _steps(self, changes: Json, records: Records) -> Iterator[None]:
+        """Change one value with each step."""
+        for entry in (*changes.get("create", ()), *changes.get("updateNew", ())):
+            key, ttl = _key(entry), entry["recordTTL"]
+            if self._zone.is_refused(key.name) or self._zone.obstacle(records, key):
+                raise FailedError
+            yield from _delete(key, records)
+            for target in entry["targets"]:
+                self._zone.add(records, key, TTL, [plain(target)])
+                self.ttls[next(reversed(records))] = ttl, max(ttl, self.min_ttl)
+                yield
+        for entry in changes.get("delete", ()):
+            yield from _delete(_key(entry), records)
+
+    def _miss_witness(self) -> None:
+        """Whoever has removed the witness puts it back when the statuses ask for it."""
+        if not at(self._zone.records, WITNESS) and not self._is_witness_missed:
+            self._is_witness_missed = True
+            self._zone.counts["lost witnesses"] += 1
+            self._zone.out_of_order(self.witness_returns_in + RETRY)
+            self._zone.clock.loop.call_later(self.witness_returns_in, self._put_witness)
+
+    def _put_witness(self) -> None:
+        zone, self._is_witness_missed = self._zone, False
+        after = {id_: each for id_, each in zone.records.items() if each.key not in (WITNESS, (WITNESS.name, "CNAME", ""))}
+        zone.add(after, WITNESS, TTL, [WITNESS_TEXT])
+        zone.store(Write(False, zone.now, zone.records, after))
+
+
+def _delete(key: Key, records: Records) -> Iterator[None]:
+    for record in at(records, key):
+        remove(records, [record])
+        yield
+
+
+def _key(entry: Json) -> Key:
+    return Key(entry["dnsName"], entry["recordType"])
