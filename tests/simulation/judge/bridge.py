@@ -3,6 +3,7 @@
 The usual rules see no TTLs here, because the provider may change them. `_check_ttl` has the rule for those.
 """
 
+from collections.abc import Container
 from copy import deepcopy
 from math import inf
 from typing import Any
@@ -12,12 +13,19 @@ from tests.simulation.judge.judge import Judge
 from tests.simulation.judge.objects import Claim, Document, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.world.bridge import TTL, WITNESS, SimulatedBridge
-from tests.simulation.world.records import at
+from tests.simulation.world.records import Key, at
 from tests.simulation.world.zone import Write
 
 
 class BridgeOwnership(Ownership):
     """A write may be applied in part."""
+
+    unfinished: Container[Key] = ()
+    """The record sets of which the current write has left something."""
+
+    def give_up(self, key: Key) -> None:
+        if key not in self.unfinished:
+            super().give_up(key)
 
     def _offer(self, claim: Claim, *, in_doubt: bool) -> None:
         """While a change is stored, nobody can tell a mixture of its old and new values from its remains."""
@@ -47,7 +55,9 @@ class BridgeJudge(Judge):
     def written(self, write: Write) -> None:
         if write.ours and WITNESS in changed_keys(write):
             self.broken("Strangers are safe", "the witness was written")
+        self.ownership.unfinished = {each.key for each in write.after.values()}
         super().written(write)
+        self.ownership.unfinished = ()
 
     def object_changed(self, kind: str, event: str, document: Document) -> None:
         if kind == "RecordSet":

@@ -57,6 +57,11 @@ def is_made_of(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) 
     )
 
 
+def has_old_values(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
+    """Return True if each value of a record set was ours before one of the changes with these fingerprints."""
+    return is_made_of(observed, frozenset(each for each in prints if each.startswith(_OLD_VALUE)), dialect)
+
+
 def has_written_values(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
     """Return True if a record set has exactly the values that a change writes, whatever its TTL is."""
     shown = {written(observed, value, dialect, value_only=True) for value in observed.values}

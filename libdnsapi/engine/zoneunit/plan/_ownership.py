@@ -86,6 +86,8 @@ def _is_not_taken_over(item: Item, observed: RecordSet, context: NameContext) ->
     written = context.written.get(item.key)
     if not written or item.facts.mark is not None or item.key in context.left:
         return False
+    if fingerprints.alters(context.dialect) and fingerprints.has_old_values(observed, written, context.dialect):
+        return False  # a predecessor's content, which a later change may have written again with an adjusted TTL
     digest = context.dialect.digest(observed)
     return fingerprints.replaced(digest) in written and digest not in context.intents.get(item.key, ())
 

@@ -149,7 +149,7 @@ def _shows_earlier_state(
     dialect = snapshot.dialect
     if dialect.traits.adjusts_ttl and fingerprints.has_written_values(observed, prints, dialect):
         return False
-    if not digest and fingerprints.is_made_of(observed, prints, dialect):
+    if not digest and fingerprints.has_old_values(observed, prints, dialect):
         return True
     if item.facts.mark is not None and item.key in (observation.repeats or ()) and not dialect.traits.best_effort:
         return False  # the provider showed other content after the last write too, so it alters what it gets
