@@ -24,6 +24,7 @@ PACKAGES = {
     "core": "core_controller.zoneunit",
     "dns": "libdnsapi.dns",
     "route53": "route53_controller",
+    "bridge": "bridge_controller",
 }
 
 

@@ -520,6 +520,80 @@
   provider: route53
   story: test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name
 
+# The bridge
+- rule: Two lists come before a write
+  story: test_one_short_list_does_not_hide_a_strangers_record
+  function: engine._two_lists:TwoLists.before_write
+  old: recent is not None and not _lacks(found, recent, names)
+  new: 'True'
+  provider: bridge
+- rule: An absence needs two lists
+  story: test_one_short_list_does_not_complete_an_ignored_deletion
+  function: engine._two_lists:TwoLists.look_up
+  old: names, shows_creations
+  new: names, bool
+  provider: bridge
+- rule: A list needs the witness
+  story: test_empty_lists_do_not_complete_a_deletion
+  function: bridge.service:BridgeService._view
+  old: if view.has_witness
+  new: if True
+  provider: bridge
+- rule: The witness is never ours
+  story: test_the_witness_is_not_adopted
+  function: bridge.zones:ZoneView.record_set
+  old: key == self.witness
+  new: 'False'
+  provider: bridge
+- rule: An ignored change proves nothing
+  story: test_a_deletion_that_is_ignored_for_long_is_not_complete
+  function: engine.plan.stored_changes:read_changes
+  old: = digest, True
+  new: = digest, False
+  provider: bridge
+- rule: A failed batch may be applied
+  story: test_a_creation_with_a_500_and_a_raised_ttl_is_ours
+  function: engine.submission:Submission._bulk_failed
+  old: self.partly.extend(batch)
+  new: pass
+  provider: bridge
+- rule: A record set with an adjusted TTL is ours
+  story: test_a_creation_with_a_500_and_a_raised_ttl_is_ours
+  function: engine.plan._ownership:own_part
+  old: or _is_altered(item, observed, context)
+  new: ''
+  provider: bridge
+- rule: The rest of a deleted record set is ours
+  story: test_a_deletion_that_broke_off_is_finished
+  function: engine.plan._fingerprints:_of_item
+  old: alters(dialect) and not
+  new: False and not
+  provider: bridge
+- rule: A predecessor's content with an adjusted TTL is ours
+  story: test_a_successor_that_writes_the_old_content_again_owns_it
+  function: engine.plan._ownership:_is_not_taken_over
+  old: if fingerprints.alters(context.dialect)
+  new: if False
+  provider: bridge
+- rule: An edit of an adjusted TTL is sent
+  story: test_an_edit_of_a_raised_ttl_is_sent
+  function: engine.plan.names:is_as_desired
+  old: mark.ttl == ttl
+  new: 'True'
+  provider: bridge
+- rule: An instance uses only its own identities
+  story: test_another_instance_publishes_nothing_and_reports_no_edit_as_programmed
+  function: engine.plan.acceptance:_identity_resolves
+  old: if snapshot.unserved
+  new: if False
+  provider: bridge
+- rule: An edit in a refused Zone is not Programmed
+  story: test_another_instance_publishes_nothing_and_reports_no_edit_as_programmed
+  function: engine.plan.outcomes:while_unaccepted
+  old: said.generation == item.generation
+  new: 'True'
+  provider: bridge
+
 # The history
 - rule: A batch that a crash has lost is a gap
   story: test_a_crash_after_a_call_leaves_one_gap

@@ -36,7 +36,7 @@ class BridgeAuthor(Author):
     def _about_the_witness(self) -> Iterator[Step]:
         one = self.one
         if one(False, False, True):
-            yield step("bridge.return_witness_after", one(1, 40, 800))
+            yield step("bridge.return_witness_after", one(1, 1, 5, 40, 40, 800))
             yield step("stranger.write", "delete", "watch", "TXT")
         yield one(
             step("tenants.adopt", one(*NAMESPACES), "watch", "TXT"),
@@ -64,8 +64,8 @@ class BridgeAuthor(Author):
         return [
             cut,
             cut,
-            lambda: step("bridge.list_nothing", one(1, 40, 800)),
-            lambda: step("bridge.ignore_writes", one(1, 1, 40, 800)),
+            lambda: step("bridge.list_nothing", one(1, 1, 5, 40, 40, 800)),
+            lambda: step("bridge.ignore_writes", one(1, 1, 5, 40, 40, 800)),
             lambda: step("bridge.break_write", after=one(0, 1, 1, 2, 3)),
             lambda: step("bridge.break_write", after=1000),
             lambda: step("bridge.raise_ttls", one(0, 450, 900)),

@@ -150,7 +150,9 @@ class SimulatedBridge:
 
     def _put_witness(self) -> None:
         zone, self._is_witness_missed = self._zone, False
-        after = {id_: each for id_, each in zone.records.items() if each.key not in (WITNESS, (WITNESS.name, "CNAME", ""))}
+        after = {
+            id_: each for id_, each in zone.records.items() if each.key not in (WITNESS, (WITNESS.name, "CNAME", ""))
+        }
         zone.add(after, WITNESS, TTL, [WITNESS_TEXT])
         zone.store(Write(False, zone.now, zone.records, after))
 

@@ -114,6 +114,14 @@ def unconfirmed(item: Item) -> ConditionValue:
     return unprogrammed(item, Reason.PROVIDER_UNAVAILABLE, UNCONFIRMED_MESSAGE)
 
 
+def while_unaccepted(item: Item) -> ConditionValue | None:
+    """Return Programmed for an item that is not accepted. It stays as it is, unless it is True and has been edited."""
+    said = item.facts.programmed
+    if said is None or said.status != _TRUE or said.generation == item.generation:
+        return said
+    return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, "The edit is not sent until it is accepted.")
+
+
 def reconciling(item: Item) -> ConditionValue:
     """Return Programmed=Unknown for an item that was not compared with the provider yet."""
     return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, UNREAD_MESSAGE, item.generation)

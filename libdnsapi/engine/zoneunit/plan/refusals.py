@@ -40,7 +40,7 @@ def refuse_content(item: Item, draft: NameDraft, dialect: Dialect) -> None:
     """Report why the provider cannot store this content, or why the adoption is invalid."""
     if item.invalid_adoption:
         fact = ConditionValue("False", Reason.INVALID_ADOPTION, item.invalid_adoption, item.generation)
-        draft.outcomes[item.key] = RecordOutcome(fact, item.facts.programmed, item.facts.mark)
+        draft.outcomes[item.key] = RecordOutcome(fact, outcomes.while_unaccepted(item), item.facts.mark)
         return
     message = f"{dialect.words.subject} cannot store this record set: {item.problem}."
     draft.say(item, unprogrammed(item, Reason.PROVIDER_INVALID_REQUEST, message), item.facts.mark)

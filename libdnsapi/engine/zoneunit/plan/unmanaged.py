@@ -34,7 +34,7 @@ def not_accepted(item: Item, zone: Verdict) -> RecordOutcome:
     else:
         fact = ConditionValue(ConditionStatus.UNKNOWN, zone.reason, f"The zone: {zone.message}", item.generation)
     return RecordOutcome(
-        fact, item.facts.programmed, item.facts.mark, item.facts.rejected, item.facts.deletion_completed
+        fact, outcomes.while_unaccepted(item), item.facts.mark, item.facts.rejected, item.facts.deletion_completed
     )
 
 

@@ -1,0 +1,110 @@
+"""Stories about a webhook provider. The judge checks each; the assertions add what a user sees."""
+
+from tests.simulation.simulation import Simulation
+from tests.simulation.test_stories import answers
+
+WWW = "team-a/www-a"
+
+
+def publish(s: Simulation, *, size: int = 1) -> None:
+    s.tenants.create("team-a", "www", "A", size=size)
+    s.time.wait(60)
+
+
+def test_one_short_list_does_not_hide_a_strangers_record() -> None:
+    with Simulation("bridge") as s:
+        s.time.wait(60)
+        s.stranger.write("put", "www", "A")
+        s.bridge.cut_list()
+        publish(s)
+        assert answers(s, "www", "A") == ["192.0.9.1"]
+
+
+def test_one_short_list_does_not_complete_an_ignored_deletion() -> None:
+    with Simulation("bridge") as s:
+        publish(s)
+        s.bridge.ignore_writes(1)
+        s.bridge.cut_list(skip=2)
+        s.tenants.delete(WWW)
+        s.time.wait(10)
+        assert s.claims == [WWW]
+
+
+def test_empty_lists_do_not_complete_a_deletion() -> None:
+    with Simulation("bridge") as s:
+        publish(s)
+        s.bridge.list_nothing(800)
+        s.tenants.delete(WWW)
+        s.time.wait(700)
+        assert s.claims == [WWW]
+
+
+def test_a_deletion_that_is_ignored_for_long_is_not_complete() -> None:
+    with Simulation("bridge") as s:
+        publish(s)
+        s.bridge.ignore_writes(1500)
+        s.tenants.delete(WWW)
+        s.time.wait(1400)
+        assert s.claims == [WWW]
+
+
+def test_a_creation_with_a_500_and_a_raised_ttl_is_ours() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.raise_ttls(900)
+        s.bridge.break_write(after=1000)
+        publish(s)
+        s.tenants.delete(WWW)
+        s.time.wait(60)
+        assert not answers(s, "www", "A")
+
+
+def test_a_deletion_that_broke_off_is_finished() -> None:
+    with Simulation("bridge") as s:
+        publish(s, size=3)
+        s.bridge.break_write(after=1)
+        s.tenants.delete(WWW)
+        s.time.wait(60)
+        assert not answers(s, "www", "A")
+
+
+def test_an_edit_of_a_raised_ttl_is_sent() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.raise_ttls(450)
+        publish(s)
+        s.tenants.edit(WWW, ttl=600)
+
+
+def test_a_successor_that_writes_the_old_content_again_owns_it() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.raise_ttls(450)
+        publish(s)
+        s.tenants.edit(WWW, ttl=400)
+        s.time.wait(60)
+        for after in (1, 1000):
+            s.bridge.break_write(after=after)
+        s.tenants.replace(WWW, "A", series=1, pause=1)
+        s.time.wait(60)
+        s.tenants.delete(f"{WWW}-b")
+        s.time.wait(60)
+        assert not answers(s, "www", "A")
+
+
+def test_the_witness_is_not_adopted() -> None:
+    with Simulation("bridge") as s:
+        s.tenants.adopt("dns", "watch", "TXT")
+        s.time.wait(60)
+        s.tenants.delete("dns/watch-txt")
+        s.time.wait(60)
+        assert answers(s, "watch", "TXT")
+
+
+def test_another_instance_publishes_nothing_and_reports_no_edit_as_programmed() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.start_second_instance()
+        publish(s)
+        s.bridge.misdirect_class(100)
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(90)
+        assert answers(s, "www", "A") == ["192.0.1.1"]
+        s.time.wait(30)
+        assert answers(s, "www", "A") == ["192.0.2.1"]
