@@ -20,6 +20,8 @@ class Terms:
     """What an identity names and a zone belongs to, such as account or server."""
     network: str = "network"
     """The provider's word for a network in which a private zone answers, such as VPC."""
+    missing_zone: str = ""
+    """With `Traits.grants_zones`: a sentence that says what to do if the identity has no zone of a domain."""
 
     @property
     def subject(self) -> str:

@@ -10,7 +10,12 @@ class BridgeDialect(ZoneFileDialect):
     """The engine sees values as zone files write them. `values` translates them to and from the protocol."""
 
     words = Terms(
-        provider="the webhook provider", zone="zone", event="Bridge", change="ApplyChanges", account="instance"
+        provider="the webhook provider",
+        zone="zone",
+        event="Bridge",
+        change="ApplyChanges",
+        account="instance",
+        missing_zone="Add the domain to spec.zones of the BridgeIdentity.",
     )
     traits = Traits(guard=Guard.NONE, grants_zones=True, bulk=True, adjusts_ttl=True, best_effort=True)
 

@@ -243,7 +243,8 @@ def _granted(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
     words = snapshot.dialect.words
     message = (
         f"{words.subject} has no {words.zone} {snapshot.unit.spec.zone.domain_name} that these credentials can access."
-    )
+        f" {words.missing_zone}"
+    ).rstrip()
     return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True)
 
 

@@ -140,3 +140,10 @@ async def test_a_record_of_ours_that_becomes_the_witness_stays() -> None:
     await world.publish(leaving(a("www")))
     assert (world.is_deleted("www"), world.records) == (True, {"www": OURS})
     assert "ExternalResourceRetained" in world.reasons()
+
+
+async def test_a_zone_that_the_identity_does_not_list_says_what_to_do() -> None:
+    world = BridgedZone()
+    world.put_identity(zones=[{"domain": "example.org", "witness": {"name": "www", "type": "A"}}])
+    await world.run()
+    assert world.zone_message().endswith("can access. Add the domain to spec.zones of the BridgeIdentity.")
