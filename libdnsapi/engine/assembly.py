@@ -15,10 +15,10 @@ from libdnsapi.api.meta import NAMESPACES, SECRETS, Namespace, ObjectKey, Partia
 from libdnsapi.contract.cel import default_engine
 from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine._history.writer import HistoryWriter
+from libdnsapi.engine._scope import Unserved, scope_of, serves_all
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.controller import ProviderController, SettingsT
-from libdnsapi.engine.identity._scope import Unserved, scope_of, serves_all
 from libdnsapi.engine.identity.adapter import IdentityAdapter
 from libdnsapi.engine.identity.gather import IdentityGatherer
 from libdnsapi.engine.identity.observe import CredentialObserver

@@ -6,7 +6,7 @@ from typing import Any
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine.identity._scope import scope_of
+from libdnsapi.engine._scope import scope_of
 from libdnsapi.engine.identity.adapter import IdentityAdapter
 from libdnsapi.engine.identity.snapshot import Basis, CheckIntervals, IdentitySnapshot, LiveCheck
 from libdnsapi.engine.secrets import IdentitySecrets

@@ -10,8 +10,8 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns.problems import Problem
+from libdnsapi.engine._scope import Unserved, serves_all
 from libdnsapi.engine.adapter import ZonePolicy
-from libdnsapi.engine.identity._scope import Unserved, serves_all
 from libdnsapi.engine.parameters import ClassParameters
 from libdnsapi.engine.zoneclass.snapshot import ClassSnapshot
 from libdnsapi.runtime.clock import Clock

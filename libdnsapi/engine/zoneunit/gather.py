@@ -14,8 +14,8 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._scope import Unserved, serves_all
 from libdnsapi.engine.adapter import ZonePolicy
-from libdnsapi.engine.identity._scope import Unserved, serves_all
 from libdnsapi.engine.parameters import Parameters, ParametersProblem, ParametersSource
 from libdnsapi.engine.zoneunit.ledger import NOTHING_SEEN, LedgerReader, item_facts, merge, read_object, unit_state
 from libdnsapi.engine.zoneunit.memory import ZoneMemory

@@ -12,7 +12,7 @@ from typing import Any
 from libdnsapi.api.dns.identity import Identity, IdentityKind
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
 from libdnsapi.api.meta import ObjectKey, ResourceType, reference_to
-from libdnsapi.engine.identity._scope import Unserved, serves_all
+from libdnsapi.engine._scope import Unserved, serves_all
 from libdnsapi.engine.names import ControllerNames
 from libdnsapi.engine.status import Recorder
 from libdnsapi.engine.zoneunit.ledger import unit_state

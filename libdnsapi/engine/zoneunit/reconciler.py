@@ -9,9 +9,9 @@ from libdnsapi.api.dns.identity import IdentityKind
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._history.recorder import HistoryRecorder
+from libdnsapi.engine._scope import Unserved, serves_all
 from libdnsapi.engine.adapter import Dialect, Service, ServiceSource
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.identity._scope import Unserved, serves_all
 from libdnsapi.engine.names import ControllerNames
 from libdnsapi.engine.parameters import ParametersSource
 from libdnsapi.engine.status import Recorder

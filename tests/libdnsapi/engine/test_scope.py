@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from libdnsapi.api.dns.identity import Identity
-from libdnsapi.engine.identity._scope import scope_of
+from libdnsapi.engine._scope import scope_of
 from libdnsapi.engine.zoneunit.inuse import InUseReconciler, Used, UseKeeper, UseKey
 from libdnsapi.testing.items import CLASS
 from libdnsapi.testing.world import IDENTITY

@@ -1,13 +1,24 @@
 """Tells the identities of this process from those of other processes of the same provider."""
 
 from collections.abc import Callable
-from typing import Any
+from typing import Any, Protocol
 
 from libdnsapi.api.dns.identity import Identity
-from libdnsapi.engine.identity.adapter import IdentityAdapter
 
 Unserved = Callable[[Identity | None], str]
 """Returns why this process does not serve an identity, or "". The text follows the identity's name in a message."""
+
+
+class Scoped(Protocol):
+    """The part of an `IdentityAdapter` that all controllers need."""
+
+    def serves(self, identity: Any) -> bool:  # noqa: ANN401 — the adapter's own kind of identity
+        """Return False if the identity is for another process."""
+        ...
+
+    def served(self) -> str:
+        """Return which identities it serves."""
+        ...
 
 
 def serves_all(_: Identity | None) -> str:
@@ -15,7 +26,7 @@ def serves_all(_: Identity | None) -> str:
     return ""
 
 
-def scope_of(adapter: IdentityAdapter[Any]) -> Unserved:
+def scope_of(adapter: Scoped) -> Unserved:
     """Return the adapter's scope. An earlier adapter that does not inherit from IdentityAdapter serves all."""
 
     def unserved(identity: Identity | None) -> str:
