@@ -110,7 +110,10 @@ def test_only_the_controller_gets_a_token_of_the_cluster(two: list[Document]) ->
 
     assert pod["automountServiceAccountToken"] is False
     assert not {"shareProcessNamespace", "hostPID", "hostNetwork"} & pod.keys()
-    assert [volume["name"] for volume in pod["volumes"] if "serviceAccountToken" in str(volume)] == ["api-token"]
+    (volume,) = (each for each in pod["volumes"] if "serviceAccountToken" in str(each))
+    sources = [source for each in volume["projected"]["sources"] for source in each.values()]
+    files = {item["path"] for source in sources for item in source.get("items", [source])}
+    assert (volume["name"], files) == ("api-token", {"token", "ca.crt", "namespace"})
     assert ours == {"tmp": "/tmp", "api-token": "/var/run/secrets/kubernetes.io/serviceaccount"}
     assert theirs == {"webhook-tmp": "/tmp", "ca": "/etc/ssl/ca"}
 
