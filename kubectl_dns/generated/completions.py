@@ -190,7 +190,7 @@ import|--zone|zone|The Zone of the RecordSets. NAMESPACE/NAME needs no cluster. 
 import|--domain|text|The zone's domain, if FILE does not contain it.
 import|--owner|text|Put these names into another namespace, such as 'team-a=*.apps,www'; can be given several times.
 import|--format|bind,route53,gcloud,azure,octodns,terraform,dnsendpoint,manifests|The file's format. Default: detected from the content.
-import|--provider|text|The Zone's provider: route53, cloudflare, rfc2136, google, azure or NAME/VERSION. Default: the one that FILE names, else a guess.
+import|--provider|text|The Zone's provider: route53, cloudflare, rfc2136, google, azure, bridge or NAME/VERSION. Default: the one that FILE names, else a guess.
 import|--zone-id|text|The zone's id at its provider. Chooses a zone of a Terraform state, and is needed for aliases within a zone.
 import|--default-ttl|text|TTL of records for which FILE has none. Default: 3600 for octoDNS, 300 for DNSEndpoints.
 import|--octodns-target|text|The provider's name in octoDNS's configuration, for records with `included` or `excluded`.
@@ -241,6 +241,7 @@ migrate external-dns|--set|text|Translate as if ExternalDNS had this value for a
 migrate external-dns|--aws-account-id|text|The AWS account, if no role names it.
 migrate external-dns|--name|text|The name of the pipeline. Default: that of the Deployment.
 migrate external-dns|--zone|zone|Publish into this existing Zone; can be given several times. Default: the controller creates Zones.
+migrate external-dns|--witness|text|For the type webhook: a zone, and a record in it that you manage yourself; can be given several times.
 migrate external-dns|--create-zones||Create Zones although others have the same domains.
 migrate external-dns|--pipeline-namespace|namespace|The namespace of the pipeline's Zones and Secret. Default: that of dnsapi.
 migrate external-dns|--values-file|files|Write the values for dnsapi's chart to this file.

@@ -376,9 +376,9 @@ Options:
                                   The file's format. Default: detected from
                                   the content.
   --provider PROVIDER             The Zone's provider: route53, cloudflare,
-                                  rfc2136, google, azure or NAME/VERSION.
-                                  Default: the one that FILE names, else a
-                                  guess.
+                                  rfc2136, google, azure, bridge or
+                                  NAME/VERSION. Default: the one that FILE
+                                  names, else a guess.
   --zone-id ID                    The zone's id at its provider. Chooses a
                                   zone of a Terraform state, and is needed for
                                   aliases within a zone.
@@ -492,6 +492,9 @@ Options:
   --zone NAMESPACE/NAME           Publish into this existing Zone; can be
                                   given several times. Default: the controller
                                   creates Zones.
+  --witness DOMAIN=NAME/TYPE      For the type webhook: a zone, and a record
+                                  in it that you manage yourself; can be given
+                                  several times.
   --create-zones                  Create Zones although others have the same
                                   domains.
   --pipeline-namespace NAMESPACE  The namespace of the pipeline's Zones and
