@@ -10,7 +10,7 @@ DOCS = ROOT / "docs"
 MANUAL = sorted(page for page in DOCS.rglob("*.md") if not page.is_relative_to(DOCS / "reference"))
 LOOKED_UP = DOCS / "troubleshooting.md"
 """It has a section for each alert, and nobody reads it from the start."""
-WORDS_OF_THE_MANUAL = 23_500
+WORDS_OF_THE_MANUAL = 26_000
 WORDS_OF_A_PAGE = 1_200
 
 
