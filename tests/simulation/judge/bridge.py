@@ -66,7 +66,8 @@ class BridgeJudge(Judge):
         elif kind == "ZoneHistory":
             document = self._page_without_ttls(document)
         super().object_changed(kind, event, document)
-        if condition(self._unit.get("status", {}).get("zone", {}), "Accepted")["status"] == "False":
+        statuses = self._unit.get("status", {}).get("zone", {}), self.objects.zone.get("status", {})
+        if any(condition(status, "Accepted")["status"] == "False" for status in statuses):
             self._deleted_while_refused.update(claim for claim in self.objects.claims.values() if claim.deleting)
 
     def _first_programmed(self, claim: Claim) -> None:
