@@ -108,3 +108,10 @@ def test_another_instance_publishes_nothing_and_reports_no_edit_as_programmed() 
         assert answers(s, "www", "A") == ["192.0.1.1"]
         s.time.wait(30)
         assert answers(s, "www", "A") == ["192.0.2.1"]
+
+
+def test_a_change_of_type_whose_second_call_fails_is_in_the_history() -> None:
+    with Simulation("bridge") as s:
+        publish(s)
+        s.provider.throttle("write", skip=1)
+        s.tenants.replace(WWW, "CNAME")

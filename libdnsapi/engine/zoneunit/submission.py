@@ -158,7 +158,9 @@ class Submission:
         return True
 
     def _may_be_partly_applied(self, error: ServiceError) -> bool:
-        return error.failure in _REFUSALS and not self.dialect.traits.atomic and not is_denied(error)
+        traits = self.dialect.traits
+        is_refusal = error.failure in _REFUSALS and not is_denied(error)
+        return not traits.atomic and (is_refusal or (traits.bulk and not consequence(error).maybe_applied))
 
     def _accepted(self, batch: Batch, change_id: str) -> None:
         if change_id:
