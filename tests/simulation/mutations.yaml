@@ -113,8 +113,8 @@
   provider: rfc2136
 - rule: A name is read before it is adopted
   function: engine.stale_reads:_meets_records
-  old: if item.desired is None or
-  new: if item.adopts or item.desired is None or
+  old: if item.desired is None
+  new: if item.adopts or item.desired is None
   provider: route53
 - rule: A stored change spares no adoption its read
   story: test_a_change_of_an_earlier_record_set_with_the_same_name_spares_no_adoption_its_read

@@ -217,7 +217,8 @@ class KeyWrite:
             *self.objects.at(self.key.name),
             *(old for old in self.objects.former if old.key.name == new.key.name),
         )
-        firsts = (each for each in others if each.namespace == new.namespace and each not in self.owners)
+        olds = [old for old in self.owners if old.deleting]
+        firsts = (each for each in others if each.namespace == new.namespace and each not in olds)
         placed = (each for each in firsts if each.placed_at < inf)
         return new.placed_at == inf and any(since <= each.deleted_at < inf or self._is_barred(each) for each in placed)
 
