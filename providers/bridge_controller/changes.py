@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from bridge_controller.entries import Entries, Entry, record_set_of
 from bridge_controller.filters import DomainFilter
 from bridge_controller.values import target_of
-from bridge_controller.zones import ZoneView
+from bridge_controller.zones import CHOOSE_TXT, ZoneView
 from libdnsapi.api.bridge.identity import DEFAULT_TYPES
 from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.presentation import meaning
@@ -38,7 +38,7 @@ def _problem(key: RecordKey, view: ZoneView) -> str:
     if key.type not in (view.spec.types or DEFAULT_TYPES):
         return f"{key.type} is not in spec.types of the BridgeIdentity; add it only if the provider lists this type"
     if key.type == "TXT" and view.is_txt_unclear:
-        return "the provider lists TXT values without quotes; set spec.txt of the BridgeIdentity"
+        return f"the provider lists TXT values without quotes, but may need them in writes: {CHOOSE_TXT}"
     return ""
 
 

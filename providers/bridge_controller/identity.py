@@ -6,7 +6,7 @@ from bridge_controller.service import BridgeService
 from bridge_controller.settings import BridgeSettings
 from bridge_controller.transport import HttpTransport, Transport
 from bridge_controller.webhook import Webhook
-from bridge_controller.zones import ZoneView
+from bridge_controller.zones import CHOOSE_TXT, ZoneView
 from libdnsapi.api.bridge.identity import BridgeIdentity
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.identity import IdentityStatus
@@ -73,7 +73,7 @@ class BridgeIdentities(IdentityAdapter[BridgeIdentity]):
         elif outside := [view.witness.name for view in views if not accepted.has(view.witness.name)]:
             message += f", but {outside[0]} is outside its domain filter; names outside it are not written"
         elif any(view.is_txt_unclear for view in views):
-            message += ", but TXT values without quotes; set spec.txt before TXT records can be written"
+            message += f", but TXT values without quotes. To write TXT records, {CHOOSE_TXT}"
         return CheckedCredentials(ready(message), IdentityStatus())
 
     async def _entries(self, identity: BridgeIdentity) -> Entries:

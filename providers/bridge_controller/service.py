@@ -4,7 +4,7 @@ from collections.abc import Hashable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from hashlib import sha256
 
-from bridge_controller import changes
+from bridge_controller import changes, splits
 from bridge_controller.webhook import Webhook
 from bridge_controller.zones import ZoneView
 from libdnsapi.api.bridge.identity import BridgeIdentitySpec, BridgeZone
@@ -77,11 +77,14 @@ class BridgeService(Service):
         proposed = changes.proposed(batch, view)
         adjusted = await self.webhook.adjusted(self.caller, proposed) if proposed else {}
         _refuse(changes.alterations(batch, view, adjusted))
+        bare = adjusted if view.txt == "Bare" else {}
+        _refuse(splits.refusals(self.webhook, bare))
         for position, body in enumerate(changes.calls(batch, view, adjusted)):
             try:
                 await self.webhook.apply(self.caller, body)
             except ServiceError as error:
                 raise replace(error, wrote_nothing=error.wrote_nothing and not position) from None
+        await splits.take_back(self.webhook, self.caller, view.entries, bare)
         return ""
 
 

@@ -60,6 +60,8 @@ class Webhook:
         self._outcome: tuple[int, Listing | ServiceError] | None = None
         self.latest: Listing | None = None
         """The last list that could be read."""
+        self.splits_bare_text = False
+        """True once the provider has stored a TXT value without quotes in pieces."""
 
     async def domain_filter(self, caller: str) -> DomainFilter:
         """Return the names that the provider accepts."""

@@ -11,6 +11,10 @@ from libdnsapi.dns.names import is_subdomain
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 
 WITNESS = "it is the witness of the BridgeIdentity"
+CHOOSE_TXT = (
+    "set spec.txt of the BridgeIdentity to QuotedWrites or Bare; "
+    "the probe in docs/providers/bridge.md#tested-providers tells which"
+)
 
 
 @dataclass(frozen=True, slots=True)

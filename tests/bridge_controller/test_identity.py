@@ -61,7 +61,7 @@ def test_an_identity_that_may_not_use_the_instance_gets_no_service(changes: dict
     ("switches", "zones", "is_ready", "words"),
     [
         ({}, [zone()], True, "lists the witness of each zone"),
-        ({"txt": "Bare"}, [zone()], True, "set spec.txt"),
+        ({"txt": "Bare"}, [zone()], True, "to QuotedWrites or Bare"),
         ({"domain_filter": {"include": ["a.example.com"]}}, [zone()], True, "outside its domain filter"),
         ({}, [zone(), zone("example.org")], True, "1 of 2 zones cannot be used: the webhook provider lists no records"),
         ({"empty_lists": 1}, [zone()], False, "lists no records of example.com; create the zone's witness"),

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from bridge_controller.dialect import DIALECT
+from bridge_controller.splits import is_split
 from e2e.emulators.bridge.api import InProcess
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet, UnwritableError
@@ -102,7 +103,7 @@ async def test_a_record_set_that_is_listed_as_several_entries_is_deleted_and_cre
     ("new", "switches", "spec", "words"),
     [
         (record_set("MX", "1 a.example."), {}, {}, "MX is not in spec.types"),
-        (record_set("TXT", '"a"'), {"txt": "QuotedWrites"}, {}, "set spec.txt"),
+        (record_set("TXT", '"a"'), {"txt": "QuotedWrites"}, {}, "to QuotedWrites or Bare"),
         (record_set("A", ONE), {"domain_filter": {"exclude": [WWW]}}, {}, "outside the provider's domain filter"),
         (record_set("A", ONE), {}, {"zones": [zone(), zone(WWW)]}, f"belongs to the zone {WWW}"),
         (record_set("TXT", '"a"', name="_dnsapi.example.com"), {}, {}, "witness"),
@@ -151,3 +152,39 @@ def test_text_that_providers_read_differently_is_unwritable(text: str) -> None:
     assert DIALECT.desired(RecordSetItem.model_validate(txt("www", "x" * 255)), "example.com").values
     with pytest.raises(UnwritableError, match="1 to 255 printable ASCII"):
         DIALECT.desired(RecordSetItem.model_validate(txt("www", text)), "example.com")
+
+
+@pytest.mark.parametrize("old", [None, ["old"]])
+async def test_bare_text_that_comes_back_split_is_taken_back_and_not_sent_again(old: list[str] | None) -> None:
+    provider = Recording(provider_with_zone(txt="QuotedWrites"))
+    if old:
+        provider.world.put(WWW, "TXT", old)
+    ours = adapter(provider).service(identity(txt="Bare"))
+    zone_id = ours.zone_id("example.com")
+    listed = (await ours.page(zone_id)).record_sets
+    change = NameChange(WWW, listed[1:], (record_set("TXT", '"v=spf1 mx -all"'),))
+    for wrote_nothing in (False, True):
+        provider.sent.clear()
+        with pytest.raises(ServiceError, match=r"set spec\.txt of the BridgeIdentity to QuotedWrites") as raised:
+            await ours.submit(zone_id, [change])
+        assert (raised.value.wrote_nothing, not provider.sent) == (wrote_nothing, wrote_nothing)
+        assert (await ours.page(zone_id)).record_sets == listed
+
+
+@pytest.mark.parametrize(
+    ("text", "before", "after", "expected"),
+    [
+        ("v=spf1 mx -all", [], ["-all", "mx", "v=spf1"], True),
+        ("v=spf1 mx", ["v=spf1 -all"], ["v=spf1 -all", "mx", "v=spf1"], True),
+        ("v=DMARC1; p=none", [], ["v=DMARC1"], True),
+        ("v=DMARC1; p=none", [], ["v=DMARC1;", "p=none"], True),
+        ("a b", [], ["a", "a b", "b"], False),
+        ("a b", ["a", "b"], ["a", "b"], False),
+        ("a b", [], [], False),
+        ("a b", [], ["other"], False),
+    ],
+)
+def test_only_new_pieces_of_a_text_count_as_split(
+    text: str, before: list[str], after: list[str], *, expected: bool
+) -> None:
+    assert is_split(text, set(before), set(after)) is expected
