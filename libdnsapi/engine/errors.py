@@ -57,6 +57,8 @@ class Cause(StrEnum):
     """The credentials do not allow this change."""
     UNPROVEN = "Unproven"
     """The cause may be another change in the same batch."""
+    UNDONE = "Undone"
+    """The new record sets failed after the old ones were deleted, and those were put back. It is tried again rarely."""
 
 
 @dataclass(frozen=True, slots=True)

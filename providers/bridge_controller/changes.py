@@ -1,6 +1,7 @@
 """Turns a batch into the calls of the protocol, and refuses what a provider would ignore or alter. Pure."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 
 from msgspec.structs import replace
 
@@ -15,6 +16,7 @@ from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
 from libdnsapi.engine.errors import Cause, Refusal
 
 Batch = Sequence[NameChange]
+Body = dict[str, list[Entry]]
 
 
 def refusals(batch: Batch, view: ZoneView, accepted: DomainFilter) -> Iterator[Refusal]:
@@ -73,29 +75,62 @@ def _meaning(record_set: RecordSet) -> frozenset[str]:
     return meaning(record_set.key.type, record_set.values) or frozenset(record_set.values)
 
 
-def calls(batch: Batch, view: ZoneView, adjusted: Entries) -> list[dict[str, list[Entry]]]:
-    """Return the bodies to send, in order.
+@dataclass(frozen=True, slots=True)
+class Replacement:
+    """The change of a name whose old record sets are in the way of new ones.
 
-    The protocol does not say whether deletions come before creations. So whatever is in the way of a new record set is
-    deleted in a call of its own. Providers pair `updateOld` and `updateNew` by position, so only single entries are
-    updated.
+    The protocol does not say whether deletions come before creations, so these are deleted in a call of their own.
     """
-    first: list[Entry] = []
-    rest: dict[str, list[Entry]] = {"create": [], "updateOld": [], "updateNew": [], "delete": []}
+
+    name: str
+    old: Entries
+    """What is in the way."""
+    rest: Body
+    """The second call."""
+
+    @property
+    def in_the_way(self) -> list[Entry]:
+        """The entries that the first call deletes."""
+        return [entry for entries in self.old.values() for entry in entries]
+
+    def missing_in(self, listed: Entries) -> list[Entry]:
+        """Return the old entries to create again, if a list shows nothing in their place. Labels can hold old ids."""
+        there = [key for key in listed if key.name == self.name]
+        gone = (key for key in self.old if not any(_displaces(other, key) for other in there))
+        return [replace(entry, labels={}) for key in gone for entry in self.old[key]]
+
+
+def calls(batch: Batch, view: ZoneView, adjusted: Entries) -> tuple[Body, list[Replacement]]:
+    """Return the body for all names that need only one call, and the other names.
+
+    Providers pair `updateOld` and `updateNew` by position, so only single entries are updated.
+    """
+    together: Body = {}
+    replacements = []
     for change in batch:
+        first: dict[RecordKey, tuple[Entry, ...]] = {}
+        rest: Body = {"create": [], "updateOld": [], "updateNew": [], "delete": []}
         new = {each.key: [_with_labels(entry) for entry in adjusted[each.key]] for each in change.after}
         for key in (each.key for each in change.before):
-            old = [_as_written(entry, key, view) for entry in view.entries[key]]
+            old = tuple(_as_written(entry, key, view) for entry in view.entries[key])
             if len(old) == len(new.get(key, ())) == 1:
                 rest["updateOld"] += old
                 rest["updateNew"] += new.pop(key)
-            elif any(each.key == key or dns_excludes(each.key.type, key.type) for each in change.after):
-                first += old
+            elif any(_displaces(each.key, key) for each in change.after):
+                first[key] = old
             else:
                 rest["delete"] += old
         rest["create"] += (entry for entries in new.values() for entry in entries)
-    bodies = ({name: entries for name, entries in body.items() if entries} for body in ({"delete": first}, rest))
-    return [body for body in bodies if body]
+        rest = {verb: entries for verb, entries in rest.items() if entries}
+        if first:
+            replacements.append(Replacement(change.name, first, rest))
+        for verb, entries in () if first else rest.items():
+            together.setdefault(verb, []).extend(entries)
+    return together, replacements
+
+
+def _displaces(new: RecordKey, old: RecordKey) -> bool:
+    return new == old or dns_excludes(new.type, old.type)
 
 
 def _as_written(entry: Entry, key: RecordKey, view: ZoneView) -> Entry:

@@ -1,10 +1,13 @@
 """A webhook provider as one identity sees it: the engine's `Service`."""
 
 from collections.abc import Hashable, Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+from functools import partial
 from hashlib import sha256
 
 from bridge_controller import changes, splits
+from bridge_controller.entries import Entries
+from bridge_controller.replacements import Writer
 from bridge_controller.webhook import Webhook
 from bridge_controller.zones import ZoneView
 from libdnsapi.api.bridge.identity import BridgeIdentitySpec, BridgeZone
@@ -79,12 +82,14 @@ class BridgeService(Service):
         _refuse(changes.alterations(batch, view, adjusted))
         bare = adjusted if view.txt == "Bare" else {}
         _refuse(splits.refusals(self.webhook, bare))
-        for position, body in enumerate(changes.calls(batch, view, adjusted)):
-            try:
-                await self.webhook.apply(self.caller, body)
-            except ServiceError as error:
-                raise replace(error, wrote_nothing=error.wrote_nothing and not position) from None
-        await splits.take_back(self.webhook, self.caller, view.entries, bare)
+
+        async def read() -> Entries:
+            return (await self._view(zone_id)).entries
+
+        review = partial(splits.take_back, self.webhook, self.caller, view.entries, bare)
+        await Writer(partial(self.webhook.apply, self.caller), read, review).write(
+            *changes.calls(batch, view, adjusted)
+        )
         return ""
 
 

@@ -188,3 +188,12 @@ def test_only_new_pieces_of_a_text_count_as_split(
     text: str, before: list[str], after: list[str], *, expected: bool
 ) -> None:
     assert is_split(text, set(before), set(after)) is expected
+
+
+async def test_a_cname_comes_back_if_its_successor_is_taken_back() -> None:
+    provider = Recording(provider_with_zone(txt="QuotedWrites"))
+    provider.world.put(WWW, "CNAME", ["lb.example.net"], labels={"id": "7"})
+    with pytest.raises(ServiceError) as raised:
+        await provider.change(record_set("TXT", '"a b"'), txt="Bare")
+    assert [each.cause for each in raised.value.refusals] == [Cause.OTHER, Cause.UNDONE]
+    assert provider.world.records[WWW, "CNAME"]["labels"] == {}

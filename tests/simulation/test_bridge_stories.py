@@ -1,5 +1,7 @@
 """Stories about a webhook provider. The judge checks each; the assertions add what a user sees."""
 
+import pytest
+
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_stories import answers
 
@@ -115,3 +117,15 @@ def test_a_change_of_type_whose_second_call_fails_is_in_the_history() -> None:
         publish(s)
         s.provider.throttle("write", skip=1)
         s.tenants.replace(WWW, "CNAME")
+
+
+@pytest.mark.parametrize("silently", [False, True])
+def test_a_record_whose_successor_fails_is_put_back(silently: bool) -> None:
+    with Simulation("bridge") as s:
+        publish(s)
+        s.bridge.reject_successors("CNAME", 400, silently=silently)
+        s.tenants.replace(WWW, "CNAME")
+        s.time.wait(390)
+        assert (answers(s, "www", "A"), WWW in s.claims) == (["192.0.1.1"], True)
+        s.time.wait(600)
+        assert (bool(answers(s, "www", "CNAME")), WWW in s.claims) == (True, False)

@@ -109,7 +109,7 @@ def _step(world: World, old: Json | None, new: Json | None) -> None:
     if world.appends and there and new and not old:
         old, new = _shown(world, there), new | {"targets": [*_shown(world, there)["targets"], *new["targets"]]}
     is_expected = there is None if old is None else there and there["targets"] == _stored(world, old)["targets"]
-    if not (is_expected or world.overwrites) or (new and key[0] in world.bad_names):
+    if not (is_expected or world.overwrites) or (new and (key[0] in world.bad_names or key[1] in world.bad_types)):
         raise ProviderError
     if new is None:
         world.records.pop(key, None)

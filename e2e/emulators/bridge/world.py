@@ -43,6 +43,8 @@ class World:
     """So many of the next changes are applied and answered with 500. Assumed: a timeout behind the provider."""
     bad_names: set[str] = field(default_factory=set)
     """Writing one of these answers 500. The endpoints before it stay applied. Source: unifi."""
+    bad_types: set[str] = field(default_factory=set)
+    """Likewise for types. Source: rfc2136, when BIND refuses an address at a name with an underscore."""
     dropped_types: set[str] = field(default_factory=set)
     """`/adjustendpoints` leaves these out. Assumed."""
     added_settings: dict[str, str] = field(default_factory=dict)

@@ -40,6 +40,8 @@ MAX_REFUSALS = 30
 MAX_DENIALS = 10
 """After this number of denied calls without a success, the rest waits, if at least one denied part has been found."""
 STALE_LIMIT = 3
+FIRST_REST, LONGEST_REST = timedelta(minutes=5), timedelta(hours=1)
+"""The waits after a change that was undone. Each try leaves its name empty for a moment."""
 _REFUSALS = frozenset(
     {
         Failure.BATCH_REFUSED,
@@ -273,6 +275,8 @@ class Submission:
         wait = doubled(self.settings.later_first, failures, self.settings.drift_interval)
         if offence.cause is Cause.UNPROVEN:
             wait /= 2  # earlier than the record sets with a proven cause, so that it is soon sent without them
+        elif offence.cause is Cause.UNDONE:
+            wait = doubled(FIRST_REST, failures, LONGEST_REST)
         retry_at = (
             None if offence.cause is Cause.MALFORMED and digest else self.now + wait
         )  # nobody can edit a deletion
@@ -285,7 +289,7 @@ def _at_fault(offence: Offence) -> Iterable[Affected]:
     If new content is wrong, a deletion in the same group is not at fault and may be sent alone.
     """
     affected = offence.group.affected
-    if offence.group.removal or (offence.cause is not Cause.MALFORMED and not _blames_members(offence)):
+    if offence.group.removal or (offence.cause not in (Cause.MALFORMED, Cause.UNDONE) and not _blames_members(offence)):
         return affected
     return (each for each in affected if each.digest and (not offence.culprits or each.set_key in offence.culprits))
 

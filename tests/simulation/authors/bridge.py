@@ -68,5 +68,8 @@ class BridgeAuthor(Author):
             lambda: step("bridge.ignore_writes", one(1, 1, 5, 40, 40, 800)),
             lambda: step("bridge.break_write", after=one(0, 1, 1, 2, 3)),
             lambda: step("bridge.break_write", after=1000),
+            lambda: step(
+                "bridge.reject_successors", one("CNAME", *self._types), one(40, 400), silently=one(False, True)
+            ),
             lambda: step("bridge.raise_ttls", one(0, 450, 900)),
         ]

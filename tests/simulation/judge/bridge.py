@@ -16,6 +16,9 @@ from tests.simulation.world.bridge import TTL, WITNESS, SimulatedBridge
 from tests.simulation.world.records import Key, at
 from tests.simulation.world.zone import Write
 
+PUT_BACK = 5
+"""Seconds from the start of a change until its old record sets are back."""
+
 
 class BridgeOwnership(Ownership):
     """A write may be applied in part."""
@@ -58,6 +61,23 @@ class BridgeJudge(Judge):
         self.ownership.unfinished = {each.key for each in write.after.values()}
         super().written(write)
         self.ownership.unfinished = ()
+
+    def check(self) -> None:
+        while self.server.rejected and self.server.rejected[0][0] + PUT_BACK < self.objects.now:
+            self._check_put_back(*self.server.rejected.pop(0))
+        super().check()
+
+    def _check_put_back(self, began: float, successor: Key) -> None:
+        """What went for a successor that failed is back at once, unless something else goes wrong too."""
+        ownership, until = self.ownership, began + PUT_BACK
+        is_touched = any(key.name == successor.name and time >= began for key, time in ownership.touched_at.items())
+        if is_touched or not self.objects.network.worked(began, until):
+            return
+        last = {key: [each for each in log if began <= each[0] <= until][-1:] for key, log in ownership.history.items()}
+        changed = {key: found[0][1] for key, found in last.items() if found and key.name == successor.name}
+        for old in (key for key, left in changed.items() if not left and ownership.excludes(key, successor)):
+            if not any(left and ownership.excludes(key, old) for key, left in changed.items()):
+                self.broken("No gap", f"{successor} failed, and {old} was not put back")
 
     def object_changed(self, kind: str, event: str, document: Document) -> None:
         if kind == "RecordSet":

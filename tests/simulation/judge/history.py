@@ -77,8 +77,8 @@ class HistoryJudge:
         for key in changed_keys(write):
             change = Change(write.sent_at, key, content(at(write.before, key)), content(at(write.after, key)))
             self._ever[key] |= change.new
-            if write.ours and self._writes[-1:] == [change._replace(old=change.new, new=change.old)]:
-                self._writes.pop()  # a change of several calls was refused, and put back what it had deleted
+            if write.ours and (undone := change._replace(old=change.new, new=change.old)) in self._writes:
+                self._writes.remove(undone)  # a change of several calls was refused, and put back what it had deleted
             elif write.ours and not write.deletes_zone:
                 self._writes.append(change)
             if not write.ours or not self._network.worked(write.sent_at - 60, self._network.clock.monotonic()):

@@ -46,9 +46,15 @@ class SimulatedBridge:
         """How many lists are still whole, and what the next one then lacks."""
         self.breaks_after: list[int] = []
         """For each of the next writes: how many values it changes before it answers 500."""
+        self.rejects: dict[str, tuple[float, bool]] = {}
+        """By type: until when new record sets fail, and whether that happens without an error."""
+        self.rejected: list[tuple[float, Key]] = []
+        """When a change began whose record set failed for its type."""
         self.witness_returns_in = 40.0
         self._last_list: tuple[float, Records, bool] = (-inf, {}, False)
         self._change: tuple[float, list[Key]] = (0, [])
+        self._deleted: list[Key] = []
+        """What the previous call of this change has deleted."""
         self._is_witness_missed = False
         self._put_witness()
 
@@ -63,7 +69,7 @@ class SimulatedBridge:
         """Only lists and writes go over the network. A change begins with `GET /`."""
         match method, path:
             case "GET", "/":
-                self._change = self._zone.now, []
+                self._change, self._deleted = (self._zone.now, []), []
                 return 200, b"{}"
             case "POST", "/adjustendpoints":
                 self._change[1].extend(map(_key, json.loads(body)))
@@ -71,11 +77,13 @@ class SimulatedBridge:
             case "GET", "/records":
                 return 200, json.dumps(await self._calls.ask(self._list)).encode()
         changes, (began, creates) = json.loads(body), self._change
+        creates = [*creates, *map(_key, changes.get("create", ()))]
         deletes = [*map(_key, changes.get("delete", ()))]
         try:
             await self._calls.change(partial(self._apply, changes, began), deletes, creates, atomic=False, began=began)
         except FailedError:
             return 500, b""
+        self._deleted = deletes
         return 204, b""
 
     def _list(self) -> list[Json]:
@@ -120,18 +128,25 @@ class SimulatedBridge:
                 self.ttls |= {each.id: (new["recordTTL"], self.stored_ttl(each)) for each in at(records, _key(new))}
             return
         limit = self.breaks_after.pop(0) if self.breaks_after else None
-        list(islice(self._steps(changes, records), limit))
+        list(islice(self._steps(changes, began, records), limit))
         if limit is not None:
             self._calls.network.out_of_order(RETRY)
             self._zone.counts["broken writes"] += 1
             raise FailedError
 
-    def _steps(self, changes: Json, records: Records) -> Iterator[None]:
+    def _steps(self, changes: Json, began: float, records: Records) -> Iterator[None]:
         """Change one value with each step."""
         for entry in (*changes.get("create", ()), *changes.get("updateNew", ())):
             key, ttl = _key(entry), entry["recordTTL"]
             if self._zone.is_refused(key.name) or self._zone.obstacle(records, key):
                 raise FailedError
+            until, is_silent = self.rejects.get(key.type, (-inf, False))
+            if self._zone.now < until and self._is_successor(key):
+                self.rejected.append((began, key))
+                self._zone.counts["rejected successors"] += 1
+                if not is_silent:
+                    raise FailedError
+                continue
             yield from _delete(key, records)
             for target in entry["targets"]:
                 self._zone.add(records, key, TTL, [plain(target)])
@@ -139,6 +154,9 @@ class SimulatedBridge:
                 yield
         for entry in changes.get("delete", ()):
             yield from _delete(_key(entry), records)
+
+    def _is_successor(self, key: Key) -> bool:
+        return key in self._change[1] and any(self._zone.excludes(key, old) for old in self._deleted)
 
     def _miss_witness(self) -> None:
         """Whoever has removed the witness puts it back when the statuses ask for it."""

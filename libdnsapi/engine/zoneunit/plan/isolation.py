@@ -135,7 +135,8 @@ def denied(isolation: Isolation, error: ServiceError) -> Isolation:
 
 def _offence(part: ChangeGroup, refusals: Sequence[Refusal], dialect: Dialect) -> Offence:
     causes = {refusal.cause for refusal in refusals}
-    cause = next((cause for cause in (Cause.STALE, Cause.MALFORMED, Cause.DENIED) if cause in causes), Cause.OTHER)
+    by_rank = Cause.UNDONE, Cause.STALE, Cause.MALFORMED, Cause.DENIED
+    cause = next((cause for cause in by_rank if cause in causes), Cause.OTHER)
     reasons = "; ".join(refusal.message for refusal in refusals) or "it gave no reason"
     new = {record_set.key.set_key for record_set in part.after}
     culprits = frozenset(new.intersection(map(_named, refusals)))
