@@ -8,12 +8,14 @@ import click
 
 from kubectl_dns import claims, drift, output, sharing, typed_names, zone_facts
 from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster
+from kubectl_dns.cluster import Cluster, conditions
 from kubectl_dns.errors import ExitCode
 from kubectl_dns.options import ZONE, ConnectionOptions, connected, seconds
 from kubectl_dns.zone_actions import annotate
+from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
-from libdnsapi.api.states import CONDITIONS, State, summarise
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.states import CONDITIONS, UNREAD_PREFIX, State, summarise
 
 PAUSE_SECONDS = 1.0
 SETTLE_SECONDS = 2.0
@@ -42,6 +44,8 @@ def command(connection: ConnectionOptions, *, zone: str, waits: bool, timeout: s
         if not waits:
             output.say(f"{called} is being compared. {_limits(cluster, before) or 'Events report differences.'}")
             return ExitCode.DONE
+        if _is_troubled(before):
+            output.say(f"Waiting for {called} to recover. {_state(before)}")
         while (code := verdict(before, now := cluster.get("zones", key[1], key[0]), request)) is None:
             if time.monotonic() > until:
                 output.say(f"Timed out; {called} may still be compared. {_state(now)}")
@@ -107,11 +111,22 @@ def verdict(before: Document, now: Document, request: str) -> ExitCode | None:
     if status.get("handledReconcileRequest") == request:
         return ExitCode.DONE
     changed = status.get("conditions") != (before.get("status") or {}).get("conditions")
-    troubled = summarise(now, CONDITIONS["Zone"]).state in {State.REFUSED, State.CONFLICT, State.FAILED}
-    return ExitCode.NO if changed and troubled else None
+    return ExitCode.NO if changed and _is_troubled(now) else None
+
+
+def _is_troubled(zone: Document) -> bool:
+    found = summarise(zone, CONDITIONS["Zone"])
+    is_unread = found.reason == Reason.PROVIDER_IDENTITY_NOT_READY or bool(_unread(zone))
+    return is_unread or found.state in {State.REFUSED, State.CONFLICT, State.FAILED}
+
+
+def _unread(zone: Document) -> str:
+    """Return why the provider of a live Zone cannot be read, "" if it can."""
+    message: str = conditions(zone).get(ConditionType.PROGRAMMED, {}).get("message", "")
+    return message.removeprefix(UNREAD_PREFIX).strip() if message.startswith(UNREAD_PREFIX) else ""
 
 
 def _state(zone: Document) -> str:
-    """Return why a Zone is not live, "" if it is."""
+    """Return what is wrong with a Zone, "" if nothing is."""
     found = summarise(zone, CONDITIONS["Zone"])
-    return "" if found.state is State.LIVE else f"It is {found.state}: {found.message or 'not decided yet'}"
+    return _unread(zone) if found.state is State.LIVE else f"It is {found.state}: {found.message or 'not decided yet'}"

@@ -13,6 +13,9 @@ from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 
+UNREAD_PREFIX = "The zone cannot be compared with its provider now."
+"""Begins the message of a Zone that stays Programmed while reads fail, because that changes no record."""
+
 
 class State(StrEnum):
     """The state of an object in one word."""

@@ -1,5 +1,7 @@
 """The identities of one instance: who may use it, and whether the provider lists their zones."""
 
+from functools import partial
+
 from bridge_controller.entries import Entries
 from bridge_controller.metrics import BridgeMetrics
 from bridge_controller.service import BridgeService
@@ -10,6 +12,7 @@ from bridge_controller.zones import CHOOSE_TXT, ZoneView
 from libdnsapi.api.bridge.identity import BridgeIdentity
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.identity import IdentityStatus
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import ready, refused
 from libdnsapi.engine.context import AdapterContext
@@ -22,7 +25,9 @@ class BridgeIdentities(IdentityAdapter[BridgeIdentity]):
 
     def __init__(self, settings: BridgeSettings, context: AdapterContext, transport: Transport | None = None) -> None:
         """Call nobody yet."""
-        self._settings, self._clock = settings, context.clock
+        self._settings, self._clock, self._doubt = settings, context.clock, context.doubt
+        self._unlisted: dict[ObjectKey, set[str]] = {}
+        """For each identity: the domains whose witnesses its last check did not find."""
         self._transport = transport or HttpTransport(
             settings.webhook_url, settings.api_timeout, settings.max_answer_bytes
         )
@@ -55,7 +60,17 @@ class BridgeIdentities(IdentityAdapter[BridgeIdentity]):
         del cleanup
         if refusal := self.refusal(identity):
             raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, refusal.message, advice="")
-        return BridgeService(self._webhook, identity.spec, str(identity.key))
+        return BridgeService(self._webhook, identity.spec, str(identity.key), partial(self._listed, identity.key))
+
+    def _listed(self, identity: ObjectKey, domain: str, shows_zone: bool) -> None:
+        """Ask for a check if a list contradicts the last one. Ready would otherwise be wrong until the next."""
+        if identity in self._unlisted and shows_zone == (domain in self._unlisted[identity]):
+            del self._unlisted[identity]
+            self._doubt(identity)
+
+    def release(self, identity: ObjectKey) -> None:
+        """Forget a deleted identity."""
+        self._unlisted.pop(identity, None)
 
     async def check(self, identity: BridgeIdentity) -> CheckedCredentials:
         """Look for the witnesses. One zone without its witness does not stop the others."""
@@ -64,6 +79,7 @@ class BridgeIdentities(IdentityAdapter[BridgeIdentity]):
         entries = await self._entries(identity)
         views = [ZoneView(spec, zone, entries) for zone in spec.zones]
         unlisted = [view for view in views if not view.has_witness]
+        self._unlisted[identity.key] = {view.zone.domain for view in unlisted}
         message = "The webhook provider lists the witness of each zone"
         if unlisted:
             problem, advice = unlisted[0].why_unlisted(accepted)

@@ -1,6 +1,6 @@
 """A webhook provider as one identity sees it: the engine's `Service`."""
 
-from collections.abc import Hashable, Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass
 from functools import partial
 from hashlib import sha256
@@ -25,6 +25,8 @@ class BridgeService(Service):
     spec: BridgeIdentitySpec
     caller: str
     """The identity's name for the metrics."""
+    listed: Callable[[str, bool], None]
+    """Is told after each list whether it showed the zone of this domain."""
 
     async def account(self) -> str:
         """Return the instance."""
@@ -61,7 +63,12 @@ class BridgeService(Service):
 
     async def _view(self, zone_id: str) -> ZoneView:
         zone = self._zone(zone_id)
-        view = ZoneView(self.spec, zone, (await self.webhook.records(self.caller)).entries)
+        try:
+            view = ZoneView(self.spec, zone, (await self.webhook.records(self.caller)).entries)
+        except ServiceError:
+            self.listed(zone.domain, False)
+            raise
+        self.listed(zone.domain, view.has_witness)
         if view.has_witness:
             return view
         message, advice = view.why_unlisted(await self.webhook.domain_filter(self.caller))

@@ -59,7 +59,7 @@ class Webhook:
         self._begun = 0
         self._outcome: tuple[int, Listing | ServiceError] | None = None
         self.latest: Listing | None = None
-        """The last list that could be read."""
+        """The last list, unless it failed."""
         self.splits_bare_text = False
         """True once the provider has stored a TXT value without quotes in pieces."""
 
@@ -83,6 +83,7 @@ class Webhook:
         try:
             self.latest = Listing(await self._call(_LIST, caller, None, read_entries), self._clock.now())
         except ServiceError as error:
+            self.latest = None
             return error
         return self.latest
 

@@ -1,5 +1,7 @@
 """Our adapter in front of the fake provider, or of any transport."""
 
+from collections.abc import Callable
+
 from prometheus_client import CollectorRegistry
 
 from bridge_controller.identity import BridgeIdentities
@@ -9,6 +11,7 @@ from bridge_controller.transport import Transport
 from e2e.emulators.bridge.api import InProcess
 from e2e.emulators.bridge.world import WITNESS, World
 from libdnsapi.api.bridge.identity import BridgeIdentity
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.secrets import IdentitySecrets
 from libdnsapi.runtime.clock import Clock
@@ -29,11 +32,16 @@ def identity(namespace: str = "platform", **spec: object) -> BridgeIdentity:
     )
 
 
-def adapter(transport: Transport | None, clock: Clock | None = None, **settings: object) -> BridgeIdentities:
+def adapter(
+    transport: Transport | None,
+    clock: Clock | None = None,
+    doubt: Callable[[ObjectKey], None] = lambda _: None,
+    **settings: object,
+) -> BridgeIdentities:
     """Without a transport, it speaks HTTP to `webhook_url`."""
     options = {"instance": "home", "identity_namespaces": ("platform",), "webhook_url": NO_SERVER, **settings}
     secrets = IdentitySecrets({}, "the webhook provider")
-    context = AdapterContext(secrets, clock or FakeClock(), CollectorRegistry(), lambda: None, lambda _: None)
+    context = AdapterContext(secrets, clock or FakeClock(), CollectorRegistry(), lambda: None, doubt)
     return BridgeIdentities(BridgeSettings(**options, _cli_parse_args=False), context, transport)
 
 

@@ -1,5 +1,6 @@
 """Settings, and what an identity's conditions say."""
 
+from contextlib import suppress
 from datetime import timedelta
 
 import pytest
@@ -87,3 +88,36 @@ async def test_a_check_lists_only_if_no_recent_list_has_the_witnesses() -> None:
         await ours.check(identity(zones=zones))
         lists.append(world.lists)
     assert lists == [1, 1, 2, 3]
+
+
+async def test_a_list_that_contradicts_the_last_check_asks_for_one_new_check() -> None:
+    world, doubts, counts = provider_with_zone(), [], []
+    world.add_zone("example.org")
+    ours, both = adapter(InProcess(world), doubt=doubts.append), identity(zones=[zone(), zone("example.org")])
+    service = ours.service(both)
+    for is_listed in (True, False, False, True, True):
+        await ours.check(both)
+        world.short_lists, world.omits = 0 if is_listed else 100, lambda key: key[0].endswith("example.com")
+        for domain in ("example.com", "example.org", "example.com"):
+            with suppress(ServiceError):
+                await service.page(service.zone_id(domain))
+        counts.append(len(doubts))
+    assert counts == [0, 1, 1, 2, 2]
+
+
+async def test_after_a_failed_list_a_check_does_not_trust_an_earlier_one() -> None:
+    class Failing(InProcess):
+        fails = False
+
+        async def send(self, method: str, path: str, body: bytes | None) -> tuple[int, bytes]:
+            return (500, b"") if self.fails and path == "/records" else await super().send(method, path, body)
+
+    provider, doubts = Failing(provider_with_zone()), []
+    ours = adapter(provider, doubt=doubts.append)
+    await ours.check(identity())
+    provider.fails, service = True, ours.service(identity())
+    with pytest.raises(ServiceError):
+        await service.page(service.zone_id("example.com"))
+    with pytest.raises(ServiceError, match="status 500"):
+        await ours.check(identity())
+    assert doubts == [identity().key]

@@ -2,6 +2,7 @@
 
 import json
 import re
+from collections import Counter
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +19,7 @@ from libdnsapi.api.names import (
     RECONCILE_REQUEST_ANNOTATION,
     RECORDSET_FINALIZER,
 )
+from libdnsapi.api.states import UNREAD_PREFIX
 from tests.apiserver.manifests import changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called
@@ -157,6 +159,23 @@ def test_reconcile_says_what_it_cannot_know(monkeypatch: pytest.MonkeyPatch) -> 
 
     assert "You may not read all Events" in called("reconcile", "dns/public").err
     assert "nothing is corrected" in called("reconcile", "dns/public", "--no-wait").err
+
+
+@pytest.mark.parametrize(
+    ("status", "reason", "prefix"), [("True", "Programmed", UNREAD_PREFIX), ("False", "ProviderIdentityNotReady", "")]
+)
+def test_reconcile_says_why_the_provider_cannot_be_read(
+    status: str, reason: str, prefix: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    programmed = {**condition("Programmed", status, reason), "message": f"{prefix} No witness."}
+    unread = changed(PUBLIC, status__conditions=[ACCEPTED, programmed])
+    monkeypatch.setattr(reconcile, "PAUSE_SECONDS", 0)
+    monkeypatch.setattr(reconcile.drift, "reported", lambda *_: (Counter(), True))
+    MemoryCluster(monkeypatch, unread)
+    done = called("reconcile", "dns/public", "--timeout", "0s")
+
+    assert reconcile.verdict(PUBLIC, unread, "1") == 1
+    assert (done.status, done.err.count("No witness.")) == (4, 2), done.err
 
 
 def test_hints_name_pages_that_the_manual_has() -> None:

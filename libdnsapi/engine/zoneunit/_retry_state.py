@@ -26,7 +26,7 @@ class RetryState:
         first, limit = (
             (settings.retry_first, settings.retry_limit) if soon else (settings.later_first, settings.drift_interval)
         )
-        self.hold = RetryAfter(error, now + doubled(first, self.failures, limit))
+        self.hold = RetryAfter(error, now + doubled(first, self.failures, limit), failures=self.failures)
 
     def clear(self) -> None:
         """Reset after a success."""

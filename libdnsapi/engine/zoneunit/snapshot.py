@@ -397,6 +397,8 @@ class RetryAfter:
 
     error: ServiceError
     until: datetime
+    failures: int = field(default=1, kw_only=True)
+    """How many calls have failed in a row."""
 
 
 @dataclass(frozen=True, slots=True)

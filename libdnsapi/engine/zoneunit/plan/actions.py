@@ -109,7 +109,7 @@ class ZoneOutcome:
     has_news: bool = False
     """True if the message of `programmed` must be written even if the condition stays True.
 
-    It then names held deletions.
+    It then names held deletions, or tells whether the provider can be read.
     """
     private: bool | None = None
 

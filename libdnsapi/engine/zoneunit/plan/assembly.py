@@ -6,6 +6,7 @@ from datetime import datetime
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.states import UNREAD_PREFIX
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
 from libdnsapi.engine.failures import consequence, failure_message
 from libdnsapi.engine.zoneunit.plan import outcomes
@@ -14,6 +15,9 @@ from libdnsapi.engine.zoneunit.plan.aggregate import aggregate
 from libdnsapi.engine.zoneunit.plan.unmanaged import keeps_programmed
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork, zone_condition
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Observation, RetryAfter, ZoneSnapshot, earliest
+
+LASTING = 3
+"""A Zone that stays Programmed mentions so many failures in a row. Fewer are not worth a write."""
 
 
 def zone_fact(snapshot: ZoneSnapshot, verdict: Verdict) -> ConditionValue:
@@ -29,9 +33,18 @@ def zone_unprogrammed(snapshot: ZoneSnapshot, reason: Reason | str, message: str
 def zone_failed(snapshot: ZoneSnapshot, hold: RetryAfter) -> ConditionValue | None:
     """Return the zone's Programmed condition after a failed call. None: it does not change."""
     condition = zone_condition(snapshot, ConditionType.PROGRAMMED)
-    if keeps_programmed(condition, hold, snapshot.zone_generation):
-        return None
-    return zone_unprogrammed(snapshot, consequence(hold.error).reason, failure_message(hold.error))
+    message = failure_message(hold.error)
+    if condition is None or not keeps_programmed(condition, hold, snapshot.zone_generation):
+        return zone_unprogrammed(snapshot, consequence(hold.error).reason, message)
+    return condition._replace(message=f"{UNREAD_PREFIX} {message}") if hold.failures >= LASTING else None
+
+
+def is_unread_news(snapshot: ZoneSnapshot, new: ConditionValue | None) -> bool:
+    """Return True if the zone's message must be written because reads begin to fail, fail otherwise, or work again."""
+    old = zone_condition(snapshot, ConditionType.PROGRAMMED)
+    if old is None or new is None or old.message.startswith(new.message):
+        return False
+    return any(each.message.startswith(UNREAD_PREFIX) for each in (old, new))
 
 
 def zone_programmed(snapshot: ZoneSnapshot, zone: ProviderZone) -> ConditionValue:

@@ -14,6 +14,7 @@ from libdnsapi.engine.zoneunit.plan.acceptance import Acceptance, Extent, accept
 from libdnsapi.engine.zoneunit.plan.actions import CreateProviderZone, Notice, Plan, ZoneOutcome
 from libdnsapi.engine.zoneunit.plan.assembly import (
     assemble,
+    is_unread_news,
     with_held,
     zone_fact,
     zone_failed,
@@ -159,7 +160,8 @@ def _in_zone(
         programmed=None if programmed is None else with_held(programmed, work.held),
         name_servers=zone.name_servers or None,
         data=snapshot.dialect.zone_data(zone),
-        has_news=snapshot.state.deletion_guard.token != work.state.deletion_guard.token,
+        has_news=snapshot.state.deletion_guard.token != work.state.deletion_guard.token
+        or is_unread_news(snapshot, programmed),
     )
     return assemble(snapshot, observation, outcome, work)
 
@@ -190,7 +192,8 @@ def _zone_programmed(
         message = f"The tags of {words.zone} {zone.id} could not be set: {failure_message(observation.tagging.error)}"
         return zone_unprogrammed(snapshot, consequence(observation.tagging.error).reason, message)
     if observation.reading is not None:
-        return zone_failed(snapshot, observation.reading) or networks
+        failed = zone_failed(snapshot, observation.reading)
+        return failed if failed and failed.status != ConditionStatus.TRUE else networks or failed
     return networks or _cannot_store(snapshot, observation) or zone_programmed(snapshot, zone)
 
 

@@ -147,3 +147,20 @@ async def test_a_zone_that_the_identity_does_not_list_says_what_to_do() -> None:
     world.put_identity(zones=[{"domain": "example.org", "witness": {"name": "www", "type": "A"}}])
     await world.run()
     assert world.zone_message().endswith("can access. Add the domain to spec.zones of the BridgeIdentity.")
+
+
+async def test_a_zone_stays_programmed_and_says_why_it_cannot_be_compared() -> None:
+    world = await bridged(a("www"))
+    healthy, world.fake.empty_lists = world.zone_message(), 1000
+    await world.annotate(reconcile_request="1")
+    await world.run_for(timedelta(seconds=3))
+    assert world.zone_message() == healthy
+    await world.run_for(timedelta(seconds=10))
+    assert (world.zone_condition(), world.programmed("www")) == (PROGRAMMED, PROGRAMMED)
+    assert "cannot be compared with its provider now. The webhook provider lists no records" in world.zone_message()
+    world.kubernetes.requests.clear()
+    await world.run_for(COMPARISON)
+    assert world.kubernetes.requests == []
+    world.fake.empty_lists = 0
+    await world.run_for(timedelta(minutes=2))
+    assert (world.zone_message(), world.handled_request()) == (healthy, "1")
