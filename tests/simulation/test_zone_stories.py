@@ -111,3 +111,20 @@ def test_a_record_set_says_that_its_zone_was_paused_before_it_was_created() -> N
         s.owner.resume()
         s.time.wait(90)
         assert status(s).startswith("Programmed")
+
+
+def test_a_zone_that_is_created_too_late_stays_when_a_later_zone_goes_at_once() -> None:
+    with Simulation("route53", deletes_zones=True) as s:
+        s.time.wait(800)
+        s.provider.apply_late(90)
+        s.child.create()
+        s.time.wait(1)
+        s.child.delete()
+        s.time.wait(10)
+        s.machine.delay_watch("engine", "ZoneUnit", 100)
+        s.time.wait(69.3)
+        s.child.create()
+        s.time.wait(10)
+        s.child.delete()
+        s.time.wait(10)
+        assert s.world.child.id

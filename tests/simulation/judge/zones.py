@@ -4,7 +4,7 @@ from collections.abc import Callable
 from math import inf
 
 from libdnsapi.api.names import SHARED_TAG
-from tests.simulation.judge.objects import COMPARISON, PREPARATION, Document, Objects
+from tests.simulation.judge.objects import COMPARISON, PREPARATION, Document, Objects, condition
 from tests.simulation.world.zone import Write, Zone
 
 
@@ -13,7 +13,7 @@ class ZoneJudge:
 
     def __init__(self, zone: Zone, objects: Objects, broken: Callable[[str, str], None], *, deletes: bool) -> None:
         self._zone, self._objects, self._broken, self.deletes = zone, objects, broken, deletes
-        self.exists = self._was_asked_for = False
+        self.exists = self._was_asked_for = self._came_too_late = False
         self.shared_at = self._shown_shared_at = inf
 
     def is_shared(self, time: float) -> bool:
@@ -29,10 +29,11 @@ class ZoneJudge:
     def class_changed(self, document: Document) -> None:
         self._was_asked_for |= SHARED_TAG in document["spec"]["parameters"].get("tags", ())
 
-    def created(self) -> None:
+    def created(self, *, is_late: bool) -> None:
+        """A zone that is created too late counts as a stranger's until a Zone has it."""
         if self.exists:
             self._broken("No orphan", "a second zone was created")
-        self.exists = True
+        self.exists, self._came_too_late = True, is_late
 
     def deleted(self, write: Write) -> None:
         if write.ours and (not self.deletes or self._objects.zone_deleted_at == inf):
@@ -43,7 +44,8 @@ class ZoneJudge:
 
     def object_changed(self, document: Document, *, gone: bool) -> None:
         self._objects.zone_changed(document, gone=gone)
-        if gone and self.deletes and self.exists and not self.may_be_shared:
+        self._came_too_late &= condition(document.get("status", {}), "Programmed")["status"] != "True"
+        if gone and self.deletes and self.exists and not (self.may_be_shared or self._came_too_late):
             self._broken("No orphan", "the Zone is gone, and its zone at the provider is not")
 
     def tagged(self) -> None:

@@ -63,9 +63,10 @@ class SimulatedRoute53:
             if reference in self._references:
                 raise ServiceError(Failure.ZONE_TOKEN_USED, "already created")
             self._references.add(reference)
-            if zone.id and zone.now - sent_at > LONGEST_CALL:  # a stranger's second zone, which nobody uses
+            is_late = zone.now - sent_at > LONGEST_CALL
+            if zone.id and is_late:  # a stranger's second zone, which nobody uses
                 raise ServiceError(Failure.UNKNOWN_OUTCOME, "no answer")
-            zone.create(reference)
+            zone.create(reference, is_late=is_late)
             if vpc:
                 change_vpc(calls, NetworkAction.ASSOCIATE, vpc.id, sent_at)
             return CreatedHostedZone(self._shown(calls), _pending(zone.now + next(zone.propagation)))

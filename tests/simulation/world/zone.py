@@ -30,7 +30,7 @@ class Write:
 class ZoneLog(Protocol):
     """Whoever reads the log's entries about the zone itself."""
 
-    def created(self) -> None: ...
+    def created(self, *, is_late: bool) -> None: ...
     def deleted(self, write: Write) -> None: ...
     def tagged(self) -> None: ...
     def tags_read(self) -> None: ...
@@ -94,10 +94,10 @@ class Zone:
     def new_id(self) -> str:
         return self.id_form.format(next(self._numbers))
 
-    def create(self, token: str = "") -> None:
+    def create(self, token: str = "", *, is_late: bool = False) -> None:
         self.id, self.token, self.tags, self.vpcs, self.authorized = self.new_id(), token, {}, [], set()
         for log in self.logs.values():
-            log.zone.created()
+            log.zone.created(is_late=is_late)
 
     def delete(self, sent_at: float, by: Log | None) -> None:
         """Delete the zone with all its records."""
