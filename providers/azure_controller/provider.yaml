@@ -43,6 +43,11 @@ spec:
               || ((!has(self.spec.parameters.zoneCreationPolicy) || self.spec.parameters.zoneCreationPolicy == 'Deny')
               && (!has(self.spec.parameters.zoneDeletionPolicy) || self.spec.parameters.zoneDeletionPolicy == 'Retain'))
             message: private zones are never created or deleted; remove zoneCreationPolicy and zoneDeletionPolicy
+          - rule: >-
+              !has(self.spec.parameters.zoneType) || self.spec.parameters.zoneType != 'Private'
+              || !has(self.spec.allowedZones.namespaces.from) || self.spec.allowedZones.namespaces.from == 'Same'
+              || has(self.spec.allowedZones.domainNames)
+            message: spec.allowedZones.domainNames is required when a private class is open to other namespaces
       zone:
         schemas:
           adoption:

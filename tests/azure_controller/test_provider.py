@@ -63,8 +63,26 @@ def test_a_record_set_has_values_or_an_alias(changes: JsonObject, expected: str,
     ],
 )
 def test_a_private_class_only_adopts(parameters: JsonObject, azure: Snapshot, *, allowed: bool) -> None:
-    document = zone_class(spec__provider=REFERENCE, spec__parameters=parameters)
+    own = {"namespaces": {"from": "Same"}}
+    document = zone_class(spec__provider=REFERENCE, spec__parameters=parameters, spec__allowedZones=own)
     assert classes.validate_spec(creation(document), azure).allowed is allowed
+
+
+@pytest.mark.parametrize(
+    ("zone_type", "zones", "allowed"),
+    [
+        ("Private", {"namespaces": {"from": "All"}}, False),
+        ("Private", {"namespaces": {"from": "All"}, "domainNames": ["example.com"]}, True),
+        ("Private", {"namespaces": {"from": "Same"}}, True),
+        ("Public", {"namespaces": {"from": "All"}}, True),
+    ],
+)
+def test_an_open_private_class_names_its_domains(
+    zone_type: str, zones: JsonObject, azure: Snapshot, *, allowed: bool
+) -> None:
+    document = zone_class(spec__provider=REFERENCE, spec__parameters={"zoneType": zone_type}, spec__allowedZones=zones)
+    answer = classes.validate_spec(creation(document), azure)
+    assert (answer.allowed, "domainNames is required" in message(answer.problems)) == (allowed, not allowed)
 
 
 @pytest.mark.parametrize(
