@@ -26,7 +26,9 @@ def translate(draft: Draft) -> None:
     missing = [one for one in bare if not any(_meet(one, domain) for domain in used.values())]
     if missing or not used:
         options = " ".join(f"{OPTION} {one}=NAME/TYPE" for one in _highest(missing) or ["DOMAIN"])
-        draft.note(Fate.REFUSED, OPTION, f"each zone needs a witness. Add {options}. {_WHAT}")
+        unused = (domain for entry, domain in named.items() if entry not in used)
+        typos = "".join(f"{domain} matches no domain of --domain-filter, and " for domain in unused)
+        draft.note(Fate.REFUSED, OPTION, f"{typos}each zone needs a witness. Add {options}. {_WHAT}")
         return
     for problem in zone_problems(",".join(used)):
         draft.note(Fate.REFUSED, OPTION, problem)

@@ -153,6 +153,7 @@ def test_a_dry_run_and_a_cache_are_turned_off_even_if_a_config_map_sets_them() -
     [
         (with_sidecar(), "", "Add --witness DOMAIN=NAME/TYPE"),
         (with_sidecar("--domain-filter=example.com", "--domain-filter=b.test"), WITNESS, "--witness b.test=NAME/TYPE."),
+        (with_sidecar("--domain-filter=a.test"), "--witness a.tset=@/NS", "a.tset matches no domain"),
         (with_sidecar(), "--witness example.com=www.example.com/A", "is relative to the zone: write www"),
         (with_sidecar(), f"{WITNESS} --witness example.com=www/A", "is listed twice"),
         (with_sidecar("--webhook-provider-url=http://dns.example:8888"), WITNESS, "only a container of its own pod"),
