@@ -83,7 +83,10 @@ async def _live(options: argparse.Namespace) -> int:
         head = f"make live: {package.row.title}, {where}, dnsapi {__version__}"
         print(report(head, run.results, len(checks), own.UNPROBED, private_texts(target, connection)))
     again = f"Records may be left below {run.fence.domain}. Run the same command with CLEAN={run.fence.label}"
-    say("No record is left." if run.is_clean else again)
+    done = "No record is left."
+    if package.controller.dialect.traits.best_effort:
+        done = f"The provider lists no record below {run.fence.domain}. It may hide some, so check with its own tools."
+    say(done if run.is_clean else again)
     passed = sum(result.outcome is Outcome.PASSED for result in run.results)
     return 130 if run.is_interrupted else int(not run.is_clean or passed < len(checks))
 

@@ -1,5 +1,7 @@
 """What the stack's commands print for people."""
 
+import json
+
 from rich.console import Console
 from rich.table import Table
 
@@ -64,13 +66,20 @@ def print_status(stack: Stack) -> None:
     logs = stack.layout.control_plane / "logs"
     table.add_row("control plane", "running", stack.control_plane.server, str(logs))
     names = {EMULATOR: stack.emulator.http} | {one.name: stack.runner.metrics_url(one) for one in SERVICES}
+    names |= {name: _address(stack, name) for name in daemons.names(stack.layout.pids) if name not in names}
     for name, address in names.items():
         layout = stack.layout.emulator_home if name == EMULATOR else stack.layout
         state = "running" if daemons.running(name, layout.pids) else "down"
         table.add_row(name, state, address, str(layout.log(name)))
-    _print_wide(table)
+    _print_wide(table, 1000)  # a name or path that is cut cannot be copied
 
 
-def _print_wide(table: Table) -> None:
+def _address(stack: Stack, name: str) -> str:
+    """Return the URL of a part that a demo has added, or "" if it has told none."""
+    file = stack.layout.ports(name)
+    return str(json.loads(file.read_text()).get("http", "")) if file.exists() else ""
+
+
+def _print_wide(table: Table, width: int = 140) -> None:
     """Print a table as wide as it needs to be; output into a file has no width of its own."""
-    Console(highlight=False, width=max(console.width, 140)).print(table)
+    Console(highlight=False, width=max(console.width, width)).print(table)

@@ -57,6 +57,14 @@ async def test_the_probes_say_what_a_provider_needs(  # noqa: PLR0913, PLR0917 â
     assert (found, words in report, DOMAIN in report, world.records) == (status, True, False, before), report
 
 
+async def test_the_last_line_claims_nothing_about_records_that_are_not_listed(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    async with serving(provider_with_zone(unlisted_types={"MX"})) as url:
+        await _live(_options(arguments(tmp_path, url)))
+    assert "It may hide some" in capsys.readouterr().err.splitlines()[-1]
+
+
 async def test_the_url_must_be_given_and_be_of_this_machine(tmp_path: Path) -> None:
     with pytest.raises(SystemExit, match="2"):
         _options(arguments(tmp_path, ""))
