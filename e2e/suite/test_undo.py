@@ -136,6 +136,26 @@ def test_the_runbook_frees_a_namespace_that_a_retaining_record_set_blocks(cluste
         assert all("name: retaining" in (reader.folder / one).read_text() for one in ("kept.yaml", "deleted.yaml"))
 
 
+def test_manifests_from_git_apply_after_an_undo_in_the_namespace_of_the_zone(cluster: Cluster, reader: Reader) -> None:
+    with page_zone(cluster, manifests.zone_class(manifests.DELETE, "Delete")) as zone:
+        www, other = (manifests.a_record(OWNER, name, ZONE, (FIRST,)) for name in ("www", "other"))
+        for one in (www, other):
+            one["spec"]["zoneRef"] = {"name": ZONE}
+        from_git = [f"echo '{json.dumps(one)}' | kubectl apply --filename -" for one in (www, other)]
+        reader.run(*from_git)
+        try:
+            cluster.programmed(www, other)
+            cluster.delete(www)
+            recorded(cluster, zone, "Deleted")
+
+            reader.follow("Undo a change")
+
+            cluster.programmed(www)
+            reader.run(*from_git)
+        finally:
+            cluster.delete(www, other)
+
+
 @dataclass(frozen=True)
 class Provided:
     """The page's Zone at a provider. `fix` sets the address of www there, behind dnsapi's back."""

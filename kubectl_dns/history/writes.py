@@ -80,7 +80,7 @@ class Subject:
         """Return True if the question is about the record of this full name and RecordSet."""
         if self.namespace:
             return owner[0] == self.namespace
-        return name == self.name or owner == self.owner if self.name or self.owner else True
+        return name == self.name != "" or owner == self.owner if self.name or self.owner else True
 
     def covers(self, write: Write) -> bool:
         """Return True if the question is about this write."""

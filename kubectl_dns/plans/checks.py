@@ -37,24 +37,31 @@ def problems(kind: str, document: Document, before: Document | None, providers: 
     """Return why a server would refuse a manifest. `before` is the spec of the object that it edits."""
     if wrong := forms.problems(kind, document):
         return wrong
-    spec = document["spec"]
-    found = [*_edited(kind, spec, before), *_references(spec), *_provider(spec["provider"], providers)]
+    spec, namespace = document["spec"], document["metadata"]["namespace"]
+    found = [*_edited(kind, spec, before, namespace), *_references(spec), *_provider(spec["provider"], providers)]
     if found:
         return found
     contract = providers.contract(spec["provider"]["name"])
     version = contract.version(spec["provider"]["version"]) if contract else None
-    namespace = document["metadata"]["namespace"]
     own = (
         _record_set(spec, namespace, before, version) if kind == "RecordSet" else _zone(spec) if kind == "Zone" else ()
     )
     return list(own) or _payload(Target(kind), document, version)
 
 
-def _edited(kind: str, spec: Document, before: Document | None) -> Iterator[str]:
+def _edited(kind: str, spec: Document, before: Document | None, namespace: str) -> Iterator[str]:
     for name in IMMUTABLE[kind]:
         if before is not None and (name in before or name in _OPTIONAL) and before.get(name) != spec.get(name):
-            was = f" (it is {before[name]})" if isinstance(before.get(name), str) else ""
-            yield f"spec.{name}: is immutable{was}; give the manifest another metadata.name to replace the object"
+            yield f"spec.{name}: is immutable{_advice(name, before.get(name), spec.get(name), namespace)}"
+
+
+def _advice(name: str, old: object, new: object, namespace: str) -> str:
+    own = {"namespace": namespace}
+    if isinstance(old, dict) and isinstance(new, dict) and own | old == own | new:
+        written = ", ".join(f"{field}: {old[field]}" for field in ("namespace", "name") if field in old)
+        return f", also in how it is written; keep this object and write {name}: {{{written}}}"
+    was = f" (it is {old})" if isinstance(old, str) else ""
+    return f"{was}; give the manifest another metadata.name to replace the object"
 
 
 def _references(spec: Document) -> Iterator[str]:

@@ -29,6 +29,10 @@ class Remark(Enum):
         "annotation dns.appthrust.io/deletion-policy=Retain, and delete the RecordSets:"
     )
     RENAMED = "These get a new object name, because the old one is in use:"
+    SPELLING = (
+        "In the Zone's own namespace, zoneRef works with and without `namespace`, but cannot change later. If you have "
+        "manifests from `keep`, apply them first and run this again. If Git has the other spelling, replace this one:"
+    )
     NULLS = (
         "These manifests have `null` values, so that kubectl apply removes added fields. For server-side apply, as "
         "in Flux, delete those lines:"

@@ -8,7 +8,7 @@ from itertools import groupby
 from kubectl_dns import claims
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.history.writes import History, Subject, key_of, shown_gap
-from kubectl_dns.undo import context, manifests, selection
+from kubectl_dns.undo import context, manifests, selection, spelling
 from kubectl_dns.undo.decision import decide, title
 from kubectl_dns.undo.notes import Note, Remark, Step
 from kubectl_dns.undo.records import Record, Reversal, excludes, records_of
@@ -49,6 +49,8 @@ class UndoPlan:
 
 def plan(history: History, question: Question, around: Surroundings) -> UndoPlan:
     """Return the manifests and steps that bring back the earlier state."""
+    if history.zone is None and not history.pages:  # named only by a misspelt zoneRef
+        return UndoPlan()
     records = records_of(history, around.record_sets)
     reversals, taken = _selected(history, records, question), set(map(claims.key_of, around.record_sets))
     found = UndoPlan(is_relevant=bool(reversals))
@@ -66,7 +68,8 @@ def plan(history: History, question: Question, around: Surroundings) -> UndoPlan
             else:
                 _add(found, result, reversal, taken)
                 found.notes += _successors(reversal.record, by_name[reversal.record.key[0]])
-    found.notes += _prerequisites(history, found.manifests, around)
+    found.manifests, guesses = spelling.like_the_others(history.key, found.manifests, around.record_sets)
+    found.notes += [*guesses, *_prerequisites(history, found.manifests, around)]
     if start := question.since or _start(reversals):
         found.notes += [Note(Step.GAP, shown_gap(gap)) for gap in history.gaps(start)]
     if question.since:

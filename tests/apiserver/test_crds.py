@@ -371,6 +371,25 @@ def test_an_immutable_field_cannot_be_changed(
         kube.replace(changed(stored, **changes))
 
 
+@pytest.mark.parametrize(("document", "field"), [(RECORD_SET, "zoneRef"), (ZONE, "zoneClassRef")])
+@pytest.mark.parametrize(
+    ("before", "after", "written"),
+    [
+        ({"name": "x"}, {"namespace": NAMESPACE, "name": "x"}, "{name: x}"),
+        ({"namespace": NAMESPACE, "name": "x"}, {"name": "x"}, f"{{namespace: {NAMESPACE}, name: x}}"),
+    ],
+)
+def test_another_spelling_of_a_reference_is_not_answered_with_a_deletion(
+    kube: Kube, document: Document, field: str, before: Document, after: Document, written: str
+) -> None:
+    stored = kube.create(changed(renamed(document), **{f"spec__{field}": before}))
+
+    with pytest.raises(KubeError) as refusal:
+        kube.replace(changed(stored, **{f"spec__{field}": after}))
+
+    assert_cause(refusal.value, f"spec.{field}", f"keep this object and write {field}: {written}")
+
+
 def test_status_is_written_only_through_its_subresource(kube: Kube) -> None:
     condition = {
         "type": "Accepted",

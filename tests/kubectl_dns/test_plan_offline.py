@@ -85,6 +85,11 @@ def test_a_typo_is_refused_with_file_field_and_right_form(wrong: Document, said:
         ([RECORD_SET, RECORD_SET], [], "new.yaml already has RecordSet team-a/www; give each its own name"),
         ([record_set("TXT", values=["x"])], [RECORD_SET], "spec.type: is immutable (it is A)"),
         ([changed(ZONE, spec__domainName="example.org")], [ZONE], "spec.domainName: is immutable"),
+        (
+            [changed(RECORD_SET, spec__zoneRef__namespace="team-a")],
+            [RECORD_SET],
+            "keep this object and write zoneRef: {name: example-com}",
+        ),
         ([ZONE, TENANT], [], "RecordSet namespace is not allowed"),
         ([shared("api"), TENANT], [shared("www"), TENANT], "RecordSet name is not allowed"),
         ([shared("api", dns="yes"), TENANT], [], "RecordSet name is not allowed"),

@@ -293,6 +293,41 @@ def test_a_manifest_is_rebuilt_from_the_history_alone(monkeypatch: pytest.Monkey
     assert (ended.out + ended.err).replace("\n", "").isprintable()
 
 
+SHORT, LONG = {"name": "public"}, {"namespace": "dns", "name": "public"}
+
+
+@pytest.mark.parametrize(
+    ("others", "expected", "is_guess"),
+    [
+        ([SHORT], SHORT, False),
+        ([LONG], LONG, False),
+        ([SHORT, SHORT, LONG], SHORT, True),
+        ([{"name": "another"}], LONG, True),
+        ([], LONG, True),
+    ],
+)
+def test_in_the_namespace_of_the_zone_a_rebuilt_reference_is_written_like_the_others(
+    monkeypatch: pytest.MonkeyPatch, others: list[Document], expected: Document, *, is_guess: bool
+) -> None:
+    stored = (
+        live(a(1), f"h{n}", metadata__namespace="dns", spec__name=f"h{n}", spec__zoneRef=one, status={})
+        for n, one in enumerate(others)
+    )
+    RecordedCluster(monkeypatch, OLD_ZONE, page(write(11, a(1), None, recordSet=ref(namespace="dns"))), *stored)
+
+    ended = undo("dns/www")
+
+    assert (yaml.safe_load(ended.out)["spec"]["zoneRef"], "zoneRef" in ended.err) == (expected, is_guess)
+
+
+def test_a_record_set_of_a_misspelt_zone_has_no_change(monkeypatch: pytest.MonkeyPatch) -> None:
+    RecordedCluster(monkeypatch, OLD_ZONE, live(a(1), spec__zoneRef__name="pubilc", status={}))
+
+    ended = undo("team-a/www")
+
+    assert (ended.status, "the history has no change" in ended.err) == (1, True)
+
+
 def test_an_existing_record_set_keeps_its_metadata_and_immutable_fields(monkeypatch: pytest.MonkeyPatch) -> None:
     stored = live(a(2), metadata__labels={"app": "shop"}, spec__adoption={"enabled": True})
     RecordedCluster(monkeypatch, OLD_ZONE, page(EDIT), stored)

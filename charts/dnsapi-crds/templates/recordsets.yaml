@@ -259,6 +259,10 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: 'zoneRef is immutable: create another object and delete this one'
+                  messageExpression: 'self.name != oldSelf.name || has(self.__namespace__) == has(oldSelf.__namespace__)
+                    ? ''zoneRef is immutable: create another object and delete this one'' : ''zoneRef is immutable,
+                    also in how it is written. If you mean the same, keep this object and write zoneRef: {'' + (has(oldSelf.__namespace__)
+                    ? ''namespace: '' + oldSelf.__namespace__ + '', '' : '''') + ''name: '' + oldSelf.name + ''}'''
                   rule: self == oldSelf
               provider:
                 description: The Provider and version that options and adoption are written for. Immutable.

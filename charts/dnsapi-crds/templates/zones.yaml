@@ -205,6 +205,12 @@ spec:
               rule: self.domainName == oldSelf.domainName
             - fieldPath: .zoneClassRef
               message: 'zoneClassRef is immutable: create another object and delete this one'
+              messageExpression: 'self.zoneClassRef.name != oldSelf.zoneClassRef.name || has(self.zoneClassRef.__namespace__)
+                == has(oldSelf.zoneClassRef.__namespace__) ? ''zoneClassRef is immutable: create another object
+                and delete this one'' : ''zoneClassRef is immutable, also in how it is written. If you mean the
+                same, keep this object and write zoneClassRef: {'' + (has(oldSelf.zoneClassRef.__namespace__) ?
+                ''namespace: '' + oldSelf.zoneClassRef.__namespace__ + '', '' : '''') + ''name: '' + oldSelf.zoneClassRef.name
+                + ''}'''
               rule: self.zoneClassRef == oldSelf.zoneClassRef
             - fieldPath: .provider
               message: 'provider is immutable: create another object and delete this one'

@@ -2,6 +2,7 @@
 
 from pydantic import ConfigDict, Field
 
+from libdnsapi.api._references import immutable_reference
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns.bodies import MAX_VALUES, TYPES_WITH_OWN_BODY, DomainName, RecordContent, RecordType
 from libdnsapi.api.dns.notices import MAX_WARNINGS, Delegation, StatusWarning
@@ -62,7 +63,7 @@ class RecordSetSpec(RecordContent):
         json_schema_extra=validations(*_ONLY_OWN_BODY, *_BODY_REQUIRED, _RDATA, *_DELEGATION, _KEEPS_SET_IDENTIFIER)
     )
 
-    zone_ref: LocalRef = Field(json_schema_extra=immutable_field("zoneRef"))
+    zone_ref: LocalRef = Field(json_schema_extra=validations(immutable_reference("zoneRef")))
     """The Zone; its namespace defaults to the RecordSet's. Immutable."""
     provider: ProviderRef = Field(json_schema_extra=immutable_field("provider"))
     """The Provider and version that options and adoption are written for. Immutable."""

@@ -4,6 +4,7 @@ from typing import Annotated, Literal
 
 from pydantic import ConfigDict, Field
 
+from libdnsapi.api._references import immutable_reference
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, Pause, StatusWarning
@@ -62,7 +63,11 @@ class AllowedRecordSetsRule(WireModel):
 class ZoneSpec(WireModel):
     """What the zone is and who may write into it."""
 
-    model_config = ConfigDict(json_schema_extra=validations(*immutable("domainName", "zoneClassRef", "provider")))
+    model_config = ConfigDict(
+        json_schema_extra=validations(
+            *immutable("domainName"), immutable_reference("zoneClassRef", in_parent=True), *immutable("provider")
+        )
+    )
 
     domain_name: ZoneDomain
     """The zone's apex: lower-case ASCII (Punycode for IDN) without a final dot. Immutable."""

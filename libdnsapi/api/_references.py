@@ -1,0 +1,22 @@
+"""The CRD rule for references that never change."""
+
+from pydantic.config import JsonDict
+
+from libdnsapi.api.schema import immutable, rule
+
+
+def immutable_reference(name: str, *, in_parent: bool = False) -> JsonDict:
+    """Return the rule for a reference whose namespace is optional.
+
+    CEL cannot see the object's namespace, so the two spellings cannot count as equal. But to replace the object for a
+    spelling would delete its records, so that case gets other advice.
+    """
+    new, old = (f"self.{name}", f"oldSelf.{name}") if in_parent else ("self", "oldSelf")
+    namespace = "__namespace__"  # CEL reserves the word
+    message = str(immutable(name)[0]["message"])
+    words = (
+        f"{new}.name != {old}.name || has({new}.{namespace}) == has({old}.{namespace}) ? '{message}' : "
+        f"'{name} is immutable, also in how it is written. If you mean the same, keep this object and write {name}: {{'"
+        f" + (has({old}.{namespace}) ? 'namespace: ' + {old}.{namespace} + ', ' : '') + 'name: ' + {old}.name + '}}'"
+    )
+    return rule(f"{new} == {old}", message, name if in_parent else "", words=words)
