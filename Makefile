@@ -172,7 +172,7 @@ e2e: $(VENV) ## the end-to-end suite on a fresh local stack of its own
 
 EXTERNAL_DNS ?= external-dns
 .PHONY: interop interop-bridge
-interop: interop-bridge ## the bridge, then a switch from a real ExternalDNS and back at each provider; EXTERNAL_DNS=PATH names its binary
+interop: interop-bridge ## the bridge, then a switch from a real ExternalDNS and back at Route 53, Cloudflare and BIND; EXTERNAL_DNS=PATH names its binary
 	$(call say,from ExternalDNS and back)
 	@EXTERNAL_DNS="$(EXTERNAL_DNS)" $(PY) -m e2e.stack run --directory .local/e2e -- $(PY) -m pytest -q $(E2E_ARGS) e2e/interop/test_external_dns.py
 

@@ -115,6 +115,17 @@ async def test_text_with_spaces_and_semicolons_is_one_string_and_can_be_deleted(
         assert (is_deleted(world, "text"), await dns.answer(TEXT)) == (True, None)
 
 
+@pytest.mark.parametrize("text", ["v=spf1 mx -all", "v=DMARC1; p=none"])
+async def test_a_wrong_form_of_text_leaves_no_pieces_and_the_status_names_the_right_one(dns: Dns, text: str) -> None:
+    async with bridge(dns, txt_form="Bare") as provider:
+        world = await TestedZone.open(provider)
+        await world.set_items(a("www"), txt("text", text, claim="text"))
+        await world.run()
+        await world.pass_time(A_WHILE)
+        assert (world.programmed("www"), await dns.answer(TEXT)) == ("True Programmed", None)
+        assert "to QuotedWrites" in world.message("text")
+
+
 async def test_no_text_is_written_until_the_identity_says_how(dns: Dns) -> None:
     async with bridge(dns, txt_form=None) as provider:
         world = await TestedZone.open(provider)

@@ -31,12 +31,12 @@ apiVersion: dns.appthrust.io/v1alpha1
 kind: RecordSet
 metadata:
   namespace: bridge-platform
-  name: spf
+  name: note
 spec:
   zoneRef: {name: example-net}
   provider: {name: bridge.dns.appthrust.io, version: v1alpha1}
   type: TXT
-  name: "@"
+  name: note
   ttl: 3600
   txt:
-    values: [v=spf1 -all]
+    values: [published by dnsapi]
