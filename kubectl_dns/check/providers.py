@@ -67,7 +67,7 @@ def accounts(cluster: Cluster, providers: Sequence[InstalledProvider]) -> Findin
     wrong = [(one, provider) for one, provider in found if _summary(one).state is not State.LIVE]
     if wrong:
         wrong.sort(key=lambda one: _summary(one[0]).state.passes)
-        named = some([f"{_name(one)} {_summary(one).reason}".rstrip() for one, _ in wrong])
+        named = some([f"{_name(one)} {_unclaimed(one, its) or _summary(one).reason}".rstrip() for one, its in wrong])
         message = "; ".join((f"{len(wrong)} of {len(found)} are not ready: {named}", *unread))
         first, provider = wrong[0]
         result = ExplanationResult.WAIT if _summary(first).state.passes else ExplanationResult.FAIL
@@ -75,7 +75,8 @@ def accounts(cluster: Cluster, providers: Sequence[InstalledProvider]) -> Findin
         hint = f"kubectl describe {first['kind'].lower()} {first['metadata']['name']}{where}"
         # An instance cannot tell a denial from other failures, so it has no alert for it.
         alert = "Unavailable" if provider.row and provider.row.has_instances else "Denied"
-        return Finding("accounts", result, message, provider.page(alert), hint)
+        page = "troubleshooting.md" if _unclaimed(first, provider) else provider.page(alert)
+        return Finding("accounts", result, message, page, hint)
     ready = [f"{len(found)} of {len(found)} are ready"] if found or not unread else []
     result = ExplanationResult.UNKNOWN if unread else ExplanationResult.OK
     return Finding("accounts", result, "; ".join((*ready, *unread)))
@@ -88,6 +89,12 @@ def _identities(cluster: Cluster, group: str, kind: str) -> list[Document]:
             if resource["kind"] == kind and "/" not in resource["name"]:
                 return cluster.list(resource["name"], group=version["groupVersion"])
     raise RequestError(f"{group} has no kind {kind}", NOT_FOUND)
+
+
+def _unclaimed(identity: Document, provider: InstalledProvider) -> str:
+    """Return a remark if the instance that an identity names has not checked its current spec."""
+    is_unchecked = provider.row and provider.row.has_instances and not _summary(identity).reason
+    return f"(no instance {identity['spec']['instance']} has checked it; see spec.instance)" if is_unchecked else ""
 
 
 def _name(identity: Document) -> str:

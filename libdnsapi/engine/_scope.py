@@ -16,8 +16,8 @@ class Scoped(Protocol):
         """Return False if the identity is for another process."""
         ...
 
-    def served(self) -> str:
-        """Return which identities it serves."""
+    def served(self, other: Any) -> str:  # noqa: ANN401 — as above
+        """Return which identities it serves, and how this other one differs."""
         ...
 
 
@@ -32,6 +32,6 @@ def scope_of(adapter: Scoped) -> Unserved:
     def unserved(identity: Identity | None) -> str:
         if identity is None or adapter.serves(identity):
             return ""
-        return f"is not served by the controller that the ZoneClass names. It serves only {adapter.served()}"
+        return f"is not served by the controller that the ZoneClass names. It serves only {adapter.served(identity)}"
 
     return unserved if hasattr(adapter, "serves") else serves_all

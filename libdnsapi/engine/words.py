@@ -22,6 +22,8 @@ class Terms:
     """The provider's word for a network in which a private zone answers, such as VPC."""
     missing_zone: str = ""
     """With `Traits.grants_zones`: a sentence that says what to do if the identity has no zone of a domain."""
+    unlisted: str = ""
+    """Sentences about why an accepted record set may not be listed."""
 
     @property
     def subject(self) -> str:

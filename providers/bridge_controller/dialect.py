@@ -16,6 +16,10 @@ class BridgeDialect(ZoneFileDialect):
         change="ApplyChanges",
         account="instance",
         missing_zone="Add the domain to spec.zones of the BridgeIdentity.",
+        unlisted=(
+            "If it never lists this type, remove the type from spec.types of the BridgeIdentity, and the record by "
+            "hand. A record that it does not list may also be in the way."
+        ),
     )
     traits = Traits(guard=Guard.NONE, grants_zones=True, bulk=True, adjusts_ttl=True, best_effort=True)
 

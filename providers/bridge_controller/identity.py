@@ -37,9 +37,9 @@ class BridgeIdentities(IdentityAdapter[BridgeIdentity]):
         """Return True for the identities of this instance."""
         return identity.spec.instance == self._settings.instance
 
-    def served(self) -> str:
+    def served(self, other: BridgeIdentity) -> str:
         """Say which identities these are."""
-        return f"those with spec.instance {self._settings.instance}"
+        return f"those with spec.instance {self._settings.instance}, and this one has {other.spec.instance}"
 
     def refusal(self, identity: BridgeIdentity) -> Verdict | None:
         """Refuse namespaces that may not use the provider's credentials, and zones that can never work."""

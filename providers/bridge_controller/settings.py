@@ -1,6 +1,7 @@
 """The settings of one instance of the bridge: options, or environment variables with DNSAPI_BRIDGE_."""
 
 import re
+from dataclasses import replace
 from datetime import timedelta
 from ipaddress import ip_address
 from typing import ClassVar, Self
@@ -11,6 +12,7 @@ from pydantic_settings import SettingsConfigDict
 
 from libdnsapi.api.bridge import names
 from libdnsapi.engine.settings import ControllerName, EngineSettings, Names, ProviderName
+from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
 from libdnsapi.runtime.settings import Duration
 
 _UNNAMED = "controller"
@@ -49,6 +51,11 @@ class BridgeSettings(EngineSettings):
     """Maximum size of the provider's list of records, in bytes. A record set takes about 100."""
     credential_retry_interval: Duration = Field(timedelta(seconds=15), ge=timedelta(seconds=1))
     """How soon an identity that failed is checked again. The provider's container often starts after ours."""
+
+    @property
+    def zone_units(self) -> ZoneUnitSettings:
+        """The settings of the zone controller."""
+        return replace(super().zone_units, longest_call=self.api_timeout)
 
     @field_validator("instance")
     @classmethod

@@ -8,6 +8,7 @@ from pydantic import ValidationError
 
 from bridge_controller.settings import BridgeSettings, loopback_url
 from e2e.emulators.bridge.api import InProcess
+from libdnsapi.engine._scope import scope_of
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.identity.plan import failed
 from libdnsapi.testing.clock import FakeClock
@@ -121,3 +122,7 @@ async def test_after_a_failed_list_a_check_does_not_trust_an_earlier_one() -> No
     with pytest.raises(ServiceError, match="status 500"):
         await ours.check(identity())
     assert doubts == [identity().key]
+
+
+def test_a_class_is_told_both_instances() -> None:
+    assert scope_of(adapter(None))(identity(instance="hoem")).endswith("spec.instance home, and this one has hoem")

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, cast
 import dns.resolver
 import pytest
 
-from kubectl_dns.check import delegations, leaders, pods
+from kubectl_dns.check import delegations, leaders, pods, providers
 from kubectl_dns.check.finding import Finding
 from kubectl_dns.check.providers import InstalledProvider
 from kubectl_dns.claims import Document
@@ -147,3 +147,13 @@ def test_an_instance_without_a_leader_fails_if_a_class_needs_it(
     _core, *found = leaders.findings(cast("Cluster", Listed(objects)), "dns", [InstalledProvider(BRIDGE_GROUP, ())])
 
     assert {one.id: one.result for one in found} == results
+
+
+def test_an_identity_that_no_instance_has_checked_names_its_instance(monkeypatch: pytest.MonkeyPatch) -> None:
+    identity = {"kind": "BridgeIdentity", "metadata": {"name": "home"}, "spec": {"instance": "hoem"}}
+    monkeypatch.setattr(providers, "_identities", lambda *_: [identity])
+    bridge = InstalledProvider(BRIDGE_GROUP, ((BRIDGE_GROUP, "BridgeIdentity"),))
+
+    found = providers.accounts(cast("Cluster", Listed({})), [bridge])
+
+    assert (found.page, "no instance hoem has checked it" in found.message) == ("troubleshooting.md", True)

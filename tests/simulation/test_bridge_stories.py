@@ -129,3 +129,12 @@ def test_a_record_whose_successor_fails_is_put_back(silently: bool) -> None:
         assert (answers(s, "www", "A"), WWW in s.claims) == (["192.0.1.1"], True)
         s.time.wait(600)
         assert (bool(answers(s, "www", "CNAME")), WWW in s.claims) == (True, False)
+
+
+def test_the_history_marks_the_repetitions_of_an_ignored_write() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.ignore_writes(200)
+        publish(s)
+        s.time.wait(130)
+        marks = [bool(entry.get("unconfirmed")) for entry in s.world.judge.stored_entries]
+        assert marks == [False, True, True]

@@ -103,7 +103,7 @@ class HistoryRecorder:
             "recordSet": self._record_set(change.writer or change.leaver, snapshot),
             "replaced": self._record_set(change.leaver if change.writer else None, snapshot),
             "childZone": self._child_zone(change) if change.key.type == "NS" else None,
-            "unconfirmed": not call.confirmed,
+            "unconfirmed": not call.confirmed or _was_ignored(change, snapshot),
         }
         return _present(fields)
 
@@ -145,6 +145,12 @@ class HistoryRecorder:
             old=old,
             new=new,
         )
+
+
+def _was_ignored(change: SetChange, snapshot: ZoneSnapshot) -> bool:
+    """Return True if the provider accepted this same write before without effect, so that its answer says nothing."""
+    affected = change.writer or change.leaver
+    return snapshot.dialect.traits.best_effort and affected is not None and affected.again
 
 
 def _present(fields: JsonObject) -> JsonObject:

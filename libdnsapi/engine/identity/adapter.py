@@ -42,8 +42,9 @@ class IdentityAdapter(ServiceSource[IdentityT_contra], Protocol[IdentityT_contra
         del identity
         return True
 
-    def served(self) -> str:
-        """Return which identities `serves` accepts. The text completes the sentence "It serves only ..."."""
+    def served(self, other: IdentityT_contra) -> str:
+        """Return which identities `serves` accepts, unlike `other`. The text completes "It serves only ..."."""
+        del other
         return "other ones"
 
     def refusal(self, identity: IdentityT_contra) -> Verdict | None:

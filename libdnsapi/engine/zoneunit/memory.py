@@ -141,6 +141,8 @@ class ZoneMemory:
     """Since when statuses and polling wait for a small change that the budget is about to allow."""
     circumstances: tuple[object, ...] = ()
     """The inputs of failed calls. When they change, these calls are tried again at once."""
+    identity_generation: int | None = field(default=None, kw_only=True)
+    """With `Traits.grants_zones`: the identity's generation at the last observation."""
     allows_adoption: bool = field(default=False, kw_only=True)
     """Whether the Zone allowed adoption at the last decision."""
     sent_at: datetime | None = None
@@ -252,6 +254,12 @@ class ZoneMemory:
                 key: rejection for key, rejection in self.rejections.items() if rejection.retry_at in (None, AT_ONCE)
             }
             self.circumstances = circumstances
+
+    def note_identity(self, generation: int) -> None:
+        """Compare the zone after an edit of an identity that names its zones: it may show them differently now."""
+        if self.identity_generation not in (None, generation):
+            self.refresh_at = self.list_at = None
+        self.identity_generation = generation
 
     def note_permission(self, *, allows_adoption: bool) -> None:
         """Decide about all names again if the annotation allow-adoption has changed."""

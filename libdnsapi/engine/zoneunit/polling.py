@@ -90,6 +90,7 @@ def _count_lost_answers(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
             continue
         # Another process with another clock may have sent it.
         over_at = min(change.submitted_at, snapshot.now) + snapshot.settings.unconfirmed_wait
+        over_at = max(over_at, snapshot.now + snapshot.settings.longest_call)
         if snapshot.now >= memory.answer_missing(change.ref, over_at):
             memory.settle(change.ref, _names(change, snapshot, memory), confirmed=False)
 

@@ -180,6 +180,8 @@ class ZoneUnitReconciler:
         circumstances = _circumstances(snapshot)
         if circumstances != memory.circumstances and not snapshot.state.account:
             memory.zone_in_doubt()  # it may have been found in another account
+        if self._dialect.traits.grants_zones and snapshot.identity is not None:
+            memory.note_identity(snapshot.identity.metadata.generation)
         memory.give_new_chance(circumstances)
         memory.note_request(snapshot)
         is_newly_allowed = snapshot.allows_adoption and not memory.allows_adoption

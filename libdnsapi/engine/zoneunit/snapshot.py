@@ -226,6 +226,8 @@ class ZoneUnitSettings:
     """A change is reported in slices only if it has been pending for this long."""
     unconfirmed_wait: timedelta = timedelta(seconds=30)
     """How long a call without an answer may still take effect."""
+    longest_call: timedelta = field(default=timedelta(), kw_only=True)
+    """The timeout of calls, if it can exceed `unconfirmed_wait`. A crashed process may have just begun one."""
     read_lag: timedelta = field(default=timedelta(minutes=10), kw_only=True)
     """How long reads may show the state before a change, as a secondary DNS server does."""
     restore_lull: timedelta = timedelta(seconds=10)

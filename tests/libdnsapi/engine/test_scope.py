@@ -23,7 +23,7 @@ class OtherProcess(ExampleAdapter):
     def serves(self, _: Identity) -> bool:
         return False
 
-    def served(self) -> str:
+    def served(self, _: Identity) -> str:
         return "those of the instance b"
 
 

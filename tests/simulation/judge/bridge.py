@@ -47,7 +47,13 @@ class BridgeJudge(Judge):
         super().__init__(*args, **kwargs)
         self.ownership = BridgeOwnership(self.objects, self.zone, self._provider)
         self._ttls: dict[str, int] = {}
+        self._pages: dict[str, list[Document]] = {}
         self._deleted_while_refused: set[Claim] = set()
+
+    @property
+    def stored_entries(self) -> list[Document]:
+        """The history as users see it."""
+        return [entry for page in self._pages.values() for entry in page]
 
     def broken(self, promise: str, what: str) -> None:
         """A Zone that is not accepted admits no successor."""
@@ -84,6 +90,7 @@ class BridgeJudge(Judge):
             self._ttls[document["metadata"]["uid"]] = document["spec"]["ttl"]
             document = _claim_without_ttl(document)
         elif kind == "ZoneHistory":
+            self._pages[document["metadata"]["name"]] = document["spec"]["entries"]
             document = self._page_without_ttls(document)
         super().object_changed(kind, event, document)
         statuses = self._unit.get("status", {}).get("zone", {}), self.objects.zone.get("status", {})

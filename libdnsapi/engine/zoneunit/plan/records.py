@@ -230,6 +230,8 @@ def _absence_is_unproven(item: Item, context: NameContext) -> bool:
 
     A provider without a guard may answer with an empty list instead of an error.
     """
+    if any(each.key.set_key == item.set_key for each in context.records.get(item.name, ())):
+        return False  # it is there, but can no longer be ours
     may_exist = (item.facts.mark is not None or item.key in context.intents) and context.left.get(item.key) != ""
     return may_exist and context.dialect.traits.guard is Guard.NONE and item.name not in context.read_again
 

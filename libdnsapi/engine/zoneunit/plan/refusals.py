@@ -97,6 +97,8 @@ def is_repeated(item: Item, observed: RecordSet | None, draft: NameDraft, contex
     found = "nothing" if observed is None else shown(observed, context.dialect)
     what = "this record set" if repeat.digest else "the deletion"
     why = _IGNORED if context.dialect.traits.best_effort else _ALTERED
+    if observed is None and context.dialect.words.unlisted:
+        why = f"{context.dialect.words.unlisted} {why}"
     message = (
         f"{context.dialect.words.provider} accepted {what} but shows {found}. {why} It is sent again from time to time."
     )

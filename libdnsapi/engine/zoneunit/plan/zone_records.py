@@ -218,9 +218,7 @@ def _note_deletions(snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork
             note = f"The record set {item.name} {item.type} was deleted at {provider}."
             work.notices.append(Notice("RecordSet", key, "ExternalResourceDeleted", note, "Delete"))
         elif same_set(item, there) is None:
-            work.notices.append(
-                _retained(item, "was given a routing policy or other settings that dnsapi did not write")
-            )
+            work.notices.append(_retained(item, f"has become one that dnsapi cannot manage ({there[0].foreign})"))
         elif context.is_shared and not _has_heir(item, snapshot):
             work.notices.append(_retained(item, "has content that this RecordSet did not write, in a shared zone"))
 

@@ -1,10 +1,14 @@
 """Writes that the provider ignores, stores with another TTL, or answers with an error after it has applied them."""
 
+import asyncio
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 
+from bridge_controller.settings import BridgeSettings
 from libdnsapi.testing.items import a, leaving
+from tests.bridge_controller.builders import zone
 from tests.libdnsapi.engine.bridged.world import COMPARISON, PROGRAMMED, BridgedZone, bridged
 
 OLD, NEW = "192.0.2.1", "192.0.2.2"
@@ -133,3 +137,37 @@ async def test_a_record_without_a_ttl_can_be_adopted(adoption: dict, ttl: int) -
     await world.publish(a("www", adoption={"enabled": True, **adoption}))
     assert (world.programmed("www"), world.fake.records["www.example.com", "A"]["recordTTL"]) == (PROGRAMMED, ttl)
     assert ["has stored no TTL" in each for each in world.warnings("www")] == [True] * (not ttl)
+
+
+async def test_after_a_crash_a_call_gets_its_whole_timeout() -> None:
+    world = await bridged()
+    ours = BridgeSettings(instance="home", api_timeout=timedelta(minutes=2), _cli_parse_args=False).zone_units
+    world.settings, world.crashes_in_write = replace(world.settings, longest_call=ours.longest_call), True
+    await world.set_items(a("www"))
+    with pytest.raises(asyncio.CancelledError):
+        await world.step()
+    world.crashes_in_write = False
+    world.start()
+    await world.set_items(leaving(a("www")))
+    await world.run_for(timedelta(seconds=115))
+    world.stranger_puts("www", OLD)  # the call of the crashed process ends
+    await world.run_for(timedelta(minutes=1))
+    assert (world.is_deleted("www"), world.records) == (True, {})
+
+
+async def test_a_record_that_becomes_the_witness_says_so_at_once_and_stays() -> None:
+    world = await bridged(a("www"))
+    world.put_identity(generation=2, judged=2, zones=[zone(name="www", type_="A")])
+    await world.run_for(timedelta(seconds=1))
+    assert (world.programmed("www"), "the witness" in world.message("www")) == ("False ProviderConflict", True)
+    await world.set_items(leaving(a("www")))
+    await world.run_for(timedelta(seconds=1))
+    assert (world.is_deleted("www"), world.records) == (True, {"www": [OLD]})
+    assert ["the witness" in each.note for each in world.events if each.reason == "ExternalResourceRetained"] == [True]
+
+
+async def test_a_type_that_is_never_listed_points_to_the_identity() -> None:
+    world = await bridged(unlisted_types={"A"})
+    await world.set_items(a("www"))
+    await world.run_for(timedelta(seconds=70))
+    assert "remove the type from spec.types" in world.message("www")

@@ -1,5 +1,6 @@
 """A zone that the engine serves through the real bridge and its fake provider."""
 
+import asyncio
 from datetime import timedelta
 
 from bridge_controller.dialect import DIALECT
@@ -20,7 +21,7 @@ class BridgedZone(ZoneWorld):
 
     def __init__(self, **switches: object) -> None:
         self.fake = provider_with_zone(overwrites=True, **switches)
-        self.call_takes = timedelta()
+        self.call_takes, self.crashes_in_write = timedelta(), False
         self._transport = InProcess(self.fake)
         spec = {"instance": "home", "zones": [zone()]}
         super().__init__(DIALECT, adapter(self), identities=BRIDGE_IDENTITY_KIND, identity=spec)
@@ -28,6 +29,8 @@ class BridgedZone(ZoneWorld):
 
     async def send(self, method: str, path: str, body: bytes | None) -> tuple[int, bytes]:
         self.clock.jump(self.call_takes)
+        if self.crashes_in_write and (method, path) == ("POST", "/records"):
+            raise asyncio.CancelledError
         return await self._transport.send(method, path, body)
 
     async def publish(self, *items: JsonObject) -> None:
