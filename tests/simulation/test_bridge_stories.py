@@ -123,7 +123,7 @@ def test_a_change_of_type_whose_second_call_fails_is_in_the_history() -> None:
 def test_a_record_whose_successor_fails_is_put_back(silently: bool) -> None:
     with Simulation("bridge") as s:
         publish(s)
-        s.bridge.reject_successors("CNAME", 400, silently=silently)
+        s.bridge.reject_successors(400, silently=silently)
         s.tenants.replace(WWW, "CNAME")
         s.time.wait(390)
         assert (answers(s, "www", "A"), WWW in s.claims) == (["192.0.1.1"], True)
@@ -138,3 +138,15 @@ def test_the_history_marks_the_repetitions_of_an_ignored_write() -> None:
         s.time.wait(130)
         marks = [bool(entry.get("unconfirmed")) for entry in s.world.judge.stored_entries]
         assert marks == [False, True, True]
+
+
+def test_a_record_that_somebody_has_edited_is_put_back_as_it_was_and_still_ours() -> None:
+    with Simulation("bridge") as s:
+        publish(s)
+        s.stranger.write("edit", "www", "A")
+        s.bridge.reject_successors(100)
+        s.tenants.replace(WWW, "CNAME")
+        s.time.wait(60)
+        assert answers(s, "www", "A") == ["192.0.9.1"]
+        s.time.wait(400)
+        assert not answers(s, "www", "A")

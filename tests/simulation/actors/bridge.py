@@ -62,10 +62,10 @@ class Bridge:
         """Answer the next write with a 500 after so many values, or after all if it has fewer."""
         self._server.breaks_after.append(after)
 
-    def reject_successors(self, type_: str, seconds: float, *, silently: bool = False) -> None:
-        """Fail to create this type right after a deletion that made room for it. The next try may come much later."""
+    def reject_successors(self, seconds: float, *, silently: bool = False) -> None:
+        """Fail to create a record right after a deletion that made room for it. The next try may come much later."""
         zone = self._world.zone
-        self._server.rejects[type_] = zone.now + seconds, silently
+        self._server.rejects = zone.now + seconds, silently
         zone.clock.loop.call_later(seconds, zone.out_of_order, seconds + 5 * RETRY)
 
     def raise_ttls(self, minimum: int) -> None:

@@ -16,6 +16,7 @@ class BridgeAuthor(Author):
         self._types = ("NS", "SRV", "CNAME", "TXT") if seed % 4 == 3 else TYPES
         self._own_faults = self._random.sample(self._bridge_faults(), self.one(2, 3, 7))
         self._has_second_instance = seed % 3 == 0
+        self._rejects_successors = seed % 5 == 4
 
     def _opening(self) -> Iterator[Step]:
         if self._has_second_instance:
@@ -31,7 +32,17 @@ class BridgeAuthor(Author):
             yield from self._about_the_witness()
         if self._has_second_instance and self._random.random() < 0.08:
             yield step("bridge.misdirect_class", self.one(0.1, 5, 100))
+        if self._rejects_successors and self._random.random() < 0.1:
+            yield from self._failing_change_of_type()
         yield from super()._events(objects)
+
+    def _failing_change_of_type(self) -> Iterator[Step]:
+        one = self.one
+        name, (old, new) = one("www", "api", "shop"), one(("A", "CNAME"), ("CNAME", "A"), ("CNAME", "TXT"))
+        yield step("tenants.create", "dns", name, old, size=one(1, 3))
+        yield step("time.wait", one(5, 60))
+        yield step("bridge.reject_successors", one(40, 400), silently=one(False, True))
+        yield step("tenants.replace", f"dns/{name}-{old.lower()}", new)
 
     def _about_the_witness(self) -> Iterator[Step]:
         one = self.one
@@ -68,8 +79,5 @@ class BridgeAuthor(Author):
             lambda: step("bridge.ignore_writes", one(1, 1, 5, 40, 40, 800)),
             lambda: step("bridge.break_write", after=one(0, 1, 1, 2, 3)),
             lambda: step("bridge.break_write", after=1000),
-            lambda: step(
-                "bridge.reject_successors", one("CNAME", *self._types), one(40, 400), silently=one(False, True)
-            ),
             lambda: step("bridge.raise_ttls", one(0, 450, 900)),
         ]

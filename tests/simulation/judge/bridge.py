@@ -5,12 +5,13 @@ The usual rules see no TTLs here, because the provider may change them. `_check_
 
 from collections.abc import Container
 from copy import deepcopy
+from dataclasses import replace
 from math import inf
-from typing import Any
+from typing import Any, NamedTuple
 
 from tests.simulation.judge.history import _seconds
 from tests.simulation.judge.judge import Judge
-from tests.simulation.judge.objects import Claim, Document, condition
+from tests.simulation.judge.objects import Claim, Content, Document, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.world.bridge import TTL, WITNESS, SimulatedBridge
 from tests.simulation.world.records import Key, at
@@ -18,6 +19,15 @@ from tests.simulation.world.zone import Write
 
 PUT_BACK = 5
 """Seconds from the start of a change until its old record sets are back."""
+
+
+class Before(NamedTuple):
+    """A record set before our last write of it."""
+
+    sent_at: float
+    content: Content
+    owners: set[Claim]
+    is_ours: bool
 
 
 class BridgeOwnership(Ownership):
@@ -47,6 +57,7 @@ class BridgeJudge(Judge):
         super().__init__(*args, **kwargs)
         self.ownership = BridgeOwnership(self.objects, self.zone, self._provider)
         self._ttls: dict[str, int] = {}
+        self._before: dict[Key, Before] = {}
         self._pages: dict[str, list[Document]] = {}
         self._deleted_while_refused: set[Claim] = set()
 
@@ -64,9 +75,36 @@ class BridgeJudge(Judge):
     def written(self, write: Write) -> None:
         if write.ours and WITNESS in changed_keys(write):
             self.broken("Strangers are safe", "the witness was written")
+        keys = changed_keys(write)
+        if write.ours and all(self._is_put_back(write, key) for key in keys):
+            self._put_back(write, keys)
+            return
+        for key in keys if write.ours else ():
+            owners, is_ours = set(self.ownership.owners[key]), bool(self.ownership.ours_at(key))
+            self._before[key] = Before(write.sent_at, content(at(write.before, key)), owners, is_ours)
         self.ownership.unfinished = {each.key for each in write.after.values()}
         super().written(write)
         self.ownership.unfinished = ()
+
+    def _is_put_back(self, write: Write, key: Key) -> bool:
+        """Return True if a write only brings back values that an earlier call of the same change has deleted."""
+        before = self._before.get(key)
+        if before is None or before.sent_at != write.sent_at or at(write.before, key):
+            return False
+        return content(at(write.after, key)) <= before.content
+
+    def _put_back(self, write: Write, keys: list[Key]) -> None:
+        """The records are what they were before, also if that was drift. The history has only their deletion."""
+        ownership = self.ownership
+        is_whole = all(content(at(write.after, key)) == self._before[key].content for key in keys)
+        self.history.written(replace(write, ours=is_whole))
+        ownership.note(write, keys)
+        self.last_write = self.objects.now
+        for key in keys:
+            before, records = self._before[key], at(write.after, key)
+            ownership.wrote(records, (claim for claim in before.owners if claim.gone_at == inf))
+            if not before.is_ours or not ownership.owners[key]:
+                ownership.ours -= {record.id for record in records}
 
     def check(self) -> None:
         while self.server.rejected and self.server.rejected[0][0] + PUT_BACK < self.objects.now:

@@ -25,7 +25,7 @@ TTL = 300
 """The TTL of all records in the provider's log. The real ones are in `SimulatedBridge.ttls`."""
 PAIRED = 5.5
 """Seconds between the two lists before a write, at most."""
-RETRY = 60
+RETRY, LONGEST_RETRY = 60, 600
 
 
 class FailedError(Exception):
@@ -46,13 +46,14 @@ class SimulatedBridge:
         """How many lists are still whole, and what the next one then lacks."""
         self.breaks_after: list[int] = []
         """For each of the next writes: how many values it changes before it answers 500."""
-        self.rejects: dict[str, tuple[float, bool]] = {}
-        """By type: until when new record sets fail, and whether that happens without an error."""
+        self.rejects = -inf, False
+        """Until when successors of another type fail, and whether that happens without an error."""
         self.rejected: list[tuple[float, Key]] = []
-        """When a change began whose record set failed for its type."""
+        """When a change began whose successor failed."""
         self.witness_returns_in = 40.0
         self._last_list: tuple[float, Records, bool] = (-inf, {}, False)
         self._change: tuple[float, list[Key]] = (0, [])
+        self._broken_in_a_row = 0
         self._deleted: list[Key] = []
         """What the previous call of this change has deleted."""
         self._is_witness_missed = False
@@ -129,8 +130,9 @@ class SimulatedBridge:
             return
         limit = self.breaks_after.pop(0) if self.breaks_after else None
         list(islice(self._steps(changes, began, records), limit))
+        self._broken_in_a_row = 0 if limit is None else self._broken_in_a_row + 1
         if limit is not None:
-            self._calls.network.out_of_order(RETRY)
+            self._calls.network.out_of_order(max(RETRY, min(2**self._broken_in_a_row, LONGEST_RETRY)))
             self._zone.counts["broken writes"] += 1
             raise FailedError
 
@@ -140,7 +142,7 @@ class SimulatedBridge:
             key, ttl = _key(entry), entry["recordTTL"]
             if self._zone.is_refused(key.name) or self._zone.obstacle(records, key):
                 raise FailedError
-            until, is_silent = self.rejects.get(key.type, (-inf, False))
+            until, is_silent = self.rejects
             if self._zone.now < until and self._is_successor(key):
                 self.rejected.append((began, key))
                 self._zone.counts["rejected successors"] += 1
