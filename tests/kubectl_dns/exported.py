@@ -24,6 +24,7 @@ ZONE_DATA: Document = {
     "rfc2136": {},
     "google": {"managedZoneID": "1234567890"},
     "azure": {"zoneID": f"{DOMAIN}@0123456789ab"},
+    "bridge": {},
 }
 LIVE = [condition("Accepted", "True", "Accepted"), condition("Programmed", "True", "Programmed")]
 ADDRESS = {"addresses": ["192.0.2.1", "192.0.2.2"]}
@@ -91,7 +92,7 @@ def every_type(provider: str) -> list[Document]:
     declared = PROVIDER_OBJECTS[PROVIDERS[provider]["name"]]["spec"]["versions"][0]["recordSet"]["rdataTypes"]
     common = (one for one in ANYWHERE if not _rdata.is_generic(one["type"]) or one["type"] in declared)
     return [
-        *common,
+        *(one for one in common if (provider, one["type"]) != ("bridge", "CAA")),  # it has no such records
         *OWN.get(provider, ()),
         *(content(one.lower(), one, [_rdata.TYPES[one].example]) for one in declared),
     ]
