@@ -12,7 +12,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.route53.identity import Route53Identity
 from libdnsapi.engine.budget.account import AccountLimits, Budgets
 from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.identity.adapter import CheckedCredentials
+from libdnsapi.engine.identity.adapter import CheckedCredentials, IdentityAdapter
 from libdnsapi.runtime.backoff import Random
 from route53_controller.aws.client import AccountAccess, AwsClient
 from route53_controller.aws.connection import Connections
@@ -28,7 +28,7 @@ SECRET_ACCESS_KEY = "aws_secret_access_key"  # noqa: S105 — the name of a key 
 SESSION_TOKEN = "aws_session_token"  # noqa: S105 — the name of a key in a Secret
 
 
-class AwsAccounts:
+class AwsAccounts(IdentityAdapter[Route53Identity]):
     """AWS accounts by identity; used from one event loop."""
 
     def __init__(

@@ -96,7 +96,8 @@ async def bridged(
                 await service.webhook.apply("test", {"create": [Entry(witness.name, "TXT", ('"witness"',))]})
             else:
                 await dns_.put("", RecordSet(witness, 300, ('"witness"',)))
-                service = CheckedService(service.webhook, service.spec, service.caller, dns_) if checked else service
+                if checked:
+                    service = CheckedService(service.webhook, service.spec, service.caller, service.listed, dns_)
             yield ProviderSetup(
                 DIALECT,
                 service,
