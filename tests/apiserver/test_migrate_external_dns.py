@@ -2,6 +2,7 @@
 
 import base64
 import os
+import re
 import subprocess
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
@@ -140,7 +141,10 @@ def test_the_printed_commands_copy_what_a_providers_container_needs(
     applied += map(kube.apply, (holder("Secret", "one", secret), holder("ConfigMap", "flags", {"A": ODD}), workload))
     done = migrate(kubeconfig, f"{THEIRS}/external-dns", *WITNESS.split())
     lines = [line for line in done.err.splitlines() if line.lstrip().startswith("kubectl get")]
-    script = "\n".join(lines).replace("--namespace dns-system", f"--namespace {HOME}")
+    assert (done.status, len(lines)) == (0, 3), done.err
+    script = re.sub(
+        r"--namespace \S+ -f -", f"--namespace {HOME} -f -", "\n".join(lines)
+    )  # wherever dnsapi seems to be
     environment = {**os.environ, "KUBECONFIG": str(kubeconfig)}
     shown = subprocess.run(["/bin/sh", "-ec", script], env=environment, capture_output=True, text=True, check=True)  # noqa: S603 — what we printed
     names = (("Secret", ""), ("Secret", "-one"), ("ConfigMap", "-flags"))
