@@ -60,7 +60,8 @@ def test_no_record_of_a_deleted_namespace_goes_before_the_guard_acts(provider: s
         publish(s, "www", "api", "mail")
         s.tenants.delete_namespace("team-a", pace=20)
         s.time.wait(120)
-        assert len(s.world.zone.records) == s.world.judge.objects.zone["status"]["heldDeletions"]["count"] == 3
+        assert [answers(s, name) for name in ("www", "api", "mail")] == [["192.0.1.1"]] * 3
+        assert s.world.judge.objects.zone["status"]["heldDeletions"]["count"] == 3
 
 
 @everywhere
@@ -191,7 +192,19 @@ def test_an_edit_that_leaves_the_version_as_it_was_is_found(wait: float) -> None
         assert answers(s) == ["192.0.1.1"]
 
 
-@everywhere
+def test_the_bridge_takes_lagging_lists_for_an_ignored_write_and_can_leave_its_record_behind() -> None:
+    with Simulation("bridge") as s:
+        s.time.wait(60)
+        s.provider.lag(200)
+        publish(s, "www")
+        assert status(s).startswith("ProviderConflict: the webhook provider accepted this record set but shows nothing")
+        s.machine.kill("engine")
+        s.tenants.delete(WWW)
+        s.time.wait(300)
+        assert (s.claims, answers(s)) == ([], ["192.0.1.1"])
+
+
+@pytest.mark.parametrize("provider", [each for each in PROVIDERS if each != "bridge"])
 def test_an_accepted_write_stays_ours_while_reads_lag(provider: str) -> None:
     with Simulation(provider) as s:
         s.time.wait(60)
