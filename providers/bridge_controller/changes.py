@@ -77,21 +77,23 @@ def _meaning(record_set: RecordSet) -> frozenset[str]:
 
 @dataclass(frozen=True, slots=True)
 class Replacement:
-    """The change of a name whose old record sets are in the way of new ones.
+    """The change of one name.
 
-    The protocol does not say whether deletions come before creations, so these are deleted in a call of their own.
+    The protocol does not say whether deletions come before creations. Old record sets that are in the way of new ones
+    are therefore deleted in a call of their own.
     """
 
     name: str
     old: Entries
     """What is in the way."""
     rest: Body
-    """The second call."""
+    """The last call."""
 
     @property
-    def in_the_way(self) -> list[Entry]:
-        """The entries that the first call deletes."""
-        return [entry for entries in self.old.values() for entry in entries]
+    def calls(self) -> list[Body]:
+        """The bodies, in their order."""
+        in_the_way = [entry for entries in self.old.values() for entry in entries]
+        return [{"delete": in_the_way}, self.rest] if in_the_way else [self.rest]
 
     def missing_in(self, listed: Entries) -> list[Entry]:
         """Return the old entries to create again, if a list shows nothing in their place. Labels can hold old ids."""
@@ -101,45 +103,53 @@ class Replacement:
 
 
 def calls(batch: Batch, view: ZoneView, adjusted: Entries) -> tuple[Body, list[Replacement]]:
-    """Return the body for all names that need only one call, and the other names.
-
-    Providers pair `updateOld` and `updateNew` by position, so only single entries are updated.
-    """
+    """Return the body for all names that need only one call, and the other names."""
     together: Body = {}
     replacements = []
     for change in batch:
-        first: dict[RecordKey, tuple[Entry, ...]] = {}
-        rest: Body = {"create": [], "updateOld": [], "updateNew": [], "delete": []}
-        new = {each.key: [_with_labels(entry) for entry in adjusted[each.key]] for each in change.after}
-        for key in (each.key for each in change.before):
-            old = tuple(_as_written(entry, key, view) for entry in view.entries[key])
-            if len(old) == len(new.get(key, ())) == 1:
-                rest["updateOld"] += old
-                rest["updateNew"] += new.pop(key)
-            elif any(_displaces(each.key, key) for each in change.after):
-                first[key] = old
-            else:
-                rest["delete"] += old
-        rest["create"] += (entry for entries in new.values() for entry in entries)
-        rest = {verb: entries for verb, entries in rest.items() if entries}
-        if first:
-            replacements.append(Replacement(change.name, first, rest))
-        for verb, entries in () if first else rest.items():
+        old = {each.key: _as_written(each.key, view) for each in change.before}
+        planned = replacement(change.name, old, {each.key: adjusted[each.key] for each in change.after})
+        if planned.old:
+            replacements.append(planned)
+        for verb, entries in () if planned.old else planned.rest.items():
             together.setdefault(verb, []).extend(entries)
     return together, replacements
+
+
+def replacement(name: str, old: Entries, new: Entries) -> Replacement:
+    """Return the change from old entries to new ones.
+
+    Providers pair `updateOld` and `updateNew` by position, so only single entries are updated.
+    """
+    in_the_way = {}
+    rest: Body = {"create": [], "updateOld": [], "updateNew": [], "delete": []}
+    missing = _with_labels(new)
+    for key, entries in _with_labels(old).items():
+        if len(entries) == len(missing.get(key, ())) == 1:
+            rest["updateOld"] += entries
+            rest["updateNew"] += missing.pop(key)
+        elif any(_displaces(other, key) for other in new):
+            in_the_way[key] = entries
+        else:
+            rest["delete"] += entries
+    rest["create"] += (entry for entries in missing.values() for entry in entries)
+    return Replacement(name, in_the_way, {verb: entries for verb, entries in rest.items() if entries})
 
 
 def _displaces(new: RecordKey, old: RecordKey) -> bool:
     return new == old or dns_excludes(new.type, old.type)
 
 
-def _as_written(entry: Entry, key: RecordKey, view: ZoneView) -> Entry:
-    """Return a listed entry, with the quotes that a provider needs to find a TXT value that it lists bare."""
-    if key.type == "TXT" and view.txt == "QuotedWrites":
-        entry = replace(entry, targets=tuple(f'"{target}"' for target in entry.targets or ()))
-    return _with_labels(entry)
+def _as_written(key: RecordKey, view: ZoneView) -> Sequence[Entry]:
+    """Return listed entries, with the quotes that a provider needs to find a TXT value that it lists bare."""
+    return quoted(view.entries[key]) if key.type == "TXT" and view.txt == "QuotedWrites" else view.entries[key]
 
 
-def _with_labels(entry: Entry) -> Entry:
+def quoted(entries: Sequence[Entry]) -> list[Entry]:
+    """Return TXT entries with quotes around each target."""
+    return [replace(entry, targets=tuple(f'"{target}"' for target in entry.targets or ())) for entry in entries]
+
+
+def _with_labels(entries: Entries) -> dict[RecordKey, list[Entry]]:
     """Add the field: some providers write into the labels, and crash without it."""
-    return replace(entry, labels=entry.labels or {})
+    return {key: [replace(entry, labels=entry.labels or {}) for entry in found] for key, found in entries.items()}

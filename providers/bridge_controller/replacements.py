@@ -1,12 +1,13 @@
-"""Writes the names whose old record sets must go before the new ones can come, and puts them back if those do not."""
+"""Makes the calls for a batch, and puts old record sets back if their successors are missing or broken."""
 
-from collections.abc import Awaitable, Callable, Sequence
-from contextlib import suppress
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 
+from bridge_controller import splits
 from bridge_controller.changes import Replacement
 from bridge_controller.entries import Entries
-from bridge_controller.webhook import Changes
+from bridge_controller.webhook import Changes, Webhook
+from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 
 _IGNORED = (
@@ -20,45 +21,54 @@ _PUT_BACK = "the old record was put back. Each try leaves the name empty for a m
 class Writer:
     """Makes the calls of one `submit`."""
 
-    apply: Callable[[Changes], Awaitable[None]]
+    webhook: Webhook
+    caller: str
     read: Callable[[], Awaitable[Entries]]
     """Returns a new list that has the witness, or raises ServiceError."""
-    review: Callable[[], Awaitable[None]]
-    """Runs after the last call. It raises ServiceError if it has taken new record sets back."""
+    old: Entries
+    """The list before the first call."""
+    bare: Entries
+    """The new entries that the provider might split."""
     _has_written: bool = field(default=False, init=False)
 
     async def write(self, together: Changes, replacements: Sequence[Replacement]) -> None:
         """Send all, or raise ServiceError. Each replacement has its own calls, so no other name can make it fail."""
-        if together:
-            await self._send(together)
+        failure = await self._send(together) if together else None
         begun: list[Replacement] = []
-        failure: ServiceError | None = None
-        try:
-            for each in replacements:
+        for each in replacements:
+            if failure is None:
                 begun.append(each)
-                await self._send({"delete": each.in_the_way})
-                await self._send(each.rest)
-            await self.review()
-        except ServiceError as error:
-            if error.wrote_nothing:
-                raise
-            failure = error
-        refusals = []
+                failure = await self._send(*each.calls)
+        if failure is not None and failure.wrote_nothing:
+            raise failure
+        split = await self._in_pieces()
+        self.webhook.splits_bare_text |= bool(split)
+        late_failure = await self._send(*(body for each in split.values() for body in each.calls))
+        refusals = [*map(splits.refusal, split)]
         for each, entries in await self._emptied(begun):
-            with suppress(ServiceError):  # the name stays empty, so its new record sets must be tried again soon
-                await self._send({"create": each.missing_in(entries)})
-                refusals.append(_undone(each.name, failure, was_last=each is begun[-1]))
-        if failure is not None:
-            raise replace(failure, refusals=(*failure.refusals, *refusals))
-        if refusals:
-            raise ServiceError(Failure.BATCH_REFUSED, refusals[0].message, refusals=tuple(refusals))
+            # A name that stays empty gets no refusal, because its new record sets must be tried again soon.
+            if await self._send({"create": each.missing_in(entries)}) is None:
+                refusals.append(_undone(each.name, failure, split, was_last=each is begun[-1]))
+        if failure or late_failure or refusals:
+            error = failure or late_failure or ServiceError(Failure.BATCH_REFUSED, refusals[0].message)
+            raise replace(error, refusals=tuple(refusals))
 
-    async def _send(self, changes: Changes) -> None:
+    async def _send(self, *bodies: Changes) -> ServiceError | None:
+        """Make calls until one fails, and return its error."""
+        for body in bodies:
+            try:
+                await self.webhook.apply(self.caller, body)
+            except ServiceError as error:
+                return replace(error, wrote_nothing=error.wrote_nothing and not self._has_written)
+            self._has_written = True
+        return None
+
+    async def _in_pieces(self) -> dict[RecordKey, Replacement]:
+        """Return the way back for each text that a list shows in pieces. A call that failed can have written some."""
         try:
-            await self.apply(changes)
-        except ServiceError as error:
-            raise replace(error, wrote_nothing=error.wrote_nothing and not self._has_written) from None
-        self._has_written = True
+            return splits.undoing(self.old, self.bare, await self.read()) if self.bare else {}
+        except ServiceError:
+            return {}  # the write stands, and the engine reads it back too
 
     async def _emptied(self, begun: Sequence[Replacement]) -> list[tuple[Replacement, Entries]]:
         """Return those that two lists in a row show with neither old nor new record sets. No answer proves that."""
@@ -72,9 +82,9 @@ class Writer:
         return [(each, entries) for each in begun]
 
 
-def _undone(name: str, failure: ServiceError | None, *, was_last: bool) -> Refusal:
-    if failure is not None and any(each.name == name for each in failure.refusals):
+def _undone(name: str, failure: ServiceError | None, split: Iterable[RecordKey], *, was_last: bool) -> Refusal:
+    if any(each.name == name for each in split):
         return Refusal(name, "", Cause.UNDONE, _PUT_BACK)
-    if failure is not None and was_last and not failure.refusals:
+    if failure is not None and was_last:
         return Refusal(name, "", Cause.UNDONE, f"{failure.message}; {failure.advice}; {_PUT_BACK}")
     return Refusal(name, "", Cause.UNDONE, f"{_IGNORED}; {_PUT_BACK}", conflict=True)

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass
-from functools import partial
 from hashlib import sha256
 
 from bridge_controller import changes, splits
@@ -87,16 +86,14 @@ class BridgeService(Service):
         proposed = changes.proposed(batch, view)
         adjusted = await self.webhook.adjusted(self.caller, proposed) if proposed else {}
         _refuse(changes.alterations(batch, view, adjusted))
-        bare = adjusted if view.txt == "Bare" else {}
-        _refuse(splits.refusals(self.webhook, bare))
+        bare = splits.at_risk(adjusted) if view.txt == "Bare" else {}
+        if self.webhook.splits_bare_text:
+            _refuse(map(splits.refusal, bare))
 
         async def read() -> Entries:
             return (await self._view(zone_id)).entries
 
-        review = partial(splits.take_back, self.webhook, self.caller, view.entries, bare)
-        await Writer(partial(self.webhook.apply, self.caller), read, review).write(
-            *changes.calls(batch, view, adjusted)
-        )
+        await Writer(self.webhook, self.caller, read, view.entries, bare).write(*changes.calls(batch, view, adjusted))
         return ""
 
 

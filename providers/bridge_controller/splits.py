@@ -1,23 +1,26 @@
-"""Takes back TXT values that a provider has split, because it needs quotes and the identity says Bare.
+"""Finds TXT values that a provider has split, because it needs quotes and the identity says Bare. Pure.
 
-No list tells such a provider from one that takes bare text, so only the first write can show it. Left alone, the
-pieces would be a broken record that no RecordSet owns.
+No list tells such a provider from one that takes bare text, so only a write can show it. Left alone, the pieces would
+be a broken record that no RecordSet owns.
 """
 
 import re
-from collections.abc import Iterator
-from contextlib import suppress
 
 from msgspec.structs import replace
 
-from bridge_controller.entries import Entries, Entry
-from bridge_controller.webhook import Webhook
+from bridge_controller.changes import Replacement, quoted, replacement
+from bridge_controller.entries import Entries
 from libdnsapi.engine.adapter import RecordKey
-from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
+from libdnsapi.engine.errors import Cause, Refusal
 
 _PROBLEM = "it splits TXT values that have no quotes; set spec.txt of the BridgeIdentity to QuotedWrites"
 _BREAK = re.compile(r"[ ;()]")
 """What ends a string without quotes in a zone file."""
+
+
+def at_risk(new: Entries) -> Entries:
+    """Return the entries that such a provider would split."""
+    return {key: new[key] for key in new if key.type == "TXT" and any(map(_BREAK.search, _targets(new, key)))}
 
 
 def is_split(text: str, before: set[str], after: set[str]) -> bool:
@@ -25,42 +28,23 @@ def is_split(text: str, before: set[str], after: set[str]) -> bool:
     return text not in after and not (after - before).isdisjoint({*text.split(), *_BREAK.split(text)})
 
 
-def refusals(webhook: Webhook, new: Entries) -> Iterator[Refusal]:
-    """Yield the bare texts that must not be sent, because the provider has split others."""
-    return map(_refusal, _at_risk(new) if webhook.splits_bare_text else ())
+def undoing(old: Entries, sent: Entries, listed: Entries) -> dict[RecordKey, Replacement]:
+    """Return the way back to the old entries, for each record set that a list shows in pieces.
+
+    The provider finds the pieces by the entry that made them. Labels can hold old ids.
+    """
+    found = {}
+    for key in sent:
+        if any(is_split(text, _targets(old, key), _targets(listed, key)) for text in _targets(sent, key)):
+            restored = [replace(entry, labels={}) for entry in quoted(old.get(key, ()))]
+            found[key] = replacement(key.name, {key: sent[key]}, {key: restored} if restored else {})
+    return found
 
 
-async def take_back(webhook: Webhook, caller: str, old: Entries, new: Entries) -> None:
-    """Read bare texts that were just written. If they are split, restore the old entries and raise BATCH_REFUSED."""
-    listed: Entries = {}
-    if keys := _at_risk(new):
-        with suppress(ServiceError):  # the write stands, and the engine reads it back too
-            listed = (await webhook.records(caller)).entries
-    split = [
-        key
-        for key in keys
-        if any(is_split(text, _targets(old, key), _targets(listed, key)) for text in _targets(new, key))
-    ]
-    if not split:
-        return
-    webhook.splits_bare_text = True
-    await webhook.apply(caller, {"delete": [replace(entry, labels={}) for key in split for entry in new[key]]})
-    if restored := [_quoted(entry) for key in split for entry in old.get(key, ())]:
-        await webhook.apply(caller, {"create": restored})
-    raise ServiceError(Failure.BATCH_REFUSED, _PROBLEM, refusals=tuple(map(_refusal, split)))
-
-
-def _at_risk(new: Entries) -> list[RecordKey]:
-    return [key for key in new if key.type == "TXT" and any(map(_BREAK.search, _targets(new, key)))]
+def refusal(key: RecordKey) -> Refusal:
+    """Return why a text is not published."""
+    return Refusal(key.name, key.type, Cause.OTHER, _PROBLEM)
 
 
 def _targets(entries: Entries, key: RecordKey) -> set[str]:
     return {target for entry in entries.get(key, ()) for target in entry.targets or ()}
-
-
-def _quoted(entry: Entry) -> Entry:
-    return replace(entry, targets=tuple(f'"{target}"' for target in entry.targets or ()), labels={})
-
-
-def _refusal(key: RecordKey) -> Refusal:
-    return Refusal(key.name, key.type, Cause.OTHER, _PROBLEM)
