@@ -68,8 +68,9 @@ def _may_adopt(item: Item, content: bytes, records: Records, dialect: Dialect) -
 
 
 def _is_new(item: Item) -> bool:
-    facts = item.facts
-    return not item.leaving and facts.mark is None and facts.observed_generation != item.generation
+    """Return True until an item has a result. That its zone was not accepted is none, whoever said so."""
+    said = item.facts.programmed
+    return not item.leaving and item.facts.mark is None and (said is None or said.generation != item.generation)
 
 
 def _meets_records(item: Item, records: Records, owned: Owned, dialect: Dialect) -> bool:
@@ -79,7 +80,7 @@ def _meets_records(item: Item, records: Records, owned: Owned, dialect: Dialect)
     adopted. An adoption with `whenMissing: Create` is not refused if there is no record set. A CNAME conflicts with
     every other type.
     """
-    if item.desired is None:
+    if item.desired is None or item.invalid_adoption:
         return False
     if (item.name, item.set_key) in owned:
         return item.adopts

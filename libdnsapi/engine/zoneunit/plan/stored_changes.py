@@ -100,11 +100,16 @@ def read_changes(snapshot: ZoneSnapshot, observation: Observation, items: Collec
 
 
 def _is_ignored(item: Item, change: PendingChange, snapshot: ZoneSnapshot, observation: Observation) -> bool:
-    """Return True if an accepted change that reads do not show is not waited for any longer."""
+    """Return True if an accepted change that reads do not show is not waited for any longer.
+
+    A deleted item waits for its creation as long as reads can lag. Nobody would remove a record that shows up later.
+    """
     if not snapshot.dialect.traits.best_effort or change.id in UNPROVEN:
         return False
-    is_old = abs(snapshot.now - change.submitted_at) >= snapshot.settings.unconfirmed_wait
-    return is_old or item.key in (observation.repeats or ())
+    age = abs(snapshot.now - change.submitted_at)
+    if item.leaving and same_set(item, (observation.records or {}).get(item.name, ())) is None:
+        return age >= snapshot.settings.read_lag
+    return age >= snapshot.settings.unconfirmed_wait or item.key in (observation.repeats or ())
 
 
 def _shows_values(
