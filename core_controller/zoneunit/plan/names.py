@@ -8,7 +8,7 @@ from core_controller.zoneunit.plan.new_claims import decide_newcomer
 from core_controller.zoneunit.plan.ownership import age, displaced_items, leaving, name_owners, newest_places
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
-from core_controller.zoneunit.plan.successors import is_handing_over, wait_for_refused
+from core_controller.zoneunit.plan.successors import is_handing_over, refused_entry, wait_for_refused
 from core_controller.zoneunit.snapshot import NameGroup, OwnerState, UnitSnapshot
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -27,15 +27,16 @@ def decide_name(
     newcomers = sorted((facts for facts in group.claims if places[facts.claim.key] is None), key=age)
     entering = [decide_newcomer(name, facts) for facts in newcomers]
     decisions = list(entering)
-    for facts in group.claims:
+    for facts in sorted(group.claims, key=lambda facts: facts.claim.metadata.deleting):  # successors come first
         place = places[facts.claim.key]
         if place is None or is_handing_over(name, facts, place, entering, group):
             continue
         if facts.claim.key in evicted:
             decisions.append(decide_evicted(name, facts))
         else:
+            refused = refused_entry(entering, decisions) if facts.claim.metadata.deleting else {}
             decisions.append(
-                wait_for_refused(name, facts, place, entering, group) or decide_holder(name, facts, place, group)
+                wait_for_refused(name, facts, place, refused, group) or decide_holder(name, facts, place, group)
             )
     return decisions
 

@@ -131,8 +131,8 @@ def record_set_status(
         conditions = with_verdict(conditions, wanted, generation, now)
     elif result is ItemResult.NONE:
         conditions = tuple(c for c in conditions if c.type != ConditionType.PROGRAMMED)
-    elif claim.metadata.deleting and any(c.reason == Reason.PROVIDER_CHANGE_DEFERRED for c in conditions):
-        conditions = with_verdict(conditions, pending(UNTOUCHED), generation, now)  # without an item, nothing is held
+    elif claim.metadata.deleting:  # without an item, nothing is held, and nobody compares the record
+        conditions = with_verdict(conditions, pending(UNTOUCHED), generation, now)
     return RecordSetStatus(
         observed_generation=generation,
         zone=resolved_zone(claim) if verdict is None or verdict.reason not in _NO_ZONE else None,

@@ -6,7 +6,7 @@ item must be in the ledger before the old one is marked as deleted: the provider
 other, or keeps the old one.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from core_controller.zoneunit.plan.child_zones import child_ends
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
@@ -14,6 +14,7 @@ from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item, nam
 from core_controller.zoneunit.plan.record_acceptance import zone_admits
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
+from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -22,6 +23,8 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import unprogrammed
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.dns.ownership import waits_for_successor
+
+Refused = Mapping[ObjectKey, ClaimDecision]
 
 
 def is_handing_over(
@@ -48,8 +51,15 @@ def is_handing_over(
     )
 
 
+def refused_entry(entering: Iterable[ClaimDecision], decided: Iterable[ClaimDecision]) -> Refused:
+    """Return the refused claims that the provider cannot wait for: they have no item, or only that of their preview."""
+    previews = (d for d in decided if d.place and d.place.item and is_preview(d.place.item.adoption))
+    outside = (*(d for d in entering if d.place is None), *previews)
+    return {d.facts.claim.key: d for d in outside if d.verdict and d.verdict.status is not ConditionStatus.TRUE}
+
+
 def wait_for_refused(
-    name: NameState, facts: ClaimFacts, place: PlacedItem, entering: Sequence[ClaimDecision], group: NameGroup
+    name: NameState, facts: ClaimFacts, place: PlacedItem, refused: Refused, group: NameGroup
 ) -> ClaimDecision | None:
     """Return the decision that a deleted claim stays published because core refuses its successors, or None.
 
@@ -59,7 +69,6 @@ def wait_for_refused(
     if item is None or item.is_leaving or not facts.claim.metadata.deleting or not _may_wait(name, facts, place, group):
         return None
     successors = {other.claim.key for other in _successors(name, item, group)}
-    refused = {d.facts.claim.key: d for d in entering if d.place is None and d.verdict is not None}
     awaited = successors if successors <= refused.keys() else successors & _faulty_members(refused.values())
     if not awaited:
         return None
