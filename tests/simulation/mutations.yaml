@@ -531,6 +531,18 @@
   new: "owned:\n        return False"
   provider: rfc2136
   story: test_an_adoption_reads_the_name_although_the_cache_still_shows_its_former_owner
+- rule: A deletion waits for a successor that is refused after its preview
+  function: core.plan.successors:refused_entry
+  old: ', *previews)'
+  new: ',)'
+  provider: rfc2136
+  story: test_a_deletion_waits_for_a_successor_that_is_refused_when_its_preview_ends
+- rule: A deleted RecordSet without an item is not Programmed
+  function: core.plan.projection:record_set_status
+  old: 'elif claim.metadata.deleting:'
+  new: 'elif False:'
+  provider: rfc2136
+  story: test_a_deleted_record_set_whose_record_was_let_go_is_not_programmed
 
 # The bridge
 - rule: Two lists come before a write
@@ -604,6 +616,30 @@
   function: engine.plan.outcomes:while_unaccepted
   old: said.generation == item.generation
   new: 'True'
+  provider: bridge
+- rule: The refusal of another instance is no result
+  story: test_an_adoption_reads_its_name_although_another_instance_has_refused_it_first
+  function: engine.stale_reads:_is_new
+  old: said is None or said.generation != item.generation
+  new: item.facts.observed_generation != item.generation
+  provider: bridge
+- rule: A deletion waits for a creation that lists may still show
+  story: test_the_bridge_takes_lagging_lists_for_an_ignored_write_but_leaves_no_record_behind
+  function: engine.plan.stored_changes:_is_ignored
+  old: if item.leaving and
+  new: if False and
+  provider: bridge
+- rule: A split text is taken back
+  story: test_the_old_text_comes_back_and_the_status_tells_the_remedy
+  function: bridge.replacements:Writer._in_pieces
+  old: if self.bare
+  new: if False
+  provider: bridge
+- rule: The name of an ignored change is read again
+  story: test_a_write_that_counts_as_ignored_and_shows_up_later_is_ours_without_another_try
+  function: engine.plan.zone_records:_read_again
+  old: or key in context.ignored
+  new: ''
   provider: bridge
 
 # The history

@@ -75,6 +75,7 @@ class Simulation(Cluster):
         stage, networks = self.time, [each.world.network for each in self.clusters]
         for network in networks:
             network.accidents.clear()
+        self.bridge.recover()
         # One cluster may wait for a name that the other frees after its own comparisons.
         stage.wait(
             max(0, *(each.works_again_at - stage.zone.now for each in networks)) + (1 + len(networks)) * COMPARISON

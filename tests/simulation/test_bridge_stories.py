@@ -150,3 +150,43 @@ def test_a_record_that_somebody_has_edited_is_put_back_as_it_was_and_still_ours(
         assert answers(s, "www", "A") == ["192.0.9.1"]
         s.time.wait(400)
         assert not answers(s, "www", "A")
+
+
+def test_an_adoption_reads_its_name_although_another_instance_has_refused_it_first() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.start_second_instance()
+        s.tenants.create("team-a", "www", "AAAA", series=1, size=3, twin="")
+        s.tenants.create("team-b", "mail", "CNAME", series=3, size=1, twin="-b")
+        s.tenants.create("team-a", "api", "AAAA", series=3, size=3, twin="")
+        s.tenants.retain("team-b/mail-cname-b", policy="Retain")
+        s.time.wait(90)
+        s.tenants.delete("team-b/mail-cname-b")
+        s.time.wait(5)
+        s.tenants.adopt("team-a", "mail", "CNAME", twin="")
+        s.bridge.misdirect_class(0.1)
+
+
+def test_a_record_that_a_stranger_has_just_deleted_is_put_back_too() -> None:
+    with Simulation("bridge") as s:
+        publish(s)
+        s.stranger.write_at_call("delete-one", "write", after=False, type_="A")
+        s.bridge.reject_successors(100)
+        s.tenants.replace(WWW, "CNAME")
+        s.time.wait(60)
+        assert answers(s, "www", "A") == ["192.0.1.1"]
+
+
+def test_a_write_that_counts_as_ignored_and_shows_up_later_is_ours_without_another_try() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.start_second_instance()
+        s.tenants.create("team-b", "shop", "A", series=2, size=3, twin="")
+        s.tenants.create("team-a", "www", "CNAME", series=2, size=3, twin="-b")
+        s.tenants.create("dns", "api", "TXT", series=1, size=2, twin="")
+        s.tenants.create("dns", "api", "A", series=2, size=3, twin="-b")
+        s.tenants.create("team-a", "api", "AAAA", series=3, size=12, twin="")
+        s.bridge.ignore_writes(5)
+        s.time.wait(40)
+        s.provider.lag(20)
+        s.tenants.delete("dns/api-txt")
+        s.time.wait(15)
+        s.owner.allow("mail")

@@ -60,3 +60,14 @@ def test_a_record_goes_when_the_zone_bars_the_successor_that_blocks_a_second_one
         s.owner.allow_adoption(allowed=False)
         s.time.wait(10)
         assert answers(s, "api", "TXT") == []
+
+
+def test_a_deleted_record_set_whose_record_was_let_go_is_not_programmed() -> None:
+    with Simulation("rfc2136") as s:
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(15)
+        s.tenants.abandon("team-a/www-a")
+        s.time.wait(0.015)
+        s.owner.allow_retain(allowed=False)
+        s.time.wait(200)
+        s.stranger.write("edit", "www", "A")

@@ -152,3 +152,20 @@ def test_a_forged_marker_that_arrives_after_another_record_set_has_left_its_name
         s.tenants.take_over("team-a/api-a", owner="blue")
         s.time.wait(60)
         assert (answers(s, "api"), answers(s, "a-api", "TXT")) == (THEIRS, [marker("blue")])
+
+
+def test_a_deletion_waits_for_a_successor_that_is_refused_when_its_preview_ends() -> None:
+    with Simulation("rfc2136") as s:
+        s.tenants.take_over("dns/www-cname", preview=True)
+        s.time.wait(5)
+        s.tenants.create("dns", "www", "A")
+        s.tenants.create("dns", "www", "TXT")
+        s.time.wait(60)
+        s.tenants.end_preview("dns/www-cname")
+        s.time.wait(5)
+        s.tenants.delete("dns/www-txt")
+        s.time.wait(60)
+        assert answers(s, "www", "TXT")
+        s.tenants.delete("dns/www-a")
+        s.time.wait(60)
+        assert (s.claims, answers(s, "www", "CNAME")) == (["dns/www-cname"], ["host-1-1.example.net"])

@@ -192,7 +192,7 @@ def test_an_edit_that_leaves_the_version_as_it_was_is_found(wait: float) -> None
         assert answers(s) == ["192.0.1.1"]
 
 
-def test_the_bridge_takes_lagging_lists_for_an_ignored_write_and_can_leave_its_record_behind() -> None:
+def test_the_bridge_takes_lagging_lists_for_an_ignored_write_but_leaves_no_record_behind() -> None:
     with Simulation("bridge") as s:
         s.time.wait(60)
         s.provider.lag(200)
@@ -201,7 +201,7 @@ def test_the_bridge_takes_lagging_lists_for_an_ignored_write_and_can_leave_its_r
         s.machine.kill("engine")
         s.tenants.delete(WWW)
         s.time.wait(300)
-        assert (s.claims, answers(s)) == ([], ["192.0.1.1"])
+        assert (s.claims, answers(s)) == ([], [])
 
 
 @pytest.mark.parametrize("provider", [each for each in PROVIDERS if each != "bridge"])

@@ -6,10 +6,11 @@ from functools import partial
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.engine.adapter import Service
+from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.identity.adapter import IdentityAdapter
 from tests.simulation.actors import contents
-from tests.simulation.world.bridge import RETRY
-from tests.simulation.world.network import Network
+from tests.simulation.world.bridge import RETRY, SimulatedBridge
+from tests.simulation.world.network import Accident, Network, Request
 from tests.simulation.world.process import CONTROLLER_NAME, Process, assemble_instance
 from tests.simulation.world.records import Record
 from tests.simulation.world.world import CLASS, World
@@ -32,10 +33,17 @@ class OtherInstance(IdentityAdapter[Identity]):
 
 
 class Bridge:
-    """Its steps need the provider `bridge`."""
+    """Most steps need the provider `bridge`."""
 
     def __init__(self, world: World) -> None:
         self._world, self._server = world, world.connect
+
+    def recover(self) -> None:
+        """Drop the faults that still wait for a call, and note when the others end. Any provider allows this step."""
+        if isinstance(server := self._server, SimulatedBridge):
+            server.cuts, server.breaks_after = [], []
+            if (left := server.next_try_at - self._world.zone.now) > 0:
+                self._world.zone.out_of_order(left)
 
     def list_nothing(self, seconds: float) -> None:
         """Answer with empty lists, however long and often."""
@@ -70,6 +78,27 @@ class Bridge:
 
     def raise_ttls(self, minimum: int) -> None:
         self._server.min_ttl = minimum
+
+    def split_texts(self, seconds: float) -> None:
+        """Split TXT values without quotes at their spaces. The identity says Bare, until its owner corrects it."""
+
+        def restart_with(txt: str) -> None:
+            self._server.txt = txt
+            self._world.processes["engine"].kill(1)
+
+        restart_with("Bare")
+        self._server.next_try_at = max(self._server.next_try_at, self._world.zone.now + seconds)
+        self._world.clock.loop.call_later(seconds, restart_with, "QuotedWrites")
+
+    def refuse_connection(self, *, skip: int = 0) -> None:
+        """Let a write fail before anything is sent."""
+        network = self._world.network
+
+        async def happen(_: Request) -> None:
+            network.out_of_order(RETRY)
+            raise ServiceError(Failure.UNAVAILABLE, "connection refused", wrote_nothing=True)
+
+        network.accidents.append(Accident("write", skip, False, happen))
 
     def return_witness_after(self, seconds: float) -> None:
         """Set how long a witness stays away that a stranger has removed."""

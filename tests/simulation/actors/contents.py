@@ -10,6 +10,8 @@ DELEGATING_TYPES = ("NS", "DS", "DS", "SRV", "CNAME")
 """Those of the stories about delegations."""
 OWNERS = ("blue", "blue", "green")
 """The owner ids of ExternalDNS."""
+WORDS = 4
+"""The series whose TXT values have a space."""
 _FORMS = {
     "A": "192.0.{}.{}",
     "AAAA": "2001:db8::{}:{}",
@@ -28,7 +30,8 @@ def key(name: str, type_: str, member: str = "") -> Key:
 
 def values(type_: str, series: int, size: int) -> list[str]:
     """Return the first values of a series. Two series have no value in common."""
-    return [_FORMS[type_].format(series, number + 1) for number in range(1 if type_ == "CNAME" else size)]
+    form = "two-{0}-{1} words-{0}-{1}" if (type_, series) == ("TXT", WORDS) else _FORMS[type_]
+    return [form.format(series, number + 1) for number in range(1 if type_ == "CNAME" else size)]
 
 
 def marker(owner: str) -> str:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator
 
-from tests.simulation.actors.contents import NAMESPACES, TYPES
+from tests.simulation.actors.contents import NAMESPACES, TYPES, WORDS
 from tests.simulation.authors.author import Author
 from tests.simulation.judge.objects import Objects
 from tests.simulation.story import Step, step
@@ -14,11 +14,14 @@ class BridgeAuthor(Author):
     def __init__(self, seed: int) -> None:
         super().__init__(seed)
         self._types = ("NS", "SRV", "CNAME", "TXT") if seed % 4 == 3 else TYPES
-        self._own_faults = self._random.sample(self._bridge_faults(), self.one(2, 3, 7))
+        self._own_faults = self._random.sample(self._bridge_faults(), self.one(2, 3, 8))
         self._has_second_instance = seed % 3 == 0
         self._rejects_successors = seed % 5 == 4
+        self._splits_texts = seed % 7 == 5
 
     def _opening(self) -> Iterator[Step]:
+        if self._splits_texts:
+            yield step("bridge.split_texts", self.one(800, 3000))
         if self._has_second_instance:
             yield step("bridge.start_second_instance")
         if self.one(False, True):
@@ -34,7 +37,21 @@ class BridgeAuthor(Author):
             yield step("bridge.misdirect_class", self.one(0.1, 5, 100))
         if self._rejects_successors and self._random.random() < 0.1:
             yield from self._failing_change_of_type()
+        if self._splits_texts and self._random.random() < 0.3:
+            yield from self._text_with_spaces()
         yield from super()._events(objects)
+
+    def _text_with_spaces(self) -> Iterator[Step]:
+        """A process sends such texts only until the first is split, so the scene may begin with a new one."""
+        one = self.one
+        if one(False, True):
+            yield step("machine.kill", "engine")
+        yield one(
+            step("tenants.create", one(*NAMESPACES), self._name, "TXT", series=WORDS, size=one(1, 3)),
+            step("tenants.edit", self._claim, series=WORDS, size=one(1, 3)),
+            step("tenants.replace", self._claim, "TXT", series=WORDS),
+        )
+        yield step("time.wait", one(0, 5, 40))
 
     def _failing_change_of_type(self) -> Iterator[Step]:
         one = self.one
@@ -80,4 +97,5 @@ class BridgeAuthor(Author):
             lambda: step("bridge.break_write", after=one(0, 1, 1, 2, 3)),
             lambda: step("bridge.break_write", after=1000),
             lambda: step("bridge.raise_ttls", one(0, 450, 900)),
+            lambda: step("bridge.refuse_connection", skip=one(0, 1, 1, 2)),
         ]

@@ -13,12 +13,10 @@ from tests.simulation.judge.history import _seconds
 from tests.simulation.judge.judge import Judge
 from tests.simulation.judge.objects import Claim, Content, Document, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
+from tests.simulation.judge.splits import PUT_BACK, SplitJudge
 from tests.simulation.world.bridge import TTL, WITNESS, SimulatedBridge
 from tests.simulation.world.records import Key, at
 from tests.simulation.world.zone import Write
-
-PUT_BACK = 5
-"""Seconds from the start of a change until its old record sets are back."""
 
 
 class Before(NamedTuple):
@@ -56,6 +54,7 @@ class BridgeJudge(Judge):
     def __init__(self, *args: Any, **kwargs: Any) -> None:  # noqa: ANN401 — those of Judge
         super().__init__(*args, **kwargs)
         self.ownership = BridgeOwnership(self.objects, self.zone, self._provider)
+        self._splits = SplitJudge(self.objects, self.ownership, self.broken)
         self._ttls: dict[str, int] = {}
         self._before: dict[Key, Before] = {}
         self._pages: dict[str, list[Document]] = {}
@@ -75,6 +74,21 @@ class BridgeJudge(Judge):
     def written(self, write: Write) -> None:
         if write.ours and WITNESS in changed_keys(write):
             self.broken("Strangers are safe", "the witness was written")
+        if write.ours:
+            returning = [key for key in changed_keys(write) if self._was_gone_before(write, key)]
+            write = self._without(write, [*self._splits.keys_of(write, self.server.pieces), *returning])
+        if write.before != write.after:
+            self._written(write)
+
+    def _without(self, write: Write, keys: Container[Key]) -> Write:
+        """Count the changes of these record sets as a stranger's, and return the rest of the write."""
+        kept = {id_: each for id_, each in write.before.items() if each.key not in keys}
+        between = kept | {id_: each for id_, each in write.after.items() if each.key in keys}
+        if between != write.before:
+            self._written(replace(write, ours=False, after=between))
+        return replace(write, before=between)
+
+    def _written(self, write: Write) -> None:
         keys = changed_keys(write)
         if write.ours and all(self._is_put_back(write, key) for key in keys):
             self._put_back(write, keys)
@@ -85,6 +99,12 @@ class BridgeJudge(Judge):
         self.ownership.unfinished = {each.key for each in write.after.values()}
         super().written(write)
         self.ownership.unfinished = ()
+
+    def _was_gone_before(self, write: Write, key: Key) -> bool:
+        """Return True if a write brings back what we had listed, but a stranger deleted just before we did."""
+        before, seen = self._before.get(key), at(self.ownership.shown_at(write.sent_at), key)
+        missed = (write.sent_at, key) in self.server.deletions and (before is None or before.sent_at != write.sent_at)
+        return missed and not at(write.before, key) and content(at(write.after, key)) <= content(seen)
 
     def _is_put_back(self, write: Write, key: Key) -> bool:
         """Return True if a write only brings back values that an earlier call of the same change has deleted."""
@@ -109,6 +129,7 @@ class BridgeJudge(Judge):
     def check(self) -> None:
         while self.server.rejected and self.server.rejected[0][0] + PUT_BACK < self.objects.now:
             self._check_put_back(*self.server.rejected.pop(0))
+        self._splits.check()
         super().check()
 
     def _check_put_back(self, began: float, successor: Key) -> None:

@@ -54,6 +54,8 @@ class Judge:
         """When we last wrote anything but a reminder."""
         self._findings: list[Finding] = []
         self._unanswered: list[float] = []
+        self._lost: list[float] = []
+        """The part of `_unanswered` that the provider did not accept. Only then may a lagging read cost a record."""
         self._changed_at: deque[float] = deque()
         self._unit: Document = {}
         self._has_changes = False
@@ -83,7 +85,7 @@ class Judge:
         self.ownership.read(shown, names, in_doubt=in_doubt)
         sharing.disown_unknown_contents(self.objects, self.ownership)
         self.delegation.parent_read(shown, in_doubt=in_doubt)
-        if in_doubt:
+        if any(since <= self.objects.now - IN_DOUBT for since in self._lost):
             hidden = (record for record in self.ownership.records.values() if shown.get(record.id) != record)
             for key in {record.key for record in hidden if record.id in self.ownership.ours}:
                 self.ownership.ours -= {record.id for record in at(self.ownership.records, key)}
@@ -188,6 +190,7 @@ class Judge:
             self.history.ledger_gone()
         self._unit, status = unit, unit.get("status", {})
         changes = status.get("provider", {}).get("state", {}).get("pendingRecordSetChanges", ())
+        self._lost = [_sent_at(each) for each in changes if each["id"] in ("", "partly")]
         self._unanswered = self._unanswered_since(changes)
         self._propagation.stored(changes)
         self._has_changes = bool(changes)
@@ -202,8 +205,8 @@ class Judge:
             if self._unanswered and claim.placed_at < inf and may_be_written:
                 self.ownership.unanswered[claim.key].update(each.content for each in claim.versions.values())
 
-    def _unanswered_since(self, changes: list[Document]) -> list[float]:
-        return [_sent_at(each) for each in changes if each["id"] in ("", "partly")]
+    def _unanswered_since(self, _: list[Document]) -> list[float]:
+        return self._lost
 
     def _ledger_changed(self, ledger: Document) -> None:
         entries = {_claim_key(entry): entry for entry in ledger.get("status", {}).get("recordSets", ())}

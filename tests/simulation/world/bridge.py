@@ -4,6 +4,7 @@ It is as careless as the protocol allows. It overwrites on creation, compares no
 """
 
 import json
+from collections import Counter
 from collections.abc import Callable, Iterator
 from functools import partial
 from itertools import islice
@@ -26,6 +27,8 @@ TTL = 300
 PAIRED = 5.5
 """Seconds between the two lists before a write, at most."""
 RETRY, LONGEST_RETRY = 60, 600
+REST, LONGEST_REST = 300, 3600
+"""Seconds until the next try after a record was put back. They double each time."""
 
 
 class FailedError(Exception):
@@ -50,10 +53,19 @@ class SimulatedBridge:
         """Until when successors of another type fail, and whether that happens without an error."""
         self.rejected: list[tuple[float, Key]] = []
         """When a change began whose successor failed."""
+        self.txt: str | None = None
+        """What the identity says. With any value, TXT values are listed bare, and split if they come bare."""
+        self.deletions: set[tuple[float, Key]] = set()
+        """When a change began, and what it asked to delete."""
+        self.next_try_at = -inf
+        """Until when the bridge may wait with a change that it has taken back."""
+        self.pieces: set[str] = set()
+        """The ids of the records in record sets that were split."""
         self.witness_returns_in = 40.0
         self._last_list: tuple[float, Records, bool] = (-inf, {}, False)
         self._change: tuple[float, list[Key]] = (0, [])
         self._broken_in_a_row = 0
+        self._put_back = Counter[str]()
         self._deleted: list[Key] = []
         """What the previous call of this change has deleted."""
         self._is_witness_missed = False
@@ -61,7 +73,7 @@ class SimulatedBridge:
 
     def __call__(self) -> Service:
         spec = {"zones": [zone_entry(name="watch")], "types": ["A", "AAAA", "CNAME", "TXT", "NS", "SRV"]}
-        return adapter(self, self._zone.clock).service(identity(**spec))
+        return adapter(self, self._zone.clock).service(identity(**spec, txt=self.txt))
 
     def stored_ttl(self, record: Record) -> int:
         return self.ttls.get(record.id, (TTL, TTL))[1]
@@ -80,6 +92,11 @@ class SimulatedBridge:
         changes, (began, creates) = json.loads(body), self._change
         creates = [*creates, *map(_key, changes.get("create", ()))]
         deletes = [*map(_key, changes.get("delete", ()))]
+        for key in (key for key in map(_key, changes.get("create", ())) if (began, key) in self.deletions):
+            rest = min(REST * 2 ** self._put_back[key.name], LONGEST_REST)
+            self._put_back[key.name] += 1
+            self.next_try_at = max(self.next_try_at, self._zone.now + rest)
+        self.deletions.update((began, key) for key in deletes)
         try:
             await self._calls.change(partial(self._apply, changes, began), deletes, creates, atomic=False, began=began)
         except FailedError:
@@ -118,7 +135,7 @@ class SimulatedBridge:
 
     def _entry(self, records: list[Record]) -> Json:
         key, ttl = records[0].key, self.stored_ttl(records[0])
-        targets = [f'"{each.value}"' if key.type == "TXT" else each.value for each in records]
+        targets = [f'"{each.value}"' if key.type == "TXT" and not self.txt else each.value for each in records]
         return {"dnsName": key.name, "recordType": key.type, "targets": targets, "recordTTL": ttl}
 
     def _apply(self, changes: Json, began: float, records: Records) -> None:
@@ -150,12 +167,17 @@ class SimulatedBridge:
                     raise FailedError
                 continue
             yield from _delete(key, records)
-            for target in entry["targets"]:
+            targets = [piece for target in entry["targets"] for piece in self._split(key, target)]
+            for target in targets:
                 self._zone.add(records, key, TTL, [plain(target)])
-                self.ttls[next(reversed(records))] = ttl, max(ttl, self.min_ttl)
+                self.ttls[id_ := next(reversed(records))] = ttl, max(ttl, self.min_ttl)
+                self.pieces.update([id_] if targets != entry["targets"] else ())
                 yield
         for entry in changes.get("delete", ()):
             yield from _delete(_key(entry), records)
+
+    def _split(self, key: Key, target: str) -> list[str]:
+        return target.split() if self.txt and key.type == "TXT" and not target.startswith('"') else [target]
 
     def _is_successor(self, key: Key) -> bool:
         return key in self._change[1] and any(self._zone.excludes(key, old) for old in self._deleted)
