@@ -4,6 +4,8 @@ SHELL := /bin/sh
 .DEFAULT_GOAL := help
 .SUFFIXES:
 MAKEFLAGS += --no-builtin-rules
+# Many container images set this. Each of the tests' many processes would compile all that it imports again.
+unexport PYTHONDONTWRITEBYTECODE
 
 CACHE := $(or $(DNSAPI_CACHE),$(or $(XDG_CACHE_HOME),$(HOME)/.cache)/dnsapi)
 UV_VERSION := 0.13.9
@@ -23,6 +25,8 @@ OTHER_TESTS := tests/apiserver tests/charts tests/dns_servers tests/faults tests
 # The unit tests run in three parts, so that two cores stay busy: the engine and Route 53, kubectl dns, and all others.
 ENGINE_TESTS := tests/libdnsapi/engine tests/route53_controller
 PLUGIN_TESTS := tests/kubectl_dns
+# In this order, both lanes of `make test` end at about the same time.
+LONGEST_FIRST := e2e served faults-and-upgrade long simulation kubernetes-versions
 GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*.py 2>/dev/null | grep -v -e __init__ -e generated))
 
 # The services of a stack start before pytest does, and must not reach other hosts either.
@@ -86,8 +90,7 @@ binaries: $(VENV) ## find or get the control plane programs, helm, promtool and 
 .PHONY: kubernetes-versions upgrade simulation simulate mutations upgrade-first upgrade-later faults-and-upgrade
 test: check ## everything: check, long tests, the simulation, API server tests, chart tests, the end-to-end suite, a short bad day, an upgrade
 	@$(MAKE) --no-print-directory binaries
-	@$(MAKE) --no-print-directory -j2 --output-sync=target served long simulation kubernetes-versions
-	@$(MAKE) --no-print-directory -j2 --output-sync=target e2e faults-and-upgrade
+	@$(MAKE) --no-print-directory -j2 --output-sync=target $(LONGEST_FIRST)
 	$(call say,everything passed)
 
 check: $(VENV) ## the fast half: lint, types, import contracts, generated files, unit tests
@@ -195,7 +198,6 @@ faults: $(VENV) ## services, API server, etcd and AWS misbehave for a minute; th
 	$(call say,a short bad day)
 	@$(BIN)/pytest -q tests/faults
 
-# Beside the end-to-end suite, which waits most of the time.
 faults-and-upgrade: $(VENV)
 	@$(MAKE) --no-print-directory faults
 	@$(MAKE) --no-print-directory upgrade
