@@ -635,10 +635,10 @@
   old: if self.bare
   new: if False
   provider: bridge
-- rule: The name of an ignored change is read again
+- rule: An ignored change stays until a comparison
   story: test_a_write_that_counts_as_ignored_and_shows_up_later_is_ours_without_another_try
-  function: engine.plan.zone_records:_read_again
-  old: or key in context.ignored
+  function: engine.plan.stored_changes:_may_show_up
+  old: is_unread or
   new: ''
   provider: bridge
 

@@ -145,6 +145,8 @@ class ZoneMemory:
     """With `Traits.grants_zones`: the identity's generation at the last observation."""
     allows_adoption: bool = field(default=False, kw_only=True)
     """Whether the Zone allowed adoption at the last decision."""
+    compared_at: datetime | None = field(default=None, kw_only=True)
+    """When the last complete list was read."""
     sent_at: datetime | None = None
     """When the last batch was sent."""
     rereads: Rereads = field(default_factory=Rereads)
@@ -565,6 +567,7 @@ class ZoneMemory:
             markers=self.markers,
             suspects_first=self.bulk.suspects_first,
             networks=self.networks.sight(),
+            compared_at=self.compared_at,
         )
 
     def next_read(self, now: datetime) -> datetime | None:

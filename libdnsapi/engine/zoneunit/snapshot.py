@@ -455,6 +455,8 @@ class Observation:
     suspects_first: bool = field(default=False, kw_only=True)
     """With `Traits.bulk`: True if it is the turn of the record sets from failed batches."""
     networks: NetworkSight = field(default_factory=NetworkSight, kw_only=True)
+    compared_at: datetime | None = field(default=None, kw_only=True)
+    """When the last complete list was read."""
 
 
 if TYPE_CHECKING:  # earlier names, which libdnsapi.moved serves at run time

@@ -86,7 +86,7 @@ def read_changes(snapshot: ZoneSnapshot, observation: Observation, items: Collec
             is_void = snapshot.dialect.traits.best_effort and over and not is_last
             if is_missing and _is_ignored(item, change, snapshot, observation):
                 found.ignored[item.key], is_void = digest, True
-            if is_missing and abs(snapshot.now - change.submitted_at) < snapshot.settings.read_lag:
+            if is_missing and _may_show_up(change, snapshot, observation, is_ignored=is_void):
                 found.unseen[item.key] = change
                 over = is_void or change.id in UNPROVEN
             if is_last and _shows_values(item, change, prints, snapshot, observation):
@@ -110,6 +110,16 @@ def _is_ignored(item: Item, change: PendingChange, snapshot: ZoneSnapshot, obser
     if item.leaving and same_set(item, (observation.records or {}).get(item.name, ())) is None:
         return age >= snapshot.settings.read_lag
     return age >= snapshot.settings.unconfirmed_wait or item.key in (observation.repeats or ())
+
+
+def _may_show_up(change: PendingChange, snapshot: ZoneSnapshot, observation: Observation, *, is_ignored: bool) -> bool:
+    """Return True if reads may still lag behind a change.
+
+    The names of an ignored change are not read again and again, so only a comparison can end that time.
+    """
+    read_at = observation.compared_at if is_ignored else None
+    is_unread = read_at is not None and read_at < change.submitted_at + snapshot.settings.read_lag
+    return is_unread or abs(snapshot.now - change.submitted_at) < snapshot.settings.read_lag
 
 
 def _shows_values(

@@ -90,14 +90,10 @@ def _needs_changes(items: Collection[Item], plan: RecordPlan, context: NameConte
 
 
 def _read_again(snapshot: ZoneSnapshot, plan: RecordPlan, context: NameContext) -> ReadAgain:
-    """Return the names that may have shown old or wrong data. The pause grows with the age of a change.
-
-    A change that counts as ignored may still show up, and proves who owns the record only while it is stored.
-    """
-    lagging = {key: change for key, change in context.unseen.items() if key in context.in_flight}
-    names = frozenset(snapshot.items[key].name for key in context.unseen if key in lagging or key in context.ignored)
-    pause = min(((snapshot.now - change.submitted_at) / 2 for change in lagging.values()), default=LONGEST_PAUSE)
-    return ReadAgain(names, min(max(pause, FIRST_PAUSE), LONGEST_PAUSE), frozenset(plan.unsure))
+    """Return the names that may have shown old or wrong data. The pause grows with the age of a change."""
+    lagging = {snapshot.items[key].name: change for key, change in context.unseen.items() if key in context.in_flight}
+    age = min((snapshot.now - change.submitted_at for change in lagging.values()), default=timedelta())
+    return ReadAgain(frozenset(lagging), min(max(age / 2, FIRST_PAUSE), LONGEST_PAUSE), frozenset(plan.unsure))
 
 
 def name_context(
