@@ -3,7 +3,7 @@
 import pytest
 
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import answers
+from tests.simulation.test_stories import answers, status
 
 WWW = "team-a/www-a"
 
@@ -164,6 +164,8 @@ def test_an_adoption_reads_its_name_although_another_instance_has_refused_it_fir
         s.time.wait(5)
         s.tenants.adopt("team-a", "mail", "CNAME", twin="")
         s.bridge.misdirect_class(0.1)
+        s.time.wait(60)
+        assert status(s, "team-a/mail-cname").startswith("Programmed")
 
 
 def test_a_record_that_a_stranger_has_just_deleted_is_put_back_too() -> None:
@@ -190,3 +192,7 @@ def test_a_write_that_counts_as_ignored_and_shows_up_later_is_ours_without_anoth
         s.tenants.delete("dns/api-txt")
         s.time.wait(15)
         s.owner.allow("mail")
+        s.time.wait(1500)
+        s.tenants.delete("team-b/shop-a")
+        s.time.wait(60)
+        assert not answers(s, "shop", "A")

@@ -71,3 +71,5 @@ def test_a_deleted_record_set_whose_record_was_let_go_is_not_programmed() -> Non
         s.owner.allow_retain(allowed=False)
         s.time.wait(200)
         s.stranger.write("edit", "www", "A")
+        s.time.wait(800)
+        assert status(s).startswith("ProviderChangePending")

@@ -68,7 +68,7 @@ def _may_adopt(item: Item, content: bytes, records: Records, dialect: Dialect) -
 
 
 def _is_new(item: Item) -> bool:
-    """Return True until an item has a result. That its zone was not accepted is none, whoever said so."""
+    """Return True until an item has a result. Another instance's refusal of its zone is not a result."""
     said = item.facts.programmed
     return not item.leaving and item.facts.mark is None and (said is None or said.generation != item.generation)
 
