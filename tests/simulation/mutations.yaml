@@ -623,6 +623,18 @@
   old: said is None or said.generation != item.generation
   new: item.facts.observed_generation != item.generation
   provider: bridge
+- rule: A change that seems altered is kept while reads can lag
+  story: test_an_unanswered_deletion_of_what_lagging_reads_showed_leaves_no_record_behind
+  function: engine.plan.stored_changes:read_changes
+  old: if is_missing and _may_show_up
+  new: if is_missing and not _seems_altered(item, snapshot, observation) and _may_show_up
+  provider: rfc2136
+- rule: An unanswered deletion of replaced content ends no proof
+  story: test_an_unanswered_deletion_of_what_lagging_reads_showed_leaves_no_record_behind
+  function: engine.plan._fingerprints:replace_the_same
+  old: one & other
+  new: ()
+  provider: rfc2136
 - rule: A deletion waits for a creation that lists may still show
   story: test_the_bridge_takes_lagging_lists_for_an_ignored_write_but_leaves_no_record_behind
   function: engine.plan.stored_changes:_is_ignored

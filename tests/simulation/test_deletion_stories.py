@@ -73,3 +73,40 @@ def test_a_deleted_record_set_whose_record_was_let_go_is_not_programmed() -> Non
         s.stranger.write("edit", "www", "A")
         s.time.wait(800)
         assert status(s).startswith("ProviderChangePending")
+
+
+def let_reads_show_drift_that_is_repaired(s: Simulation) -> None:
+    s.tenants.create("dns", "api", "AAAA", series=3, size=3)
+    s.tenants.create("dns", "shop", "CNAME", series=3)
+    s.time.wait(60)
+    s.provider.lag(20)
+    s.tenants.edit("dns/api-aaaa", series=3, size=12, ttl=300)
+    s.time.wait(5)
+    s.stranger.write("add", "api", "AAAA", series=9, new_version=True)
+    s.time.wait(15)
+    s.provider.lag(200)
+    s.tenants.edit("dns/shop-cname", series=2, size=1, ttl=300)
+    s.time.wait(10)
+
+
+def delete_without_an_answer(s: Simulation) -> None:
+    s.tenants.delete("dns/api-aaaa")
+    s.time.wait(80)
+    s.machine.replace_leader("write", skip=0, frozen_for=25)
+    s.time.wait(600)
+
+
+def test_an_unanswered_deletion_of_what_lagging_reads_showed_leaves_no_record_behind() -> None:
+    with Simulation("rfc2136") as s:
+        let_reads_show_drift_that_is_repaired(s)
+        delete_without_an_answer(s)
+        assert answers(s, "api", "AAAA") == []
+
+
+def test_a_refused_edit_before_an_unanswered_deletion_leaves_no_record_behind() -> None:
+    with Simulation("rfc2136") as s:
+        let_reads_show_drift_that_is_repaired(s)
+        s.tenants.edit("dns/api-aaaa", series=4, size=1, ttl=300)
+        s.time.wait(1)
+        delete_without_an_answer(s)
+        assert answers(s, "api", "AAAA") == []

@@ -407,8 +407,9 @@ class ZoneMemory:
         """Drop the pages that were read so far."""
         self.listing = None
 
-    def take_list(self, listing: RecordListing) -> None:
+    def take_list(self, listing: RecordListing, now: datetime | None = None) -> None:
         """Store the result of a complete list."""
+        self.compared_at = now
         self.records, self.listing, self.request = listing.found, None, listing.request
         self.version, self.list_at = listing.version, None if listing.whole else self.list_at
         self.attention.forget()

@@ -87,8 +87,7 @@ class Observer:
             raise
         if memory.listing is not None and memory.listing.complete:
             share(snapshot.items.values(), memory.listing.found)
-            memory.take_list(memory.listing)
-            memory.compared_at = snapshot.now
+            memory.take_list(memory.listing, snapshot.now)
             memory.schedule(snapshot, self._random)
 
 

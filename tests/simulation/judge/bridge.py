@@ -49,6 +49,7 @@ class BridgeOwnership(Ownership):
 class BridgeJudge(Judge):
     """Set `server` before the first step."""
 
+    TRUSTS_ANSWERS = False
     server: SimulatedBridge
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:  # noqa: ANN401 — those of Judge
@@ -160,10 +161,6 @@ class BridgeJudge(Judge):
         if claim.key == WITNESS:
             self.broken("Strangers are safe", f"{claim} took the witness")
         super()._first_programmed(claim)
-
-    def _unanswered_since(self, changes: list[Document]) -> list[float]:
-        """No answer proves anything."""
-        return [-inf for _ in changes]
 
     def check_end(self) -> None:
         for claim in self.objects.claims.values():

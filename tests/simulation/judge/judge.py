@@ -39,6 +39,9 @@ class BrokenPromiseError(AssertionError):
 class Judge:
     """Is told of every change of an object, and of every entry in the provider's log."""
 
+    TRUSTS_ANSWERS = True
+    """Whether the provider's answer proves that a change was applied."""
+
     def __init__(
         self, provider: SimulatedProvider, zone: Zone, child: Zone, network: Network, *, deletes_zones: bool
     ) -> None:
@@ -191,7 +194,7 @@ class Judge:
         self._unit, status = unit, unit.get("status", {})
         changes = status.get("provider", {}).get("state", {}).get("pendingRecordSetChanges", ())
         self._lost = [_sent_at(each) for each in changes if each["id"] in ("", "partly")]
-        self._unanswered = self._unanswered_since(changes)
+        self._unanswered = self._lost if self.TRUSTS_ANSWERS else [-inf for _ in changes]
         self._propagation.stored(changes)
         self._has_changes = bool(changes)
         if not changes:
@@ -204,9 +207,6 @@ class Judge:
             may_be_written = self.ownership.ours_at(claim.key) or not claim.leaves or may_be_created
             if self._unanswered and claim.placed_at < inf and may_be_written:
                 self.ownership.unanswered[claim.key].update(each.content for each in claim.versions.values())
-
-    def _unanswered_since(self, _: list[Document]) -> list[float]:
-        return self._lost
 
     def _ledger_changed(self, ledger: Document) -> None:
         entries = {_claim_key(entry): entry for entry in ledger.get("status", {}).get("recordSets", ())}

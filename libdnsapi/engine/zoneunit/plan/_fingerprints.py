@@ -80,6 +80,11 @@ def is_before(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -
     return any(each.startswith(_VALUE) and each not in shown for each in prints)
 
 
+def replace_the_same(one: frozenset[bytes], other: frozenset[bytes]) -> bool:
+    """Return True if the changes with these fingerprints replace or delete the same whole content."""
+    return any(each.startswith(_REPLACED) for each in one & other)
+
+
 def with_fingerprints(group: ChangeGroup, dialect: Dialect) -> ChangeGroup:
     """Return the group with the fingerprints of each item."""
     if not group.before and not _needs_values(dialect):

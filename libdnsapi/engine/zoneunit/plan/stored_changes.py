@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.zoneunit.plan import _fingerprints as fingerprints
+from libdnsapi.engine.zoneunit.plan._fingerprints import replace_the_same
 from libdnsapi.engine.zoneunit.plan.actions import Notice
 from libdnsapi.engine.zoneunit.plan.names import same_set
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork
@@ -25,7 +26,10 @@ class StoredChanges:
     in_flight: dict[ObjectKey, tuple[PendingChange, str]] = field(default_factory=dict)
     """The item's pending change, and the content after it."""
     intents: dict[ObjectKey, frozenset[str]] = field(default_factory=dict)
-    """All contents that the item's changes since its last deletion contain, whether they were applied or not."""
+    """All contents that the item's changes since its last deletion contain, whether they were applied or not.
+
+    An unanswered deletion does not count if it names what these changes had replaced: it followed a lagging read.
+    """
     left: dict[ObjectKey, str] = field(default_factory=dict)
     """The content after the item's last accepted change that is complete or listed."""
     written: dict[ObjectKey, frozenset[bytes]] = field(default_factory=dict)
@@ -61,8 +65,9 @@ class StoredChanges:
             self.written[key] = self.written.get(key, frozenset()) | fingerprints
         else:
             self.deleted[key] = frozenset() if is_applied else self.deleted.get(key, frozenset()) | fingerprints
-            for earlier in (self.intents, self.written):
-                earlier.pop(key, None)
+            if is_applied or not replace_the_same(fingerprints, self.written.get(key, frozenset())):
+                for earlier in (self.intents, self.written):
+                    earlier.pop(key, None)
         if is_applied:
             self.left[key] = digest
         elif bool(digest) != bool(self.left.get(key)):
@@ -86,9 +91,10 @@ def read_changes(snapshot: ZoneSnapshot, observation: Observation, items: Collec
             is_void = snapshot.dialect.traits.best_effort and over and not is_last
             if is_missing and _is_ignored(item, change, snapshot, observation):
                 found.ignored[item.key], is_void = digest, True
-            if is_missing and _may_show_up(change, snapshot, observation, is_ignored=is_void):
+            is_given_up = is_void or (is_missing and _seems_altered(item, snapshot, observation))
+            if is_missing and _may_show_up(change, snapshot, observation, is_given_up=is_given_up):
                 found.unseen[item.key] = change
-                over = is_void or change.id in UNPROVEN
+                over = is_given_up or change.id in UNPROVEN
             if is_last and _shows_values(item, change, prints, snapshot, observation):
                 found.shown[item.key] = digest
             listed = not over and item.key not in found.unseen and _is_listed(item, change, snapshot, observation)
@@ -112,12 +118,19 @@ def _is_ignored(item: Item, change: PendingChange, snapshot: ZoneSnapshot, obser
     return age >= snapshot.settings.unconfirmed_wait or item.key in (observation.repeats or ())
 
 
-def _may_show_up(change: PendingChange, snapshot: ZoneSnapshot, observation: Observation, *, is_ignored: bool) -> bool:
+def _seems_altered(item: Item, snapshot: ZoneSnapshot, observation: Observation) -> bool:
+    """Return True if the provider showed other content after the last write too. Lagging reads can look the same."""
+    if item.facts.mark is None or item.key not in (observation.repeats or ()) or snapshot.dialect.traits.best_effort:
+        return False
+    return same_set(item, (observation.records or {}).get(item.name, ())) is not None
+
+
+def _may_show_up(change: PendingChange, snapshot: ZoneSnapshot, observation: Observation, *, is_given_up: bool) -> bool:
     """Return True if reads may still lag behind a change.
 
-    The names of an ignored change are not read again and again, so only a comparison can end that time.
+    A change that nobody waits for is not read again and again, so only a comparison can end that time.
     """
-    read_at = observation.compared_at if is_ignored else None
+    read_at = observation.compared_at if is_given_up else None
     is_unread = read_at is not None and read_at < change.submitted_at + snapshot.settings.read_lag
     return is_unread or abs(snapshot.now - change.submitted_at) < snapshot.settings.read_lag
 
@@ -146,7 +159,8 @@ def _is_listed(item: Item, change: PendingChange, snapshot: ZoneSnapshot, observ
     if not snapshot.dialect.traits.reads_pending or change.id in UNPROVEN:
         return False
     digest, prints = _digest(item, change), change.fingerprints_of(item.hash)
-    return not _shows_earlier_state(item, digest, prints, snapshot, observation)
+    is_missing = _shows_earlier_state(item, digest, prints, snapshot, observation)
+    return not is_missing or _seems_altered(item, snapshot, observation)
 
 
 def _digest(item: Item, change: PendingChange) -> str:
@@ -166,8 +180,6 @@ def _shows_earlier_state(
         return False
     if not digest and fingerprints.has_old_values(observed, prints, dialect):
         return True
-    if item.facts.mark is not None and item.key in (observation.repeats or ()) and not dialect.traits.best_effort:
-        return False  # the provider showed other content after the last write too, so it alters what it gets
     is_result = not prints or dialect.digest(observed) == digest
     return not is_result and fingerprints.is_before(observed, prints, dialect)
 
