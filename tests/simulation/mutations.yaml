@@ -31,8 +31,8 @@
 - rule: An accepted change waits for a read that shows it
   seed: 57
   function: engine.plan.stored_changes:read_changes
-  old: if is_missing and abs
-  new: if False and abs
+  old: if is_missing and _may_show_up
+  new: if False and _may_show_up
   provider: rfc2136
 
 # Proofs of ownership
