@@ -25,6 +25,7 @@ OTHER_TESTS := tests/apiserver tests/charts tests/dns_servers tests/faults tests
 # The unit tests run in three parts, so that two cores stay busy: the engine and Route 53, kubectl dns, and all others.
 ENGINE_TESTS := tests/libdnsapi/engine tests/route53_controller
 PLUGIN_TESTS := tests/kubectl_dns
+QUICK_CHECKS := unit-route53 unit-others types unit-plugin
 # In this order, both lanes of `make test` end at about the same time.
 LONGEST_FIRST := e2e served faults-and-upgrade long simulation kubernetes-versions
 GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*.py 2>/dev/null | grep -v -e __init__ -e generated))
@@ -88,14 +89,14 @@ binaries: $(VENV) ## find or get the control plane programs, helm, promtool and 
 
 .PHONY: test check lint types contracts drift unit unit-route53 unit-plugin unit-others long served apiserver dns-servers charts e2e faults soak
 .PHONY: kubernetes-versions upgrade simulation simulate mutations upgrade-first upgrade-later faults-and-upgrade
-test: check ## everything: check, long tests, the simulation, API server tests, chart tests, the end-to-end suite, a short bad day, an upgrade
-	@$(MAKE) --no-print-directory binaries
-	@$(MAKE) --no-print-directory -j2 --output-sync=target $(LONGEST_FIRST)
+test: $(VENV) ## everything: check, long tests, the simulation, API server tests, chart tests, the end-to-end suite, a short bad day, an upgrade
+	@$(MAKE) --no-print-directory lint contracts drift binaries
+	@$(MAKE) --no-print-directory -j2 --output-sync=target $(QUICK_CHECKS) $(LONGEST_FIRST)
 	$(call say,everything passed)
 
 check: $(VENV) ## the fast half: lint, types, import contracts, generated files, unit tests
 	@$(MAKE) --no-print-directory lint contracts drift
-	@$(MAKE) --no-print-directory -j2 --output-sync=target unit-route53 unit-others types unit-plugin
+	@$(MAKE) --no-print-directory -j2 --output-sync=target $(QUICK_CHECKS)
 
 lint: $(VENV) ## ruff: rules and format
 	$(call say,lint)

@@ -12,7 +12,6 @@ apply the ownership of fields (an apply removes what the previous one had and co
 import asyncio
 from collections import Counter
 from collections.abc import AsyncGenerator
-from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import UTC, timedelta
 
@@ -28,6 +27,7 @@ from libdnsapi.runtime.errors import (
     NotFoundError,
 )
 from libdnsapi.runtime.kubernetes import EventType, ListPage, Propagation, WatchEvent
+from libdnsapi.testing._copies import copied
 from libdnsapi.testing.faults import WRITES, Fault, SentRequest, Verb, refused
 from libdnsapi.testing.objects import StoredEvent, listed, mark_deleting, metadata_of, sent, shown, updated
 from libdnsapi.testing.patches import difference, json_patched, merged, selects, without
@@ -75,7 +75,7 @@ class FakeKubernetes:
 
     def seed(self, resource: ResourceType, body: JsonObject | KubernetesObject) -> bytes:
         """Store an object unchanged and without a request, including its status, uid and deletion state."""
-        document = deepcopy(body) if isinstance(body, dict) else body.to_json()
+        document = copied(body) if isinstance(body, dict) else body.to_json()
         metadata = metadata_of(document)
         key = ObjectKey(str(metadata.get("namespace") or ""), str(metadata["name"]))
         document.setdefault("apiVersion", resource.api_version)
@@ -86,7 +86,7 @@ class FakeKubernetes:
     def read(self, resource: ResourceType, key: ObjectKey) -> JsonObject | None:
         """Return an object without a request; None if it does not exist."""
         found = self._objects.get(resource, {}).get(key)
-        return deepcopy(found)
+        return copied(found)
 
     def keys(self, resource: ResourceType) -> list[ObjectKey]:
         """Return the keys of all objects of a kind, sorted, without a request."""
@@ -158,7 +158,7 @@ class FakeKubernetes:
 
     async def create(self, resource: ResourceType, namespace: str, body: JsonObject, *, dry_run: bool = False) -> bytes:
         """Create an object; its status is dropped."""
-        document = deepcopy(body)
+        document = copied(body)
         metadata = metadata_of(document)
         metadata.pop("managedFields", None)
         if namespace:
@@ -190,7 +190,7 @@ class FakeKubernetes:
         old = self._existing(resource, key)
         if not rest.resource_version(body):
             raise InvalidError(422, "Invalid", "metadata.resourceVersion: Invalid value: 0: must be specified")
-        new = updated(old, deepcopy(body), subresource)
+        new = updated(old, copied(body), subresource)
         return self._answer(resource, key, new, lost=lost, dry_run=dry_run)
 
     async def merge_patch(
@@ -205,7 +205,7 @@ class FakeKubernetes:
         """Apply a merge patch."""
         lost = self._begin(SentRequest("merge_patch", resource, key, subresource, dry_run))
         old = self._existing(resource, key)
-        patched = merged(deepcopy(old), patch)
+        patched = merged(copied(old), patch)
         assert isinstance(patched, dict)
         new = updated(old, patched, subresource)
         return self._answer(resource, key, new, lost=lost, dry_run=dry_run)
@@ -242,11 +242,11 @@ class FakeKubernetes:
         lost = self._begin(SentRequest("apply", resource, key, subresource, dry_run))
         old = self._existing(resource, key)
         previous = self._applied.get((resource, key), {})
-        patched = merged(without(deepcopy(old), difference(previous, body)), body)
+        patched = merged(without(copied(old), difference(previous, body)), body)
         assert isinstance(patched, dict)
         new = updated(old, patched, subresource)
         if not dry_run:
-            self._applied[resource, key] = deepcopy(body)
+            self._applied[resource, key] = copied(body)
         return self._answer(resource, key, new, lost=lost, dry_run=dry_run)
 
     async def delete(
@@ -264,7 +264,7 @@ class FakeKubernetes:
         metadata = metadata_of(old)
         if uid not in ("", metadata["uid"]) or resource_version not in ("", metadata["resourceVersion"]):
             raise ConflictError(409, "Conflict", "Precondition failed: UID or resourceVersion")
-        new = deepcopy(old)
+        new = copied(old)
         mark_deleting(metadata_of(new), propagation, self._timestamp())
         self._answer(resource, key, new, lost=lost, dry_run=False)
 
@@ -324,7 +324,7 @@ class FakeKubernetes:
     def _selected(self, resource: ResourceType, namespace: str, label_selector: str) -> list[JsonObject]:
         objects = self._objects.get(resource, {})
         return [
-            deepcopy(objects[key])
+            copied(objects[key])
             for key in sorted(objects)
             if namespace in ("", key.namespace) and selects(label_selector, metadata_of(objects[key]).get("labels"))
         ]
@@ -342,7 +342,7 @@ class FakeKubernetes:
         answer = await self.create(resource, key.namespace, named, dry_run=dry_run)
         self.requests[-1] = SentRequest("apply", resource, key, dry_run=dry_run)
         if not dry_run:
-            self._applied[resource, key] = deepcopy(body)
+            self._applied[resource, key] = copied(body)
         return answer
 
     def _birth(self, metadata: JsonObject) -> None:
@@ -378,7 +378,7 @@ class FakeKubernetes:
         return sent(new)
 
     def _tell(self, kind: EventType, resource: ResourceType, old: JsonObject | None, new: JsonObject) -> None:
-        self._history.append(StoredEvent(self._version, kind, resource, old, deepcopy(new)))
+        self._history.append(StoredEvent(self._version, kind, resource, old, copied(new)))
         self._wake()
 
     def _wake(self) -> None:

@@ -1,6 +1,5 @@
 """Kubernetes objects as JSON: their parts, and what requests and watches show of them. Pure."""
 
-from copy import deepcopy
 from dataclasses import dataclass
 
 import orjson
@@ -11,6 +10,7 @@ from libdnsapi.runtime import rest
 from libdnsapi.runtime.errors import ConflictError, InvalidError
 from libdnsapi.runtime.kubernetes import EventType, Propagation
 from libdnsapi.runtime.rest import RawObject
+from libdnsapi.testing._copies import copied
 from libdnsapi.testing.patches import selects
 
 SERVER_OWNED = (
@@ -60,7 +60,7 @@ def updated(old: JsonObject, new: JsonObject, subresource: str) -> JsonObject:
     if becomes.get("uid") not in (None, "", was["uid"]):
         raise ConflictError(409, "Conflict", "Precondition failed: UID in precondition does not match")
     if subresource:
-        return {**deepcopy(old), subresource: new.get(subresource)} if subresource in new else less(old, subresource)
+        return {**copied(old), subresource: new.get(subresource)} if subresource in new else less(old, subresource)
     check_finalizers(was, becomes)
     for name in SERVER_OWNED:
         becomes.pop(name, None)
@@ -68,7 +68,7 @@ def updated(old: JsonObject, new: JsonObject, subresource: str) -> JsonObject:
             becomes[name] = was[name]
     new.pop("status", None)
     if "status" in old:
-        new["status"] = deepcopy(old["status"])
+        new["status"] = copied(old["status"])
     if less(old, "metadata") != less(new, "metadata"):
         becomes["generation"] = number(was.get("generation")) + 1
     return new
@@ -118,7 +118,7 @@ def metadata_of(document: JsonObject) -> JsonObject:
 
 def less(document: JsonObject, name: str) -> JsonObject:
     """Return a copy without one field."""
-    return {key: deepcopy(value) for key, value in document.items() if key != name}
+    return {key: copied(value) for key, value in document.items() if key != name}
 
 
 def number(value: JsonValue) -> int:

@@ -1,17 +1,16 @@
 """Applies patches and label selectors to JSON objects, as an API server does. Pure."""
 
-from copy import deepcopy
-
 from pydantic import JsonValue
 
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.runtime.errors import InvalidError
+from libdnsapi.testing._copies import copied
 
 
 def merged(target: JsonValue, patch: JsonValue) -> JsonValue:
     """Return the target with an RFC 7386 merge patch applied."""
     if not isinstance(patch, dict):
-        return deepcopy(patch)
+        return copied(patch)
     result = dict(target) if isinstance(target, dict) else {}
     for name, value in patch.items():
         if value is None:
@@ -39,7 +38,7 @@ def difference(old: JsonObject, new: JsonObject) -> JsonObject:
     for name, value in old.items():
         other = new.get(name)
         if name not in new:
-            result[name] = deepcopy(value)
+            result[name] = copied(value)
         elif isinstance(value, dict) and isinstance(other, dict) and (inner := difference(value, other)):
             result[name] = inner
     return result
@@ -47,7 +46,7 @@ def difference(old: JsonObject, new: JsonObject) -> JsonObject:
 
 def json_patched(target: JsonObject, operations: list[JsonObject]) -> JsonObject:
     """Return the target with RFC 6902 operations applied; raises InvalidError where one does not fit."""
-    result: JsonValue = deepcopy(target)
+    result: JsonValue = copied(target)
     for operation in operations:
         path = [part.replace("~1", "/").replace("~0", "~") for part in str(operation["path"]).split("/")[1:]]
         try:
@@ -76,9 +75,9 @@ def _operate_on_list(document: list[JsonValue], last: str, op: str, value: JsonV
     position = len(document) if last == "-" else int(last)
     match op:
         case "add" if position <= len(document):
-            document.insert(position, deepcopy(value))
+            document.insert(position, copied(value))
         case "replace":
-            document[position] = deepcopy(value)
+            document[position] = copied(value)
         case "remove":
             del document[position]
         case "test" if document[position] == value:
@@ -90,9 +89,9 @@ def _operate_on_list(document: list[JsonValue], last: str, op: str, value: JsonV
 def _operate_on_object(document: JsonObject, last: str, op: str, value: JsonValue) -> None:
     match op:
         case "add":
-            document[last] = deepcopy(value)
+            document[last] = copied(value)
         case "replace" if last in document:
-            document[last] = deepcopy(value)
+            document[last] = copied(value)
         case "remove":
             del document[last]
         case "test" if document.get(last) == value:

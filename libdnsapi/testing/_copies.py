@@ -1,0 +1,16 @@
+"""Copies JSON values. `deepcopy` takes several times as long, and the fake API server copies at each request."""
+
+from copy import deepcopy
+from typing import TypeVar, cast
+
+T = TypeVar("T")
+_PLAIN = frozenset({str, int, float, bool, type(None)})
+
+
+def copied(value: T) -> T:
+    """Return an equal value that shares no list or dict with this one."""
+    if type(value) is dict:
+        return cast("T", {key: each if type(each) in _PLAIN else copied(each) for key, each in value.items()})
+    if type(value) is list:
+        return cast("T", [each if type(each) in _PLAIN else copied(each) for each in value])
+    return deepcopy(value)
