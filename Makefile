@@ -26,8 +26,11 @@ OTHER_TESTS := tests/apiserver tests/charts tests/dns_servers tests/faults tests
 ENGINE_TESTS := tests/libdnsapi/engine tests/route53_controller
 PLUGIN_TESTS := tests/kubectl_dns
 QUICK_CHECKS := unit-route53 unit-others types unit-plugin
+# The simulation runs in two parts of about the same length.
+SIMULATION := simulation-others simulation-seeds
+SEEDS := no_story_breaks_a_promise and not route53
 # In this order, both lanes of `make test` end at about the same time.
-LONGEST_FIRST := e2e served faults-and-upgrade long simulation kubernetes-versions
+LONGEST_FIRST := e2e served faults-and-upgrade long kubernetes-versions $(SIMULATION)
 GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*.py 2>/dev/null | grep -v -e __init__ -e generated))
 
 # The services of a stack start before pytest does, and must not reach other hosts either.
@@ -88,7 +91,7 @@ binaries: $(VENV) ## find or get the control plane programs, helm, promtool and 
 # ---- checks ---------------------------------------------------------------------------------------------------------
 
 .PHONY: test check lint types contracts drift unit unit-route53 unit-plugin unit-others long served apiserver dns-servers charts e2e faults soak
-.PHONY: kubernetes-versions upgrade simulation simulate mutations upgrade-first upgrade-later faults-and-upgrade
+.PHONY: kubernetes-versions upgrade simulation $(SIMULATION) simulate mutations upgrade-first upgrade-later faults-and-upgrade
 test: $(VENV) ## everything: check, long tests, the simulation, API server tests, chart tests, the end-to-end suite, a short bad day, an upgrade
 	@$(MAKE) --no-print-directory lint contracts drift binaries
 	@$(MAKE) --no-print-directory -j2 --output-sync=target $(QUICK_CHECKS) $(LONGEST_FIRST)
@@ -135,10 +138,17 @@ long: $(VENV) ## unit tests that take long by their nature
 	@$(BIN)/pytest -q $(LONG_TESTS)
 
 # The order in which Python walks through a set decides some races, so a story repeats only with the same hashes.
-simulation simulate mutations: export PYTHONHASHSEED := 0
+$(SIMULATION) simulate mutations: export PYTHONHASHSEED := 0
 simulation: $(VENV) ## the simulation with fixed seeds, and the stories that once broke a promise
-	$(call say,simulation)
-	@$(BIN)/pytest -q tests/simulation
+	@$(MAKE) --no-print-directory -j2 --output-sync=target $(SIMULATION)
+
+simulation-seeds: $(VENV)
+	$(call say,simulation: fixed seeds without Route 53)
+	@$(BIN)/pytest -q tests/simulation -k '$(SEEDS)'
+
+simulation-others: $(VENV)
+	$(call say,simulation: all other stories)
+	@$(BIN)/pytest -q tests/simulation -k 'not ($(SEEDS))'
 
 simulate: $(VENV) ## the simulation with new seeds: MINUTES=30; SEED=n and PROVIDER=name play a run again
 	$(call say,simulation for $(MINUTES) minutes)
