@@ -9,8 +9,8 @@ _PLAIN = frozenset({str, int, float, bool, type(None)})
 
 def copied(value: T) -> T:
     """Return an equal value that shares no list or dict with this one."""
-    if type(value) is dict:
+    if isinstance(value, dict):
         return cast("T", {key: each if type(each) in _PLAIN else copied(each) for key, each in value.items()})
-    if type(value) is list:
+    if isinstance(value, list):
         return cast("T", [each if type(each) in _PLAIN else copied(each) for each in value])
     return deepcopy(value)

@@ -106,8 +106,6 @@ class Judge:
         guarded = not (self.zone.deletes and self.objects.zone_deleted_at < inf)
         for part in ours:
             self._found((*part.findings(guarded=guarded), *groups.joins(part)))
-            if self._provider.dialect.traits.propagates:
-                self._propagation.written(part)
         if guarded and sum(part.is_unconfirmed_deletion for part in ours) > MOST_DELETIONS:
             self.broken("Every deletion was asked for", "too many record sets went at once without a confirmation")
         self.ownership.note(write, [part.key for part in ours])
@@ -126,6 +124,8 @@ class Judge:
         for key in (key for key in changed_keys(write) if key != delegation.KEY):
             self.ownership.overwrite(write, key)
             part = KeyWrite(write, key, self.objects, self.ownership, self._provider)
+            if self._provider.dialect.traits.propagates:
+                self._propagation.written(part)
             if part.removes_markers:
                 self.last_write = self.objects.now
                 self._found(part.respects_the_pause())
