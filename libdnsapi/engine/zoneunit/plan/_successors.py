@@ -17,13 +17,20 @@ def wait_for_successors(leaving: Sequence[Item], live: Sequence[Item], draft: Na
     for item in leaving:
         successors = (other for other in live if _succeeds(other, item, context, is_last=item.type not in answered))
         missing = next((other for other in successors if other.key not in draft.creates), None)
-        if item.key in draft.affected and missing:
+        if missing and (item.key in draft.affected or _is_refused_with(item, missing, draft, context)):
             draft.keep(item)
             message = waits_for_successor(missing.key)
             draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message), item.facts.mark)
             refuse_blocked(live, draft, context.dialect)
     if len(draft.creates) < created:  # a record that stays blocks a successor that earlier deletions counted on
         wait_for_successors(leaving, live, draft, context)
+
+
+def _is_refused_with(old: Item, new: Item, draft: NameDraft, context: NameContext) -> bool:
+    """Return True if the provider refused both without naming one. The new item's status has the provider's words."""
+    result = draft.outcomes.get(old.key)
+    is_waiting = result is not None and not result.deletion_completed
+    return is_waiting and old.key in context.rejections and new.key in context.rejections
 
 
 def _succeeds(new: Item, old: Item, context: NameContext, *, is_last: bool) -> bool:

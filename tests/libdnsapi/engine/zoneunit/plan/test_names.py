@@ -1,6 +1,7 @@
 """What is decided about record sets, as tables, and what must hold whatever is there."""
 
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 from hypothesis import given
@@ -122,6 +123,26 @@ def test_a_refused_content_is_not_sent_again_before_its_time() -> None:
     assert actions(decided(wanted, given=context(rejections={wanted.key: due}))) == ["CREATE A"]
     edited = replace(refused, digest="another")
     assert actions(decided(wanted, given=context(rejections={wanted.key: edited}))) == ["CREATE A"]
+
+
+@pytest.mark.parametrize(
+    ("refused", "records", "reason"),
+    [
+        (("old", "new"), [EQUAL], "ProviderChangeDeferred"),
+        (("old",), [EQUAL], "ProviderAccessDenied"),
+        (("old", "new"), [], "ProviderChangePending"),
+    ],
+)
+def test_a_deletion_that_was_refused_with_its_successor_waits_for_that(
+    refused: tuple[str, ...], records: list[RecordSet], reason: str
+) -> None:
+    old, new = item("www", ours=True, leaving=True, claim="old"), item("www", "CNAME", claim="new")
+    denied = Rejection("", "ProviderAccessDenied", "no", NOW + timedelta(minutes=1))
+    both = {old.key: denied, new.key: replace(denied, digest=new.digest)}
+    rejections = {key: each for key, each in both.items() if key.name in refused}
+    plan = decided(old, new, given=context(*records, rejections=rejections))
+    assert actions(plan) == []
+    assert plan.outcomes[old.key].programmed.reason == reason
 
 
 @pytest.mark.spec("R53-IB-004")
