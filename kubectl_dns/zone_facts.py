@@ -1,8 +1,9 @@
-"""Reads a Zone's visibility, name servers, pause and held deletions from its status."""
+"""Reads a Zone's permissions, and its visibility, name servers, pause and held deletions."""
 
 from collections.abc import Mapping
 from typing import Any
 
+from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, PAUSED_ANNOTATION
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
@@ -13,6 +14,11 @@ Zone = Mapping[str, Any]
 def is_private(zone: Zone | None) -> bool:
     """Return True if a Zone answers only inside its networks. None is a Zone that may not be read."""
     return bool(zone and (zone.get("status") or {}).get("visibility") == PRIVATE)
+
+
+def allows(zone: Zone, annotation: str) -> bool:
+    """Return True if a Zone's owner has given a permission."""
+    return is_true((zone["metadata"].get("annotations") or {}).get(annotation))
 
 
 def visibility(zone: Zone) -> str:

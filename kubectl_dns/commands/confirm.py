@@ -7,10 +7,11 @@ import click
 from kubectl_dns import claims, output, typed_names
 from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.errors import CommandError, ExitCode
+from kubectl_dns.keeping.selection import asked_in_vain
 from kubectl_dns.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.options import output as output_option
 from kubectl_dns.zone_actions import annotate
-from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
+from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, CONFIRM_DELETIONS_ANNOTATION, DELETION_POLICY_ANNOTATION
 
 SHOWN = 20
 
@@ -27,6 +28,8 @@ def command(  # noqa: PLR0913 — one argument an option
     connection: ConnectionOptions, *, zone: str, yes: bool, token: str, dry_run: bool, everything: bool, shape: str
 ) -> int:
     """Confirm held deletions of a Zone. The provider's records are then deleted.
+
+    The list shows the values of the RecordSets. A record that somebody has edited at the provider is deleted too.
 
     In a script, use --yes --held TOKEN. The token is only valid for the deletions that --dry-run has shown.
     """
@@ -56,6 +59,7 @@ def command(  # noqa: PLR0913 — one argument an option
             output.say(
                 "The held deletions include the TXT markers of ExternalDNS that are to be removed from this Zone."
             )
+        _warn_of(asked_in_vain(going, found))
         if dry_run:
             return ExitCode.DONE
         if not _agreed(deletions["token"], token, deletions["count"], yes=yes):
@@ -80,11 +84,23 @@ def _show(deletions: dict[str, str], records: list[ClaimedRecord], zone: str, sh
         output.line(f"  ... {len(records) - len(shown)} more (--all)")
 
 
+def _warn_of(unsaved: list[claims.Document]) -> None:
+    if unsaved:
+        output.say(
+            f"Warning: confirming deletes the records of these RecordSets in spite of {DELETION_POLICY_ANNOTATION}. "
+            "To keep them, its value must be Retain, and for other namespaces the Zone needs "
+            f"{ALLOW_RETAIN_ANNOTATION}=true:"
+        )
+    for one in unsaved:
+        output.say(f"  {'/'.join(claims.key_of(one))}")
+
+
 def _agreed(current: str, token: str, count: int, *, yes: bool) -> bool:
     """Return True if the user confirms exactly these deletions."""
     if token and token != current:
         raise CommandError(
-            "the held deletions have changed since this token was shown", "Look at them again with --dry-run."
+            "the token is wrong, or the held deletions have changed since it was shown",
+            "Look at them again with --dry-run.",
         )
     if yes:
         if not token:

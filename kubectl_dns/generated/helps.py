@@ -632,6 +632,9 @@ Usage: kubectl dns confirm [OPTIONS] [NAMESPACE/]ZONE
 
   Confirm held deletions of a Zone. The provider's records are then deleted.
 
+  The list shows the values of the RecordSets. A record that somebody has
+  edited at the provider is deleted too.
+
   In a script, use --yes --held TOKEN. The token is only valid for the
   deletions that --dry-run has shown.
 

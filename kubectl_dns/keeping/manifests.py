@@ -8,8 +8,8 @@ from kubectl_dns.claims import Document
 from kubectl_dns.cluster import conditions
 from kubectl_dns.exports import manifests
 from kubectl_dns.keeping.selection import Hold
-from kubectl_dns.moves.permission import allows
 from kubectl_dns.moves.selection import is_made_by_source, without_source
+from kubectl_dns.zone_facts import allows
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 

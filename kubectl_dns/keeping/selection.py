@@ -8,8 +8,8 @@ from kubectl_dns import claims, output, zone_facts
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster, conditions
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
-from kubectl_dns.moves.permission import allows
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 
@@ -71,15 +71,25 @@ def held_among(record_sets: Sequence[Document], count: int) -> list[Document] | 
     return waiting if is_clear else None
 
 
+def asked_in_vain(record_sets: Sequence[Document], zone: Document) -> list[Document]:
+    """Return the held RecordSets whose deletion policy is misspelt or not permitted. It does not save their records."""
+    held = (one for one in record_sets if _is_deleted(one) and not _waits_for_something_else(one))
+    return [one for one in held if _policy(one) not in {"Delete", "Retain"} or _is_blocked(one, zone)]
+
+
+def _policy(claim: Document) -> str:
+    return str((claim["metadata"].get("annotations") or {}).get(DELETION_POLICY_ANNOTATION, "Delete"))
+
+
 def _is_deleted(claim: Document) -> bool:
     return "deletionTimestamp" in claim["metadata"] and claims.has_finalizer(claim)
 
 
 def _is_blocked(claim: Document, zone: Document) -> bool:
     """Return True if a deleted RecordSet asks to retain its record, and the Zone does not allow that."""
-    retains = (claim["metadata"].get("annotations") or {}).get(DELETION_POLICY_ANNOTATION) == "Retain"
-    may = claim["metadata"]["namespace"] == zone["metadata"]["namespace"] or allows(zone, ALLOW_RETAIN_ANNOTATION)
-    return _is_deleted(claim) and retains and not may
+    is_permitted = is_true((zone["metadata"].get("annotations") or {}).get(ALLOW_RETAIN_ANNOTATION))
+    may = is_permitted or claim["metadata"]["namespace"] == zone["metadata"]["namespace"]
+    return _is_deleted(claim) and _policy(claim) == "Retain" and not may
 
 
 def _waits_for_something_else(claim: Document) -> bool:

@@ -8,7 +8,7 @@ from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import CommandError
 from kubectl_dns.moves.selection import Move, is_made_by_source, wanted
 from kubectl_dns.validation import new_value_problem
-from libdnsapi.api.dns.annotations import is_true
+from kubectl_dns.zone_facts import allows
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import ZoneSpec
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION
@@ -23,11 +23,6 @@ def check(cluster: Cluster, moves: Sequence[Move]) -> None:
         _check_object(one, before)
     if waiting:
         _check_zone(cluster, waiting[0][1], moves[0].new[0])
-
-
-def allows(zone: Document, annotation: str) -> bool:
-    """Return True if a Zone's owner has given a permission."""
-    return is_true((zone["metadata"].get("annotations") or {}).get(annotation))
 
 
 def _check_object(move: Move, before: Document) -> None:

@@ -272,3 +272,27 @@ def test_it_says_what_the_manifests_alone_do_not_restore(
 
     assert (names(ended.out), "name: a\n" in ended.out, MANAGED_BY_LABEL in ended.out) == (printed, True, False)
     assert said in ended.err
+
+
+@pytest.mark.parametrize(
+    ("status", "policy", "permitted", "warns"),
+    [
+        ("held", "Retain", "false", True),
+        ("late", "Retain", "false", True),
+        ("held", "retain", "true", True),
+        ("held", "Retain", "true", False),
+        ("held", "Delete", "false", False),
+        ("retaining", "Retain", "false", False),
+    ],
+)
+def test_confirm_warns_of_a_deletion_policy_that_does_not_save_a_held_record(
+    monkeypatch: pytest.MonkeyPatch, status: str, policy: str, permitted: str, warns: bool
+) -> None:
+    zone = holding(2, metadata__annotations={ALLOW_RETAIN_ANNOTATION: permitted})
+    asking = deleted("a", status, metadata__annotations={DELETION_POLICY_ANNOTATION: policy})
+    MemoryCluster(monkeypatch, zone, asking, deleted("b"))
+    ended = called("confirm", "dns/public", "--dry-run")
+
+    assert ended.status == 0
+    assert ended.err.splitlines()[1:] == (["  team-a/a"] if warns else [])
+    assert ("in spite of" in ended.err) == warns
