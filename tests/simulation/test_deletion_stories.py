@@ -110,3 +110,15 @@ def test_a_refused_edit_before_an_unanswered_deletion_leaves_no_record_behind() 
         s.time.wait(1)
         delete_without_an_answer(s)
         assert answers(s, "api", "AAAA") == []
+
+
+def test_a_deletion_is_the_newest_change_although_a_retained_twin_goes_meanwhile() -> None:
+    with Simulation("route53") as s:
+        s.provider.propagate_in(90)
+        s.tenants.create("team-a", "api", "CNAME", series=2, size=1, twin="")
+        s.time.wait(5)
+        s.provider.propagate_in(1)
+        s.tenants.replace("team-a/api-cname", "CNAME", series=2, pause=0.02)
+        s.tenants.move("team-a/api-cname-b", "team-a")
+        s.time.wait(70)
+        assert "team-a/api-cname" not in s.claims
