@@ -13,6 +13,7 @@ from kubectl_dns.moves import permission
 from kubectl_dns.moves.selection import Move, with_siblings
 from kubectl_dns.options import NAMESPACE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.zone_actions import annotate, patch
+from kubectl_dns.zone_facts import allows
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, DELETION_POLICY_ANNOTATION
 from libdnsapi.api.states import State, summarise
 
@@ -109,7 +110,7 @@ def _finish(cluster: Cluster, moves: Sequence[Move], patience: float) -> int:
 def _check_adoption(cluster: Cluster, claim: Document) -> None:
     """Raise if waiting does not help. Only the provider's controller sees a tag that another tool has set."""
     zone = claims.readable_zone(cluster, claims.zone_of(claim))
-    if zone is not None and not permission.allows(zone, ALLOW_ADOPTION_ANNOTATION):
+    if zone is not None and not allows(zone, ALLOW_ADOPTION_ANNOTATION):
         raise CommandError(
             f"the zone is shared, so RecordSet {'/'.join(claims.key_of(claim))} may not take over its record yet",
             f"The record stays in DNS. Set {sharing.PERMISSION}, and run the same command again.",

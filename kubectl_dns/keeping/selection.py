@@ -9,7 +9,6 @@ from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster, conditions
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
-from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 
@@ -87,7 +86,7 @@ def _is_deleted(claim: Document) -> bool:
 
 def _is_blocked(claim: Document, zone: Document) -> bool:
     """Return True if a deleted RecordSet asks to retain its record, and the Zone does not allow that."""
-    is_permitted = is_true((zone["metadata"].get("annotations") or {}).get(ALLOW_RETAIN_ANNOTATION))
+    is_permitted = zone_facts.allows(zone, ALLOW_RETAIN_ANNOTATION)
     may = is_permitted or claim["metadata"]["namespace"] == zone["metadata"]["namespace"]
     return _is_deleted(claim) and _policy(claim) == "Retain" and not may
 
