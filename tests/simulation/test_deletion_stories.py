@@ -122,3 +122,19 @@ def test_a_deletion_is_the_newest_change_although_a_retained_twin_goes_meanwhile
         s.tenants.move("team-a/api-cname-b", "team-a")
         s.time.wait(70)
         assert "team-a/api-cname" not in s.claims
+
+
+def test_a_second_successor_that_is_accepted_during_the_deletion_gets_the_name() -> None:
+    with Simulation("no-promises", deletes_zones=True) as s:
+        s.tenants.create("team-a", "api", "NS", series=3, size=12, twin="")
+        s.tenants.create("team-a", "api", "SRV", series=2, size=12, twin="")
+        s.time.wait(60)
+        s.tenants.replace("team-a/api-srv", "CNAME", series=1, pause=15)
+        s.stranger.write_at_call("put", "write", after=True, type_="SRV", series=1)
+        s.stranger.write("delete", "api", "SRV", series=1, new_version=False)
+        s.tenants.edit("team-a/api-ns", series=1, size=1, ttl=300)
+        s.tenants.replace("team-a/api-ns", "NS", series=1, pause=1)
+        s.time.wait(40)
+        s.tenants.abandon("team-a/api-cname")
+        s.time.wait(10)
+        assert answers(s, "api", "NS") == ["ns-1-1.example.net"]

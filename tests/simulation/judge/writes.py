@@ -211,7 +211,7 @@ class KeyWrite:
         return is_sibling and touched_at > self.write.sent_at - COMPARISON
 
     def _is_refused_second(self, new: Claim) -> bool:
-        """Return True if core refuses this successor, and had asked for the deletion for one that is out by now."""
+        """Return True if core refused this successor until the call, and asked for the deletion for one that is out."""
         since = min((old.deleted_at for old in self.owners), default=inf)
         others = (
             *self.objects.at(self.key.name),
@@ -220,7 +220,8 @@ class KeyWrite:
         olds = [old for old in self.owners if old.deleting]
         firsts = (each for each in others if each.namespace == new.namespace and each not in olds)
         placed = (each for each in firsts if each.placed_at < inf)
-        return new.placed_at == inf and any(since <= each.deleted_at < inf or self._is_barred(each) for each in placed)
+        was_refused = new.placed_at > self.write.sent_at - PREPARATION
+        return was_refused and any(since <= each.deleted_at < inf or self._is_barred(each) for each in placed)
 
     def _is_barred(self, claim: Claim) -> bool:
         """Return True if the Zone may have stopped allowing a claim that still exists."""
