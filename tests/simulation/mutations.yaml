@@ -162,8 +162,8 @@
 # Successors
 - rule: The engine keeps a record for its successor
   function: engine.plan._successors:wait_for_successors
-  old: 'if item.key in draft.affected and missing:'
-  new: 'if False:'
+  old: if missing and (
+  new: if False and (
   provider: route53
 - rule: A successor that is blocked late keeps all records that it would replace
   story: test_a_record_that_stays_and_blocks_a_cname_keeps_the_others_that_the_cname_would_replace
