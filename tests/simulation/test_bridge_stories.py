@@ -196,3 +196,18 @@ def test_a_write_that_counts_as_ignored_and_shows_up_later_is_ours_without_anoth
         s.tenants.delete("team-b/shop-a")
         s.time.wait(60)
         assert not answers(s, "shop", "A")
+
+
+def test_what_appears_after_a_deletion_is_not_ours_because_of_an_earlier_unanswered_write() -> None:
+    with Simulation("bridge", deletes_zones=True) as s:
+        s.tenants.create("team-a", "mail", "AAAA", series=3, size=12, twin="")
+        s.time.wait(800)
+        s.machine.kill_at("write", after=False, skip=1, down_for=1)
+        s.bridge.break_write(after=1000)
+        s.stranger.write("put", "mail", "AAAA", series=9, new_version=True)
+        s.owner.ask_for_comparison()
+        s.provider.apply_late(90)
+        s.time.wait(0.3)
+        s.tenants.delete("team-a/mail-aaaa")
+        s.time.wait(800)
+        assert len(answers(s, "mail", "AAAA")) == 12

@@ -28,7 +28,7 @@ class StoredChanges:
     intents: dict[ObjectKey, frozenset[str]] = field(default_factory=dict)
     """All contents that the item's changes since its last deletion contain, whether they were applied or not.
 
-    An unanswered deletion does not count if it names what these changes had replaced: it followed a lagging read.
+    An unanswered deletion does not count if it followed a lagging read: it names what an accepted change replaced.
     """
     left: dict[ObjectKey, str] = field(default_factory=dict)
     """The content after the item's last accepted change that is complete or listed."""
@@ -44,6 +44,8 @@ class StoredChanges:
     """With `Traits.adjusts_ttl`: the content of the item's last change, if reads show its values."""
     ignored: dict[ObjectKey, str] = field(default_factory=dict)
     """With `Traits.best_effort`: the content of the item's last change, if it was accepted and had no effect."""
+    accepted: dict[ObjectKey, frozenset[bytes]] = field(default_factory=dict)
+    """The fingerprints of the item's last accepted change that is complete."""
 
     def note(
         self,
@@ -65,11 +67,11 @@ class StoredChanges:
             self.written[key] = self.written.get(key, frozenset()) | fingerprints
         else:
             self.deleted[key] = frozenset() if is_applied else self.deleted.get(key, frozenset()) | fingerprints
-            if is_applied or not replace_the_same(fingerprints, self.written.get(key, frozenset())):
+            if is_applied or not replace_the_same(fingerprints, self.accepted.get(key, frozenset())):
                 for earlier in (self.intents, self.written):
                     earlier.pop(key, None)
         if is_applied:
-            self.left[key] = digest
+            self.left[key], self.accepted[key] = digest, fingerprints
         elif bool(digest) != bool(self.left.get(key)):
             self.left.pop(key, None)
 
