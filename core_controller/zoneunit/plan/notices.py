@@ -9,6 +9,7 @@ from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.child_zones import placed_servers
 from core_controller.zoneunit.plan.projection import zone_result
 from core_controller.zoneunit.plan.provider_warnings import provider_advice
+from core_controller.zoneunit.plan.retention import IN_VAIN, asks_in_vain
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns.annotations import annotation_problems, is_true
@@ -40,8 +41,9 @@ def with_notices(snapshot: UnitSnapshot, facts: ClaimFacts, status: RecordSetSta
     """
     claim = facts.claim
     was = claim.status
-    name, delegation, warnings = was.fqdn, was.delegation, was.warnings
-    if not claim.metadata.deleting:
+    if claim.metadata.deleting:
+        name, delegation, warnings = was.fqdn, was.delegation, _as_warnings(_deletion_advice(snapshot, facts))
+    else:
         name, delegation = _full_name(snapshot, status.conditions, claim), _delegation(facts)
         warnings = _as_warnings(_record_set_advice(snapshot, facts, name, delegation))
     notices = {"fqdn": name, "delegation": delegation, "warnings": warnings}
@@ -125,11 +127,25 @@ def _record_set_advice(
         yield from provider_advice(facts)
         if delegation is Delegation.ABANDONED:
             yield abandoned_advice(facts.neighbour, zone.spec.domain_name)
-    for text in annotation_problems("RecordSet", claim.metadata.annotations):
-        yield Advice(WarningReason.ANNOTATION_WITHOUT_EFFECT, text)
+    yield from _annotation_advice("RecordSet", claim)
     about_name = name_advice(claim.spec, zone.spec.domain_name) if zone is not None and name is not None else ()
     for text in (*about_name, *content_advice(claim.spec)):
         yield Advice(WarningReason.LIKELY_MISTAKE, text)
+
+
+def _deletion_advice(snapshot: UnitSnapshot, facts: ClaimFacts) -> Iterator[Advice | StatusWarning]:
+    """Keep the warnings of a deleted claim, but check its annotations again: people set them to save the record."""
+    if asks_in_vain(snapshot, facts):
+        yield Advice(WarningReason.ANNOTATION_WITHOUT_EFFECT, IN_VAIN)
+    yield from _annotation_advice("RecordSet", facts.claim)
+    for warning in facts.claim.status.warnings or ():
+        if warning.reason != WarningReason.ANNOTATION_WITHOUT_EFFECT:
+            yield warning
+
+
+def _annotation_advice(kind: str, claim: RecordSet | Zone) -> Iterator[Advice]:
+    for text in annotation_problems(kind, claim.metadata.annotations):
+        yield Advice(WarningReason.ANNOTATION_WITHOUT_EFFECT, text)
 
 
 def _zone_advice(zone: Zone, status: ZoneStatus) -> Iterator[Advice]:
@@ -145,13 +161,12 @@ def _zone_advice(zone: Zone, status: ZoneStatus) -> Iterator[Advice]:
         yield Advice(
             WarningReason.DELETIONS_HELD, f"{message}{CONFIRM_DELETIONS_ANNOTATION}={deletions.token}.{other}{gone}"
         )
-    for text in annotation_problems("Zone", zone.metadata.annotations):
-        yield Advice(WarningReason.ANNOTATION_WITHOUT_EFFECT, text)
+    yield from _annotation_advice("Zone", zone)
     for text in zone_advice(zone.spec):
         yield Advice(WarningReason.LIKELY_MISTAKE, text)
 
 
-def _as_warnings(advice: Iterator[Advice]) -> tuple[StatusWarning, ...] | None:
+def _as_warnings(advice: Iterator[Advice | StatusWarning]) -> tuple[StatusWarning, ...] | None:
     """Return advice as status warnings; None without any, so that nothing is written."""
     found = [StatusWarning(reason=each.reason, message=printable(each.message)[:WARNING_MAX_LENGTH]) for each in advice]
     return tuple(found[:MAX_WARNINGS]) or None

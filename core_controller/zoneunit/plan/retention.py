@@ -6,7 +6,7 @@ owns a retained record set: no policy and no quota applies to it, and only the o
 
 from enum import Enum
 
-from core_controller.zoneunit.snapshot import UnitSnapshot
+from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot, is_item_of
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import is_true, listed_uids
 from libdnsapi.api.dns.recordset import RecordSet
@@ -19,6 +19,10 @@ from libdnsapi.api.verdicts import refused, undecided
 DELETE = "Delete"
 RETAIN = "Retain"
 PERMITTED = "true"
+IN_VAIN = (
+    f"The annotation {DELETION_POLICY_ANNOTATION} does not stop this deletion. To keep the record, it must be "
+    f'{RETAIN}, and a Zone in another namespace must have {ALLOW_RETAIN_ANNOTATION}: "{PERMITTED}".'
+)
 
 
 class DeletionDecision(Enum):
@@ -44,6 +48,13 @@ def fate_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> DeletionDeci
         message = f"The annotation {DELETION_POLICY_ANNOTATION} must be {DELETE} or {RETAIN}. Correct or remove it."
         return refused(Reason.DENIED_BY_POLICY, message)
     return DeletionDecision.STAYS if claim.metadata.namespace == key.namespace else _permission(key, zone)
+
+
+def asks_in_vain(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
+    """Return True if the deletion policy is misspelt or not permitted, and came after the request to delete."""
+    items = (place.item for place in facts.placed if not place.is_clean)
+    is_requested = any(item is not None and item.is_leaving and is_item_of(item, facts.claim) for item in items)
+    return is_requested and isinstance(fate(snapshot, facts.claim), Verdict)
 
 
 def _is_kept(zone: Zone, claim: RecordSet) -> bool:

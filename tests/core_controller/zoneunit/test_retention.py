@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from core_controller.zoneunit.plan.retention import DeletionDecision, fate
+from core_controller.zoneunit.plan.retention import IN_VAIN, DeletionDecision, fate
 from core_controller.zoneunit.snapshot import LedgerLimits, UnitSnapshot
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -330,6 +330,54 @@ async def test_a_deletion_that_was_asked_for_goes_on_whatever_the_annotation_say
 
     assert served.api.read(RECORD_SETS, WWW) is None
     assert served.provider.external == {}
+
+
+def warnings(world: World, key: ObjectKey) -> list[str]:
+    return [each.message for each in world.record_set(key).status.warnings or ()]
+
+
+async def with_a_waiting_deletion(world: World, name: str = "www") -> None:
+    await with_a_team(world, renamed(record_set(name, "team"), "www"))
+    world.provider.cleans = False
+    await world.delete(RECORD_SETS, TEAM_WWW)
+    await world.settle()
+
+
+@pytest.mark.parametrize("asked", ["retain", "Retain"], ids=["misspelt", "not permitted"])
+async def test_a_policy_that_does_not_stop_a_waiting_deletion_causes_one_warning(world: World, asked: str) -> None:
+    await with_a_waiting_deletion(world)
+    await annotate(world, TEAM_WWW, deletion_policy=asked)
+    world.restart()
+    await world.settle()
+
+    assert warnings(world, TEAM_WWW)[0] == IN_VAIN
+    assert [one.type for one in world.recorder.events if one.note == IN_VAIN] == ["Warning"]
+
+
+async def test_the_warning_goes_with_the_policy_and_earlier_warnings_stay(world: World) -> None:
+    await with_a_waiting_deletion(world, name="www.example.com")
+    earlier = warnings(world, TEAM_WWW)
+    await annotate(world, TEAM_WWW, deletion_policy="Retain")
+    assert warnings(world, TEAM_WWW) == [IN_VAIN, *earlier]
+    await annotate(world, TEAM_WWW, deletion_policy=None)
+
+    assert warnings(world, TEAM_WWW) == earlier != []
+
+
+async def test_a_misspelt_annotation_on_a_waiting_deletion_causes_a_warning(world: World) -> None:
+    await with_a_waiting_deletion(world)
+    await annotate(world, TEAM_WWW, deletion_polcy="Retain")
+
+    (warning,) = warnings(world, TEAM_WWW)
+    assert "deletion-polcy is unknown" in warning
+
+
+async def test_a_policy_that_does_stop_a_deletion_is_not_said_to_be_in_vain(world: World) -> None:
+    await with_a_team(world, retaining(record_set("www", "team")))
+    await world.delete(RECORD_SETS, TEAM_WWW)
+    await world.settle()
+
+    assert warnings(world, TEAM_WWW) == []
 
 
 async def test_what_is_cleaned_up_already_is_not_said_to_stay(served: World) -> None:
