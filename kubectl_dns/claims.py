@@ -8,7 +8,7 @@ from kubectl_dns.claimed_record import FROM_ZONE, ClaimedRecord, as_reference
 from kubectl_dns.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api._resource_aliases import shown_alias
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
-from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.dns import _quoting, _rdata
 
 if TYPE_CHECKING:
@@ -96,6 +96,11 @@ def has_name(claim: Document) -> bool:
 def has_finalizer(claim: Document) -> bool:
     """Return True if core must release a RecordSet before it can go."""
     return RECORDSET_FINALIZER in (claim["metadata"].get("finalizers") or ())
+
+
+def deletion_policy(claim: Document) -> str:
+    """Return what a RecordSet asks to be done with its record when it is deleted. The value may be invalid."""
+    return str((claim["metadata"].get("annotations") or {}).get(DELETION_POLICY_ANNOTATION, "Delete"))
 
 
 def values(spec: Mapping[str, Any], namespace: str = "") -> tuple[str, ...]:

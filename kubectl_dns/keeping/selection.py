@@ -9,7 +9,7 @@ from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster, conditions
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
-from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
+from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
 from libdnsapi.api.reasons import Reason
 
 PAUSE_SECONDS = 2.0
@@ -73,11 +73,7 @@ def held_among(record_sets: Sequence[Document], count: int) -> list[Document] | 
 def asked_in_vain(record_sets: Sequence[Document], zone: Document) -> list[Document]:
     """Return the held RecordSets whose deletion policy is misspelt or not permitted. It does not save their records."""
     held = (one for one in record_sets if _is_deleted(one) and not _waits_for_something_else(one))
-    return [one for one in held if _policy(one) not in {"Delete", "Retain"} or _is_blocked(one, zone)]
-
-
-def _policy(claim: Document) -> str:
-    return str((claim["metadata"].get("annotations") or {}).get(DELETION_POLICY_ANNOTATION, "Delete"))
+    return [one for one in held if claims.deletion_policy(one) not in {"Delete", "Retain"} or _is_blocked(one, zone)]
 
 
 def _is_deleted(claim: Document) -> bool:
@@ -88,7 +84,7 @@ def _is_blocked(claim: Document, zone: Document) -> bool:
     """Return True if a deleted RecordSet asks to retain its record, and the Zone does not allow that."""
     is_permitted = zone_facts.allows(zone, ALLOW_RETAIN_ANNOTATION)
     may = is_permitted or claim["metadata"]["namespace"] == zone["metadata"]["namespace"]
-    return _is_deleted(claim) and _policy(claim) == "Retain" and not may
+    return _is_deleted(claim) and claims.deletion_policy(claim) == "Retain" and not may
 
 
 def _waits_for_something_else(claim: Document) -> bool:

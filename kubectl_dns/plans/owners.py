@@ -62,8 +62,7 @@ def _since(stored: Document | None) -> str:
 def _is_retained(one: PlannedChange) -> bool:
     if one.action is not PlannedAction.DELETE or one.is_refused or one.place is None or one.stored is None:
         return False
-    annotations = one.stored["metadata"].get("annotations")
-    return isinstance(annotations, dict) and annotations.get(DELETION_POLICY_ANNOTATION) == "Retain"
+    return claims.deletion_policy(one.stored) == "Retain"
 
 
 def _look_around(name: Contest, result: dict[Key, PlannedChange], around: Surroundings) -> None:

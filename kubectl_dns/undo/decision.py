@@ -10,7 +10,6 @@ from kubectl_dns.undo import manifests
 from kubectl_dns.undo.notes import Note, Remark, Step
 from kubectl_dns.undo.records import Reversal
 from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
-from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 
 Results = Iterator[Note | Document]
 """Notes, and at most one manifest. A manifest for a new object may have a name that is taken."""
@@ -152,7 +151,7 @@ def _child_zone(goal: _Goal) -> Document | None:
 
 
 def _removal(claim: Document) -> Iterator[Note]:
-    if (claim["metadata"].get("annotations") or {}).get(DELETION_POLICY_ANNOTATION) == "Retain":
+    if claims.deletion_policy(claim) == "Retain":
         yield Note(Step.RETAINED, "/".join(claims.key_of(claim)))
     yield Note(Step.DELETE, manifests.delete_command(claim))
 
