@@ -8,7 +8,7 @@ from typing import Any
 from kubectl_dns import problems, zone_facts
 from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.claims import Document
-from libdnsapi.api.advice import ACTORS, ADVICE, ZONE_OWNER
+from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, ZONE_OWNER
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import CONDITIONS, State, state_of_condition, summarise
@@ -77,14 +77,16 @@ class Explanation:
 
     @property
     def actions(self) -> list[Action]:
-        """Who can fix the step that failed, and how."""
+        """Who can fix the first step that failed, and how. Faults of the RecordSet itself follow: they outlast it."""
         stopped = self.stopped
         if stopped is not None and stopped.id == "answer":
             return [Action(ZONE_OWNER, self._after_an_edit)]
         if stopped is None or stopped.reason not in set(Reason):
             return []
-        reason = Reason(stopped.reason)
-        return [Action(ACTORS[reason], ADVICE[reason].action)]
+        failed = (step.reason for step in self.steps if step.result is ExplanationResult.FAIL)
+        own = (Reason(each) for each in failed if each in set(Reason) and ACTORS[Reason(each)] == AUTHOR)
+        reasons = dict.fromkeys((Reason(stopped.reason), *own))
+        return [Action(ACTORS[reason], ADVICE[reason].action) for reason in reasons]
 
     @property
     def _after_an_edit(self) -> str:

@@ -204,7 +204,8 @@ ADVICE: dict[Reason, Advice] = {
         "Check the causes that the message names.",
     ),
     _R.PROVIDER_INVALID_REQUEST: Advice(
-        "The provider refused this change. Other changes continue.", "Correct the value that the message names."
+        "The provider refused this change. Other changes continue.",
+        "Correct the value that the message names. If it names a quota, have that raised or remove other records.",
     ),
     _R.PROVIDER_UNAVAILABLE: Advice(
         "The provider does not answer or limits requests. The controller tries again.",

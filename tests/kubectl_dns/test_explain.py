@@ -52,6 +52,18 @@ def test_the_first_step_that_is_wrong_says_who_can_act(
     assert all(action.text for action in one.actions)
 
 
+@pytest.mark.parametrize(
+    ("reason", "who"),
+    [("ProviderInvalidRequest", ["operator", "author"]), ("ProviderUnavailable", ["operator"])],
+)
+def test_a_fault_of_the_zone_does_not_hide_what_the_author_must_do(reason: str, who: list[str]) -> None:
+    status = {"conditions": [ACCEPTED, condition("Programmed", "False", "ProviderUnavailable")]}
+    zone = {"metadata": {"generation": 1}, "spec": {"domainName": "shop.example"}, "status": status}
+    one = explained(ACCEPTED, condition("Programmed", "False", reason), zone=zone)
+
+    assert [action.who for action in one.actions] == who
+
+
 def test_a_name_below_a_delegation_is_not_live_although_all_conditions_are_true() -> None:
     warning = {"reason": "HiddenByDelegation", "message": "shop is delegated"}
     one = explained(ACCEPTED, PROGRAMMED, warnings=(warning,))
