@@ -30,7 +30,8 @@ WARNINGS: dict[str, Advice] = {
         "To delete the records, run `kubectl dns confirm`. To keep them, run `kubectl dns keep`.",
     ),
     WarningReason.ANNOTATION_WITHOUT_EFFECT: Advice(
-        "An annotation of dnsapi is unknown, has an invalid value, or is on the wrong kind.",
+        "An annotation of dnsapi is unknown, has an invalid value, or is on the wrong kind. Or `Retain` is not "
+        "permitted, and came after the deletion.",
         "Write the annotation or value that the message names.",
     ),
     WarningReason.LIKELY_MISTAKE: Advice(

@@ -75,7 +75,7 @@ class WriteRecordSetStatus:
     uid: str
     status: RecordSetStatus
     urgent: bool
-    """Whether a condition changed, not merely an observedGeneration."""
+    """Whether a condition changed, not merely an observedGeneration, or a deleted claim has a new warning."""
     passing: bool = False
     """True if the status only says that the change is in progress. A result follows soon."""
     events: tuple[EmitEvent, ...] = ()

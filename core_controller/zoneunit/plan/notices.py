@@ -3,13 +3,13 @@
 Each new warning also causes one Event, because GitOps tools do not show admission warnings.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.child_zones import placed_servers
 from core_controller.zoneunit.plan.projection import zone_result
 from core_controller.zoneunit.plan.provider_warnings import provider_advice
-from core_controller.zoneunit.plan.retention import IN_VAIN, asks_in_vain
+from core_controller.zoneunit.plan.retention import policy_warning
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns.annotations import annotation_problems, is_true
@@ -17,7 +17,7 @@ from libdnsapi.api.dns.notices import MAX_WARNINGS, WARNING_MAX_LENGTH, Delegati
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
 from libdnsapi.api.meta import ObjectReference
-from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, PAUSED_ANNOTATION
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, DELETION_POLICY_ANNOTATION, PAUSED_ANNOTATION
 from libdnsapi.api.printable import printable
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.dns.advice import Advice, content_advice, name_advice
@@ -127,7 +127,7 @@ def _record_set_advice(
         yield from provider_advice(facts)
         if delegation is Delegation.ABANDONED:
             yield abandoned_advice(facts.neighbour, zone.spec.domain_name)
-    yield from _annotation_advice("RecordSet", claim)
+    yield from _annotation_advice("RecordSet", claim.metadata.annotations)
     about_name = name_advice(claim.spec, zone.spec.domain_name) if zone is not None and name is not None else ()
     for text in (*about_name, *content_advice(claim.spec)):
         yield Advice(WarningReason.LIKELY_MISTAKE, text)
@@ -135,16 +135,18 @@ def _record_set_advice(
 
 def _deletion_advice(snapshot: UnitSnapshot, facts: ClaimFacts) -> Iterator[Advice | StatusWarning]:
     """Keep the warnings of a deleted claim, but check its annotations again: people set them to save the record."""
-    if asks_in_vain(snapshot, facts):
-        yield Advice(WarningReason.ANNOTATION_WITHOUT_EFFECT, IN_VAIN)
-    yield from _annotation_advice("RecordSet", facts.claim)
+    annotations = dict(facts.claim.metadata.annotations)
+    if text := policy_warning(snapshot, facts):
+        yield Advice(WarningReason.ANNOTATION_WITHOUT_EFFECT, text)
+        del annotations[DELETION_POLICY_ANNOTATION]  # its usual warning says that the deletion will wait
+    yield from _annotation_advice("RecordSet", annotations)
     for warning in facts.claim.status.warnings or ():
         if warning.reason != WarningReason.ANNOTATION_WITHOUT_EFFECT:
             yield warning
 
 
-def _annotation_advice(kind: str, claim: RecordSet | Zone) -> Iterator[Advice]:
-    for text in annotation_problems(kind, claim.metadata.annotations):
+def _annotation_advice(kind: str, annotations: Mapping[str, str]) -> Iterator[Advice]:
+    for text in annotation_problems(kind, annotations):
         yield Advice(WarningReason.ANNOTATION_WITHOUT_EFFECT, text)
 
 
@@ -161,7 +163,7 @@ def _zone_advice(zone: Zone, status: ZoneStatus) -> Iterator[Advice]:
         yield Advice(
             WarningReason.DELETIONS_HELD, f"{message}{CONFIRM_DELETIONS_ANNOTATION}={deletions.token}.{other}{gone}"
         )
-    yield from _annotation_advice("Zone", zone)
+    yield from _annotation_advice("Zone", zone.metadata.annotations)
     for text in zone_advice(zone.spec):
         yield Advice(WarningReason.LIKELY_MISTAKE, text)
 

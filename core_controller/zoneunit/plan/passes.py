@@ -176,14 +176,16 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
     status = with_notices(snapshot, decision.facts, projected)
     if status == claim.status:
         return None
-    may_wait = claim.status.name_servers in (None, servers)  # no edit shows that the stored status is old
     owner = next((facts.claim for facts in group.claims if facts.claim.key == decision.owner), None)
     warnings = warning_events(reference_to(RECORD_SETS, claim), claim.status.warnings, status.warnings)
+    is_last_chance = claim.metadata.deleting and bool(warnings)  # the warning is of no use once the record is gone
+    has_other_servers = claim.status.name_servers not in (None, servers)  # no edit shows that the stored status is old
+    may_wait = not (is_last_chance or has_other_servers)
     return WriteRecordSetStatus(
         claim.key,
         claim.metadata.uid,
         status,
-        urgent=bool(news(claim.status.conditions, status.conditions)),
+        urgent=is_last_chance or bool(news(claim.status.conditions, status.conditions)),
         passing=may_wait and _is_passing(claim.status, status),
         events=(
             *record_set_events(snapshot, claim, status.conditions, owner),

@@ -19,10 +19,6 @@ from libdnsapi.api.verdicts import refused, undecided
 DELETE = "Delete"
 RETAIN = "Retain"
 PERMITTED = "true"
-IN_VAIN = (
-    f"The annotation {DELETION_POLICY_ANNOTATION} does not stop this deletion. To keep the record, it must be "
-    f'{RETAIN}, and a Zone in another namespace must have {ALLOW_RETAIN_ANNOTATION}: "{PERMITTED}".'
-)
 
 
 class DeletionDecision(Enum):
@@ -50,11 +46,16 @@ def fate_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> DeletionDeci
     return DeletionDecision.STAYS if claim.metadata.namespace == key.namespace else _permission(key, zone)
 
 
-def asks_in_vain(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
-    """Return True if the deletion policy is misspelt or not permitted, and came after the request to delete."""
+def policy_warning(snapshot: UnitSnapshot, facts: ClaimFacts) -> str:
+    """Return a warning if a misspelt or unpermitted deletion policy came after the request to delete, else ""."""
     items = (place.item for place in facts.placed if not place.is_clean)
     is_requested = any(item is not None and item.is_leaving and is_item_of(item, facts.claim) for item in items)
-    return is_requested and isinstance(fate(snapshot, facts.claim), Verdict)
+    wish = fate(snapshot, facts.claim) if is_requested else None
+    if not isinstance(wish, Verdict):
+        return ""
+    permission = f'ask the owner of Zone {snapshot.key} for {ALLOW_RETAIN_ANNOTATION}: "{PERMITTED}"'
+    remedy = f"set it to {RETAIN}" if wish.reason == Reason.DENIED_BY_POLICY else permission
+    return f"The annotation {DELETION_POLICY_ANNOTATION} does not stop this deletion. To keep the record, {remedy}."
 
 
 def _is_kept(zone: Zone, claim: RecordSet) -> bool:

@@ -112,7 +112,7 @@ def _works(known: Known, value: str) -> bool:
 def _consequence(name: str) -> str:
     """Return the effect of a wrong value. Only a wrong deletion policy has one."""
     if name == names.DELETION_POLICY_ANNOTATION:
-        return ": a later deletion of this RecordSet will wait until it is corrected"
+        return ": a deletion of this RecordSet will wait until it is corrected"
     return ", which has no effect"
 
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from core_controller.zoneunit.plan.retention import IN_VAIN, DeletionDecision, fate
+from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.snapshot import LedgerLimits, UnitSnapshot
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -343,22 +343,36 @@ async def with_a_waiting_deletion(world: World, name: str = "www") -> None:
     await world.settle()
 
 
-@pytest.mark.parametrize("asked", ["retain", "Retain"], ids=["misspelt", "not permitted"])
-async def test_a_policy_that_does_not_stop_a_waiting_deletion_causes_one_warning(world: World, asked: str) -> None:
+IN_VAIN = f"The annotation {DELETION_POLICY_ANNOTATION} does not stop this deletion. To keep the record, "
+MISSPELT = f"{IN_VAIN}set it to Retain."
+NOT_PERMITTED = f'{IN_VAIN}ask the owner of Zone {ZONE} for {ALLOW_RETAIN_ANNOTATION}: "true".'
+
+
+@pytest.mark.parametrize(("asked", "said"), [("retain", MISSPELT), ("Retain", NOT_PERMITTED)])
+async def test_a_policy_that_does_not_stop_a_waiting_deletion_warns_once(world: World, asked: str, said: str) -> None:
     await with_a_waiting_deletion(world)
     await annotate(world, TEAM_WWW, deletion_policy=asked)
     world.restart()
     await world.settle()
 
-    assert warnings(world, TEAM_WWW)[0] == IN_VAIN
-    assert [one.type for one in world.recorder.events if one.note == IN_VAIN] == ["Warning"]
+    assert warnings(world, TEAM_WWW) == [said]
+    assert [one.type for one in world.recorder.events if one.note == said] == ["Warning"]
+
+
+async def test_no_bulk_delays_that_warning(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+    await with_a_waiting_deletion(world)
+    writes = []
+    monkeypatch.setattr(world.statuses, "put", writes.append)
+    await annotate(world, TEAM_WWW, deletion_policy="retain")
+
+    assert {(one.urgent, one.passing, one.under_way) for one in writes} == {(True, False, False)}
 
 
 async def test_the_warning_goes_with_the_policy_and_earlier_warnings_stay(world: World) -> None:
     await with_a_waiting_deletion(world, name="www.example.com")
     earlier = warnings(world, TEAM_WWW)
     await annotate(world, TEAM_WWW, deletion_policy="Retain")
-    assert warnings(world, TEAM_WWW) == [IN_VAIN, *earlier]
+    assert warnings(world, TEAM_WWW) == [NOT_PERMITTED, *earlier]
     await annotate(world, TEAM_WWW, deletion_policy=None)
 
     assert warnings(world, TEAM_WWW) == earlier != []
