@@ -7,11 +7,11 @@ import click
 from kubectl_dns import claims, output, typed_names
 from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.errors import CommandError, ExitCode
-from kubectl_dns.keeping.selection import asked_in_vain
+from kubectl_dns.keeping import selection, unsaved
 from kubectl_dns.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.options import output as output_option
 from kubectl_dns.zone_actions import annotate
-from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, CONFIRM_DELETIONS_ANNOTATION, DELETION_POLICY_ANNOTATION
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 
 SHOWN = 20
 
@@ -49,8 +49,7 @@ def command(  # noqa: PLR0913 — one argument an option
                 output.document("HeldDeletions", none)
             output.say(f"No deletions are held in Zone {'/'.join(key)}.")
             return ExitCode.DONE
-        listed, _ = claims.widest(cluster, "recordsets", key[0])
-        going = [one for one in listed if one["metadata"].get("deletionTimestamp") and claims.zone_of(one) == key]
+        going = [one for one in selection.listed_in(cluster, key) if one["metadata"].get("deletionTimestamp")]
         records = claims.records(going, claims.domains([found]))
         if zone not in {key[1], "/".join(key)}:
             output.say(f"{zone} is Zone {'/'.join(key)}.")
@@ -59,7 +58,7 @@ def command(  # noqa: PLR0913 — one argument an option
             output.say(
                 "The held deletions include the TXT markers of ExternalDNS that are to be removed from this Zone."
             )
-        _warn_of(asked_in_vain(going, found))
+        unsaved.warn(going, found, "confirming")
         if dry_run:
             return ExitCode.DONE
         if not _agreed(deletions["token"], token, deletions["count"], yes=yes):
@@ -82,17 +81,6 @@ def _show(deletions: dict[str, str], records: list[ClaimedRecord], zone: str, sh
         output.line(f"  {one.name}  {one.type}  {', '.join(one.values)}  {'/'.join(one.owner)}")
     if len(shown) < len(records):
         output.line(f"  ... {len(records) - len(shown)} more (--all)")
-
-
-def _warn_of(unsaved: list[claims.Document]) -> None:
-    if unsaved:
-        output.say(
-            f"Warning: confirming deletes the records of these RecordSets in spite of {DELETION_POLICY_ANNOTATION}. "
-            "To keep them, its value must be Retain, and for other namespaces the Zone needs "
-            f"{ALLOW_RETAIN_ANNOTATION}=true:"
-        )
-    for one in unsaved:
-        output.say(f"  {'/'.join(claims.key_of(one))}")
 
 
 def _agreed(current: str, token: str, count: int, *, yes: bool) -> bool:

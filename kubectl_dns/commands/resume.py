@@ -1,8 +1,12 @@
 """`kubectl dns resume`: end a pause."""
 
+import sys
+
 import click
 
-from kubectl_dns import output, typed_names
+from kubectl_dns import claims, output, typed_names, zone_facts
+from kubectl_dns.errors import ExitCode
+from kubectl_dns.keeping import selection, unsaved
 from kubectl_dns.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.zone_actions import annotate
 from libdnsapi.api.names import PAUSED_ANNOTATION
@@ -10,10 +14,23 @@ from libdnsapi.api.names import PAUSED_ANNOTATION
 
 @click.command
 @click.argument("zone", metavar="[NAMESPACE/]ZONE", type=ZONE)
+@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @connected
-def command(connection: ConnectionOptions, zone: str) -> None:
-    """Resume a Zone: waiting changes are sent to the provider."""
+def command(connection: ConnectionOptions, *, zone: str, yes: bool) -> int:
+    """Resume a Zone: waiting changes are sent to the provider.
+
+    It warns if a waiting deletion has a deletion-policy that does not keep the record. On a terminal, it then asks.
+
+    Exit status: 0 resumed; 1 the answer was no.
+    """
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
+        found = claims.readable_zone(cluster, key)
+        listed = selection.listed_in(cluster, key) if found and zone_facts.is_paused(found) else []
+        is_risky = found is not None and unsaved.warn(listed, found, "resuming")
+        if is_risky and not yes and sys.stdin.isatty() and not click.confirm("Resume anyway?", err=True):
+            output.say("The Zone stays paused.")
+            return ExitCode.NO
         annotate(cluster, "zones", key, {PAUSED_ANNOTATION: None})
     output.say(f"Zone {'/'.join(key)} is resumed. Waiting changes are sent to the provider.")
+    return ExitCode.DONE

@@ -385,6 +385,7 @@ pause|--request-timeout|text|How long to wait for one request, such as 30s.
 pause|-h||Show this message and exit.
 pause|--help||Show this message and exit.
 resume|0|zone|
+resume|--yes||Do not ask for confirmation.
 resume|-n|namespace|The namespace. Default: that of the kubeconfig context.
 resume|--namespace|namespace|The namespace. Default: that of the kubeconfig context.
 resume|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.

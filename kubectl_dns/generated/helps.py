@@ -757,7 +757,13 @@ Usage: kubectl dns resume [OPTIONS] [NAMESPACE/]ZONE
 
   Resume a Zone: waiting changes are sent to the provider.
 
+  It warns if a waiting deletion has a deletion-policy that does not keep the
+  record. On a terminal, it then asks.
+
+  Exit status: 0 resumed; 1 the answer was no.
+
 Options:
+  --yes                        Do not ask for confirmation.
   -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
                                context.
   --color [auto|always|never]  Colour the output. Default: on terminals,

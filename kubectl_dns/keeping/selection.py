@@ -37,7 +37,7 @@ def find(cluster: Cluster, key: ZoneKey, patience: float) -> Hold:
     while True:
         zone = cluster.get("zones", key[1], key[0])
         count = zone_facts.held_deletions(zone)
-        listed = [one for one in claims.widest(cluster, "recordsets", key[0])[0] if claims.zone_of(one) == key]
+        listed = listed_in(cluster, key)
         blocked = [one for one in listed if _is_blocked(one, zone)]
         if not count and not blocked:
             return Hold(zone)
@@ -59,21 +59,31 @@ def find(cluster: Cluster, key: ZoneKey, patience: float) -> Hold:
         time.sleep(PAUSE_SECONDS)
 
 
+def listed_in(cluster: Cluster, key: ZoneKey) -> list[Document]:
+    """Return the RecordSets of a Zone that the user may list."""
+    return [one for one in claims.widest(cluster, "recordsets", key[0])[0] if claims.zone_of(one) == key]
+
+
 def held_among(record_sets: Sequence[Document], count: int) -> list[Document] | None:
     """Return the held ones of a Zone's RecordSets, or None if that is not clear yet.
 
     After a mass deletion, statuses can be two minutes late, so the right number is enough. The Zone's count is higher
     if it includes markers, withdrawn delegations or RecordSets that the user may not list. Then the statuses decide.
     """
-    waiting = [one for one in record_sets if _is_deleted(one) and not _waits_for_something_else(one)]
-    is_clear = len(waiting) == count or (len(waiting) < count and all(_says(one, HELD) for one in waiting))
-    return waiting if is_clear else None
+    found = waiting(record_sets)
+    is_clear = len(found) == count or (len(found) < count and all(_says(one, HELD) for one in found))
+    return found if is_clear else None
 
 
-def asked_in_vain(record_sets: Sequence[Document], zone: Document) -> list[Document]:
-    """Return the held RecordSets whose deletion policy is misspelt or not permitted. It does not save their records."""
-    held = (one for one in record_sets if _is_deleted(one) and not _waits_for_something_else(one))
-    return [one for one in held if claims.deletion_policy(one) not in {"Delete", "Retain"} or _is_blocked(one, zone)]
+def waiting(record_sets: Sequence[Document]) -> list[Document]:
+    """Return the deleted RecordSets that wait for a confirmation or the end of a pause, or may do so."""
+    return [one for one in record_sets if _is_deleted(one) and not _waits_for_something_else(one)]
+
+
+def may_retain(claim: Document, zone: Document) -> bool:
+    """Return True if the Zone lets this RecordSet keep its record."""
+    is_own = claims.key_of(claim)[0] == claims.key_of(zone)[0]
+    return is_own or zone_facts.allows(zone, ALLOW_RETAIN_ANNOTATION)
 
 
 def _is_deleted(claim: Document) -> bool:
@@ -81,10 +91,9 @@ def _is_deleted(claim: Document) -> bool:
 
 
 def _is_blocked(claim: Document, zone: Document) -> bool:
-    """Return True if a deleted RecordSet asks to retain its record, and the Zone does not allow that."""
-    is_permitted = zone_facts.allows(zone, ALLOW_RETAIN_ANNOTATION)
-    may = is_permitted or claim["metadata"]["namespace"] == zone["metadata"]["namespace"]
-    return _is_deleted(claim) and claims.deletion_policy(claim) == "Retain" and not may
+    """Return True if a deletion waits for the permission to retain. A Retain that came later does not stop it."""
+    is_refused = claims.deletion_policy(claim) == "Retain" and not may_retain(claim, zone)
+    return _is_deleted(claim) and is_refused and not (_says(claim, HELD) or _says(claim, PAUSED))
 
 
 def _waits_for_something_else(claim: Document) -> bool:

@@ -17,6 +17,7 @@ from libdnsapi.api.names import (
     ALLOW_RETAIN_ANNOTATION,
     DELETION_POLICY_ANNOTATION,
     KEEP_RECORDS_ANNOTATION,
+    PAUSED_ANNOTATION,
     RECORDSET_FINALIZER,
 )
 from libdnsapi.engine.zoneunit.plan.outcomes import HELD_MESSAGE, PAUSED_MESSAGE
@@ -219,7 +220,8 @@ def test_it_waits_until_a_terminating_namespace_has_deleted_all_its_record_sets(
     assert called(*KEEP, "--dry-run").status == status
 
 
-RETAINING = deleted("r", "retaining", metadata__annotations={DELETION_POLICY_ANNOTATION: "Retain"})
+ASKING = {"metadata__annotations": {DELETION_POLICY_ANNOTATION: "Retain"}}
+RETAINING = deleted("r", "retaining", **ASKING)
 ENDING = {"deletionTimestamp": NOW}
 
 
@@ -231,6 +233,8 @@ ENDING = {"deletionTimestamp": NOW}
         ([holding(1), deleted("a"), RETAINING], ENDING, ["a", "r"], False),
         ([holding(1), deleted("a", "late"), changed(RETAINING, status__conditions=[])], ENDING, ["a", "r"], False),
         ([holding(1), deleted("a"), RETAINING], {}, ["a"], True),
+        ([holding(2), deleted("a"), deleted("r", "held", **ASKING)], {}, ["a", "r"], False),
+        ([PUBLIC, deleted("r", "paused", **ASKING)], {}, [], False),
         ([PUBLIC, RETAINING], {}, [], True),
         ([changed(PUBLIC, metadata__annotations={ALLOW_RETAIN_ANNOTATION: "true"}), RETAINING], ENDING, [], False),
     ],
@@ -296,3 +300,40 @@ def test_confirm_warns_of_a_deletion_policy_that_does_not_save_a_held_record(
     assert ended.status == 0
     assert ended.err.splitlines()[1:] == (["  team-a/a"] if warns else [])
     assert ("in spite of" in ended.err) == warns
+
+
+@pytest.mark.parametrize(
+    "mistake",
+    [
+        {"metadata__annotations": {"dns.appthrust.io/deletion-polcy": "Retain"}},
+        {"metadata__annotations": {"deletion-policy": "retain"}},
+        {"metadata__labels": {DELETION_POLICY_ANNOTATION: "Retain"}},
+    ],
+)
+def test_confirm_warns_of_retain_in_the_wrong_place(monkeypatch: pytest.MonkeyPatch, mistake: Document) -> None:
+    MemoryCluster(monkeypatch, holding(2), deleted("a", **mistake), deleted("b"))
+
+    assert called("confirm", "dns/public", "--dry-run").err.splitlines()[1:] == ["  team-a/a"]
+
+
+@pytest.mark.parametrize(
+    ("asking", "flags", "terminal", "agrees", "resumes"),
+    [
+        (ASKING, (), True, False, False),
+        (ASKING, (), True, True, True),
+        (ASKING, ("--yes",), True, False, True),
+        (ASKING, (), False, False, True),
+        ({}, (), True, False, True),
+    ],
+)
+def test_resume_warns_of_a_policy_that_does_not_save_a_record_and_asks_on_a_terminal(
+    monkeypatch: pytest.MonkeyPatch, *, asking: Document, flags: tuple[str], terminal: bool, agrees: bool, resumes: bool
+) -> None:
+    zone = changed(PUBLIC, metadata__annotations={PAUSED_ANNOTATION: "true"}, status__paused={"since": NOW})
+    cluster = MemoryCluster(monkeypatch, zone, deleted("a", "paused", **asking))
+    monkeypatch.setattr(sys.stdin, "isatty", lambda: terminal)
+    monkeypatch.setattr(click, "confirm", lambda *_, **__: agrees)
+    ended = called("resume", "dns/public", *flags)
+
+    assert (ended.status, PAUSED_ANNOTATION in annotations(cluster)) == ((0, False) if resumes else (1, True))
+    assert ("  team-a/a\n" in ended.err) == bool(asking)

@@ -1,0 +1,35 @@
+"""Warns of waiting deletions that somebody has tried to stop with a misspelt or refused deletion policy."""
+
+from collections.abc import Sequence
+
+from kubectl_dns import claims, output
+from kubectl_dns.claims import Document
+from kubectl_dns.keeping import selection
+from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
+
+
+def warn(record_sets: Sequence[Document], zone: Document, action: str) -> bool:
+    """Name the RecordSets whose records go although they ask to stay. Return True if there are any."""
+    unsaved = [one for one in selection.waiting(record_sets) if _asks_in_vain(one, zone)]
+    if unsaved:
+        output.say(
+            f"Warning: {action} deletes the records of these RecordSets in spite of their wish to keep them. They need "
+            f"the annotation {DELETION_POLICY_ANNOTATION}=Retain, and for other namespaces the Zone needs "
+            f"{ALLOW_RETAIN_ANNOTATION}=true:"
+        )
+    for one in unsaved:
+        output.say(f"  {'/'.join(claims.key_of(one))}")
+    return bool(unsaved)
+
+
+def _asks_in_vain(claim: Document, zone: Document) -> bool:
+    policy = claims.deletion_policy(claim)
+    if policy == "Retain":
+        return not selection.may_retain(claim, zone)
+    return policy != "Delete" or _has_a_near_miss(claim)
+
+
+def _has_a_near_miss(claim: Document) -> bool:
+    """Return True if Retain stands under a misspelt key, or in a label."""
+    values = (value for part in ("annotations", "labels") for value in (claim["metadata"].get(part) or {}).values())
+    return any(value.lower() == "retain" for value in values)
