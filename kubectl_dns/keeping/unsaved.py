@@ -13,7 +13,7 @@ def warn(record_sets: Sequence[Document], zone: Document, action: str) -> bool:
     unsaved = [one for one in selection.waiting(record_sets) if _asks_in_vain(one, zone)]
     if unsaved:
         output.say(
-            f"Warning: {action} deletes the records of these RecordSets in spite of their wish to keep them. They need "
+            f"Warning: {action} deletes the records of these RecordSets in spite of their deletion policy. They need "
             f"the annotation {DELETION_POLICY_ANNOTATION}=Retain, and for other namespaces the Zone needs "
             f"{ALLOW_RETAIN_ANNOTATION}=true:"
         )
