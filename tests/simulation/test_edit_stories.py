@@ -125,3 +125,21 @@ def test_a_reconcile_request_finds_an_edit_without_a_new_serial() -> None:
         s.owner.ask_for_comparison()
         s.time.wait(200)
         assert answers(s) == ["192.0.1.1"]
+
+
+def test_a_repair_that_outlives_its_retained_record_set_is_not_the_successors_write() -> None:
+    with Simulation("cloudflare") as s:
+        s.tenants.create("team-a", "mail", "CNAME", series=1, size=2, twin="")
+        s.tenants.replace("team-a/mail-cname", "CNAME", series=1, pause=0.02)
+        s.time.wait(5)
+        s.tenants.retain("team-a/mail-cname-b", policy="Retain")
+        s.owner.pause()
+        s.time.wait(40)
+        s.machine.kill("core", down_for=700)
+        s.stranger.write("put", "mail", "CNAME", series=9, new_version=False)
+        s.tenants.replace("team-a/mail-cname-b", "CNAME", series=1, pause=0.02)
+        s.tenants.create("team-a", "mail", "TXT", series=1, size=2, twin="")
+        s.owner.resume()
+        s.time.wait(710)
+        assert answers(s, "mail", "CNAME") == ["host-1-1.example.net"]
+        assert "team-a/mail-cname-b" not in s.claims

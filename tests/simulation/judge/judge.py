@@ -129,7 +129,7 @@ class Judge:
             if part.removes_markers:
                 self.last_write = self.objects.now
                 self._found(part.respects_the_pause())
-            elif not (part.outlived_its_claim or part.came_after_the_last_list):
+            elif not (part.outlived_its_claim(self._lost) or part.came_after_the_last_list):
                 yield part
 
     def object_changed(self, kind: str, event: str, document: Document) -> None:

@@ -1,6 +1,6 @@
 """Promises 1, 2, 3 and 5, for each write that we make at the provider."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from math import inf
 
 from libdnsapi.engine.adapter import Guard
@@ -29,14 +29,16 @@ class KeyWrite:
         self.writers = [claim for claim in objects.at(key.name) if claim.key == key and self._may_write(claim)]
         self.deletes = key not in write.creates and not self._only_drops_values()
 
-    @property
-    def outlived_its_claim(self) -> bool:
-        """True if the RecordSet went with Retain while this call was on its way."""
-        decided_at = self.write.sent_at - PREPARATION
+    def outlived_its_claim(self, stored: Iterable[float]) -> bool:
+        """Return True if the RecordSet went with Retain while this call was on its way.
+
+        `stored` are the times of the ledger's unanswered changes. A call cannot be for a successor that came later.
+        """
+        sent_at = self.write.sent_at
+        decided_at = sent_at - PREPARATION
+        stored_at = max((time for time in stored if decided_at <= time <= sent_at), default=sent_at)
         gone = (old for old in self.objects.former if old.key == self.key and old.gone_at > decided_at)
-        is_of_another = self.added and any(
-            claim.placed_at <= self.write.sent_at and not claim.leaves for claim in self.writers
-        )
+        is_of_another = self.added and any(claim.placed_at <= stored_at and not claim.leaves for claim in self.writers)
         return not is_of_another and any(old.retains_since < inf for old in gone)
 
     @property
