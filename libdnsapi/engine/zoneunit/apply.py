@@ -278,6 +278,11 @@ async def _change_tags(
     action: ChangeTags, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
 ) -> tuple[UnitState, list[Notice]]:
     try:
+        if memory.tagging.failures:  # the failed call may have made the zone a shared one
+            memory.tags_read(await service.tags(action.zone_id))
+            if memory.sight().is_shared:
+                memory.tagging.clear()
+                return state, []
         await service.change_tags(action.zone_id, dict(action.add), action.remove)
     except ServiceError as error:
         if error.failure is Failure.NO_SUCH_ZONE:

@@ -30,6 +30,16 @@ async def test_a_class_sets_the_tag_and_never_takes_it_back() -> None:
         assert world.route53.zones[world.zone_id].tags == tags
 
 
+@pytest.mark.parametrize(("applied", "calls"), [(True, 1), (False, 2)])
+async def test_after_a_lost_answer_the_tag_is_only_written_again_if_it_is_missing(applied: bool, calls: int) -> None:
+    world = World(parameters={"tags": {**SHARED}})
+    world.route53.fail("ChangeTagsForResource", Failure.UNKNOWN_OUTCOME, applied=applied)
+    await world.run()
+    await world.pass_time(timedelta(minutes=1))
+    assert world.route53.calls["ChangeTagsForResource"] == calls
+    assert world.route53.zones[world.zone_id].tags.items() >= SHARED.items()
+
+
 async def test_a_second_cluster_writes_no_tag() -> None:
     world = PrivateWorld(ONE, tags={"team": "green"})
     zone = await world.adopt([ONE])
