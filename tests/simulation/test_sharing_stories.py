@@ -76,3 +76,16 @@ def test_a_deletion_from_before_the_tag_is_not_repeated_for_foreign_content() ->
         s.tenants.delete("team-a/www-a")
         s.time.wait(7400)
         assert answers(s) == ["192.0.1.1", "192.0.9.1"]
+
+
+def test_a_read_that_no_process_receives_does_not_show_the_tag() -> None:
+    with Simulation("route53", deletes_zones=True, clusters=2) as s:
+        s.time.wait(40)
+        s.machine.kill("engine", down_for=700)
+        s.machine.replace_leader("read", skip=3, frozen_for=16)
+        s.machine.kill_at("read", after=True, skip=0, down_for=1)
+        s.provider.lose_answer()
+        s.provider.throttle("read", skip=0)
+        s.owner.edit_class(tags={"appthrust.io/shared": "true"})
+        s.time.wait(800)
+        assert s.world.zone.tags["appthrust.io/shared"] == "true"

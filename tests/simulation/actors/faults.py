@@ -1,6 +1,7 @@
 """What goes wrong at the provider and on the machine. Most faults wait for a request, and `skip` lets some pass."""
 
 import asyncio
+from functools import partial
 from itertools import cycle
 
 from libdnsapi.engine.errors import Failure, ServiceError
@@ -94,10 +95,12 @@ class Machine:
         """Freeze the leader in a request. Another process takes over, and the request arrives after all.
 
         Core checks its lease right before a write, so its request arrives before another core leads.
+        Nobody gets the answer to a read, so the judge must not learn of it.
         """
 
         async def happen(request: Request) -> None:
-            self._network.deliver_late(request, LEASE - 1 if route == "core" else frozen_for)
+            late = partial(asyncio.sleep, 0) if route == "read" else request
+            self._network.deliver_late(late, LEASE - 1 if route == "core" else frozen_for)
             await self._die(route, LEASE)
 
         self._network.accidents.append(Accident(route, skip, False, happen))
