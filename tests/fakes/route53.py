@@ -253,11 +253,12 @@ class FakeRoute53:
     async def change_tags(self, zone_id: str, add: dict[str, str], remove: Sequence[str]) -> None:
         """Set and remove tags; counted once for each ten."""
         for _ in range(max(1, -(-max(len(add), len(remove)) // 10))):
-            self._begin("ChangeTagsForResource", zone_id)
+            lost = self._begin("ChangeTagsForResource", zone_id)
         tags = self._zone(zone_id).tags
         tags.update(add)
         for key in remove:
             tags.pop(key, None)
+        _lose(lost)
 
     async def list_record_sets(
         self, zone_id: str, *, start: RecordKey | None = None, max_items: int = 300, priority: Priority = Priority.USER

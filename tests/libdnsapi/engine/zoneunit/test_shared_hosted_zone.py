@@ -32,8 +32,12 @@ async def test_a_class_sets_the_tag_and_never_takes_it_back() -> None:
 
 @pytest.mark.parametrize(("applied", "calls"), [(True, 1), (False, 2)])
 async def test_after_a_lost_answer_the_tag_is_only_written_again_if_it_is_missing(applied: bool, calls: int) -> None:
-    world = World(parameters={"tags": {**SHARED}})
+    world = World()
+    await world.run()
+    await world.pass_time(timedelta(minutes=2))
+    world.route53.calls.clear()
     world.route53.fail("ChangeTagsForResource", Failure.UNKNOWN_OUTCOME, applied=applied)
+    world.put_class({"tags": {**SHARED}})
     await world.run()
     await world.pass_time(timedelta(minutes=1))
     assert world.route53.calls["ChangeTagsForResource"] == calls
