@@ -219,9 +219,9 @@ class KeyWrite:
             *self.objects.at(self.key.name),
             *(old for old in self.objects.former if old.key.name == new.key.name),
         )
-        olds = [old for old in self.owners if old.deleting]
+        olds, is_accepted = [old for old in self.owners if old.deleting], new.placed_at < inf
         firsts = (each for each in others if each.namespace == new.namespace and each not in olds)
-        placed = (each for each in firsts if each.placed_at < inf)
+        placed = (each for each in firsts if each.placed_at < inf and not (each.retains_nothing and is_accepted))
         was_refused = new.placed_at > self.write.sent_at - PREPARATION
         return was_refused and any(since <= each.deleted_at < inf or self._is_barred(each) for each in placed)
 
