@@ -359,7 +359,7 @@ async def test_a_policy_that_does_not_stop_a_waiting_deletion_warns_once(world: 
     assert [one.type for one in world.recorder.events if one.note == said] == ["Warning"]
 
 
-async def test_no_bulk_delays_that_warning(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_that_warning_is_written_like_a_result(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
     await with_a_waiting_deletion(world)
     writes = []
     monkeypatch.setattr(world.statuses, "put", writes.append)
