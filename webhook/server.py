@@ -1,6 +1,6 @@
 """The HTTPS server: its routes, the limits for request bodies, and an orderly stop.
 
-Bodies are read directly and parsed with orjson. With FastAPI's body parameters, each request would take a third longer.
+The routes are plain ones, and bodies are parsed with orjson. FastAPI's parameters would take longer than most rules.
 """
 
 import asyncio
@@ -50,12 +50,12 @@ def application(dispatcher: Dispatcher, max_body: int = MAX_BODY) -> FastAPI:
 
     for path, entry in BY_PATH.items():
         limit = max(max_body, LARGE_BODY) if entry.guards_deletion else max_body
-        app.add_api_route(path, _endpoint(review, limit), methods=["POST"])
-    app.add_api_route(CONVERT_PATH, _endpoint(_convert, max_body), methods=["POST"])
+        app.add_route(path, _endpoint(path, review, limit), methods=["POST"])
+    app.add_route(CONVERT_PATH, _endpoint(CONVERT_PATH, _convert, max_body), methods=["POST"])
     return app
 
 
-def _endpoint(answer: Answering, max_body: int) -> Callable[[Request], Awaitable[Response]]:
+def _endpoint(path: str, answer: Answering, max_body: int) -> Callable[[Request], Awaitable[Response]]:
     async def endpoint(request: Request) -> Response:
         media_type = request.headers.get("content-type", "").partition(";")[0].strip().lower()
         if media_type != JSON:
@@ -63,7 +63,7 @@ def _endpoint(answer: Answering, max_body: int) -> Callable[[Request], Awaitable
         body = await _read(request, max_body)
         if body is None:
             return _refused(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, f"the body must be at most {max_body} bytes")
-        return await answer(request.url.path, body)
+        return await answer(path, body)
 
     return endpoint
 
@@ -136,6 +136,7 @@ class HttpsServer:
             lifespan="off",
             log_config=None,
             access_log=False,
+            proxy_headers=False,
             server_header=False,
             timeout_graceful_shutdown=SHUTDOWN_SECONDS,
             timeout_keep_alive=KEEP_ALIVE_SECONDS,
