@@ -8,9 +8,17 @@ from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import timedelta
+from math import inf
 
 from core_controller.zoneunit.neighbours import Mark
-from core_controller.zoneunit.pacing.limits import AT_ONCE, COLLECTING_WINDOW, LONGEST_COLLECTING, SHARED_TURN, TURN
+from core_controller.zoneunit.pacing.limits import (
+    AT_ONCE,
+    COLLECTING_END,
+    COLLECTING_WINDOW,
+    LONGEST_COLLECTING,
+    SHARED_TURN,
+    TURN,
+)
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.reconciler import Result
@@ -23,6 +31,8 @@ class _Series:
     latest: deque[float] = field(default_factory=lambda: deque(maxlen=AT_ONCE))
     waiting: dict[ObjectKey, tuple[float, set[str]]] = field(default_factory=dict)
     """By unit, the oldest first: since when, and which owner names."""
+    shared_at: float = -inf
+    """When a unit last had its turn while others went on waiting."""
 
 
 class Collector:
@@ -57,15 +67,17 @@ class Collector:
         series = self._series.get(key.name)
         if series is None:
             return Result()
-        ended = self._is_over(series.latest[-1], SHARED_TURN)
+        ended = self._is_over(series.latest[-1], COLLECTING_END)
+        is_due = self._is_over(series.shared_at, SHARED_TURN)
         for place, (unit, (since, names)) in enumerate(list(series.waiting.items())):
-            if place == 0 or ended or self._is_over(since, LONGEST_COLLECTING):
+            if (place == 0 and is_due) or ended or self._is_over(since, LONGEST_COLLECTING):
                 del series.waiting[unit]
                 self._mark(unit, sorted(names))
+                series.shared_at = self._clock.monotonic() if series.waiting else -inf
         if ended and self._is_over(series.latest[-1], COLLECTING_WINDOW):
             del self._series[key.name]
             return Result()
-        return Result(requeue_after=SHARED_TURN if series.waiting else TURN)
+        return Result(requeue_after=TURN)
 
     def _is_over(self, since: float, time: timedelta) -> bool:
         return self._clock.monotonic() - since >= time.total_seconds()

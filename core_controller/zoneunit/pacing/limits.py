@@ -15,8 +15,10 @@ COLLECTING_WINDOW = timedelta(seconds=10)
 """If a namespace creates more than `AT_ONCE` RecordSets in this time, its further ones are collected."""
 TURN = timedelta(seconds=0.5)
 """How long new RecordSets are collected before they are passed on."""
-SHARED_TURN = timedelta(seconds=1.5)
-"""The time between turns of different units. They cost more, because the provider cannot batch them."""
+SHARED_TURN = timedelta(seconds=2)
+"""The time between turns of different units. Each costs a batch, about four ledger writes and one of the history."""
+COLLECTING_END = timedelta(seconds=1.5)
+"""If a namespace has created nothing for this long, no unit waits for its turn any longer."""
 LONGEST_COLLECTING = timedelta(seconds=20)
 """The longest that a unit waits for its turn."""
 

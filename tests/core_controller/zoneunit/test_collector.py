@@ -8,7 +8,14 @@ from datetime import timedelta
 import pytest
 
 from core_controller.zoneunit.pacing.collector import Collector
-from core_controller.zoneunit.pacing.limits import AT_ONCE, COLLECTING_WINDOW, LONGEST_COLLECTING, SHARED_TURN
+from core_controller.zoneunit.pacing.limits import (
+    AT_ONCE,
+    COLLECTING_END,
+    COLLECTING_WINDOW,
+    LONGEST_COLLECTING,
+    SHARED_TURN,
+    TURN,
+)
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.controller import Controller
@@ -55,13 +62,20 @@ async def test_a_few_at_once_and_a_slow_stream_do_not_wait(arrivals: Arrivals, c
     assert list(arrivals.waits.values()) == [0] * count
 
 
-@pytest.mark.parametrize(("zones", "turns", "longest"), [(1, 21, 0.51), (10, 18, 13)])
+@pytest.mark.parametrize(("zones", "turns", "longest"), [(1, 21, 0.51), (10, 16, 12)])
 async def test_a_bulk_goes_in_few_turns(arrivals: Arrivals, zones: int, turns: int, longest: float) -> None:
     await arrivals.create(500, 0.02, zones)
     await arrivals.clock.advance(2 * SHARED_TURN)
     assert len(arrivals.waits) == 500
     assert arrivals.turns <= AT_ONCE + turns
     assert max(arrivals.waits.values()) <= longest
+
+
+@pytest.mark.parametrize("count", range(200, 300, 20))
+async def test_no_zone_waits_for_its_turn_after_the_bulk_has_ended(arrivals: Arrivals, count: int) -> None:
+    await arrivals.create(count, 0.02, zones=10)
+    await arrivals.clock.advance(COLLECTING_END + TURN)
+    assert len(arrivals.waits) == count
 
 
 async def test_another_namespace_does_not_wait_for_a_bulk(arrivals: Arrivals) -> None:
