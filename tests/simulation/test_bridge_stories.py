@@ -140,6 +140,18 @@ def test_the_history_marks_the_repetitions_of_an_ignored_write() -> None:
         assert marks == [False, True, True]
 
 
+def test_the_history_lists_a_successor_that_was_ignored_while_the_lists_lagged() -> None:
+    with Simulation("bridge") as s:
+        publish(s)
+        s.provider.lag(20)
+        s.bridge.reject_successors(400, silently=True)
+        s.tenants.replace(WWW, "CNAME")
+        s.time.wait(15)
+        (entry,) = (each for each in s.world.judge.stored_entries if each["type"] == "CNAME")
+        assert ("unconfirmed" in entry, answers(s, "www", "CNAME")) == (False, [])
+        s.tenants.delete("team-a/www-cname")
+
+
 def test_a_record_that_somebody_has_edited_is_put_back_as_it_was_and_still_ours() -> None:
     with Simulation("bridge") as s:
         publish(s)

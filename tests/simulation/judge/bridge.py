@@ -186,7 +186,9 @@ class BridgeJudge(Judge):
         for entry in page["spec"]["entries"]:
             for side in {"old", "new"} & entry.keys():
                 entry[side]["ttl"] = TTL
-            if any(abs(time - _seconds(entry["time"])) < 0.01 for time in self.server.ignored_at):
+            key = Key(entry["name"], entry["type"])
+            left_out_at = (time for time, successor in self.server.ignored_successors if successor == key)
+            if any(abs(time - _seconds(entry["time"])) < 0.01 for time in (*self.server.ignored_at, *left_out_at)):
                 entry["unconfirmed"] = True
         return page
 

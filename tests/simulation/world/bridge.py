@@ -43,6 +43,8 @@ class SimulatedBridge:
         self.ttls: dict[str, tuple[int, int]] = {}
         """For each record that we wrote: the TTL that was asked for, and the stored one."""
         self.ignored_at: list[float] = []
+        self.ignored_successors: list[tuple[float, Key]] = []
+        """When a change began whose successor was left out without an error."""
         self.min_ttl = 0
         self.ignores_until = -inf
         self.cuts: list[tuple[int, Callable[[Record], bool]]] = []
@@ -165,6 +167,7 @@ class SimulatedBridge:
                 self._zone.counts["rejected successors"] += 1
                 if not is_silent:
                     raise FailedError
+                self.ignored_successors.append((began, key))
                 continue
             yield from _delete(key, records)
             targets = [piece for target in entry["targets"] for piece in self._split(key, target)]
