@@ -169,3 +169,13 @@ def test_a_deletion_waits_for_a_successor_that_is_refused_when_its_preview_ends(
         s.tenants.delete("dns/www-a")
         s.time.wait(60)
         assert (s.claims, answers(s, "www", "CNAME")) == (["dns/www-cname"], ["host-1-1.example.net"])
+
+
+def test_a_takeover_gets_its_result_although_the_permission_ends_before_core_has_seen_it() -> None:
+    with migrating("rfc2136") as s:
+        s.machine.delay_watch("core", "ZoneUnit", 120)
+        s.tenants.take_over("team-a/api-a", overwrite=True)
+        s.time.wait(60)
+        s.owner.allow_adoption(allowed=False)
+        s.time.wait(120)
+        assert status(s, "team-a/api-a").startswith("Programmed")

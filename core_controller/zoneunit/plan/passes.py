@@ -66,7 +66,8 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
     )
     deletes = any(isinstance(action, DeleteLedger) and not action.ref.is_slice for action in actions)
     children = tuple(child for _, decision in decided if (child := _followed_child(decision)) is not None)
-    return UnitPlan(actions, _requeue(core, decided), _awaiting(decided), children, snapshot.zone if deletes else None)
+    awaiting = _awaiting(snapshot, decided)
+    return UnitPlan(actions, _requeue(core, decided), awaiting, children, snapshot.zone if deletes else None)
 
 
 def _followed_child(decision: ClaimDecision) -> Zone | None:
@@ -168,7 +169,8 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
     claim = decision.facts.claim
     if decision.verdict is None and decision.place is None:
         return None
-    projected = record_set_status(claim, decision.verdict, _result(decision), snapshot.now, decision.programmed)
+    result = _result(snapshot, decision)
+    projected = record_set_status(claim, decision.verdict, result, snapshot.now, decision.programmed)
     if decision.facts.child is not None:  # ZoneNotResolved can only be about the child then
         projected = projected.model_copy(update={"zone": resolved_zone(claim)})
     if (servers := followed_servers(claim, decision.place)) is not None:
@@ -197,11 +199,11 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
     )
 
 
-def _result(decision: ClaimDecision) -> RecordSetItemStatus | ItemResult | None:
+def _result(snapshot: UnitSnapshot, decision: ClaimDecision) -> RecordSetItemStatus | ItemResult | None:
     """Return the status entry that a claim's result is read from (None: not written yet), or why there is none."""
     if decision.unseen or (decision.place is not None and decision.place.foreign):
         return ItemResult.UNSEEN
-    return item_result(decision.facts, decision.place) if decision.place is not None else ItemResult.NONE
+    return item_result(snapshot, decision.facts, decision.place) if decision.place is not None else ItemResult.NONE
 
 
 def _is_passing(before: RecordSetStatus, after: RecordSetStatus) -> bool:
@@ -249,17 +251,17 @@ def _requeue(core: Verdict | None, decided: Decided) -> timedelta | None:
     return CONVERSION_RETRY if away in reasons else None
 
 
-def _awaiting(decided: Decided) -> tuple[str, ...]:
+def _awaiting(snapshot: UnitSnapshot, decided: Decided) -> tuple[str, ...]:
     """Return the names whose result counts only once the provider has observed their ledger object.
 
     That changes the object's observedGeneration and no status entry, so the event marks no name.
     """
-    return tuple(dict.fromkeys(group.name for group, decision in decided if _awaits_result(decision)))
+    return tuple(dict.fromkeys(group.name for group, decision in decided if _awaits_result(snapshot, decision)))
 
 
-def _awaits_result(decision: ClaimDecision) -> bool:
+def _awaits_result(snapshot: UnitSnapshot, decision: ClaimDecision) -> bool:
     place = decision.place
     if place is None or place.foreign or decision.verdict is None:
         return False
     counts = decision.verdict.is_true or decision.facts.child is not None
-    return counts and item_result(decision.facts, place) is not place.status
+    return counts and item_result(snapshot, decision.facts, place) is not place.status

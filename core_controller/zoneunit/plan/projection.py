@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from enum import Enum
 
+from core_controller.zoneunit.plan.adoption import as_permitted
 from core_controller.zoneunit.plan.ownership import desired_item
 from core_controller.zoneunit.plan.zone_acceptance import keeps, zone_target
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
@@ -43,7 +44,7 @@ class ItemResult(Enum):
     """The claim has an item in a ledger object that is missing."""
 
 
-def item_result(facts: ClaimFacts, place: PlacedItem) -> RecordSetItemStatus | None:
+def item_result(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) -> RecordSetItemStatus | None:
     """Return an item's result, without conditions that may be about an earlier claim of this name.
 
     A claim whose finalizer was removed by force leaves its item and result behind. The claim that replaces it begins at
@@ -55,7 +56,8 @@ def item_result(facts: ClaimFacts, place: PlacedItem) -> RecordSetItemStatus | N
         entry = entry.model_copy(update={"conditions": conditions})
     if entry is None or item is None or not _is_older(entry.conditions, facts.claim):
         return entry
-    if not place.unobserved and desired_item(facts) == item.model_copy(update={"allowed": None}):
+    wanted = as_permitted(snapshot, facts, desired_item(facts))
+    if not place.unobserved and wanted == item.model_copy(update={"allowed": None}):
         return entry
     return entry.model_copy(update={"conditions": ()})
 
