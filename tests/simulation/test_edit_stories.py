@@ -92,6 +92,27 @@ def test_a_late_call_for_a_retained_successor_leaves_its_record_although_the_old
         assert (s.claims, [record.value for record in s.world.zone.records.values()]) == ([], ["text-1-1"])
 
 
+def test_a_retained_record_set_that_comes_back_owns_the_record_of_its_late_call() -> None:
+    with Simulation("route53") as s:
+        s.tenants.join("team-a/www-cname-red", series=2, ttl=300, failover="Secondary")
+        s.time.wait(5)
+        s.provider.apply_late(90)
+        s.tenants.create("team-a", "www", "CNAME")
+        s.tenants.delete("team-a/www-cname-red")
+        s.time.wait(15)
+        s.tenants.retain("team-a/www-cname-red")
+        s.time.wait(40)
+        s.tenants.abandon("team-a/www-cname")
+        s.time.wait(40)
+        s.tenants.join("team-a/www-cname-green", series=2, ttl=300, failover="Secondary")
+        s.time.wait(5)
+        s.tenants.create("team-a", "www", "CNAME")
+        s.tenants.delete("team-a/www-cname-green")
+        s.time.wait(60)
+        assert status(s, "team-a/www-cname").startswith("Programmed")
+        assert answers(s, "www", "CNAME") == ["host-1-1.example.net"]
+
+
 def test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name() -> None:
     with Simulation("route53") as s:
         publish(s, "shop", "mail", "a", "b", "c")
