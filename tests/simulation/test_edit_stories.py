@@ -113,6 +113,22 @@ def test_a_retained_record_set_that_comes_back_owns_the_record_of_its_late_call(
         assert answers(s, "www", "CNAME") == ["host-1-1.example.net"]
 
 
+def test_a_retained_record_set_that_comes_back_owns_the_record_that_arrived_after_it_went() -> None:
+    with Simulation("bridge") as s:
+        s.tenants.create("team-a", "www", "AAAA")
+        s.time.wait(60)
+        s.provider.apply_late(20)
+        s.tenants.replace("team-a/www-aaaa", "A", series=1, pause=0)
+        s.tenants.retain(WWW)
+        s.time.wait(0.3)
+        s.tenants.delete(WWW)
+        s.time.wait(40)
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(5)
+        assert status(s, WWW).startswith("Programmed")
+        assert answers(s, "www", "A") == ["192.0.1.1"]
+
+
 def test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name() -> None:
     with Simulation("route53") as s:
         publish(s, "shop", "mail", "a", "b", "c")

@@ -39,8 +39,8 @@ class Ownership:
         self.written_at: dict[Key, list[float]] = defaultdict(list)
         self.last_written_at: dict[Key, float] = {}
         """Unlike `written_at`, this keeps writes that a lagging read has hidden from us."""
-        self.late_call_at: dict[Key, float] = {}
-        """When we sent a call that counts as a stranger's, because it was applied too late."""
+        self.called_at: dict[Key, float] = {}
+        """When we sent our last call that was applied, also if it counts as a stranger's write."""
         self.touched_at: dict[Key, float] = {}
         """When a stranger last wrote."""
         self.owners: dict[Key, set[Claim]] = defaultdict(set)
@@ -188,8 +188,8 @@ class Ownership:
     def _is_back(self, claim: Claim, old: Claim) -> bool:
         """A RecordSet that is retained with a pending change, and created again soon, may get its own record back."""
         is_same = (str(old), old.key) == (str(claim), claim.key)
-        wrote_at = max(self.last_written_at.get(claim.key, -inf), self.late_call_at.get(claim.key, -inf))
-        return is_same and old.retains_since < inf and wrote_at > self._objects.now - RECENT
+        is_recent = self.called_at.get(claim.key, -inf) > self._objects.now - RECENT
+        return is_same and old.retains_since < inf and is_recent
 
     def _is_equal(self, claim: Claim) -> bool:
         return content(at(self.shown, claim.key)) in self._objects.believable(
