@@ -223,3 +223,15 @@ def test_what_appears_after_a_deletion_is_not_ours_because_of_an_earlier_unanswe
         s.tenants.delete("team-a/mail-aaaa")
         s.time.wait(800)
         assert len(answers(s, "mail", "AAAA")) == 12
+
+
+def test_the_listed_record_is_put_back_if_a_stranger_replaced_it_just_before_a_failed_change_of_type() -> None:
+    with Simulation("bridge") as s:
+        s.tenants.create("team-a", "www", "CNAME")
+        s.time.wait(60)
+        s.provider.lose_answer()
+        s.tenants.replace("team-a/www-cname", "A", series=1, pause=0.02)
+        s.time.wait(0.3)
+        s.stranger.write("put", "www", "CNAME", series=9, new_version=True)
+        s.time.wait(40)
+        assert answers(s, "www", "CNAME") == ["host-1-1.example.net"]

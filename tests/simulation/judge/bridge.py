@@ -108,11 +108,15 @@ class BridgeJudge(Judge):
         return missed and not at(write.before, key) and content(at(write.after, key)) <= content(seen)
 
     def _is_put_back(self, write: Write, key: Key) -> bool:
-        """Return True if a write only brings back values that an earlier call of the same change has deleted."""
+        """Return True if a write only brings back values that an earlier call of the same change has deleted.
+
+        If a stranger had just replaced them, those of the list before the change come back.
+        """
         before = self._before.get(key)
         if before is None or before.sent_at != write.sent_at or at(write.before, key):
             return False
-        return content(at(write.after, key)) <= before.content
+        listed = content(at(self.ownership.shown_at(write.sent_at), key))
+        return any(content(at(write.after, key)) <= old for old in (before.content, listed))
 
     def _put_back(self, write: Write, keys: list[Key]) -> None:
         """The records are what they were before, also if that was drift. The history has only their deletion."""
