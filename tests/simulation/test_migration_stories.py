@@ -127,6 +127,21 @@ def test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones() -
         assert answers(s, "a-api", "TXT") == [marker("blue")]
 
 
+@pytest.mark.parametrize(("removed", "expected"), [("green", OURS), ("red", THEIRS)])
+def test_a_marker_without_a_type_decides_once_the_one_with_a_type_is_removed(removed: str, expected: list[str]) -> None:
+    with Simulation("route53") as s:
+        s.time.wait(5)
+        s.owner.allow_adoption(allowed=True)
+        s.external_dns.publish("green", "www", "A")
+        s.external_dns.mark("blue", "www", "A", typed=False)
+        s.tenants.take_over(WWW, owner="blue")
+        s.time.wait(60)
+        assert status(s, WWW).startswith("ExternalResourceNotMarked")
+        s.owner.remove_markers(removed)
+        s.time.wait(700)
+        assert answers(s) == expected
+
+
 def test_a_marker_is_not_adopted_while_its_removal_may_still_arrive() -> None:
     with migrating("rfc2136") as s:
         s.provider.apply_late(20)

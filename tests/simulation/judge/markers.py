@@ -13,11 +13,15 @@ class Markers:
 
     def __init__(self) -> None:
         self._genuine: set[Record] = set()
+        self._removed: set[Record] = set()
+        """What our calls removed. The answer tells us so, without another read."""
 
     def note(self, write: Write, *, by_stranger: bool) -> None:
         kept = {(each.key, each.value) for each in write.before.values() if each in self._genuine}
         new = (each for each in write.after.values() if write.before.get(each.id) != each)
         self._genuine.update(each for each in new if by_stranger or (each.key, each.value) in kept)
+        if write.ours:
+            self._removed.update(set(write.before.values()) - set(write.after.values()))
 
     def disown(self, records: Iterable[Record]) -> None:
         """Count records as a stranger's: the ledger that knew them is gone, or reads showed them too late."""
@@ -31,8 +35,11 @@ class Markers:
     def places(self, key: Key, owner: str, records: Records) -> list[str]:
         """Return the name at which a record set is marked for this owner, or nothing. A name with a type decides."""
         for name in marker_names(key):
-            if owners := set(map(self.owner, at(records, Key(name, "TXT")))) - {None}:
-                return [name] if owner in owners else []
+            found = [each for each in at(records, Key(name, "TXT")) if self.owner(each) is not None]
+            if owner in map(self.owner, found):
+                return [name]
+            if not self._removed.issuperset(found):
+                break
         return []
 
 
