@@ -102,8 +102,6 @@ class Judge:
         if any(key.name == delegation.KEY.name for key in changed_keys(write)):
             self.delegation.parent_written(write)
         ours = [*self._parts_for_claims(write)] if in_time else []
-        if write.ours:
-            self.ownership.called_at |= dict.fromkeys(changed_keys(write), write.sent_at)
         self.ownership.markers.note(write, by_stranger=not in_time)
         guarded = not (self.zone.deletes and self.objects.zone_deleted_at < inf)
         for part in ours:
