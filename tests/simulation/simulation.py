@@ -12,6 +12,7 @@ from tests.simulation.actors.faults import FaultyProvider, Machine
 from tests.simulation.actors.owner import Owner
 from tests.simulation.actors.stranger import Stranger
 from tests.simulation.actors.tenants import Tenants
+from tests.simulation.judge.history import UNSTORED
 from tests.simulation.judge.objects import COMPARISON
 from tests.simulation.world.providers import PROVIDERS
 from tests.simulation.world.vpcs import listed
@@ -96,6 +97,9 @@ class Simulation(Cluster):
             for cluster in self.clusters:
                 cluster.owner.confirm()
             stage.wait(120)
+        # A comparison may just have removed a marker that a deleted RecordSet had claimed. The history follows later.
+        if any(judge.last_write > stage.zone.now - UNSTORED for judge in stage.judges):
+            stage.wait(UNSTORED)
         self._check_end()
 
     def _check_end(self) -> None:
