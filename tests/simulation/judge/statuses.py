@@ -128,7 +128,8 @@ def _may_wait(claim: Claim, objects: Objects) -> bool:
         return claim.may_be_retained and objects.retained_since(claim) == inf
     others = [new for new in objects.at(claim.key.name) if new.namespace == claim.namespace and new is not claim]
     is_named = any(f"{new} " in said[1]["message"] for new in others)
-    return is_named and not all(new.deleting for new in others) and objects.zone_deleted_at == inf
+    has_successor = any(not new.deleting or _waits_to_retain(new) for new in others)
+    return is_named and has_successor and objects.zone_deleted_at == inf
 
 
 def _waits_to_retain(claim: Claim) -> bool:
