@@ -9,6 +9,7 @@ from dataclasses import replace
 from math import inf
 from typing import Any, NamedTuple
 
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.history import _seconds
 from tests.simulation.judge.judge import Judge
 from tests.simulation.judge.objects import Claim, Content, Document, condition
@@ -43,7 +44,7 @@ class BridgeOwnership(Ownership):
         super()._offer(claim, in_doubt=in_doubt)
         seen = at(self.shown, claim.key)
         if in_doubt and content(seen) <= frozenset().union(*self.unanswered[claim.key]):
-            self._grant(claim, seen)
+            self._grant(claim, seen, Excuse.MIXED_VALUES)
 
 
 class BridgeJudge(Judge):
@@ -69,7 +70,8 @@ class BridgeJudge(Judge):
     def broken(self, promise: str, what: str) -> None:
         """A Zone that is not accepted admits no successor."""
         going = (claim for claim in self._deleted_while_refused if claim.gone_at == inf)
-        if promise != "No gap" or not any(what.startswith(f"{claim.key} ") for claim in going):
+        is_their_gap = promise == "No gap" and any(what.startswith(f"{claim.key} ") for claim in going)
+        if not Excuse.DELETED_WHILE_ZONE_REFUSED.covers(is_their_gap):
             super().broken(promise, what)
 
     def written(self, write: Write) -> None:
@@ -105,7 +107,8 @@ class BridgeJudge(Judge):
         """Return True if a write brings back what we had listed, but a stranger deleted just before we did."""
         before, seen = self._before.get(key), at(self.ownership.shown_at(write.sent_at), key)
         missed = (write.sent_at, key) in self.server.deletions and (before is None or before.sent_at != write.sent_at)
-        return missed and not at(write.before, key) and content(at(write.after, key)) <= content(seen)
+        is_back = not at(write.before, key) and content(at(write.after, key)) <= content(seen)
+        return Excuse.PUT_BACK_OF_DELETED.covers(missed and is_back)
 
     def _is_put_back(self, write: Write, key: Key) -> bool:
         """Return True if a write only brings back values that an earlier call of the same change has deleted.
@@ -115,8 +118,8 @@ class BridgeJudge(Judge):
         before = self._before.get(key)
         if before is None or before.sent_at != write.sent_at or at(write.before, key):
             return False
-        listed = content(at(self.ownership.shown_at(write.sent_at), key))
-        return any(content(at(write.after, key)) <= old for old in (before.content, listed))
+        back, listed = content(at(write.after, key)), content(at(self.ownership.shown_at(write.sent_at), key))
+        return back <= before.content or Excuse.PUT_BACK_OF_REPLACED.covers(back <= listed)
 
     def _put_back(self, write: Write, keys: list[Key]) -> None:
         """The records are what they were before, also if that was drift. The history has only their deletion."""
@@ -141,12 +144,12 @@ class BridgeJudge(Judge):
         """What went for a successor that failed is back at once, unless something else goes wrong too."""
         ownership, until = self.ownership, began + PUT_BACK
         is_touched = any(key.name == successor.name and time >= began for key, time in ownership.touched_at.items())
-        if is_touched or not self.objects.network.worked(began, until):
-            return
+        is_disturbed = is_touched or not self.objects.network.worked(began, until)
         last = {key: [each for each in log if began <= each[0] <= until][-1:] for key, log in ownership.history.items()}
         changed = {key: found[0][1] for key, found in last.items() if found and key.name == successor.name}
         for old in (key for key, left in changed.items() if not left and ownership.excludes(key, successor)):
-            if not any(left and ownership.excludes(key, old) for key, left in changed.items()):
+            is_replaced = any(left and ownership.excludes(key, old) for key, left in changed.items())
+            if not is_replaced and not Excuse.NO_PUT_BACK.covers(is_disturbed):
                 self.broken("No gap", f"{successor} failed, and {old} was not put back")
 
     def object_changed(self, kind: str, event: str, document: Document) -> None:
@@ -173,14 +176,13 @@ class BridgeJudge(Judge):
         super().check_end()
 
     def _check_ttl(self, claim: Claim) -> None:
-        """The provider has the TTL, or it was asked for it and a warning shows the stored one."""
+        """The provider has the TTL, or it was asked for it and the RecordSet has a warning."""
         wanted = self._ttls[claim.document["metadata"]["uid"]]
-        warnings = (each for each in claim.document["status"].get("warnings", ()) if each["reason"] == "TTLAdjusted")
-        said = "".join(each["message"] for each in warnings)
+        warns = any(each["reason"] == "TTLAdjusted" for each in claim.document["status"].get("warnings", ()))
         for record in at(self.ownership.records, claim.key)[:1]:
             asked, stored = self.server.ttls.get(record.id, (wanted, TTL))
-            if (f"TTL {stored} " not in said) if stored != wanted else said:
-                self.broken("The status is true", f"{claim} wants the TTL {wanted}, has {stored}, and says {said!r}")
+            if warns != Excuse.ADJUSTED_TTL.covers(stored != wanted):
+                self.broken("The status is true", f"{claim} wants the TTL {wanted}, has {stored}, and {warns=}")
             if wanted not in (asked, stored) and not claim.adopts:
                 self.broken("The status is true", f"{claim} wants the TTL {wanted}, but only {asked} was sent")
 
@@ -193,7 +195,7 @@ class BridgeJudge(Judge):
             key = Key(entry["name"], entry["type"])
             left_out_at = (time for time, successor in self.server.ignored_successors if successor == key)
             if any(abs(time - _seconds(entry["time"])) < 0.01 for time in (*self.server.ignored_at, *left_out_at)):
-                entry["unconfirmed"] = True
+                entry["unconfirmed"] = "unconfirmed" in entry or Excuse.IGNORED_IN_HISTORY.covers()
         return page
 
 

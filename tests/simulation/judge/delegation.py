@@ -3,7 +3,8 @@
 from collections.abc import Callable, Collection
 from math import inf
 
-from tests.simulation.judge.objects import LONGEST_CALL, Document, Objects, condition
+from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.judge.objects import Document, Objects, condition
 from tests.simulation.judge.zones import ZoneJudge
 from tests.simulation.world.records import CHILD_DOMAIN, Key, Records, at
 from tests.simulation.world.zone import Write, Zone
@@ -48,11 +49,13 @@ class DelegationJudge:
         return True
 
     def parent_read(self, shown: Records, *, in_doubt: bool) -> None:
-        self._is_strangers |= in_doubt and at(shown, KEY) != at(self._last.after, KEY)
+        self._is_strangers |= in_doubt and Excuse.LOST_ANSWER_AND_LAG.covers(
+            at(shown, KEY) != at(self._last.after, KEY)
+        )
 
     def parent_written(self, write: Write) -> None:
         self._last = write
-        self._is_strangers |= not write.ours or self._objects.now - write.sent_at > LONGEST_CALL
+        self._is_strangers |= not write.ours or self._objects.is_late(write.sent_at)
         if self._is_strangers:
             return
         if not self.servers and not self._may_withdraw:

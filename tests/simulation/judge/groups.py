@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from itertools import combinations
 from math import inf
 
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import PREPARATION, Claim, Document, Objects
 from tests.simulation.judge.ownership import Ownership
 from tests.simulation.judge.writes import Finding, KeyWrite
@@ -17,16 +18,15 @@ def joins(part: KeyWrite) -> Iterator[Finding]:
         return
     yield from has_one_namespace(part.writers, ownership)
     has_member = any(owners for key, owners in ownership.owners.items() if key.group == group and key.member)
-    retained = (old for old in objects.former if old.key.group == group and old.may_be_retained)
-    if (
-        has_member
-        or ownership.zone.may_be_shared
-        or not all(objects.noticed(old.gone_at, write.sent_at) for old in retained)
-    ):
-        return
     others = [each for each in beside(write.before, part.key) if each.id in write.after]
+    if has_member or ownership.zone.may_be_shared or not others:
+        return
+    retained = (old for old in objects.former if old.key.group == group and old.may_be_retained)
+    if Excuse.GROUP_JUST_RETAINED.covers(not all(objects.noticed(old.gone_at, write.sent_at) for old in retained)):
+        return
     was_read = ownership.was_read(part.key.name, write.sent_at - PREPARATION, write.sent_at)
-    if any(each.id in ownership.shown_at(write.sent_at) or not was_read for each in others):
+    were_shown = any(each.id in ownership.shown_at(write.sent_at) for each in others)
+    if not Excuse.GROUP_BEGUN_AFTER_READ.covers(was_read and not were_shown):
         yield "Strangers are safe", f"{part.writers[0]} joined a stranger's group: {others}"
 
 
@@ -59,7 +59,7 @@ def has_obstacle(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     ours = [each for each in records.values() if any(ownership.is_surely_of(each, one) for one in siblings)]
     if others and ownership.zone.shared_at == inf and not any(each.key.group == claim.key.group for each in ours):
         return True
-    if objects.pauses[-1][1]:  # what the pause holds back has its place already
+    if Excuse.MEMBERS_CONFLICT_IN_PAUSE.covers(objects.pauses[-1][1]):
         others = [*others, *(each.wanted for each in siblings if each.key != claim.key)]
     return any(misfits(wanted, each) for each in others) and not _all_fit(siblings, others, ours)
 

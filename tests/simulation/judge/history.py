@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from libdnsapi.engine.adapter import Guard
 from libdnsapi.testing.clock import START
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import Document
 from tests.simulation.judge.ownership import Content, changed_keys, content
 from tests.simulation.world.network import Network
@@ -77,7 +78,8 @@ class HistoryJudge:
         for key in changed_keys(write):
             change = Change(write.sent_at, key, content(at(write.before, key)), content(at(write.after, key)))
             self._ever[key] |= change.new
-            if write.ours and (undone := change._replace(old=change.new, new=change.old)) in self._writes:
+            undone = change._replace(old=change.new, new=change.old)
+            if write.ours and Excuse.PUT_BACK_WITHOUT_HISTORY.covers(undone in self._writes):
                 self._writes.remove(undone)  # a change of several calls was refused, and put back what it had deleted
             elif write.ours and not write.deletes_zone:
                 self._writes.append(change)
@@ -90,26 +92,29 @@ class HistoryJudge:
 
     def _differences(self) -> Iterator[str]:
         entries = [*map(_change, self.entries)]
-        gaps = [(_seconds(gap["since"]), _seconds(gap["until"])) for gap in self.gaps] + self._unmarked
+        gaps = [(_seconds(gap["since"]), _seconds(gap["until"]), Excuse.HISTORY_GAP) for gap in self.gaps]
+        gaps += [(*gap, Excuse.UNMARKED_HISTORY_GAP) for gap in self._unmarked]
         unmatched = dict(enumerate(entries))
         for write in self._writes:
             found = (n for n, each in unmatched.items() if each.key == write.key and 0 <= _lead(each, write) < 0.1)
             if (number := next(found, None)) is None:
-                if not any(since - _EXACT <= write.time <= until for since, until in gaps):
+                if not any(excuse.covers(since - _EXACT <= write.time <= until) for since, until, excuse in gaps):
                     yield f"no entry and no gap has the write of {write}"
             elif not self._agree(entry := unmatched.pop(number), write):
                 yield f"the history has {entry}, the provider {write}"
         for entry in unmatched.values():
             changed_nothing = self._guard is not Guard.CONTENT and entry.key in self._contested
-            if entry.confirmed and not changed_nothing:
+            if entry.confirmed and not Excuse.OLD_CONTENT_UNKNOWN.covers(changed_nothing):
                 yield f"the provider has no write of {entry}"
 
     def _agree(self, entry: Change, write: Change) -> bool:
         """A provider that does not compare the content may have had another one than we had read."""
         if entry.mixed and self._guard is Guard.PRESENCE:
             return write.new - write.old <= entry.new and _values(entry.old) <= _values(self._ever[entry.key])
-        if entry.confirmed and entry.key not in self._contested:
-            return (entry.old, entry.new) == (write.old, write.new)
+        if (entry.old, entry.new) == (write.old, write.new):
+            return True
+        if not Excuse.OLD_CONTENT_UNKNOWN.covers(not entry.confirmed or entry.key in self._contested):
+            return False
         if self._guard is Guard.CONTENT:  # RFC 2136 does not compare the TTL
             return entry.new == write.new and _values(entry.old) == _values(write.old)
         return write.new - write.old <= entry.new and entry.old <= self._ever[entry.key]

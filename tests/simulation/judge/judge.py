@@ -7,9 +7,10 @@ from math import inf
 
 from libdnsapi.testing.clock import START
 from tests.simulation.judge import delegation, groups, sharing, statuses
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.history import HistoryJudge
 from tests.simulation.judge.networks import NetworkJudge
-from tests.simulation.judge.objects import LONGEST_CALL, Claim, Document, Objects, condition
+from tests.simulation.judge.objects import Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.propagation import Propagation
 from tests.simulation.judge.writes import Finding, KeyWrite
@@ -91,6 +92,7 @@ class Judge:
         if any(since <= self.objects.now - IN_DOUBT for since in self._lost):
             hidden = (record for record in self.ownership.records.values() if shown.get(record.id) != record)
             for key in {record.key for record in hidden if record.id in self.ownership.ours}:
+                Excuse.LOST_ANSWER_AND_LAG.covers()
                 self.ownership.ours -= {record.id for record in at(self.ownership.records, key)}
                 self.ownership.written_at.pop(key, None)
                 self.ownership.markers.disown(at(self.ownership.records, key))
@@ -98,12 +100,13 @@ class Judge:
     def written(self, write: Write) -> None:
         """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
         self.history.written(write)
-        in_time = write.ours and self.objects.now - write.sent_at <= LONGEST_CALL
+        in_time = write.ours and not self.objects.is_late(write.sent_at)
         if any(key.name == delegation.KEY.name for key in changed_keys(write)):
             self.delegation.parent_written(write)
         ours = [*self._parts_for_claims(write)] if in_time else []
         self.ownership.markers.note(write, by_stranger=not in_time)
-        guarded = not (self.zone.deletes and self.objects.zone_deleted_at < inf)
+        is_ending = self.zone.deletes and self.objects.zone_deleted_at < inf
+        guarded = not Excuse.ZONE_DELETED_UNGUARDED.covers(is_ending and any(part.deletes for part in ours))
         for part in ours:
             self._found((*part.findings(guarded=guarded), *groups.joins(part)))
         if guarded and sum(part.is_unconfirmed_deletion for part in ours) > MOST_DELETIONS:
@@ -155,7 +158,7 @@ class Judge:
 
     def _count_change(self, kind: str, document: Document) -> None:
         is_reminder = kind == "ZoneUnit" and _without_reminder(document) == _without_reminder(self._unit)
-        if not is_reminder and not groups.is_retry(kind, document, self.objects):
+        if not is_reminder and not Excuse.HEALTH_CHECK_RETRIED.covers(groups.is_retry(kind, document, self.objects)):
             self.last_write = self.objects.now
         self._changed_at.append(self.objects.now)
         if len(self._changed_at) > MOST_CHANGES and self._changed_at.popleft() > self.objects.now - 60:
@@ -188,7 +191,7 @@ class Judge:
 
     def _unit_changed(self, unit: Document, *, gone: bool) -> None:
         if gone:
-            self.ownership.markers.disown(self.ownership.records.values())
+            self.ownership.markers.ledger_gone(self.ownership.records.values())
             self.networks.ledger_gone()
             self.history.ledger_gone()
         self._unit, status = unit, unit.get("status", {})

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.world.records import Key, Record, Records, at
 from tests.simulation.world.zone import Write
 
@@ -27,6 +28,10 @@ class Markers:
         """Count records as a stranger's: the ledger that knew them is gone, or reads showed them too late."""
         self._genuine.update(records)
 
+    def ledger_gone(self, records: Iterable[Record]) -> None:
+        ours = (each for each in records if each not in self._genuine)
+        self.disown([each for each in ours if Excuse.OWN_MARKER_FORGOTTEN.covers(each.value.startswith(HERITAGE))])
+
     def owner(self, record: Record) -> str | None:
         """Return the owner id of a genuine marker."""
         is_marker = record in self._genuine and record.value.startswith(HERITAGE)
@@ -38,7 +43,7 @@ class Markers:
             found = [each for each in at(records, Key(name, "TXT")) if self.owner(each) is not None]
             if owner in map(self.owner, found):
                 return [name]
-            if not self._removed.issuperset(found):
+            if found and not Excuse.NEXT_MARKER_DECIDES.covers(self._removed.issuperset(found)):
                 break
         return []
 

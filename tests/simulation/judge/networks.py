@@ -3,7 +3,8 @@
 from collections.abc import Callable
 from math import inf
 
-from tests.simulation.judge.objects import LONGEST_CALL, Document, Objects
+from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.judge.objects import Document, Objects
 from tests.simulation.judge.zones import ZoneJudge
 from tests.simulation.world.vpcs import FOREIGN_VPC, WRONG_VPC
 from tests.simulation.world.zone import Zone
@@ -40,11 +41,12 @@ class NetworkJudge:
         now = self._objects.now
         if sent_at is None:
             removed_at = self._removed_at.get(vpc, inf)
-            if removed_at < now - 60 and self._objects.network.worked(removed_at - 1, now):
+            is_settled = removed_at < now - 60 and self._objects.network.worked(removed_at - 1, now)
+            if not Excuse.VPC_BESIDE_OUR_CALL.covers(vpc in self._removable and not is_settled):
                 self._removable.discard(vpc)
         elif not any(vpc in each for each in self._objects.believable(self._lists, sent_at)):
             self._broken("One owner", f"no class asks for {vpc}")
-        elif now - sent_at <= LONGEST_CALL:
+        elif not self._objects.is_late(sent_at):
             self._removable.add(vpc)
             self._ours.add(vpc)
         elif vpc not in {*self._zone.vpcs, *self._zone.authorized}:  # what we had revoked comes back as a stranger's
@@ -52,7 +54,7 @@ class NetworkJudge:
 
     def removed(self, vpc: str, sent_at: float | None) -> None:
         self._ours.discard(vpc)
-        if sent_at is None or self._objects.now - sent_at > LONGEST_CALL:
+        if sent_at is None or self._objects.is_late(sent_at):
             return
         self._removed_at[vpc] = self._objects.now
         lists = [each for each in self._objects.believable(self._lists, sent_at) if vpc not in each]

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from math import inf
 from typing import Any, NamedTuple
 
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.world.network import Network
 from tests.simulation.world.records import DOMAIN, MISSING_CHECK, Key, Record, Routing, routed
 
@@ -133,7 +134,12 @@ class Objects:
 
     def noticed(self, event: float, by: float) -> bool:
         """Return True if the controllers must have known at the time `by` what happened at the time `event`."""
-        return event <= by - REACTION and self.network.worked(by - REACTION, by)
+        had_time = event <= by - REACTION and self.network.worked(by - REACTION, by)
+        return event <= by and not Excuse.NOT_NOTICED_YET.covers(not had_time)
+
+    def is_late(self, sent_at: float) -> bool:
+        """Return True if a call of ours that arrives now counts as a stranger's."""
+        return Excuse.LATE_CALL.covers(self.now - sent_at > LONGEST_CALL)
 
     def believable(self, history: list[tuple[float, Any]], since: float) -> list[Any]:
         """Return the values of a history that a controller may have seen as the newest at any time since."""

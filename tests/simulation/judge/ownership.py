@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable
 from math import inf
 
 from libdnsapi.engine.adapter import Guard
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.markers import Markers, marker_names
 from tests.simulation.judge.objects import Claim, Content, Objects
 from tests.simulation.judge.zones import ZoneJudge
@@ -94,11 +95,11 @@ class Ownership:
                 self.touched_at[key] = self._objects.now
                 touched = set(at(write.before, key)) - (set(at(write.after, key)) if self._has_ids else set())
                 self.ours -= {record.id for record in touched}
-                self._note_drift(key)
+                self._note_drift(key, Excuse.DRIFT)
                 twins = (each for each in at(write.after, key) if (key, each.ttl, each.value) in self.without_ids)
-                self.writable.update(each.id for each in twins if each.id not in write.before)
+                self._allow((each for each in twins if each.id not in write.before), Excuse.TWIN_OF_NEW_VALUE)
             elif self._lost_the_rest(write, key):
-                self._note_drift(key)
+                self._note_drift(key, Excuse.KEPT_VALUE_DELETED)
 
     def _lost_the_rest(self, write: Write, key: Key) -> bool:
         """Return True if our write only dropped values, and a stranger had just deleted one that was to stay."""
@@ -170,9 +171,10 @@ class Ownership:
             return
         contents = self.unanswered[claim.key]
         if self._has_ids:
-            self._grant(claim, [each for each in seen if any((each.ttl, each.value) in sent for sent in contents)])
+            equal = [each for each in seen if any((each.ttl, each.value) in sent for sent in contents)]
+            self._grant(claim, equal, Excuse.EQUAL_WHILE_UNANSWERED)
         elif content(seen) in contents:
-            self._grant(claim, seen)
+            self._grant(claim, seen, Excuse.EQUAL_WHILE_UNANSWERED)
 
     def _offer_equal(self, claim: Claim) -> None:
         if self._is_equal(claim) and (claim in self.owners[claim.key] or self._may_adopt(claim, self._objects.now)):
@@ -185,7 +187,10 @@ class Ownership:
         places = self.markers.places(claim.key, claim.marked_by, self.shown_at(time))
         is_marked = not claim.marked_by or any(self.was_read(name, claim.placed_at, time) for name in places)
         is_open = not self.zone.is_shared(time) or any(self._objects.believable(self._objects.permissions, time))
-        return is_marked and is_open and any(self._objects.permits(claim, time))
+        if not (is_marked and is_open and any(self._objects.permits(claim, time))):
+            return False
+        is_current = not claim.marked_by or bool(self.markers.places(claim.key, claim.marked_by, self.records))
+        return is_current or Excuse.MARKER_READ_EARLIER.covers()
 
     def _give_back(self, claim: Claim) -> None:
         """A RecordSet that is retained with a pending change, and created again soon, may get its own record back."""
@@ -196,23 +201,28 @@ class Ownership:
         wrote = {value for sent_at, values in self.calls[claim.key] if sent_at > since for value in values}
         for there in (at(self.records, claim.key), at(self.shown, claim.key)):
             if own := [each for each in there if content([each]) <= wrote]:
-                self._grant(claim, own if self._has_ids else there)
+                self._grant(claim, own if self._has_ids else there, Excuse.RETAINED_COMES_BACK)
 
     def _is_equal(self, claim: Claim) -> bool:
         return content(at(self.shown, claim.key)) in self._objects.believable(
             [*claim.versions.values()], self._objects.now
         )
 
-    def _grant(self, claim: Claim, records: list[Record]) -> None:
+    def _grant(self, claim: Claim, records: list[Record], excuse: Excuse | None = None) -> None:
         if records:
             self.owners[claim.key].add(claim)
             self.own_contents[claim.key].add(content(records))
-            self.writable.update(record.id for record in records)
+            self._allow(records, excuse)
             has_grown = not self._has_ids and len(at(self.records, claim.key)) > len(records)
             if has_grown or any(record != self.records.get(record.id) for record in records):
-                self._note_drift(claim.key)
+                self._note_drift(claim.key, Excuse.CHANGED_BEFORE_ADOPTION)
 
-    def _note_drift(self, key: Key) -> None:
+    def _note_drift(self, key: Key, excuse: Excuse) -> None:
         """What replaces all our records while we own the record set is drift."""
         if self.owners[key] and not self.ours_at(key):
-            self.writable.update(record.id for record in at(self.records, key))
+            self._allow(at(self.records, key), excuse)
+
+    def _allow(self, records: Iterable[Record], excuse: Excuse | None) -> None:
+        new = {record.id for record in records} - self.writable
+        if excuse is None or excuse.covers(new):
+            self.writable |= new

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from math import inf
 
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import PREPARATION, Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import content
 from tests.simulation.judge.writes import Finding, KeyWrite
@@ -34,8 +35,8 @@ class Propagation:
         part = self._newest.get(claim.key)
         if done and part and self._is_pending(part):
             is_about_it = not part.added if is_deleted else content(part.added) in claim.contents
-            # A report about an earlier change may be written right after the next call.
-            if is_about_it or part.write.sent_at < self._objects.now - PREPARATION:
+            is_just_sent = part.write.sent_at >= self._objects.now - PREPARATION
+            if is_about_it or not Excuse.REPORT_AFTER_NEXT_CALL.covers(is_just_sent):
                 state = "deleted" if is_deleted else "Programmed"
                 yield "The status is true", f"{claim} is {state}, but the newest change of {claim.key} is pending"
 
@@ -43,4 +44,5 @@ class Propagation:
         write, network, now = part.write, self._objects.network, self._objects.now
         is_answered = str(write.in_sync_at) in self._stored or network.worked(write.sent_at, now)
         is_in_ledger = any(claim.gone_at == inf and claim.retains_since == inf for claim in part.writers or part.owners)
-        return now < write.in_sync_at and is_answered and is_in_ledger and now > network.late_until + 1
+        is_unknown = not is_answered or now <= network.late_until + 1
+        return now < write.in_sync_at and is_in_ledger and not Excuse.PROPAGATES_UNANSWERED.covers(is_unknown)

@@ -2,6 +2,7 @@
 
 from math import inf
 
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import REACTION, Objects
 from tests.simulation.judge.ownership import Ownership, content
 
@@ -20,5 +21,6 @@ def disown_unknown_contents(objects: Objects, ownership: Ownership) -> None:
             and claim in ownership.owners[claim.key]
             and not claim.has_digest
             and content(ours) != claim.contents[-1]
+            and Excuse.MARK_WITHOUT_DIGEST.covers(ours)
         ):
             ownership.ours -= {record.id for record in ours}

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Collection
 
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import Content, Objects
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.world.records import Key, at
@@ -22,7 +23,7 @@ class SplitJudge:
 
     def keys_of(self, write: Write, pieces: Collection[str]) -> list[Key]:
         """Follow a write of ours, and return the record sets that it splits or takes back."""
-        keys = [key for key in changed_keys(write) if self._is_split(write, key, pieces)]
+        keys = [key for key in changed_keys(write) if Excuse.SPLIT_TEXT.covers(self._is_split(write, key, pieces))]
         for key in keys:
             self._note(write, key, pieces)
         return keys
@@ -30,7 +31,8 @@ class SplitJudge:
     def check(self) -> None:
         for began, key in [each for each in self._open if each[0] + PUT_BACK < self._objects.now]:
             old, left = self._open.pop((began, key)), self._results[began, key]
-            if left != old and self._objects.network.worked(began, began + PUT_BACK):
+            is_disturbed = not self._objects.network.worked(began, began + PUT_BACK)
+            if left != old and not Excuse.SPLIT_TEXT_STAYS.covers(is_disturbed):
                 self._broken("No orphan", f"{key} was split, and has {sorted(left)} instead of {sorted(old)}")
 
     def _is_split(self, write: Write, key: Key, pieces: Collection[str]) -> bool:

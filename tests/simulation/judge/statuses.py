@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from math import inf
 
 from tests.simulation.judge import groups
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.markers import marker_names
 from tests.simulation.judge.objects import COMPARISON, REACTION, Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, content
@@ -22,7 +23,8 @@ def false_claims(claim: Claim, ownership: Ownership, since: float) -> Iterator[F
     said = claim.condition("Programmed")
     if said["status"] == "True":
         version = claim.versions[said["observedGeneration"]]
-        if not ownership.had(claim.key, version.content, since):
+        is_there = ownership.had(claim.key, version.content, inf)
+        if not is_there and not Excuse.NOT_COMPARED_YET.covers(ownership.had(claim.key, version.content, since)):
             yield "The status is true", f"{claim} is Programmed, but its content is gone since {since:.0f} s or longer"
 
 
@@ -78,7 +80,7 @@ def _has_result(claim: Claim, programmed: Document, objects: Objects, ownership:
         return claim.key.type == "DS" and _lacks_delegation(Key(claim.key.name, "NS"), objects, ownership)
     if "Another RecordSet of this Zone is recorded" in programmed["message"]:
         is_blocked = any(old.key == claim.key and _waits_to_retain(old) for old in objects.at(claim.key.name))
-        return is_blocked or _follows_a_deletion(claim, objects)
+        return _follows_a_deletion(claim, objects) or Excuse.WAITS_BEHIND_RETAIN.covers(is_blocked)
     return programmed["status"] == "True" or reason in REFUSALS or _follows_a_deletion(claim, objects)
 
 
@@ -106,13 +108,15 @@ def _lacks_marker(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     typed = marker_names(claim.key)[0]
     was_wanted = any(each.key.name == typed for each in (*objects.claims.values(), *objects.former))
     is_marked = typed in ownership.markers.places(claim.key, claim.marked_by, ownership.records)
-    return bool(claim.marked_by and at(ownership.records, claim.key)) and (was_wanted or not is_marked)
+    needs_marker = bool(claim.marked_by and at(ownership.records, claim.key))
+    return needs_marker and (not is_marked or Excuse.MARKER_AT_WANTED_NAME.covers(was_wanted))
 
 
 def _lacks_delegation(key: Key, objects: Objects, ownership: Ownership) -> bool:
     """Return True if there is no NS record, or only one whose deletion is held or paused."""
     going = [owner.condition("Programmed") for owner in ownership.owners[key] if owner.deleting]
-    return not at(ownership.records, key) or any(is_held(said) or objects.pauses[-1][1] for said in going)
+    waits = any(is_held(said) or objects.pauses[-1][1] for said in going)
+    return not at(ownership.records, key) or Excuse.DS_WAITS_BEHIND_NS.covers(waits)
 
 
 def _may_wait(claim: Claim, objects: Objects) -> bool:
@@ -125,10 +129,10 @@ def _may_wait(claim: Claim, objects: Objects) -> bool:
     if _waits_to_retain(claim):
         return True
     if said[0]["reason"] == "OwnerStateNotResolved":  # Retain, or its permission, ended after core had acted on it
-        return claim.may_be_retained and objects.retained_since(claim) == inf
+        return Excuse.RETAIN_WITHDRAWN.covers(claim.may_be_retained and objects.retained_since(claim) == inf)
     others = [new for new in objects.at(claim.key.name) if new.namespace == claim.namespace and new is not claim]
     is_named = any(f"{new} " in said[1]["message"] for new in others)
-    has_successor = any(not new.deleting or _waits_to_retain(new) for new in others)
+    has_successor = any(not new.deleting or Excuse.SUCCESSOR_IS_DELETED.covers(_waits_to_retain(new)) for new in others)
     return is_named and has_successor and objects.zone_deleted_at == inf
 
 

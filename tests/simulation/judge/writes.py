@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator
 from math import inf
 
 from libdnsapi.engine.adapter import Guard
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import COMPARISON, PREPARATION, Claim, Content, Objects
 from tests.simulation.judge.ownership import Ownership, content
 from tests.simulation.world.process import MOST_DELETIONS
@@ -39,7 +40,7 @@ class KeyWrite:
         stored_at = max((time for time in stored if decided_at <= time <= sent_at), default=sent_at)
         gone = (old for old in self.objects.former if old.key == self.key and old.gone_at > decided_at)
         is_of_another = self.added and any(claim.placed_at <= stored_at and not claim.leaves for claim in self.writers)
-        return not is_of_another and any(old.retains_since < inf for old in gone)
+        return not is_of_another and Excuse.CALL_OUTLIVES_RETAIN.covers(any(old.retains_since < inf for old in gone))
 
     @property
     def came_after_the_last_list(self) -> bool:
@@ -47,9 +48,8 @@ class KeyWrite:
         sent_at, ownership = self.write.sent_at, self.ownership
         if not self.write.deletes_zone or not self._was_just_read():
             return False
-        return not any(
-            record.id in ownership.shown_at(sent_at) or record.id in ownership.ours for record in self.removed
-        )
+        known = {*ownership.shown_at(sent_at), *ownership.ours}
+        return Excuse.GOES_WITH_THE_ZONE.covers(known.isdisjoint(record.id for record in self.removed))
 
     @property
     def removes_markers(self) -> bool:
@@ -72,7 +72,8 @@ class KeyWrite:
         if not going or is_repair or not content(self.added) <= content(there):
             return False
         asked = self.objects.believable(self.objects.removals, sent_at)
-        return all(ownership.markers.owner(each) in asked and each.id not in ownership.ours for each in going)
+        are_markers = all(ownership.markers.owner(each) in asked and each.id not in ownership.ours for each in going)
+        return are_markers and (set(there) == set(self.removed) or Excuse.MARKER_EDITED_AFTER_READ.covers())
 
     @property
     def is_unconfirmed_deletion(self) -> bool:
@@ -94,7 +95,7 @@ class KeyWrite:
         yield from self._strangers_are_safe()
         if self.added:
             yield from self._has_one_owner()
-        if self.deletes and not self._withdraws():
+        if self.deletes and not Excuse.VALUE_WITHDRAWN.covers(self._withdraws()):
             yield from self._was_asked_for()
             if not self.is_replaced:
                 yield from self._leaves_no_gap()
@@ -108,8 +109,8 @@ class KeyWrite:
     def _strangers_are_safe(self) -> Iterator[Finding]:
         unprotected = self.provider.dialect.traits.guard is Guard.NONE and self._was_just_read()
         for record in self.removed:
-            came_after_the_read = self.ownership.shown_at(self.write.sent_at).get(record.id) != record
-            if record.id not in self.ownership.writable and not (unprotected and came_after_the_read):
+            is_unseen = unprotected and self.ownership.shown_at(self.write.sent_at).get(record.id) != record
+            if record.id not in self.ownership.writable and not Excuse.WRITTEN_AFTER_READ.covers(is_unseen):
                 yield "Strangers are safe", f"a stranger's record was changed or deleted: {record}"
         known = self.ownership.own_contents[self.key] | self.ownership.unanswered[self.key]
         if self.removed and self.ownership.zone.is_shared(self.write.sent_at) and content(self.removed) not in known:
@@ -191,20 +192,26 @@ class KeyWrite:
         return is_published and is_new and claim.retains_since == inf and bool(self.ownership.ours_at(claim.key))
 
     def _leaves_no_gap(self) -> Iterator[Finding]:
-        objects, sent_at = self.objects, self.write.sent_at
-        if objects.zone_deleted_at < inf or at(self.write.after, self.key) or beside(self.write.after, self.key):
+        if at(self.write.after, self.key) or beside(self.write.after, self.key):
             return
-        if self.key.member and self._had_other_members():
-            return
-        for new in objects.at(self.key.name):
+        for new in self.objects.at(self.key.name):
             succeeds = new.key.group == self.key.group or self.provider.excludes(new.key, self.key)
-            if new.deleting or not succeeds or new.namespace in objects.terminating or self._spares(new):
-                continue
-            if self._lost_its_member(new) or self._is_refused_second(new):
-                continue
             olds = [old for old in self.owners if old is not new]
-            if olds and all(self._waits_for(old, new, sent_at) for old in olds):
+            if new.deleting or not succeeds or not olds:
+                continue
+            if all(self._waits_for(old, new, self.write.sent_at) for old in olds) and not self._excuses_gap(olds, new):
                 yield "No gap", f"{self.key} was deleted, and its successor {new} was not created"
+
+    def _excuses_gap(self, olds: list[Claim], new: Claim) -> bool:
+        objects = self.objects
+        return (
+            Excuse.GAP_BETWEEN_NAMESPACES.covers(any(old.namespace != new.namespace for old in olds))
+            or Excuse.GAP_AT_THE_END.covers(objects.zone_deleted_at < inf or new.namespace in objects.terminating)
+            or Excuse.MEMBERS_DELETED_UNSEEN.covers(self.key.member and self._had_other_members())
+            or Excuse.GAP_OF_KEPT_VALUE.covers(self._spares(new))
+            or Excuse.SIBLING_NOT_READ.covers(self._lost_its_member(new))
+            or self._is_refused_second(new)
+        )
 
     def _lost_its_member(self, new: Claim) -> bool:
         """Return True if a stranger has deleted another member of ours, and no comparison need have shown that yet."""
@@ -223,7 +230,11 @@ class KeyWrite:
         firsts = (each for each in others if each.namespace == new.namespace and each not in olds)
         placed = (each for each in firsts if each.placed_at < inf and not (each.retains_nothing and is_accepted))
         was_refused = new.placed_at > self.write.sent_at - PREPARATION
-        return was_refused and any(since <= each.deleted_at < inf or self._is_barred(each) for each in placed)
+        return was_refused and any(
+            Excuse.SECOND_SUCCESSOR_REFUSED.covers(since <= each.deleted_at < inf)
+            or Excuse.SUCCESSOR_BARRED.covers(self._is_barred(each))
+            for each in placed
+        )
 
     def _is_barred(self, claim: Claim) -> bool:
         """Return True if the Zone may have stopped allowing a claim that still exists."""
@@ -243,4 +254,4 @@ class KeyWrite:
         came_in_time = new.real_since <= old.deleted_at or self.objects.noticed(new.placed_at, sent_at)
         since = min(new.real_since, old.deleted_at, sent_at)
         is_admitted = all(self.objects.admissions(new, since)) and all(self.objects.permits(new, since))
-        return old.namespace == new.namespace and came_in_time and is_admitted
+        return came_in_time and is_admitted

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from math import inf
 
 from libdnsapi.api.names import SHARED_TAG
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import COMPARISON, PREPARATION, Document, Objects, condition
 from tests.simulation.world.zone import Write, Zone
 
@@ -33,12 +34,13 @@ class ZoneJudge:
         """A zone that is created too late counts as a stranger's until a Zone has it."""
         if self.exists:
             self._broken("No orphan", "a second zone was created")
-        self.exists, self._came_too_late = True, is_late
+        self.exists, self._came_too_late = True, Excuse.LATE_CALL.covers(is_late)
 
     def deleted(self, write: Write) -> None:
         if write.ours and (not self.deletes or self._objects.zone_deleted_at == inf):
             self._broken("Every deletion was asked for", "nobody asked for the deletion of the zone")
-        if write.ours and self.shared_at < write.sent_at - PREPARATION:
+        is_new = self.shared_at >= write.sent_at - PREPARATION
+        if write.ours and self.shared_at < inf and not Excuse.SHARED_JUST_BEFORE_DELETION.covers(is_new):
             self._broken("Strangers are safe", "a shared zone was deleted")
         self.exists, self.shared_at, self._shown_shared_at = False, inf, inf
 

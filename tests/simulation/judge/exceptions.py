@@ -1,0 +1,80 @@
+"""Every exception to the promises that the judge makes, with its reason.
+
+A rule asks for an exception last, so that it is counted only when it changes what the judge concludes.
+"""
+
+from collections import Counter
+from enum import Enum, unique
+
+USES = Counter[str]()
+"""By name: how often this process has made each exception."""
+
+
+@unique
+class Excuse(Enum):
+    """One exception."""
+
+    # No design could know better.
+    NOT_NOTICED_YET = "A controller needs 10 s of undisturbed work to see a pause, a policy or Retain."
+    NOT_COMPARED_YET = "Only the next undisturbed comparison shows that a Programmed record has drifted."
+    EQUAL_WHILE_UNANSWERED = "Content that equals an unanswered call cannot be told from that call's result."
+    CALL_OUTLIVES_RETAIN = "A call that is on its way cannot be stopped when its RecordSet is retained."
+    GOES_WITH_THE_ZONE = "Some providers delete a zone with a record that came after the last list."
+    MARKER_EDITED_AFTER_READ = "Without a comparison of contents, a marker can change between the read and its removal."
+    WRITTEN_AFTER_READ = "Without a guard, nothing shows a stranger's write between our read and our call."
+    MEMBERS_DELETED_UNSEEN = "A batch cannot require that the other members of its group still exist."
+    VALUE_WITHDRAWN = "Where values have ids, ours can join a stranger's new record set, and must leave it again."
+    GROUP_BEGUN_AFTER_READ = "A batch cannot require that no other member exists."
+    GROUP_JUST_RETAINED = "The engine may not have seen yet that our last member was retained."
+    SHARED_JUST_BEFORE_DELETION = "The deletion of a zone cannot require that it has no tag."
+    VPC_BESIDE_OUR_CALL = "A stranger's association cannot be told from the result of our own recent call."
+    MIXED_VALUES = "At the bridge, a mixture of old and new values cannot be told from a call that broke off."
+    PUT_BACK_OF_DELETED = "At the bridge, a deletion does not say that a stranger had just deleted the record."
+    PUT_BACK_OF_REPLACED = "At the bridge, a deletion does not say that a stranger had just replaced the record."
+    ADJUSTED_TTL = "A webhook provider may store another TTL; a warning then has to say so."
+    SPLIT_TEXT = "Nobody can know beforehand that a webhook provider splits a text."
+    OLD_CONTENT_UNKNOWN = "The history has what we read; a provider that does not compare may have had something else."
+    REPORT_AFTER_NEXT_CALL = "A status about one change can be stored just after the next call."
+
+    # The manual promises this behaviour.
+    DRIFT = "What replaces our record while a RecordSet owns it may be overwritten or deleted."
+    ZONE_DELETED_UNGUARDED = "The guard holds nothing while a Zone is deleted with zoneDeletionPolicy Delete."
+    GAP_AT_THE_END = "No deletion waits for a successor while its Zone or namespace is deleted."
+    GAP_BETWEEN_NAMESPACES = "No deletion waits for a successor in another namespace."
+    HEALTH_CHECK_RETRIED = "A member with a missing health check is tried again for ever."
+    WAITS_BEHIND_RETAIN = "A successor waits while its predecessor's deletion policy is misspelt or not permitted."
+    DS_WAITS_BEHIND_NS = "A new DS waits while the deletion of its NS is held or paused."
+    MEMBERS_CONFLICT_IN_PAUSE = "A member conflicts with what a pause holds back."
+
+    # Another design would avoid these. Add none: keep a new fault in test_known_faults.py.
+    LATE_CALL = "An intent is forgotten after 30 s, so a call that arrives later counts as a stranger's."
+    LOST_ANSWER_AND_LAG = "An intent is forgotten if the read after a lost answer still shows the old state."
+    PROPAGATES_UNANSWERED = "Nothing waits for the propagation of a change whose id was lost."
+    NO_PUT_BACK = "The old content is not stored, so it is not put back after a second fault."
+    SPLIT_TEXT_STAYS = "The old content is not stored, so a split text stays after a second fault."
+    IGNORED_IN_HISTORY = "The history lists a write that a webhook provider accepted and ignored."
+    UNMARKED_HISTORY_GAP = "Only the ledger knows of a gap in the history, and it can go first."
+    PUT_BACK_WITHOUT_HISTORY = "The engine does not learn of an adapter's deletion and put-back."
+    HISTORY_GAP = "A crash loses the history of the last batch."
+    NEXT_MARKER_DECIDES = "After we removed one owner's marker, another owner's marker decides."
+    MARKER_READ_EARLIER = "A marker is not read again right before a takeover."
+    OWN_MARKER_FORGOTTEN = "Only the ledger knows which markers a RecordSet wrote."
+    MARKER_AT_WANTED_NAME = "A marker is distrusted at a name that a RecordSet once wanted."
+    SECOND_SUCCESSOR_REFUSED = "Core cannot take back a deletion when the accepted successor is deleted."
+    SUCCESSOR_BARRED = "Core cannot take back a deletion when the Zone stops allowing the accepted successor."
+    RETAIN_WITHDRAWN = "Core cannot take a record back that it has just let go."
+    DELETED_WHILE_ZONE_REFUSED = "Core cannot take back a deletion that it requested while the Zone was not accepted."
+    SUCCESSOR_IS_DELETED = "A deletion waits for a deleted successor whose deletion policy is undecided."
+    RETAINED_COMES_BACK = "An intent has no uid, so a new RecordSet of the same name gets a retained record."
+    MARK_WITHOUT_DIGEST = "A mark from before the zone was shared does not name its content."
+    CHANGED_BEFORE_ADOPTION = "A mark does not name its content, so it covers a change after the adoption's read."
+    TWIN_OF_NEW_VALUE = "Ids are learnt from a read, which can show a stranger's copy of our new value."
+    KEPT_VALUE_DELETED = "A batch does not name the values that stay, and a stranger can have replaced them."
+    GAP_OF_KEPT_VALUE = "A batch does not name the values that a successor keeps, and a stranger can have deleted them."
+    SIBLING_NOT_READ = "The last member goes without a new read of its sibling."
+
+    def covers(self, applies: object = True) -> bool:
+        """Return whether the exception applies, and count it if so."""
+        if applies:
+            USES[self.name] += 1
+        return bool(applies)
