@@ -81,7 +81,12 @@ class _Plain(yaml.SafeDumper):
 def _annotations(group: str) -> JsonObject:
     """Return the annotations; a group below k8s.io is served only with a word on its approval (KEP-1111)."""
     approval: JsonObject = {"api-approved.kubernetes.io": "unapproved, proposed in kubernetes-sigs/external-dns#6512"}
-    return {"helm.sh/resource-policy": "keep"} | (approval if group.endswith(".k8s.io") else {})
+    kept: JsonObject = {  # deleting a CRD deletes all its objects
+        "helm.sh/resource-policy": "keep",
+        "argocd.argoproj.io/sync-options": "Prune=false,Delete=false",
+        "kustomize.toolkit.fluxcd.io/prune": "disabled",
+    }
+    return kept | (approval if group.endswith(".k8s.io") else {})
 
 
 def _column(column: Column) -> JsonObject:

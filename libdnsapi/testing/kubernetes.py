@@ -17,6 +17,7 @@ from datetime import UTC, timedelta
 
 from libdnsapi.api.meta import NAMESPACES, JsonObject, KubernetesObject, ObjectKey, ResourceType
 from libdnsapi.runtime import rest
+from libdnsapi.runtime._definitions import DEFINITIONS, definition_key
 from libdnsapi.runtime.clock import Clock, SystemClock
 from libdnsapi.runtime.errors import (
     AlreadyExistsError,
@@ -116,8 +117,11 @@ class FakeKubernetes:
     # The Kubernetes protocol.
 
     async def get(self, resource: ResourceType, key: ObjectKey, *, metadata_only: bool = False) -> bytes:
-        """Read one object."""
+        """Read one object. A kind that is not `missing` has a CustomResourceDefinition, even if none was seeded."""
         self._begin(SentRequest("get", resource, key))
+        is_unseeded = resource == DEFINITIONS and key not in self._objects.get(resource, {})
+        if is_unseeded and key not in map(definition_key, self.missing):
+            return sent({"metadata": {"name": key.name}}, metadata_only=metadata_only)
         return sent(self._existing(resource, key), metadata_only=metadata_only)
 
     async def list_page(

@@ -35,7 +35,10 @@ def test_a_file_is_plain_yaml_for_helm_and_kubectl_alike(path: Path) -> None:
     text = crds.files()[path]
 
     assert "{{" not in text
-    assert yaml.safe_load(text)["metadata"]["annotations"]["helm.sh/resource-policy"] == "keep"
+    annotations = yaml.safe_load(text)["metadata"]["annotations"]
+    assert annotations["helm.sh/resource-policy"] == "keep"
+    assert annotations["argocd.argoproj.io/sync-options"] == "Prune=false,Delete=false"
+    assert annotations["kustomize.toolkit.fluxcd.io/prune"] == "disabled"
 
 
 @pytest.mark.spec("PC-AM-002")

@@ -5,6 +5,8 @@ metadata:
   name: clusterdnsproviders.externaldns.k8s.io
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
     api-approved.kubernetes.io: unapproved, proposed in kubernetes-sigs/external-dns#6512
   labels:
     app.kubernetes.io/name: dnsapi-crds

@@ -5,6 +5,8 @@ metadata:
   name: zoneunits.dns.appthrust.io
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     app.kubernetes.io/name: dnsapi-crds
     app.kubernetes.io/part-of: dnsapi
