@@ -28,7 +28,7 @@ from sources_controller.objects.cluster_domain import cluster_domain
 from sources_controller.objects.discovery import KindDiscovery
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.objects.evaluations import Evaluations
-from sources_controller.objects.grace import Grace
+from sources_controller.objects.grace import Grace, Wait
 from sources_controller.objects.installed import (
     CUSTOM_RESOURCE_DEFINITIONS,
     CustomResourceDefinition,
@@ -193,6 +193,7 @@ class Assembly:
             publication=publication,
             events=self._events,
             grace=self._withheld,
+            waits=Grace[HostKey, Wait](manager.clock, settings.gateway_address_grace),
             frozen=self._frozen,
             naming=settings.naming,
         )

@@ -50,6 +50,10 @@ WARNINGS: dict[str, Advice] = {
         "A delegation has none of the name servers of the Zone for this domain.",
         "Name that Zone in `ns.fromZone`, or write its `status.nameServers` into the delegation.",
     ),
+    WarningReason.NOT_DELEGATED: Advice(
+        "The Zone above a public Zone does not delegate to its name servers. Source objects get this Event too.",
+        "Create or correct the NS record there. One that you write at the provider is seen at the next comparison.",
+    ),
     WarningReason.HIDES_RECORD_SETS: Advice(
         "A new delegation hides existing records. This is reported once, by an Event.",
         "Create these records at the new name servers.",

@@ -12,6 +12,7 @@ from core_controller.zoneunit.caches import (
 )
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import Mark
+from core_controller.zoneunit.plan.undelegated import current_reports
 from core_controller.zoneunit.snapshot import ParentClaim
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
@@ -58,6 +59,10 @@ class Delegations:
 
     def _zone(self, change: Change[Zone]) -> None:
         self._mark_followers(change.key)
+        reports = set(current_reports(change.old)) ^ set(current_reports(change.new))
+        for domain in sorted({report.domain_name for report in reports}):
+            for key in self._caches.zones.by_index(BY_DOMAIN, domain):
+                self._mark(key, ())
         for zone in filter(None, (change.old, change.new)):
             self._mark_deleted_children(zone)
 

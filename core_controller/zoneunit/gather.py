@@ -7,7 +7,7 @@ from datetime import datetime
 
 from core_controller.payloads import Payloads
 from core_controller.zoneunit.caches import BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
-from core_controller.zoneunit.delegations import parent_claims
+from core_controller.zoneunit.delegations import parent_claims, parent_zones
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import VisibleZone
 from core_controller.zoneunit.plan.child_zones import child_servers, placed_servers
@@ -85,6 +85,7 @@ class CoreGatherer:
             holders=self._holders(key, entries) if ending else (),
             orphans=self._orphans(key, entries) if unit is not None and unit.metadata.deleting else (),
             parents=tuple(parent_claims(self._caches, zone)) if zone is not None and zone.metadata.deleting else (),
+            zones_above=tuple(above for above, _ in parent_zones(self._caches, zone)) if zone is not None else (),
             limits=self._limits,
             other_zones=self._other_zones(groups),
             unwritable=self._unwritable(groups),

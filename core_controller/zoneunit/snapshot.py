@@ -253,6 +253,8 @@ class UnitSnapshot:
     """Claims whose finalizer or item could not be written in earlier passes: the API server's reason, in one word."""
     other_zones: Mapping[ObjectKey, Zone] = field(default_factory=dict)
     """Zones below this one that the claims' visibility refers to."""
+    zones_above: tuple[Zone, ...] = ()
+    """The Zones of the domains above this one, the nearest first."""
     renews: bool = False
     """True if this pass adds the fields that an earlier release did not write to settled statuses."""
     zone_unwritable: str = ""

@@ -247,6 +247,7 @@ class WarningReason(StrEnum):
     HIDDEN_BY_DELEGATION = "HiddenByDelegation"
     BELONGS_TO_OTHER_ZONE = "BelongsToOtherZone"
     DELEGATION_OUTDATED = "DelegationOutdated"
+    NOT_DELEGATED = "NotDelegated"
     HIDES_RECORD_SETS = "HidesRecordSets"
     ENDS_WILDCARD = "EndsWildcard"
     ALIAS_LEFT_BEHIND = "AliasLeftBehind"

@@ -2,7 +2,7 @@
 
 A unit is enqueued when something changes that its reconcile reads: the unit, its slices, its class, the class's
 identity and Provider, the labels of its namespace, or its Zone. It is also enqueued when another unit of its domain is
-deleted. During its own deletion, changes of its RecordSets count too.
+deleted, or one below it comes or goes. During its own deletion, changes of its RecordSets count too.
 
 A change of status alone enqueues nothing, except a change of an identity's conditions.
 """
@@ -16,6 +16,7 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import KubernetesObject, Namespace, ObjectKey, PartialObject
 from libdnsapi.engine.watches import BY_PROVIDER, Add, SharedCaches, add_all, same_generation
+from libdnsapi.engine.zoneunit._domains_below import domains_above
 from libdnsapi.engine.zoneunit.stores import (
     BY_CLASS,
     BY_DELETING,
@@ -83,6 +84,9 @@ class UnitMappers:
             self._add(change.key)
         if change.new is None and change.old is not None:
             add_all(self._caches.units.store.by_index(BY_DOMAIN, change.old.spec.zone.domain_name), self._add)
+        if (change.before is None or change.after is None) and (unit := change.new or change.old):
+            for domain in domains_above(unit):
+                add_all(self._caches.units.store.by_index(BY_DOMAIN, domain), self._add)
 
     def on_slice(self, change: Change[ZoneUnitSlice]) -> None:
         """Enqueue the unit that owns the slice."""

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Generic, TypeVar
 
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 
 K = TypeVar("K", bound=Hashable)
@@ -26,6 +27,15 @@ class End:
         return self.left <= timedelta()
 
 
+@dataclass(frozen=True, slots=True)
+class Wait:
+    """A wait that belongs to a name, not to one of its objects. Without a `length`, it lasts the grace time."""
+
+    cause: str
+    subject: ObjectKey
+    length: timedelta | None = None
+
+
 class Grace(Generic[K, C]):
     """The grace times by key and cause. They restart with each process."""
 
@@ -42,16 +52,19 @@ class Grace(Generic[K, C]):
         since = {cause: before.get(cause, now) for cause in causes}
         if since:
             self._since[key] = since
-        return {cause: self._end(started, now[0]) for cause, started in since.items()}
+        return {cause: self._end(cause, started, now[0]) for cause, started in since.items()}
 
     def running(self) -> list[tuple[K, C, End]]:
         """Return all grace times that are not over, by key and cause."""
         now = self._clock.monotonic()
-        every = [(key, cause, self._end(at, now)) for key, some in self._since.items() for cause, at in some.items()]
+        every = [
+            (key, cause, self._end(cause, at, now)) for key, some in self._since.items() for cause, at in some.items()
+        ]
         return [one for one in every if not one[2].is_over]
 
-    def _end(self, started: tuple[float, datetime], now: float) -> End:
-        return End(started[1] + self._length, self._length - timedelta(seconds=now - started[0]))
+    def _end(self, cause: C, started: tuple[float, datetime], now: float) -> End:
+        length = cause.length if isinstance(cause, Wait) and cause.length is not None else self._length
+        return End(started[1] + length, length - timedelta(seconds=now - started[0]))
 
     def until(self, end: End) -> str:
         """Return the end for people: `until 15:20 UTC (5m)`."""

@@ -6,6 +6,7 @@ from typing import Literal
 
 from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
 from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import Zone
@@ -55,6 +56,8 @@ class TargetZone:
     hosted_zone_id: str = ""
     visibility: Visibility | None = Visibility.PUBLIC
     """Public or private. None while it is unknown."""
+    name_servers: tuple[str, ...] = ()
+    children: tuple[ChildReport, ...] = field(default=(), hash=False)
 
     @property
     def is_route53(self) -> bool:
@@ -258,7 +261,10 @@ def _provider_data(zone: Zone) -> JsonObject | None:
 def _target(source: PipelineObject, zone: Zone) -> TargetZone:
     hosted_zone_id = str((_provider_data(zone) or {}).get("hostedZoneID") or "")
     visibility = managed_visibility(zone) if source.spec.is_managed else reported_visibility(zone)
-    return TargetZone(zone.key, zone.spec.domain_name, zone.spec.provider, hosted_zone_id, visibility)
+    servers, children = zone.status.name_servers or (), zone.status.child_zones or ()
+    return TargetZone(
+        zone.key, zone.spec.domain_name, zone.spec.provider, hosted_zone_id, visibility, servers, children
+    )
 
 
 def _sorted(zones: Iterable[Zone]) -> list[Zone]:

@@ -150,7 +150,7 @@ class PublicationMappers:
 
 def _facts(zone: Zone) -> tuple[object, ...]:
     """Return the parts of a Zone's status that the table depends on."""
-    return zone.status.provider, zone.status.visibility
+    return zone.status.provider, zone.status.visibility, zone.status.name_servers, zone.status.child_zones
 
 
 def same_but_status(old: KubernetesObject, new: KubernetesObject) -> bool:

@@ -24,6 +24,7 @@ from libdnsapi.api.externaldns.names import (
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceEndpoint, SourceKey
+from sources_controller.objects.grace import Wait
 from sources_controller.pipelines.model import Pipeline, PipelineTable
 from sources_controller.records.additions import with_additions
 from sources_controller.records.object_names import has_own_name
@@ -44,7 +45,7 @@ class HostSnapshot:
     `endpoints` are those of objects that are not held; `existing` are our RecordSets of the name. `unseen` are
     contributors of `existing` that are held or cannot be seen, `ages` the creation times of those that exist;
     `complete` says that every source has been read and evaluated once; `lapsed` for whom the grace time of a cause is
-    over; `naming` is the hash of the settings that decide about names.
+    over; `naming` is the hash of the settings that decide about names; `waited` are the waits that are over.
     """
 
     host: HostKey
@@ -56,6 +57,7 @@ class HostSnapshot:
     complete: bool = True
     lapsed: frozenset[Held] = frozenset()
     naming: str = ""
+    waited: frozenset[Wait] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,11 +115,12 @@ class HostPlan:
     findings: list[tuple[SourceKey, SourceFinding]] = field(default_factory=list)
     held: set[Held] = field(default_factory=set)
     frozen: set[SourceKey] = field(default_factory=set)
+    waits: set[Wait] = field(default_factory=set)
 
 
 def plan_desired(snapshot: HostSnapshot, wanted: Desired) -> HostPlan:
     """Decide how the published RecordSets of a name become the wanted ones."""
-    plan = HostPlan(findings=wanted.findings)
+    plan = HostPlan(findings=wanted.findings, waits=wanted.waits)
     plan.findings += unpublished(snapshot.host.hostname, wanted, snapshot.existing, snapshot.table)
     plan.frozen = {
         source for source, _, _ in wanted.frozen if any(comes_from(one, source) for one in snapshot.existing)
@@ -150,7 +153,7 @@ def _plan_unwanted(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired, stay
     waiting = []
     for old in (one for one in snapshot.existing if one.key not in keys):
         match action := _unwanted(old, snapshot, wanted, stay[old.key]):
-            case Delete() if succession.may_go(old):
+            case Delete() if succession.may_go(old) and succession.is_reachable(old, action.pipeline):
                 plan.actions.append(replace(action, successors=tuple(one.key for one in succession.successors(old))))
             case Delete():
                 waiting.append(old)

@@ -1,5 +1,6 @@
 """Reads our RecordSets: their objects, pipeline, values and state. Pure."""
 
+from collections.abc import Iterable
 from typing import NamedTuple
 
 from libdnsapi.api.conditions import ConditionType, find_condition
@@ -89,6 +90,13 @@ def pipeline_key(record_set: RecordSet) -> ObjectKey | None:
     """Return the pipeline of a RecordSet of ours."""
     kind, _, key = record_set.metadata.annotations.get(PIPELINE_ANNOTATION, "").partition("/")
     return ObjectKey.parse(key) if kind and key else None
+
+
+def standing_in(pipeline: ObjectKey, zone: ObjectKey, existing: Iterable[RecordSet]) -> tuple[RecordSet, ...]:
+    """Return the RecordSets of a pipeline in a Zone that are not being deleted."""
+    return tuple(
+        one for one in existing if not one.metadata.deleting and pipeline_key(one) == pipeline and one.zone_key == zone
+    )
 
 
 def settings_of(record_set: RecordSet) -> str:

@@ -14,7 +14,7 @@ from sources_controller.objects.adapters import Adapter
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.objects.evaluations import Evaluations
-from sources_controller.objects.grace import End, Grace
+from sources_controller.objects.grace import End, Grace, Wait
 from sources_controller.pipelines.model import PipelineTable
 from sources_controller.records.plan import HostPlan, HostSnapshot
 from sources_controller.records.previews import plan_host
@@ -44,6 +44,7 @@ class HostReconciler:
         publication: Publication,
         events: SourceEvents,
         grace: Grace[HostKey, Held],
+        waits: Grace[HostKey, Wait],
         frozen: dict[HostKey, set[SourceKey]],
         naming: str = "",
     ) -> None:
@@ -60,6 +61,7 @@ class HostReconciler:
         self._publication = publication
         self._events = events
         self._grace = grace
+        self._waits = waits
         self._frozen = frozen
         self._naming = naming
         self._told: dict[HostKey, frozenset[SourceKey]] = {}
@@ -70,8 +72,10 @@ class HostReconciler:
         plan = plan_host(snapshot)
         ends = self._grace.ends(key, plan.held)
         lapsed = frozenset(holding for holding, end in ends.items() if end.is_over)
-        if lapsed:
-            plan = plan_host(replace(snapshot, lapsed=lapsed))
+        own_ends = self._waits.ends(key, plan.waits)
+        waited = frozenset(wait for wait, end in own_ends.items() if end.is_over)
+        if lapsed or waited:
+            plan = plan_host(replace(snapshot, lapsed=lapsed, waited=waited))
         waits = {holding: end for holding, end in ends.items() if not end.is_over}
         plan.findings += [self._kept(key, holding, end) for holding, end in waits.items()]
         self._frozen.pop(key, None)
@@ -83,7 +87,8 @@ class HostReconciler:
             return Result(requeue_after=AGAIN_AFTER_REFUSAL)
         if snapshot.existing and not snapshot.complete:
             self._wait(key)
-        return Result(requeue_after=min((end.left for end in waits.values()), default=None))
+        left = (end.left for end in (*ends.values(), *own_ends.values()) if not end.is_over)
+        return Result(requeue_after=min(left, default=None))
 
     def _kept(self, key: HostKey, holding: Held, end: End) -> tuple[SourceKey, SourceFinding]:
         """Report to an object why its record stays, and until when."""

@@ -3,7 +3,7 @@
 A RecordSet lives in the namespace of its source objects.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Self
 
@@ -16,6 +16,7 @@ from libdnsapi.api.externaldns.names import (
     HOSTNAME_ANNOTATION,
     MANAGED_BY,
     MANAGED_BY_LABEL,
+    NEEDS_DELEGATION_ANNOTATION,
     OWNER_ANNOTATION,
     OWNER_LABEL,
     PIPELINE_ANNOTATION,
@@ -26,14 +27,17 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.names import APEX
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceEndpoint, SourceKey, interchangeable
+from sources_controller.objects.grace import Wait
 from sources_controller.pipelines.model import Pipeline, PipelineTable, TargetZone
 from sources_controller.pipelines.routing import Routing, ZonePlacement, route
+from sources_controller.pipelines.routing_policies import policy_refusal
 from sources_controller.pipelines.unselected import unselected
 from sources_controller.records.contents import Content
 from sources_controller.records.members import merge_members
 from sources_controller.records.object_names import RecordIdentity, object_name
+from sources_controller.records.parents import needs_delegation, parents_of
 from sources_controller.records.precedence import rejoined
-from sources_controller.records.published import SetKey, pipeline_key, settings_annotation
+from sources_controller.records.published import SetKey, settings_annotation, standing_in
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,7 +104,7 @@ class Desired:
     deleted, because their replacement cannot be published. `placed` are the pipelines that take an object's name while
     others that it names cannot: its records are kept in all but these. `given` says which objects get the name in which
     pipelines. `withheld` is what objects request but do not get, for one pipeline or, with None, for all. `frozen` is
-    like `kept`, for one Zone only.
+    like `kept`, for one Zone only. `waits` are the times after which less is desired.
     """
 
     record_sets: list[DesiredRecordSet] = field(default_factory=list)
@@ -111,6 +115,7 @@ class Desired:
     given: set[tuple[SourceKey, ObjectKey]] = field(default_factory=set)
     withheld: list[tuple[SourceEndpoint, ObjectKey | None]] = field(default_factory=list)
     frozen: set[tuple[SourceKey, RecordType, ObjectKey]] = field(default_factory=set)
+    waits: set[Wait] = field(default_factory=set)
 
 
 def desired(
@@ -119,10 +124,12 @@ def desired(
     table: PipelineTable,
     existing: Sequence[RecordSet] = (),
     naming: str = "",
+    waited: frozenset[Wait] = frozenset(),
 ) -> Desired:
     """Route the endpoints of a name, merge them per pipeline and Zone, and return the RecordSets.
 
     `existing` are the RecordSets of the name that we made, `naming` the hash of the settings that decide about names.
+    `waited` are the waits that are over.
     """
     result = Desired()
     groups: dict[tuple[ObjectKey, ObjectKey], tuple[ZonePlacement, list[SourceEndpoint]]] = {}
@@ -138,18 +145,35 @@ def desired(
         if found.held:
             result.held.add(endpoint.source)
             continue
-        for placement in found.placements:
+        for placement in _with_parents(result, endpoint, found, existing, waited):
             group = groups.setdefault((placement.pipeline.key, placement.zone.key), (placement, []))
             group[1].append(placement.pipeline.selection.taken(endpoint) or endpoint)
             result.given.add((endpoint.source, placement.pipeline.key))
     for placement, same in groups.values():
         relative = relative_name(host.hostname, placement.zone.domain)
-        merged = merge_members(relative, placement, rejoined(same), _live(placement, existing))
+        live = standing_in(placement.pipeline.key, placement.zone.key, existing)
+        merged = merge_members(relative, placement, rejoined(same), live)
         result.findings += merged.findings
         result.kept |= merged.refused
         contents = _of_selected_types(result, placement.pipeline, same, merged.contents)
         result.record_sets += [_record_set(host, placement, content, existing, naming) for content in contents]
     return result
+
+
+def _with_parents(
+    result: Desired, endpoint: SourceEndpoint, found: Routing, existing: Sequence[RecordSet], waited: frozenset[Wait]
+) -> Iterator[ZonePlacement]:
+    """Yield the placements of an endpoint, each followed by the Zones above it that resolvers may still ask."""
+    for placement in found.placements:
+        yield placement
+        parents = parents_of(endpoint.name, placement, existing, waited)
+        result.waits |= parents.waits
+        result.findings += [(endpoint.source, finding) for finding in parents.findings]
+        for zone in parents.zones:
+            if refusal := policy_refusal(endpoint, placement.pipeline, zone):
+                _note(result, endpoint, Routing((placement,), findings=(refusal,), frozen=(zone,)))
+            else:
+                yield ZonePlacement(placement.pipeline, zone)
 
 
 def _note(result: Desired, endpoint: SourceEndpoint, found: Routing) -> None:
@@ -181,14 +205,6 @@ def _of_selected_types(
     with_nothing = {key for key, _ in left} - {source for one in kept for source in one.contributors}
     result.given -= {(source, pipeline.key) for source in with_nothing}
     return kept
-
-
-def _live(placement: ZonePlacement, existing: Iterable[RecordSet]) -> tuple[RecordSet, ...]:
-    """Return the RecordSets of a pipeline in a Zone that are not being deleted."""
-    pipeline, zone = placement.pipeline.key, placement.zone.key
-    return tuple(
-        one for one in existing if not one.metadata.deleting and pipeline_key(one) == pipeline and one.zone_key == zone
-    )
 
 
 def relative_name(hostname: str, domain: str) -> str:
@@ -247,6 +263,7 @@ def _record_set(
             CONTRIBUTORS_ANNOTATION: contributors,
             **settings_annotation(naming),
             **({FOLLOWS_ALIAS_ANNOTATION: "true"} if content.follows_alias else {}),
+            **({NEEDS_DELEGATION_ANNOTATION: "true"} if needs_delegation(placement, existing) else {}),
         },
         spec=spec,
     )

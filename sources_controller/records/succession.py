@@ -19,6 +19,8 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import Reason
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
+from sources_controller.pipelines.delegation import delegates, is_above
+from sources_controller.pipelines.model import Pipeline
 from sources_controller.records.outcomes import PASSING
 from sources_controller.records.published import comes_from, competes, has_record, is_live, pipeline_key, set_key
 from sources_controller.records.recordsets import DesiredRecordSet
@@ -53,6 +55,12 @@ class Succession:
             return False
         far = [self.existing.get(one.key) for one in self._in_other_zones(old)]
         return all(one is not None and is_live(one) for one in far)
+
+    def is_reachable(self, old: RecordSet, pipeline: Pipeline) -> bool:
+        """Return False if a successor is in a Zone below the old one, and resolvers may not get there."""
+        new = [zone for one in self._in_other_zones(old) for zone in one.pipeline.zones if zone.key == one.zone]
+        own = (zone for zone in pipeline.zones if zone.key == old.zone_key)
+        return all(delegates(parent, child) for parent in own for child in new if is_above(parent, child))
 
     def findings(self, hostname: str, waiting: Sequence[RecordSet]) -> list[tuple[SourceKey, SourceFinding]]:
         """Report why objects' new records are not published. `waiting` are RecordSets that may not be deleted yet."""

@@ -1,5 +1,6 @@
 """What is written for one name, and what is left alone."""
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -8,6 +9,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from sources_controller.objects.endpoints import SourceEndpoint, SourceKey
+from sources_controller.pipelines.visibility import Visibility
 from sources_controller.records.plan import Create, Delete, HostSnapshot, Orphan, Update
 from sources_controller.records.previews import plan_host
 from sources_controller.records.recordsets import HostKey, desired
@@ -108,10 +110,11 @@ MOVES = [
 
 @pytest.mark.parametrize(("moved", "actions"), MOVES)
 @pytest.mark.spec("ROUTE-LC-013")
-def test_a_name_that_moves_to_a_nearer_zone_leaves_the_old_one_when_it_is_live_in_the_new_one(
+def test_a_name_that_moves_to_a_nearer_private_zone_leaves_the_old_one_when_it_is_live_in_the_new_one(
     moved: dict[str, Any] | None, actions: list[type]
 ) -> None:
-    nearer = table(pipeline("main", zone("example.com"), zone("www.example.com")))
+    zones = (replace(zone(domain), visibility=Visibility.PRIVATE) for domain in ("example.com", "www.example.com"))
+    nearer = table(pipeline("main", *zones))
     body = desired(HOST, (OLD,), nearer).record_sets[0].body()
     body["metadata"] = {**body["metadata"], "uid": "u", "resourceVersion": "5"}
     there = () if moved is None else (RecordSet.model_validate({**body, **moved}),)

@@ -18,8 +18,10 @@ from tests.sources_controller.test_zone_filters import listed, started
 from tests.sources_controller.world import SERVICES, Document, World
 
 HOST = "db.in.example.com"
+SERVERS = ["ns.example.net"]
+DELEGATION = {"domainName": "in.example.com", "delegatedAt": "in.example.com", "nameServers": SERVERS}
 STATUS: dict[str, Document] = {
-    "public": {"provider": {"data": {"hostedZoneID": "Z1"}}},
+    "public": {"provider": {"data": {"hostedZoneID": "Z1"}}, "nameServers": SERVERS, "childZones": [DELEGATION]},
     "private": {"provider": {"data": {"hostedZoneID": "Z2"}}, "visibility": "Private"},
     "old": {"provider": {"data": {"hostedZoneID": "Z2", "vpcs": [{"id": "vpc-1", "region": "eu-west-1"}]}}},
     "unknown": {},
@@ -42,7 +44,7 @@ async def selecting(world: World, zone_type: str | None, zones: str, *, also: st
         put_zone(world, name)
     refs = [{"namespace": "dns", "name": name} for name in f"{zones} {also}".split()]
     world.cluster_provider("main", "", zones={"refs": refs}, config={"aws-zone-type": zone_type} if zone_type else {})
-    world.put(SERVICES, service({"hostname": HOST}))
+    world.put(SERVICES, service({"hostname": HOST, "ttl": "1"}))
     await world.start()
 
 

@@ -454,6 +454,34 @@ spec:
                 maxItems: 16
                 type: array
                 description: Likely mistakes that no condition reports, such as an annotation without effect.
+              childZones:
+                items:
+                  description: The delegation of one Zone below this zone, as the provider showed it at the last
+                    read.
+                  properties:
+                    domainName:
+                      description: The domain of the Zone below.
+                      maxLength: 253
+                      type: string
+                    delegatedAt:
+                      maxLength: 253
+                      type: string
+                      description: 'The name of the NS record: that domain, or a name between it and this zone.
+                        Absent if there is none.'
+                    nameServers:
+                      items:
+                        maxLength: 253
+                        type: string
+                      maxItems: 32
+                      type: array
+                      description: The values of the NS record, whoever created it.
+                  required:
+                  - domainName
+                  type: object
+                maxItems: 500
+                type: array
+                description: 'For a public zone: the domains of the Zones below it, each with its delegation at
+                  the provider.'
             type: object
         required:
         - spec

@@ -668,6 +668,33 @@ spec:
                     x-kubernetes-list-map-keys:
                     - type
                     x-kubernetes-list-type: map
+                  childZones:
+                    items:
+                      description: The delegation of one Zone below this zone, as the provider showed it at the
+                        last read.
+                      properties:
+                        domainName:
+                          description: The domain of the Zone below.
+                          maxLength: 253
+                          type: string
+                        delegatedAt:
+                          maxLength: 253
+                          type: string
+                          description: 'The name of the NS record: that domain, or a name between it and this zone.
+                            Absent if there is none.'
+                        nameServers:
+                          items:
+                            maxLength: 253
+                            type: string
+                          maxItems: 32
+                          type: array
+                          description: The values of the NS record, whoever created it.
+                      required:
+                      - domainName
+                      type: object
+                    maxItems: 500
+                    type: array
+                    description: The delegations of the Zones below a public zone; core copies them to the Zone.
                 type: object
               recordSets:
                 description: Results for the record sets of this object.

@@ -4,12 +4,14 @@ Each new warning also causes one Event, because GitOps tools do not show admissi
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
 
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.child_zones import placed_servers
 from core_controller.zoneunit.plan.projection import zone_result
 from core_controller.zoneunit.plan.provider_warnings import provider_advice
 from core_controller.zoneunit.plan.retention import policy_warning
+from core_controller.zoneunit.plan.undelegated import undelegated_advice
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns.annotations import annotation_problems, is_true
@@ -64,10 +66,12 @@ def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
             "paused": (zone.status.paused or now) if paused else None,
             "held_deletions": target.held_deletions if target is not None else None,
             "handled_reconcile_request": target.handled_reconcile_request if target is not None else None,
+            "child_zones": target.child_zones if target is not None else None,
             "markers": target.markers if target is not None else None,
         }
     )
-    return found.model_copy(update={"warnings": _as_warnings(_zone_advice(zone, found))})
+    advice = chain(_zone_advice(zone, found), undelegated_advice(zone, found, snapshot.zones_above))
+    return found.model_copy(update={"warnings": _as_warnings(advice)})
 
 
 def warning_events(

@@ -6,6 +6,7 @@ from pydantic import ConfigDict, Field
 
 from libdnsapi.api._references import immutable_reference
 from libdnsapi.api.conditions import Condition
+from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
 from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, Pause, StatusWarning
 from libdnsapi.api.dns.references import LocalRef, ProviderPublic, ProviderRef, ZoneDomain
@@ -104,6 +105,8 @@ class ZoneStatus(WireModel):
     """Accepted (the object is valid and allowed) and Programmed (the provider matches it)."""
     warnings: tuple[StatusWarning, ...] | None = Field(default=None, max_length=MAX_WARNINGS)
     """Likely mistakes that no condition reports, such as an annotation without effect."""
+    child_zones: tuple[ChildReport, ...] | None = Field(default=None, max_length=MAX_CHILDREN)
+    """For a public zone: the domains of the Zones below it, each with its delegation at the provider."""
 
 
 class Zone(KubernetesObject):

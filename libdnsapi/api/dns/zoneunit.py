@@ -5,6 +5,7 @@ from typing import Annotated, Literal
 from pydantic import ConfigDict, Field
 
 from libdnsapi.api.conditions import Condition
+from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
 from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.dns.bodies import RecordContent, RecordType, ResolvedNSBody
 from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, StatusWarning
@@ -107,6 +108,8 @@ class ZoneTargetStatus(WireModel):
     """The answer to the annotation list-markers or remove-markers; core copies it to the Zone."""
     conditions: tuple[Condition, ...] = Field(default=(), json_schema_extra=CONDITIONS_LIST)
     """Accepted and Programmed of the zone, as the provider sees it."""
+    child_zones: tuple[ChildReport, ...] | None = Field(default=None, max_length=MAX_CHILDREN)
+    """The delegations of the Zones below a public zone; core copies them to the Zone."""
 
 
 class RecordSetItemStatus(WireModel):

@@ -17,6 +17,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._scope import Unserved, serves_all
 from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.parameters import Parameters, ParametersProblem, ParametersSource
+from libdnsapi.engine.zoneunit._domains_below import DomainsBelow
 from libdnsapi.engine.zoneunit.ledger import NOTHING_SEEN, LedgerReader, item_facts, merge, read_object, unit_state
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.plan.acceptance import account_digest, adopted_zone_id
@@ -48,6 +49,7 @@ class Gatherer:
         self._reader = reader
         self._identity_kind = identity_kind
         self._stores = stores
+        self._below = DomainsBelow(stores.units)
         self._parameters = parameters
         self._settings = settings
 
@@ -79,6 +81,7 @@ class Gatherer:
             identity=identity,
             identity_kind=self._identity_kind,
             unserved=self._unserved(identity),
+            child_domains=self._below.of(unit.spec.zone.domain_name),
             holder=holder,
             rival=self._rival(unit, state, identity, private=isinstance(parameters, ZonePolicy) and parameters.private),
             namesakes=self._namesakes(unit, state),

@@ -286,6 +286,8 @@ class ZoneSnapshot:
     """The name of the identity's kind in messages."""
     unserved: str = field(default="", kw_only=True)
     """Why this process does not serve the identity. Empty if it does."""
+    child_domains: tuple[str, ...] = field(default=(), kw_only=True)
+    """The domains of the Zones below this one."""
     holder: ObjectKey | None = None
     """Another, older unit that manages the zone that this unit wants."""
     rival: ObjectKey | None = None

@@ -12,6 +12,7 @@ from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
 from libdnsapi.api.meta import Namespace, ObjectKey, PartialObject
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+from libdnsapi.engine.zoneunit._domains_below import BY_ANCESTOR, domains_above
 from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.store import Store
 from libdnsapi.runtime.summary_store import SummaryStore
@@ -39,6 +40,7 @@ def _zone_of(unit: ZoneUnit) -> Iterable[str]:
 UNIT_INDEXES: Indexers[ZoneUnit] = {
     BY_CLASS: lambda unit: (str(unit.spec.zone.zone_class_ref.key),),
     BY_PROVIDER_ZONE: _zone_of,
+    BY_ANCESTOR: domains_above,
     BY_DOMAIN: lambda unit: (unit.spec.zone.domain_name,),
     BY_NAMESPACE: lambda unit: (unit.metadata.namespace,),
     BY_DELETING: lambda unit: (DELETING,) if unit.metadata.deleting else (),

@@ -1,10 +1,11 @@
 """The parts of a plan: a status to write, actions at the provider, Events to emit, and when to plan again."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Literal
 
+from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine.adapter import Network, NetworkAction
@@ -112,6 +113,7 @@ class ZoneOutcome:
     It then names held deletions, or tells whether the provider can be read.
     """
     private: bool | None = None
+    children: tuple[ChildReport, ...] | None = field(default=None, kw_only=True)
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,6 +9,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import NetworkAction, ProviderZone
 from libdnsapi.engine.failures import consequence, failure_message
 from libdnsapi.engine.zoneunit.plan import unmanaged
+from libdnsapi.engine.zoneunit.plan._child_reports import child_reports
 from libdnsapi.engine.zoneunit.plan._networks import with_intent, work_on_networks
 from libdnsapi.engine.zoneunit.plan.acceptance import Acceptance, Extent, accept, own_account
 from libdnsapi.engine.zoneunit.plan.actions import CreateProviderZone, Notice, Plan, ZoneOutcome
@@ -160,6 +161,7 @@ def _in_zone(
         programmed=None if programmed is None else with_held(programmed, work.held),
         name_servers=zone.name_servers or None,
         data=snapshot.dialect.zone_data(zone),
+        children=() if zone.private else child_reports(snapshot, observation.records),
         has_news=snapshot.state.deletion_guard.token != work.state.deletion_guard.token
         or is_unread_news(snapshot, programmed),
     )

@@ -106,7 +106,7 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
     conditions = _with_fact(old.conditions, ConditionType.ACCEPTED, result.accepted, now)
     if result.programmed is not None:
         conditions = _with_fact(conditions, ConditionType.PROGRAMMED, result.programmed, now, always=result.has_news)
-    status: JsonObject = {"conditions": _documents(conditions)}
+    status: JsonObject = {"conditions": _documents(conditions), **_children(old, plan)}
     is_private = old.visibility is not None if result.private is None else result.private
     if is_private:
         status["visibility"] = "Private"
@@ -123,6 +123,11 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
     elif old.provider is not None:
         status["provider"] = old.provider.to_json()
     return status
+
+
+def _children(old: ZoneTargetStatus, plan: StatusPlan) -> JsonObject:
+    children = old.child_zones if plan.zone.children is None else plan.zone.children
+    return {"childZones": [child.to_json() for child in children]} if children else {}
 
 
 def _markers(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:

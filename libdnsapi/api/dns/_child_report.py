@@ -1,0 +1,32 @@
+"""What a zone says about the Zones below it: whether it delegates them, and to which name servers."""
+
+from collections.abc import Collection
+from typing import Annotated
+
+from pydantic import Field
+
+from libdnsapi.api.meta import WireModel
+
+MAX_CHILDREN = 500
+MAX_SERVERS = 32
+
+
+class ChildReport(WireModel):
+    """The delegation of one Zone below this zone, as the provider showed it at the last read."""
+
+    domain_name: str = Field(max_length=253)
+    """The domain of the Zone below."""
+    delegated_at: str | None = Field(default=None, max_length=253)
+    """The name of the NS record: that domain, or a name between it and this zone. Absent if there is none."""
+    name_servers: tuple[Annotated[str, Field(max_length=253)], ...] | None = Field(default=None, max_length=MAX_SERVERS)
+    """The values of the NS record, whoever created it."""
+
+    @property
+    def is_indirect(self) -> bool:
+        """True if a zone in between decides about the delegation."""
+        return self.delegated_at not in (None, self.domain_name)
+
+    def leads_to(self, servers: Collection[str]) -> bool:
+        """Return True if the domain is delegated to none but these name servers. A resolver may ask any of them."""
+        own = {server.lower().removesuffix(".") for server in servers}
+        return self.delegated_at == self.domain_name and own.issuperset(self.name_servers or ("",))

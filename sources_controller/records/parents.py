@@ -1,0 +1,73 @@
+"""Publishes a name in the public Zones above its own, until resolvers no longer ask them for it. Pure.
+
+A parent keeps a name until it delegates, the child's records are live, and the TTL of its own records has passed. It
+gets a name only when the delegation is known to be missing. A name that was published in the child alone, before the
+pipeline used both Zones in this way, stays there: nobody has asked to make it public now.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import timedelta
+
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.externaldns.names import NEEDS_DELEGATION_ANNOTATION
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import WarningReason
+from sources_controller.objects.annotations import SourceFinding
+from sources_controller.objects.grace import Wait
+from sources_controller.pipelines.delegation import delegates, is_above
+from sources_controller.pipelines.model import TargetZone
+from sources_controller.pipelines.routing import ZonePlacement
+from sources_controller.pipelines.visibility import Visibility
+from sources_controller.records.published import is_live, standing_in
+
+
+@dataclass(slots=True)
+class Parents:
+    """The further Zones that get a name, the TTLs that they wait for, and what to report."""
+
+    zones: list[TargetZone] = field(default_factory=list)
+    waits: set[Wait] = field(default_factory=set)
+    findings: list[SourceFinding] = field(default_factory=list)
+
+
+def parents_of(name: str, child: ZonePlacement, existing: Sequence[RecordSet], waited: frozenset[Wait]) -> Parents:
+    """Return the Zones above a placement that get the name too. `waited` are the waits that are over."""
+    pipeline, found = child.pipeline, Parents()
+    above = [one for one in _above(child) if one.visibility is child.zone.visibility is Visibility.PUBLIC]
+    for parent in above:
+        own, below = (standing_in(pipeline.key, zone.key, existing) for zone in (parent, child.zone))
+        delegated = delegates(parent, child.zone, above)
+        is_clear = sum(one.domain == parent.domain for one in above) == 1
+        gets_it = bool(own) or (delegated is False and is_clear and needs_delegation(child, existing))
+        if own and delegated and below and all(map(is_live, below)) and pipeline.policy == "sync":
+            wait = _ttl(parent.key, max(one.spec.ttl or pipeline.ttl for one in own))
+            found.waits.add(wait)
+            gets_it = wait not in waited
+        found.zones += [parent] if gets_it else []
+        found.findings += [_undelegated(name, parent, child.zone, in_both=gets_it)] if delegated is False else []
+    return found
+
+
+def needs_delegation(child: ZonePlacement, existing: Sequence[RecordSet]) -> bool:
+    """Return True if the RecordSets of a placement get the annotation that lets their name into the parent."""
+    if own := standing_in(child.pipeline.key, child.zone.key, existing):
+        return any(NEEDS_DELEGATION_ANNOTATION in one.metadata.annotations for one in own)
+    return child.pipeline.is_starting or bool(_above(child))
+
+
+def _above(child: ZonePlacement) -> list[TargetZone]:
+    return [one for one in child.pipeline.zones if is_above(one, child.zone)]
+
+
+def _ttl(zone: ObjectKey, seconds: int) -> Wait:
+    return Wait("delegation", zone, timedelta(seconds=seconds))
+
+
+def _undelegated(name: str, parent: TargetZone, child: TargetZone, *, in_both: bool) -> SourceFinding:
+    result = "is published in both zones" if in_both else "may have no answer"
+    note = (
+        f"{name} {result}, because {parent.domain} does not delegate {child.domain} to the name servers of Zone"
+        f" {child.key}. Ask its owner for the NS record"
+    )
+    return SourceFinding(WarningReason.NOT_DELEGATED, note, warning=not in_both, patient=not in_both)
