@@ -25,12 +25,17 @@ OTHER_TESTS := tests/apiserver tests/charts tests/dns_servers tests/faults tests
 # The unit tests run in three parts, so that two cores stay busy: the engine and Route 53, kubectl dns, and all others.
 ENGINE_TESTS := tests/libdnsapi/engine tests/route53_controller
 PLUGIN_TESTS := tests/kubectl_dns
-QUICK_CHECKS := unit-route53 unit-others types unit-plugin
+QUICK_CHECKS := unit-others unit-route53 unit-plugin types drift contracts
+# These need promtool, whose first build takes minutes.
+ALERT_TESTS := tests/charts/test_alerts.py tests/charts/test_instances.py::test_an_absent_instance_is_told_while_another_runs
 # The simulation runs in two parts of about the same length.
 SIMULATION := simulation-others simulation-seeds
 SEEDS := no_story_breaks_a_promise and not route53
-# In this order, both lanes of `make test` end at about the same time.
-LONGEST_FIRST := e2e served faults-and-upgrade long kubernetes-versions $(SIMULATION)
+# The parts of `make test`, longest first; its end prints their times. Some mostly wait for servers, and the others use
+# the processor meanwhile.
+WAITING := e2e apiserver upgrade-later dns-servers faults kubernetes-versions upgrade-first
+COMPUTING := $(SIMULATION) unit-others alerts unit-route53 charts-others unit-plugin long types drift contracts
+PARTS = $(PY) -m tools.parts --make "$(MAKE)"
 GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*.py 2>/dev/null | grep -v -e __init__ -e generated))
 
 # The services of a stack start before pytest does, and must not reach other hosts either.
@@ -64,7 +69,7 @@ $(VENV): pyproject.toml uv.lock | $(UV)
 
 # ---- the stack on this machine --------------------------------------------------------------------------------------
 
-.PHONY: demo up down status binaries
+.PHONY: demo up down status binaries programs promtool
 demo: $(VENV) ## from nothing to records in Route 53 (emulated): the quickstart example; KEEP=1 leaves it running, PROVIDER=name is another provider, such as cloudflare or bridge
 	$(call say,demo: manifests in and records out)
 	@$(PY) -m $(if $(filter-out route53,$(PROVIDER)),e2e.$(PROVIDER).demo,e2e.stack demo) $(if $(KEEP),--keep)
@@ -80,11 +85,16 @@ down: $(VENV) ## end what up or demo started, and nothing else
 status: $(VENV) ## what of the local stack runs
 	@$(PY) -m e2e.stack status
 
-binaries: $(VENV) ## find or get the control plane programs, helm, promtool and DNS servers, fetch the kinds of other projects
-	$(call say,control plane programs$(COMMA) helm$(COMMA) promtool and DNS servers)
+binaries: programs promtool ## find or get the control plane programs, helm, promtool and DNS servers, fetch the kinds of other projects
+
+promtool: $(VENV)
+	$(call say,promtool)
+	@$(PY) -m e2e.toolchain.promtool
+
+programs: $(VENV)
+	$(call say,control plane programs$(COMMA) helm and DNS servers)
 	@$(PY) -m e2e.controlplane binaries
 	@$(PY) -m e2e.toolchain.helm
-	@$(PY) -m e2e.toolchain.promtool
 	@$(PY) -m e2e.foreign
 	@$(PY) -m e2e.nameservers
 
@@ -92,14 +102,13 @@ binaries: $(VENV) ## find or get the control plane programs, helm, promtool and 
 
 .PHONY: test check lint types contracts drift unit unit-route53 unit-plugin unit-others long served apiserver dns-servers charts e2e faults soak
 .PHONY: kubernetes-versions upgrade simulation $(SIMULATION) simulate mutations upgrade-first upgrade-later faults-and-upgrade
+.PHONY: alerts charts-others
 test: $(VENV) ## everything: check, long tests, the simulation, API server tests, chart tests, the end-to-end suite, a short bad day, an upgrade
-	@$(MAKE) --no-print-directory lint contracts drift binaries
-	@$(MAKE) --no-print-directory -j2 --output-sync=target $(QUICK_CHECKS) $(LONGEST_FIRST)
+	@$(PARTS) --first programs lint --waiting $(WAITING) --computing $(COMPUTING)
 	$(call say,everything passed)
 
 check: $(VENV) ## the fast half: lint, types, import contracts, generated files, unit tests
-	@$(MAKE) --no-print-directory lint contracts drift
-	@$(MAKE) --no-print-directory -j2 --output-sync=target $(QUICK_CHECKS)
+	@$(PARTS) --first lint --computing $(QUICK_CHECKS)
 
 lint: $(VENV) ## ruff: rules and format
 	$(call say,lint)
@@ -116,10 +125,10 @@ contracts: $(VENV) ## who may import whom (import-linter)
 
 drift: $(VENV) ## generated files equal what the models say
 	$(call say,generated files)
-	@set -e; for generator in $(GENERATORS); do $(PY) -m $$generator --check; done
+	@status=0; for generator in $(GENERATORS); do $(PY) -m $$generator --check || status=1; done; exit $$status
 
 unit: $(VENV) ## tests that need no API server
-	@$(MAKE) --no-print-directory -j2 --output-sync=target unit-route53 unit-others unit-plugin
+	@$(MAKE) --no-print-directory --keep-going -j2 --output-sync=target unit-route53 unit-others unit-plugin
 
 unit-route53: $(VENV)
 	$(call say,unit tests: the engine and the Route 53 controller)
@@ -140,7 +149,7 @@ long: $(VENV) ## unit tests that take long by their nature
 # The order in which Python walks through a set decides some races, so a story repeats only with the same hashes.
 $(SIMULATION) simulate mutations: export PYTHONHASHSEED := 0
 simulation: $(VENV) ## the simulation with fixed seeds, and the stories that once broke a promise
-	@$(MAKE) --no-print-directory -j2 --output-sync=target $(SIMULATION)
+	@$(MAKE) --no-print-directory --keep-going -j2 --output-sync=target $(SIMULATION)
 
 simulation-seeds: $(VENV)
 	$(call say,simulation: fixed seeds without Route 53)
@@ -158,11 +167,8 @@ mutations: $(VENV) ## switch off one safety rule at a time; the simulation must 
 	$(call say,safety rules switched off)
 	@$(PY) -u -m tests.simulation.mutations $(if $(RULE),"$(RULE)")
 
-# Most of the time these wait for a server, so that something else can have the other processor.
 served: $(VENV)
-	@$(MAKE) --no-print-directory apiserver
-	@$(MAKE) --no-print-directory dns-servers
-	@$(MAKE) --no-print-directory charts
+	@$(MAKE) --no-print-directory --keep-going apiserver dns-servers charts
 
 apiserver: $(VENV) ## tests against a real API server
 	$(call say,API server tests)
@@ -173,8 +179,15 @@ dns-servers: $(VENV) ## tests against BIND, Knot DNS and PowerDNS
 	@$(BIN)/pytest -q tests/dns_servers
 
 charts: $(VENV) ## the charts render and the API server accepts them
+	@$(MAKE) --no-print-directory --keep-going charts-others alerts
+
+charts-others: $(VENV)
 	$(call say,chart tests)
-	@$(BIN)/pytest -q tests/charts
+	@$(BIN)/pytest -q $(addprefix --deselect=,$(ALERT_TESTS)) tests/charts
+
+alerts: promtool
+	$(call say,alert tests)
+	@$(BIN)/pytest -q $(ALERT_TESTS)
 
 e2e: $(VENV) ## the end-to-end suite on a fresh local stack of its own
 	$(call say,end-to-end suite)
@@ -210,12 +223,11 @@ faults: $(VENV) ## services, API server, etcd and AWS misbehave for a minute; th
 	@$(BIN)/pytest -q tests/faults
 
 faults-and-upgrade: $(VENV)
-	@$(MAKE) --no-print-directory faults
-	@$(MAKE) --no-print-directory upgrade
+	@$(MAKE) --no-print-directory --keep-going faults upgrade
 
 upgrade: $(VENV) ## each release settles zones, today's services take over; needs the history of the checkout
-	@$(MAKE) --no-print-directory binaries
-	@$(MAKE) --no-print-directory -j2 --output-sync=target upgrade-first upgrade-later
+	@$(MAKE) --no-print-directory programs
+	@$(MAKE) --no-print-directory --keep-going -j2 --output-sync=target upgrade-first upgrade-later
 
 # Side by side, because most of the time they wait.
 upgrade-first: $(VENV)
