@@ -64,7 +64,7 @@ jobs:
           VALUES
       - name: install
         run: |
-          helm install dnsapi-crds charts/dnsapi-crds
+          helm install dnsapi-crds charts/dnsapi-crds --wait
           helm install dnsapi charts/dnsapi --namespace dns-system --create-namespace --values values.yaml \
             --set core.zoneGrants.enabled=true --wait --timeout 5m
       - run: helm test dnsapi --namespace dns-system --logs
@@ -80,7 +80,7 @@ jobs:
           if [ -z "$previous" ]; then echo "there is no release yet"; exit 0; fi
           git worktree add --quiet ../previous "$previous"
           helm upgrade dnsapi ../previous/charts/dnsapi --namespace dns-system --values values.yaml --wait --timeout 5m
-          helm upgrade dnsapi-crds charts/dnsapi-crds
+          helm upgrade dnsapi-crds charts/dnsapi-crds --wait
           helm upgrade dnsapi charts/dnsapi --namespace dns-system --values values.yaml --wait --timeout 5m
           helm test dnsapi --namespace dns-system --logs
       - name: uninstall

@@ -27,7 +27,7 @@ def install(layout: Layout, say: Say) -> None:
     items = [{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": one}} for one in backends.SECRET_NAMESPACES]
     namespaces.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
     kubectl(layout, "apply", "--server-side", "--filename", str(namespaces))
-    _helm(layout, "upgrade", "--install", "dnsapi-crds", "charts/dnsapi-crds")
+    _helm(layout, "upgrade", "--install", "dnsapi-crds", "charts/dnsapi-crds", *WAIT)
     namespace = ("--namespace", SYSTEM, "--create-namespace")
     _helm(layout, "upgrade", "--install", RELEASE, "charts/dnsapi", *namespace, "--values", str(values), *WAIT)
     say("charts installed, all pods ready")

@@ -26,7 +26,7 @@ PAGES = (
 )
 EXTENSIONS = "apiextensions.k8s.io/v1"
 RELEASE = [
-    "helm install dnsapi-crds charts/dnsapi-crds -n dns-system --create-namespace",
+    "helm install dnsapi-crds charts/dnsapi-crds -n dns-system --create-namespace --wait",
     "helm install dnsapi charts/dnsapi -n dns-system",
 ]
 WITHIN_SECONDS = 600

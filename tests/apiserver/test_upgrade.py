@@ -1,6 +1,6 @@
 """An upgrade from an earlier release, as the page tells it: other definitions, other values, the same objects.
 
-No release is out yet. The earlier one is made of this one: without a field and a column, without alerts and their
+The earlier release is made of this one: without a field and a column, without alerts and their
 values, with a setting that is gone since.
 """
 
@@ -29,8 +29,8 @@ DEFINITIONS, SERVICES = (
     for release in ("dnsapi-crds", "dnsapi")
 )
 """The page's two lines."""
-DEFINED_IN = DEFINITIONS[4:]
-"""The namespace that the first one says."""
+AS_TOLD = DEFINITIONS[4:]
+"""The options of the first one: the namespace, and the wait until the kinds are served."""
 EXTENSIONS, DEFINITION = "apiextensions.k8s.io/v1", "CustomResourceDefinition"
 HERE = ("--namespace", "dns-system")
 WITHIN_SECONDS = 600
@@ -85,9 +85,9 @@ def desk(tmp_path: Path) -> Path:
 @pytest.fixture
 def definitions(plane: ControlPlane, kube: Kube, desk: Path) -> Iterator[None]:
     """The definitions of the earlier release; all are gone afterwards, with their objects."""
-    typed(["helm", "install", "dnsapi-crds", "earlier/dnsapi-crds", *DEFINED_IN, "--create-namespace"], plane, desk)
+    typed(["helm", "install", "dnsapi-crds", "earlier/dnsapi-crds", *AS_TOLD, "--create-namespace"], plane, desk)
     yield
-    typed(["helm", "uninstall", "dnsapi-crds", *DEFINED_IN], plane, desk)
+    typed(["helm", "uninstall", "dnsapi-crds", *HERE], plane, desk)
     for one in kube.list(EXTENSIONS, DEFINITION):
         kube.delete(EXTENSIONS, DEFINITION, "", one["metadata"]["name"])
     eventually(lambda: not kube.list(EXTENSIONS, DEFINITION), what="the end of all definitions")
