@@ -1,6 +1,6 @@
 """The engine's `Dialect` for Route 53, built on `aws.wire`. Pure."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 
 from pydantic import ValidationError
 
@@ -21,6 +21,7 @@ from libdnsapi.engine.adapter import (
 from libdnsapi.engine.dialect import ZoneFileDialect, parsed
 from route53_controller.aws import wire
 from route53_controller.aws.api import alias_of
+from route53_controller.aws.wire.routing import only_standbys
 
 
 class Route53Dialect(ZoneFileDialect):
@@ -81,6 +82,10 @@ class Route53Dialect(ZoneFileDialect):
     def clash(self, one: RecordSet, other: RecordSet) -> str:
         """Return why Route 53 does not allow both record sets at one name, or ""."""
         return wire.clash(one, other)
+
+    def only_standbys(self, members: Sequence[RecordSet]) -> str:
+        """Return a warning if all weights are 0, or if a Secondary has no Primary."""
+        return only_standbys(members)
 
     def policy(self, parameters: JsonObject) -> ZonePolicy:
         """Read the parameters of a ZoneClass."""

@@ -62,6 +62,10 @@ WARNINGS: dict[str, Advice] = {
         "An A alias was taken over, and no RecordSet manages the AAAA alias beside it.",
         'Use the pipeline\'s `takeOver`, annotate the object with `dualstack: "true"`, or delete it at Route 53.',
     ),
+    WarningReason.ONLY_STANDBYS: Advice(
+        "All members of the group have weight 0, or it has only a Secondary. So these members get all traffic.",
+        "Give a member a weight, or add a Primary. If one exists, read its status.",
+    ),
     WarningReason.TTL_ADJUSTED: Advice(
         "The provider has stored another TTL than the RecordSet asks for.",
         "Set `ttl` to the value in the message, or change the provider's limits.",

@@ -26,7 +26,7 @@ def noted(changes: Sequence[PlannedChange], around: Surroundings) -> list[Planne
     for place, own in planned.items():
         if first := next((one for one in own if one.action is not PlannedAction.NONE and not one.is_refused), None):
             before, after = _groups(place, own, first.key[1], around)
-            notes[first.key] = list(_misfits(after)) or list(_shares(before, after))
+            notes[first.key] = list(_misfits(after)) or [*_shares(before, after), *_lone_secondary(after)]
     return [one.noted(*notes.get(one.key, ())) for one in changes]
 
 
@@ -67,6 +67,11 @@ def _shares(before: Group, after: Group) -> Iterator[str]:
     yield f"Shares of these members: {', '.join(parts)}{', ...' if names[_SHOWN:] else '.'}"
     if not any(members.routing(spec).get("weight") for spec in after.values()):
         yield "All weights are 0, so all members get traffic, unless another cluster has a member with a weight."
+
+
+def _lone_secondary(group: Group) -> Iterator[str]:
+    if [members.routing(spec).get("failover") for spec in group.values()] == ["Secondary"]:
+        yield "There is only a Secondary, so it gets all traffic, unless the Primary is managed elsewhere."
 
 
 def _percentages(group: Group) -> dict[str, float]:

@@ -251,4 +251,5 @@ class WarningReason(StrEnum):
     HIDES_RECORD_SETS = "HidesRecordSets"
     ENDS_WILDCARD = "EndsWildcard"
     ALIAS_LEFT_BEHIND = "AliasLeftBehind"
+    ONLY_STANDBYS = "OnlyStandbys"
     TTL_ADJUSTED = "TTLAdjusted"

@@ -22,6 +22,8 @@ COLLECTING_EDITS = timedelta(seconds=1.5)
 """The longest collection time if the batch has an edit. It is shorter, because DNS is outdated until then."""
 COLLECTING_END = timedelta(seconds=1)
 """Collecting ends if nothing new has come for this long."""
+COLLECTING_SHIFT = timedelta(seconds=2)
+"""How long a change that moves traffic waits for those of other members. One apply writes its objects one by one."""
 BETWEEN_EDITS = timedelta(seconds=2)
 """A pending change is replaced after this time at the earliest, so that a flapping source cannot use up the budget."""
 IMMINENT = timedelta(seconds=0.5)

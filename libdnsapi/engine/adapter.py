@@ -344,6 +344,14 @@ class Clashing(Protocol):
         ...
 
 
+class HasStandbys(Protocol):
+    """A dialect whose groups can have members that get no traffic while another member works."""
+
+    def only_standbys(self, members: Sequence[RecordSet]) -> str:
+        """Return a warning if a group of just these members would send its traffic to standbys, otherwise ""."""
+        ...
+
+
 @runtime_checkable
 class Authorizing(Protocol):
     """A dialect that can tell another account how to associate its network with a private zone."""

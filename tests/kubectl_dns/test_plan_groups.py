@@ -34,6 +34,7 @@ TWIN = changed(ZONE, metadata__name="inside")
         ([BLUE, member("green", weight=90)], [BLUE, GREEN], 0, "A [green]  options.weight 10 -> 90  (team-a/green)"),
         ([GREEN], [BLUE, GREEN], 0, "blue 90% -> 0%, green 10% -> 100%."),
         ([member("green", weight=0)], [], 0, "All weights are 0, so all members get traffic"),
+        ([member("b", failover="Secondary")], [member("a", failover="Primary")], 0, "There is only a Secondary"),
         ([BLUE, GREEN], [RECORD_SET], 0, "- www.[team-a/example-com] A  300"),
         ([RECORD_SET], [BLUE, GREEN], 0, "+ www.[team-a/example-com] A  300"),
         ([RECORD_SET, BLUE], [RECORD_SET], 1, "without a gap, delete that RecordSet"),

@@ -174,8 +174,8 @@
 - rule: Core keeps a record for a successor that it refuses
   seed: 9
   function: core.plan.successors:wait_for_refused
-  old: 'if not awaited:'
-  new: 'if True:'
+  old: 'if awaited:'
+  new: 'if False:'
   provider: rfc2136
 - rule: A successor enters the ledger first
   function: core.plan.successors:is_handing_over
@@ -426,9 +426,21 @@
   provider: route53
 - rule: The last member goes only together with its replacement
   story: test_the_last_member_stays_each_time_its_replacement_is_refused
-  function: engine.plan.names:NameDraft._renewed_groups
-  old: 'if not new:'
-  new: 'if not (new := set()):'
+  function: engine.plan.names:NameDraft.group
+  old: bool(excluded), unbound, shifts=shifts
+  new: 'False'
+  provider: route53
+- rule: A shift is refused as a whole
+  story: test_no_weight_changes_while_the_other_half_of_the_shift_is_refused
+  function: engine.plan.names:NameDraft._shifts
+  old: (*moved, *alone)
+  new: alone
+  provider: route53
+- rule: A shift waits for a member that cannot be written
+  story: test_no_weight_changes_while_the_other_half_of_the_shift_is_refused
+  function: engine.plan._shifts:wait_for_members
+  old: if not blocked or
+  new: if True or
   provider: route53
 - rule: A retained RecordSet without a record makes room for the next successor
   story: test_the_last_member_stays_for_a_simple_record_set_when_a_refused_member_is_retained

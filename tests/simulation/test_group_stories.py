@@ -89,6 +89,27 @@ def test_the_last_member_stays_each_time_its_replacement_is_refused() -> None:
         assert set(members(s)) == {"blue"}
 
 
+def test_a_primary_stays_each_time_its_replacement_is_refused() -> None:
+    with Simulation("route53") as s:
+        s.tenants.join(BLUE, failover="Primary")
+        s.tenants.join(f"{WWW}-red", failover="Secondary")
+        s.time.wait(90)
+        s.tenants.join(GREEN, failover="Primary", healthCheckID=MISSING_CHECK)
+        s.tenants.delete(BLUE)
+        s.time.wait(200)
+        assert set(members(s)) == {"blue", "red"}
+
+
+def test_no_weight_changes_while_the_other_half_of_the_shift_is_refused() -> None:
+    with Simulation("route53") as s:
+        weigh(s)
+        s.tenants.route(GREEN, weight=100, healthCheckID=MISSING_CHECK)
+        s.time.wait(20)
+        s.tenants.route(BLUE, weight=0)
+        s.time.wait(200)
+        assert members(s) == {"blue": (300, 90), "green": (300, 10)}
+
+
 def test_the_last_member_stays_for_a_simple_record_set_when_a_refused_member_is_retained() -> None:
     with Simulation("route53") as s:
         s.tenants.join(BLUE, weight=1)

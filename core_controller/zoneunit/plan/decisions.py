@@ -8,7 +8,7 @@ from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
@@ -48,6 +48,13 @@ class NameState:
     owners: list[ItemOwner]
     """The owners of the name. An admitted claim is added at once, so that the next claims see it."""
     placement: ItemPlacement
+    refused_members: tuple[RecordSet, ...] = ()
+
+    def refused_sibling(self, claim: RecordSet) -> ObjectKey | None:
+        """Return a member of a claim's group and namespace whose content is refused. None if the claim's own is."""
+        group = claim.key.namespace, claim.spec.type
+        keys = [each.key for each in self.refused_members if (each.key.namespace, each.spec.type) == group]
+        return min(keys) if keys and claim.spec.set_identifier and claim.key not in keys else None
 
     def owners_but(self, claim: ObjectKey) -> list[ItemOwner]:
         """Return the owners of the name except one claim."""

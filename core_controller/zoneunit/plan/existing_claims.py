@@ -24,6 +24,8 @@ from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import undecided
+from libdnsapi.dns._members import waits_for_member
 from libdnsapi.dns._record_set_key import RecordSetKey
 
 
@@ -61,6 +63,8 @@ def _decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: Re
     verdict = verdict or adoption_verdict(snapshot, facts, wanted)
     if verdict is None and (lost := _lost_by_preview(name, item, wanted)):
         verdict, owner = lost.verdict, lost.owner
+    elif verdict is None and wanted.options != item.options and (sibling := name.refused_sibling(facts.claim)):
+        verdict = undecided(Reason.OWNER_STATE_NOT_RESOLVED, waits_for_member(sibling))
     elif verdict is None and wanted != item:
         verdict, owner = _update(name, facts, place, wanted)
     if (

@@ -4,6 +4,7 @@ from collections import Counter
 
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
 from core_controller.zoneunit.plan.existing_claims import decide_evicted, decide_holder
+from core_controller.zoneunit.plan.members import refused_members
 from core_controller.zoneunit.plan.new_claims import decide_newcomer
 from core_controller.zoneunit.plan.ownership import age, displaced_items, leaving, name_owners, newest_places
 from core_controller.zoneunit.plan.placement import ItemPlacement
@@ -22,7 +23,8 @@ def decide_name(
     """Decide about every claim of one owner name, and put the changes of its items into `placement`."""
     _clean_up(group, placement)
     evicted = _evict(snapshot, group, placement)
-    name = NameState(snapshot, zone, name_owners(snapshot, group, evicted), placement)
+    owners = name_owners(snapshot, group, evicted)
+    name = NameState(snapshot, zone, owners, placement, refused_members(snapshot, zone, group))
     places = {facts.claim.key: newest_places(facts.placed).get(facts.claim.key) for facts in group.claims}
     newcomers = sorted((facts for facts in group.claims if places[facts.claim.key] is None), key=age)
     entering = [decide_newcomer(name, facts) for facts in newcomers]

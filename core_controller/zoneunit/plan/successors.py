@@ -1,7 +1,7 @@
 """Decides whether a deleted claim keeps its item for a successor, so that its name always has an answer.
 
 A successor is a claim of the same namespace and name that conflicts with the deleted one, that the Zone admits and that
-is neither a preview nor being deleted. New members of a group also succeed its last published member. A successor's
+is neither a preview nor being deleted. New members of a group also succeed its deleted members. A successor's
 item must be in the ledger before the old one is marked as deleted: the provider then replaces one record set by the
 other, or keeps the old one.
 """
@@ -21,7 +21,8 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import unprogrammed
-from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns._members import waits_for_member
+from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.ownership import waits_for_successor
 
 Refused = Mapping[ObjectKey, ClaimDecision]
@@ -70,10 +71,13 @@ def wait_for_refused(
         return None
     successors = {other.claim.key for other in _successors(name, item, group)}
     awaited = successors if successors <= refused.keys() else successors & _faulty_members(refused.values())
-    if not awaited:
+    if awaited:
+        message = waits_for_successor(min(awaited))
+    elif sibling := name.refused_sibling(facts.claim):
+        message = waits_for_member(sibling)
+    else:
         return None
-    waits = unprogrammed(Reason.PROVIDER_CHANGE_DEFERRED, waits_for_successor(min(awaited)))
-    return ClaimDecision(facts, None, place, programmed=waits)
+    return ClaimDecision(facts, None, place, programmed=unprogrammed(Reason.PROVIDER_CHANGE_DEFERRED, message))
 
 
 def replaced_by(name: NameState, place: PlacedItem, item: RecordSetItem, group: NameGroup) -> str | None:
@@ -116,19 +120,17 @@ def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem, group: Name
 def _holds_predecessor(facts: ClaimFacts, group: NameGroup) -> bool:
     """Return whether the provider keeps a deleted record only as long as this claim's item asks for its place."""
     spec, namespace = facts.claim.spec, facts.claim.key.namespace
-    own = RecordSetKey(spec.type, spec.set_identifier or "")
     kept = (each.item for each in group.items if each.item is not None and each.is_marked and not each.is_clean)
     leaving = (item for item in kept if item.is_leaving and item.key.namespace == namespace)
-    return any(own.conflicts_with(RecordSetKey(item.type, item.set_identifier or "")) for item in leaving)
+    return any(item.type is spec.type or dns_excludes(item.type, spec.type) for item in leaving)
 
 
 def _successors(name: NameState, old: RecordSetItem, group: NameGroup) -> Iterator[ClaimFacts]:
     candidates = [new for new in group.claims if _is_candidate(new.claim, old)]
-    is_last = not any(each.is_marked for new in candidates if _is_sibling(new.claim, old) for each in new.placed)
     owner = ItemOwner(old.model_copy(update={"deletion_requested": None}) if old.is_leaving else old)
     for new in candidates:
         if _is_sibling(new.claim, old):
-            succeeds = is_last
+            succeeds = not any(each.is_marked for each in new.placed)
         else:
             succeeds = name_conflict(name.snapshot, desired_item(new), [owner]) is not None
         if succeeds and zone_admits(name.snapshot, name.zone, new):

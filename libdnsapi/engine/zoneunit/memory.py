@@ -15,6 +15,7 @@ from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit._bulk_memory import BulkMemory
 from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey, is_marker
+from libdnsapi.engine.zoneunit._member_edits import MemberEdits
 from libdnsapi.engine.zoneunit._network_memory import NetworkMemory
 from libdnsapi.engine.zoneunit._rereads import Rereads
 from libdnsapi.engine.zoneunit._retry_state import RetryState as RetryState  # noqa: PLC0414 — users import it here
@@ -135,6 +136,8 @@ class ZoneMemory:
     """Ledger objects that this process has already compared with the live ledger."""
     arrived_at: datetime | None = None
     """When the ledger's spec last changed."""
+    member_edits: MemberEdits = field(default_factory=MemberEdits, kw_only=True)
+    """The names whose members have just changed."""
     unplanned: bool = False
     """True from a change of the ledger's spec, or any other event that queues the unit, until the next plan."""
     imminent_since: datetime | None = None
@@ -172,6 +175,7 @@ class ZoneMemory:
         known = self.ledger.get(facts.key)
         if known is None or (known[1].generation, known[1].foreign) != (facts.generation, facts.foreign):
             self.arrived_at, self.unplanned = now, True
+            self.member_edits.note(known[1] if known else None, facts, now)
         self.ledger[facts.key] = (version, facts)
 
     def note_edits(self, facts: LedgerObject, dialect: Dialect) -> None:
@@ -434,6 +438,7 @@ class ZoneMemory:
 
     def call_began(self, batch: Sequence[ChangeGroup]) -> None:
         """Note that these changes are being sent."""
+        self.member_edits.sent(group.name for group in batch)
         self.bulk.suspects_first = not any(batch_limit(group, self.rejections) for group in batch)
         if self.lists is not None:
             self.lists.sent(batch)
@@ -567,6 +572,7 @@ class ZoneMemory:
             edited_from=dict(self.edited_from),
             markers=self.markers,
             suspects_first=self.bulk.suspects_first,
+            members_edited_at=self.member_edits.recent(now),
             networks=self.networks.sight(),
             compared_at=self.compared_at,
         )

@@ -379,7 +379,7 @@ class Rejection:
     retry_at: datetime | None
     failures: int = 1
     suspects: tuple[tuple[ObjectKey, str], ...] = ()
-    """The items and digests that were refused together. An edit of one of them ends the wait of all."""
+    """The items and digests that were refused together. An edit or deletion of one of them ends the wait of all."""
     batch_limit: int = field(default=0, kw_only=True)
     """With `Traits.bulk`: the size of the largest batch that may contain it next. 0: any."""
 
@@ -456,6 +456,8 @@ class Observation:
     """What the last decision about records knew about ExternalDNS's markers."""
     suspects_first: bool = field(default=False, kw_only=True)
     """With `Traits.bulk`: True if it is the turn of the record sets from failed batches."""
+    members_edited_at: Mapping[str, datetime] = field(default_factory=dict, kw_only=True)
+    """For names whose members have just changed in the ledger: when that began."""
     networks: NetworkSight = field(default_factory=NetworkSight, kw_only=True)
     compared_at: datetime | None = field(default=None, kw_only=True)
     """When the last complete list was read."""

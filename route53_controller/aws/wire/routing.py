@@ -3,6 +3,7 @@
 Source: Amazon Route 53 API Reference, "ResourceRecordSet".
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -85,3 +86,13 @@ def clash(one: RecordSet, other: RecordSet) -> str:
         differ = one.ttl is not None and other.ttl is not None and one.ttl != other.ttl  # an alias has no TTL
         return "weighted record sets of one name and type must have the same TTL" if differ else ""
     return f"only one record set of a name and type can have {first}" if first.value == second.value else ""
+
+
+def only_standbys(members: Iterable[RecordSet]) -> str:
+    """Return a warning if all members of a group are meant to get no traffic, otherwise ""."""
+    settings = {routing and (routing.policy, routing.value) for routing in map(routing_of, members)}
+    if settings == {(Policy.WEIGHTED, "0")}:
+        return "All members of this group have weight 0, so all of them get traffic. Give one a weight above 0."
+    if settings == {(Policy.FAILOVER, "Secondary")}:
+        return "This group has only a Secondary, so that gets all traffic. Add a Primary, or check its status."
+    return ""

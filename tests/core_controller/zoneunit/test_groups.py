@@ -7,7 +7,7 @@ from core_controller.zoneunit.snapshot import LedgerLimits
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
-from tests.core_controller.zoneunit.contracts import contract, platform_with
+from tests.core_controller.zoneunit.contracts import NOTE, contract, platform_with
 from tests.core_controller.zoneunit.objects import ZONE, Body, allow, namespace, record_set, renamed, zone
 from tests.core_controller.zoneunit.reading import PROGRAMMED, WWW, items, message, words
 from tests.core_controller.zoneunit.test_handover import step
@@ -16,6 +16,7 @@ from tests.core_controller.zoneunit.world import World
 
 BLUE, GREEN, RED = (ObjectKey("platform", name) for name in ("blue", "green", "red"))
 CONFLICT = ("False", "RecordSetConflict")
+WRONG = {"addresses": ["no address"]}
 LAYOUTS = pytest.mark.parametrize("limits", [None, LedgerLimits(inline=1, per_slice=1)], ids=["one object", "slices"])
 
 
@@ -25,7 +26,8 @@ def member(identifier: str, team: str = "platform", **spec: JsonValue) -> Body:
 
 async def with_groups(*bodies: Body, limits: LedgerLimits | None = None) -> World:
     world = World(limits)
-    world.put(*platform_with(contract(setIdentifiers=True))[:-1], namespace("team", dns="yes"))
+    provider = contract(setIdentifiers=True, schemas={"options": {"openAPIV3Schema": NOTE}})
+    world.put(*platform_with(provider)[:-1], namespace("team", dns="yes"))
     world.put(zone(allowedRecordSets=[allow()]), *bodies)
     await world.settle()
     return world
@@ -43,10 +45,55 @@ async def test_members_of_one_namespace_are_independent() -> None:
     assert words(world, BLUE) == words(world, GREEN) == PROGRAMMED
     assert "name=www setIdentifier=blue" in message(world, BLUE)
 
-    world.put(member("red", a={"addresses": ["no address"]}))
     await world.delete(RECORD_SETS, BLUE)
     await world.settle()
     assert items(world) == {"green": "live"}
+
+
+@LAYOUTS
+@pytest.mark.parametrize("red", [member("red", a=WRONG), renamed(member("green"), "red")], ids=["invalid", "repeated"])
+async def test_a_member_stays_while_a_new_one_is_refused(limits: LedgerLimits | None, red: Body) -> None:
+    world = await with_groups(member("blue"), member("green"), limits=limits)
+    world.put(red)
+    await world.delete(RECORD_SETS, BLUE)
+    await world.settle()
+    assert items(world) == {"blue": "live", "green": "live"}
+    assert "RecordSet platform/red " in message(world, BLUE, "Programmed")
+
+    await world.delete(RECORD_SETS, RED)
+    await world.settle()
+    assert items(world) == {"green": "live"}
+
+
+async def test_no_member_stays_for_a_refused_one_of_another_namespace() -> None:
+    world = await with_groups(member("blue"), member("green"))
+    world.put(member("red", "team", a=WRONG))
+    await world.delete(RECORD_SETS, BLUE)
+    await world.settle()
+    assert items(world) == {"green": "live"}
+
+
+async def test_a_deleted_member_names_a_new_one_in_another_slice_although_others_remain() -> None:
+    world = await with_groups(member("blue"), member("green"), limits=LedgerLimits(inline=1, per_slice=1))
+    world.put(member("red"))
+    await world.delete(RECORD_SETS, BLUE)
+    for _ in range(8):
+        await step(world, provide=False)
+    assert ledger(world)["blue"].replaced_by == "red"
+
+
+async def test_new_options_and_deletions_wait_for_a_member_whose_edit_is_refused() -> None:
+    world = await with_groups(member("blue"), member("green"), member("red"))
+    await world.api.merge_patch(RECORD_SETS, GREEN, {"spec": {"a": WRONG}})
+    await world.api.merge_patch(RECORD_SETS, BLUE, {"spec": {"options": {"note": "new"}}})
+    await world.delete(RECORD_SETS, RED)
+    await world.settle()
+    assert (ledger(world)["blue"].options, items(world).get("red")) == (None, "live")
+    assert "RecordSet platform/green " in message(world, BLUE)
+
+    await world.api.merge_patch(RECORD_SETS, GREEN, {"spec": {"a": {"addresses": ["192.0.2.9"]}}})
+    await world.settle()
+    assert (ledger(world)["blue"].options, items(world).get("red")) == ({"note": "new"}, None)
 
 
 @pytest.mark.parametrize(

@@ -13,6 +13,7 @@ from tests.simulation.judge.networks import NetworkJudge
 from tests.simulation.judge.objects import Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.propagation import Propagation
+from tests.simulation.judge.shifts import half_shifts
 from tests.simulation.judge.writes import Finding, KeyWrite
 from tests.simulation.judge.zones import ZoneJudge
 from tests.simulation.world.network import Network
@@ -108,7 +109,7 @@ class Judge:
         is_ending = self.zone.deletes and self.objects.zone_deleted_at < inf
         guarded = not Excuse.ZONE_DELETED_UNGUARDED.covers(is_ending and any(part.deletes for part in ours))
         for part in ours:
-            self._found((*part.findings(guarded=guarded), *groups.joins(part)))
+            self._found((*part.findings(guarded=guarded), *groups.joins(part), *half_shifts(part)))
         if guarded and sum(part.is_unconfirmed_deletion for part in ours) > MOST_DELETIONS:
             self.broken("Every deletion was asked for", "too many record sets went at once without a confirmation")
         self.ownership.note(write, [part.key for part in ours])

@@ -8,6 +8,7 @@ from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.markers import marker_names
 from tests.simulation.judge.objects import COMPARISON, REACTION, Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, content
+from tests.simulation.judge.shifts import waits_for_sibling
 from tests.simulation.judge.writes import Finding
 from tests.simulation.world.records import Key, at
 
@@ -39,7 +40,7 @@ def last_comparison(objects: Objects) -> float:
 def unfinished(objects: Objects, ownership: Ownership) -> Iterator[Finding]:
     """Find RecordSets that are not in a final state."""
     for claim in objects.claims.values():
-        if not _is_final(claim, objects, ownership):
+        if not _is_final(claim, objects, ownership) and not waits_for_sibling(claim, objects):
             said = [claim.condition(type_) for type_ in ("Accepted", "Programmed")]
             yield "It ends", f"{claim} still says {[(each['reason'], each['message']) for each in said]}"
 

@@ -12,8 +12,9 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason, WarningReason
 from libdnsapi.dns.visibility import ancestors
 from libdnsapi.engine.adapter import Advising, RecordSet
+from libdnsapi.engine.zoneunit.plan._standbys import standby_advice
 from libdnsapi.engine.zoneunit.plan._ttls import ttl_warnings
-from libdnsapi.engine.zoneunit.plan.names import blocked_by
+from libdnsapi.engine.zoneunit.plan.names import blocked_by, same_set
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, says_programmed, unprogrammed
 from libdnsapi.engine.zoneunit.plan.refusals import shown
 from libdnsapi.engine.zoneunit.snapshot import Item, ZoneSnapshot
@@ -34,6 +35,7 @@ def note_neighbours(
         warnings += tuple(StatusWarning(reason=WarningReason.LIKELY_MISTAKE, message=text) for text in texts)
         result = results.get(item.key)
         warnings += _left_alias(item, result, snapshot, records)
+        warnings += _only_standbys(item, snapshot, records)
         warnings += ttl_warnings(item, (result or item.facts).mark, snapshot.dialect)
         if result is None and (rival or warnings != item.facts.warnings) and says_programmed(item):
             result = outcome(item, item.facts.programmed, mark=item.facts.mark)
@@ -42,6 +44,14 @@ def note_neighbours(
         if rival and result.programmed is not None and result.programmed.reason == Reason.PROGRAMMED:
             result = replace(result, programmed=unprogrammed(item, Reason.PROVIDER_CONFLICT, rival))
         results[item.key] = replace(result, warnings=warnings)
+
+
+def _only_standbys(item: Item, snapshot: ZoneSnapshot, records: Records) -> tuple[StatusWarning, ...]:
+    """Return a warning for a published member if its group has only standbys. The members of others count, too."""
+    seen = records.get(item.name, ())
+    is_member = item.set_identifier and same_set(item, seen) is not None
+    message = standby_advice(item.type, seen, snapshot.dialect) if is_member else ""
+    return (StatusWarning(reason=WarningReason.ONLY_STANDBYS, message=message),) if message else ()
 
 
 def _left_alias(

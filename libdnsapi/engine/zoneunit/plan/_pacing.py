@@ -12,6 +12,7 @@ from libdnsapi.engine._pacing_limits import (
     COLLECTING,
     COLLECTING_EDITS,
     COLLECTING_END,
+    COLLECTING_SHIFT,
     IMMINENT,
     LONGEST_HOLD,
     NEWS,
@@ -42,6 +43,14 @@ def collected_until(
     longest = COLLECTING_EDITS if any(group.before and not group.removal for group in groups) else COLLECTING
     until = sent_at + min(min(waiting.values()) * A_CHANGE, longest)
     return until if arrived_at is None else min(until, arrived_at + COLLECTING_END)
+
+
+def collected_shifts(groups: Sequence[ChangeGroup], observation: Observation, now: datetime) -> dict[str, datetime]:
+    """Return the names whose shift waits because the edits of other members may follow, each with the end of that."""
+    edited_at = observation.members_edited_at
+    partial = (group.name for group in groups if any(each.key.type in group.shifts for each in group.beside))
+    ends = ((name, edited_at[name] + COLLECTING_SHIFT) for name in partial if name in edited_at)
+    return {name: end for name, end in ends if end > now}
 
 
 def small_changes(groups: Sequence[ChangeGroup]) -> int:

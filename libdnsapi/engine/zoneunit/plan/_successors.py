@@ -1,27 +1,32 @@
-"""Keeps a deleted item's record set until its successor can be created, so that the name always has an answer. Pure."""
+"""Keeps a deleted item's record set until its successor can be created, so that the name always has an answer. Pure.
+
+Each new member of a group succeeds the deleted ones. The members that remain may be standbys, or serve other clients.
+"""
 
 from collections.abc import Sequence
 
 from libdnsapi.api.reasons import Reason
 from libdnsapi.dns.ownership import waits_for_successor
 from libdnsapi.engine.zoneunit.plan._groups import refuse_blocked
+from libdnsapi.engine.zoneunit.plan._shifts import wait_for_members
 from libdnsapi.engine.zoneunit.plan.names import NameContext, NameDraft
 from libdnsapi.engine.zoneunit.plan.outcomes import unprogrammed
 from libdnsapi.engine.zoneunit.snapshot import Item
 
 
 def wait_for_successors(leaving: Sequence[Item], live: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
-    """Cancel each deletion whose successor is not created in the same change."""
-    created = len(draft.creates)
-    answered = {record_set.key.type for record_set in (*draft.remaining, *draft.creates.values())} if leaving else ()
+    """Cancel each deletion whose successor is not created in the same change, and each incomplete shift."""
+    created, changed = len(draft.creates), len(draft.affected)
     for item in leaving:
-        successors = (other for other in live if _succeeds(other, item, context, is_last=item.type not in answered))
+        successors = (other for other in live if _succeeds(other, item, draft, context))
         missing = next((other for other in successors if other.key not in draft.creates), None)
         if missing and (item.key in draft.affected or _is_refused_with(item, missing, draft, context)):
             draft.keep(item)
             message = waits_for_successor(missing.key)
             draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message), item.facts.mark)
-            refuse_blocked(live, draft, context.dialect)
+    wait_for_members((*live, *leaving), draft, context)
+    if len(draft.affected) < changed:
+        refuse_blocked(live, draft, context.dialect)
     if len(draft.creates) < created:  # a record that stays blocks a successor that earlier deletions counted on
         wait_for_successors(leaving, live, draft, context)
 
@@ -33,8 +38,8 @@ def _is_refused_with(old: Item, new: Item, draft: NameDraft, context: NameContex
     return is_waiting and old.key in context.rejections and new.key in context.rejections
 
 
-def _succeeds(new: Item, old: Item, context: NameContext, *, is_last: bool) -> bool:
-    """Return True if `new` needs the place of `old`, or would be the only member once `old` is gone."""
+def _succeeds(new: Item, old: Item, draft: NameDraft, context: NameContext) -> bool:
+    """Return True if `new` needs the place of `old`, or is a member of its group that does not exist yet."""
     namespace = old.key.namespace
     if new.key.namespace != namespace or namespace in context.terminating or context.zone_deleting:
         return False
@@ -42,4 +47,4 @@ def _succeeds(new: Item, old: Item, context: NameContext, *, is_last: bool) -> b
         return False
     if new.type != old.type:
         return context.dialect.excludes(new.type, old.type)
-    return is_last or new.set_key.conflicts_with(old.set_key)
+    return new.set_key.conflicts_with(old.set_key) or draft.observed(new) is None

@@ -14,6 +14,7 @@ from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine.adapter import Clashing, Dialect, NameChange, RecordKey, RecordSet
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.zoneunit.plan import outcomes
+from libdnsapi.engine.zoneunit.plan._standbys import standby_advice
 from libdnsapi.engine.zoneunit.plan._ttls import adjusted
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, Mark, Rejection, Repeat
@@ -155,6 +156,8 @@ class ChangeGroup:
     bound: bool = False
     unbound: frozenset[str] = frozenset()
     """In a bound group: the old types that clash with nothing new."""
+    shifts: frozenset[str] = field(default=frozenset(), kw_only=True)
+    """The types whose changes move traffic between members, and so are sent or refused together."""
 
     @property
     def removal(self) -> bool:
@@ -190,24 +193,27 @@ class ChangeGroup:
 
     @property
     def parts(self) -> tuple["ChangeGroup", ...]:
-        """The changes of each record set, if they are independent. Otherwise the whole group."""
-        keys = self.set_keys
-        return (self,) if len(keys) == 1 or self.bound else tuple(map(self._part, keys))
+        """The changes that are independent of each other: those of one record set, or of one shift."""
+        parts: dict[RecordSetKey, list[RecordSetKey]] = {}
+        for key in self.set_keys:
+            parts.setdefault(RecordSetKey(key.type) if key.type in self.shifts else key, []).append(key)
+        return (self,) if len(parts) == 1 or self.bound else tuple(self._part(*keys) for keys in parts.values())
 
     @property
     def steps(self) -> tuple["ChangeGroup", ...]:
         """The changes of each record set, in an order in which they can be sent one after the other."""
         going = {record_set.key.set_key for record_set in self.before}
         signers = {record_set.key.set_key for record_set in self.after if record_set.key.type == "DS"}
-        keys = sorted(self.set_keys, key=lambda key: (self.bound and key not in going, key in signers))
+        last = signers if self.bound else signers | {key for key in going if key.type in self.shifts}
+        keys = sorted(self.set_keys, key=lambda key: (self.bound and key not in going, key in last))
         return tuple(map(self._part, keys))
 
-    def _part(self, key: RecordSetKey) -> "ChangeGroup":
-        before = tuple(record_set for record_set in self.before if record_set.key.set_key == key)
-        after = tuple(record_set for record_set in self.after if record_set.key.set_key == key)
+    def _part(self, *keys: RecordSetKey) -> "ChangeGroup":
+        before = tuple(record_set for record_set in self.before if record_set.key.set_key in keys)
+        after = tuple(record_set for record_set in self.after if record_set.key.set_key in keys)
         beside = tuple(record_set for record_set in self.before + self.beside if record_set not in before)
-        affected = tuple(each for each in self.affected if each.set_key == key)
-        return ChangeGroup(self.name, before, after, affected, beside)
+        affected = tuple(each for each in self.affected if each.set_key in keys)
+        return ChangeGroup(self.name, before, after, affected, beside, shifts=self.shifts)
 
 
 @dataclass(slots=True)
@@ -280,7 +286,17 @@ class NameDraft:
         } | self._renewed_groups()
         unbound = frozenset(old - excluded if excluded else ())
         beside = tuple(record_set for record_set in self.seen if record_set.key not in self.deletes)
-        return ChangeGroup(self.name, before, after, tuple(self.affected.values()), beside, bool(excluded), unbound)
+        affected, shifts = tuple(self.affected.values()), self._shifts(dialect)
+        return ChangeGroup(self.name, before, after, affected, beside, bool(excluded), unbound, shifts=shifts)
+
+    def _shifts(self, dialect: Dialect) -> frozenset[str]:
+        """Return the types in which a member goes or gets other routing, or a new standby could be left alone."""
+        new = [each for each in self.creates.values() if each.key.set_identifier]
+        routings = {(each.key, each.routing) for each in new}
+        old = (each for each in self.deletes.values() if each.key.set_identifier)
+        moved = (each for each in old if (each.key, each.routing) not in routings)
+        alone = (each for each in new if standby_advice(each.key.type, (each, *self.seen), dialect))
+        return frozenset(each.key.type for each in (*moved, *alone))
 
     def _renewed_groups(self) -> set[str]:
         """Return the types whose members all go while new ones come. The deletions alone would leave no answer."""

@@ -124,7 +124,7 @@ def refuse_oversized(items: Sequence[Item], draft: NameDraft, dialect: Dialect) 
             going = (*going, *part.record_sets)
             continue
         too_large = not alone or (blocked and too_large)
-        blocked = group.bound
+        blocked = blocked or group.bound or not group.shifts.isdisjoint(part.types)
         _leave_out(part, items, draft, "" if too_large else outcomes.SIZE_MESSAGE)
 
 

@@ -17,8 +17,8 @@ from libdnsapi.engine.zoneunit.plan import deletions, outcomes
 from libdnsapi.engine.zoneunit.plan._adoptions import overwrite_notices
 from libdnsapi.engine.zoneunit.plan._fingerprints import with_fingerprints
 from libdnsapi.engine.zoneunit.plan._halving import next_changes
+from libdnsapi.engine.zoneunit.plan._pacing import collected_shifts, small_changes
 from libdnsapi.engine.zoneunit.plan._pacing import collected_until as collected_until  # noqa: PLC0414 — moved
-from libdnsapi.engine.zoneunit.plan._pacing import small_changes
 from libdnsapi.engine.zoneunit.plan.actions import Notice, Plan, SubmitChanges, Waiting
 from libdnsapi.engine.zoneunit.plan.batches import first, in_order, pack
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
@@ -54,7 +54,9 @@ def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, wor
 
 
 def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> None:
-    queue = in_order(groups, snapshot.dialect)
+    collected = collected_shifts(groups, observation, snapshot.now)
+    work.wake_at = earliest(work.wake_at, *collected.values())
+    queue = in_order([group for group in groups if group.name not in collected], snapshot.dialect)
     together = next_changes(queue, observation.rejections or {}, suspects_first=observation.suspects_first)
     batch = pack(together, _room(snapshot, work), snapshot.dialect)
     if queue and not batch:

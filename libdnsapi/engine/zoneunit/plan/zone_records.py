@@ -8,6 +8,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence
+from libdnsapi.engine.zoneunit._marker_survey import is_marker
 from libdnsapi.engine.zoneunit.dirty_names import at_names
 from libdnsapi.engine.zoneunit.plan._marker_proofs import OwnMarkers, note_own_markers
 from libdnsapi.engine.zoneunit.plan._marker_removal import names_in_removal, work_on_markers
@@ -143,11 +144,15 @@ def name_context(
 
 def _rejections(snapshot: ZoneSnapshot, observation: Observation) -> dict[ObjectKey, Rejection]:
     """Return the refusals that still count."""
-    items = snapshot.items
+
+    def is_still_wanted(key: ObjectKey, digest: str) -> bool:
+        item = snapshot.items.get(key)
+        return is_marker(key) if item is None else item.digest == digest and not item.leaving
+
     return {
         key: rejection
         for key, rejection in (observation.rejections or {}).items()
-        if all(other not in items or items[other].digest == digest for other, digest in rejection.suspects)
+        if all(is_still_wanted(other, digest) for other, digest in rejection.suspects)
     }
 
 

@@ -86,9 +86,10 @@ async def test_a_group_changes_in_one_batch(before: tuple[JsonObject, ...], afte
 
 
 @pytest.mark.parametrize("order", [1, -1])
-async def test_a_member_that_does_not_fit_delays_no_edit_of_another(order: int) -> None:
+async def test_a_member_that_does_not_fit_delays_no_new_value_of_another(order: int) -> None:
     world = await published(member("blue"), member("green"))
-    items = (member("blue", ttl=60, generation=2), member("green", {"weight": 5}, generation=2), member("red", ttl=9))
+    green = {**member("green", generation=2), "a": {"addresses": ["192.0.2.99"]}}
+    items = (member("blue", ttl=60, generation=2), green, member("red", ttl=9))
     assert await publish(world, *items[::order]) == [["-green", "+green"]]
     assert world.all_programmed() == {"blue": CONFLICT, "green": PROGRAMMED, "red": CONFLICT}
 
