@@ -88,6 +88,7 @@ class ServiceError(Exception):
     after a semicolon. None selects the general advice for this kind of failure, and "" means no advice.
     `reason` likewise replaces the general reason in conditions, which tells people who must act.
     `wrote_nothing`: no part of this refused change was applied, so the history leaves it out.
+    `wrote_a_part`: earlier calls of this change were applied, so its name is read again, whatever the failure is.
 
     This class is not frozen, because Python's context managers assign `__traceback__`.
     """
@@ -101,6 +102,7 @@ class ServiceError(Exception):
     advice: str | None = field(default=None, kw_only=True)
     reason: Reason | None = field(default=None, kw_only=True)
     wrote_nothing: bool = field(default=False, kw_only=True)
+    wrote_a_part: bool = field(default=False, kw_only=True)
 
     def __str__(self) -> str:
         """Return the message, which is safe to show."""

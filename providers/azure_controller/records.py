@@ -68,13 +68,12 @@ def read(listed: ApiRecordSet, domain: str) -> ListedSet:
     alias, ttl = (found.get("targetresource") or {}).get("id") or None, found.get("ttl")
     records = found.get(_property(type_, private=True).lower()) if type_ in FIELDS and not alias else None
     values = tuple(sorted(_text(type_, each) for each in _as_list(records)))
-    foreign = _why_foreign(type_, found, is_empty=not (values or alias))
     return ListedSet(
         key,
         None if alias else ttl,
         values,
         alias,
-        foreign,
+        _why_foreign(type_, found),
         etag=listed.etag,
         metadata=found.get("metadata"),
         stored_ttl=ttl,
@@ -85,12 +84,11 @@ def _as_list(records: list[dict[str, Any]] | dict[str, Any] | None) -> list[dict
     return [each for each in (records if isinstance(records, list) else [records]) if each]
 
 
-def _why_foreign(type_: str, properties: Mapping[str, Any], *, is_empty: bool) -> str:
+def _why_foreign(type_: str, properties: Mapping[str, Any]) -> str:
+    """One without values can be ours: Azure empties an alias when its target goes."""
     if type_ not in FIELDS:
         return f"type {type_}"
-    if properties.get("isautoregistered"):
-        return "registered by a virtual machine"
-    return "it has no values" if is_empty else ""
+    return "registered by a virtual machine" if properties.get("isautoregistered") else ""
 
 
 def _text(type_: str, record: Mapping[str, Any]) -> str:

@@ -47,6 +47,7 @@ _BY_STATUS: dict[int, _Meaning] = {
 NO_ZONE_CODES = tuple(code for code, (failure, _, _) in _BY_CODE.items() if failure is Failure.NO_SUCH_ZONE)
 _IDS = re.compile(r"/subscriptions/[^\s'\"]*|[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}", re.IGNORECASE)
 _QUOTA = re.compile(r"quota|limit|maximum|exceed", re.IGNORECASE)
+_BUSY = re.compile(r"another operation|operation group|conflicting changes", re.IGNORECASE)
 _LONGEST = 200
 
 
@@ -87,7 +88,7 @@ def call_error(found: Problem, *, writes: bool) -> ServiceError:
     if status >= HTTPStatus.INTERNAL_SERVER_ERROR or status == HTTPStatus.REQUEST_TIMEOUT:
         failure = Failure.UNKNOWN_OUTCOME if writes else Failure.UNAVAILABLE
         return ServiceError(failure, f"Azure answered with status {status}", code)
-    if code == "RetryableErrorDueToAnotherOperation" or "another operation" in found.message.lower():
+    if code == "RetryableErrorDueToAnotherOperation" or _BUSY.search(found.message):
         return ServiceError(Failure.PRIOR_REQUEST_NOT_COMPLETE, "Azure is busy with another change of the zone", code)
     if known := _BY_CODE.get(code) or _BY_STATUS.get(status):
         failure, message, advice = known

@@ -13,6 +13,7 @@ from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.rest._runtime_credentials import CloudSettings
 from libdnsapi.engine.rest.settings import ApiUrl
 from libdnsapi.engine.settings import ControllerName, ProviderName
+from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +63,12 @@ class AzureSettings(CloudSettings):
     def rates(self) -> Rates:
         """The rates of the budgets."""
         return Rates(Limits(self.requests_per_second, self.request_burst), self.zone_limit_percent / 100)
+
+    @property
+    def zone_units(self) -> ZoneUnitSettings:
+        """The engine's settings. A repeated call can be much later than its intent, so its wait begins anew."""
+        settings = super().zone_units
+        return replace(settings, longest_call=settings.unconfirmed_wait)
 
     def cloud(self, name: CloudName) -> Cloud:
         """Return the addresses of a cloud."""

@@ -1,21 +1,24 @@
 """Changes one name. Azure has no batches: each record set is a call, with a condition on its ETag."""
 
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from datetime import timedelta
 from functools import partial
 from http import HTTPStatus
 
 from azure_controller.api import AzureApi
+from azure_controller.budgets import Operation
 from azure_controller.reading import KnownZone
 from azure_controller.records import MOST_VALUES, PRIVATE_TYPES, ListedSet, alias_of, body
-from azure_controller.refusals import CHANGED, refused, write_error
+from azure_controller.refusals import CHANGED, Problem, refused, write_error
+from azure_controller.retries import LONGEST_WAIT, NOT_NOW, PUT_BACK_TRIES, TRIES, pause_after
 from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.engine.adapter import NameChange, RecordSet
 from libdnsapi.engine.errors import Cause, Failure, ServiceError
+from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.rest.client import ApiRequest
 
-_READ_AGAIN = frozenset({Failure.BATCH_REFUSED, Failure.NO_SUCH_ZONE, Failure.UNKNOWN_OUTCOME})
-"""After any other failure, the engine may believe that nothing was applied."""
 REST_SECONDS = 3600
 """How long a refused successor is not tried again. Each try leaves its name empty for a moment."""
 
@@ -28,6 +31,8 @@ class ZoneWriter:
     zone_id: str
     known: KnownZone
     has_written: bool = field(default=False, init=False)
+    _unanswered: ServiceError | None = field(default=None, init=False)
+    """The failure of a call that may still be applied. The engine must learn of it, whatever later calls achieve."""
 
     async def change(self, change: NameChange) -> None:
         """Apply the change of a name. Raises ServiceError."""
@@ -37,10 +42,10 @@ class ZoneWriter:
             await self._in_order(change)
         except ServiceError as error:
             error.wrote_nothing = error.failure is Failure.BATCH_REFUSED and not self.has_written
-            if not self.has_written or error.failure in _READ_AGAIN:
-                raise
-            message = f"only a part of the change was applied: {error.message}"
-            raise ServiceError(Failure.UNKNOWN_OUTCOME, message, error.code) from None
+            error.wrote_a_part = self.has_written
+            raise self._unanswered or error from None
+        if self._unanswered:
+            raise self._unanswered
 
     async def _in_order(self, change: NameChange) -> None:
         """Delete what is in the way, then write, then delete the rest. So a name is empty only around a CNAME."""
@@ -52,23 +57,23 @@ class ZoneWriter:
             for record_set in in_the_way:
                 self._check_rested(change)
                 await self._delete(record_set)
-                deleted.append(record_set)
+                deleted += [record_set] if record_set.values or alias_of(record_set) else []
             for new in change.after:
                 await self._put(new, old.get(new.key), is_new=new.key not in old, displaces=bool(deleted))
                 deleted.clear()
         except ServiceError as error:
-            if error.failure is Failure.BATCH_REFUSED or error.forbidden:
-                await self._restore(deleted)
-            if deleted:
-                self._rest(change, error)
-            raise
+            if consequence(error).maybe_applied or not await self._restore(deleted):
+                raise
+            self._rest(change, error)
+            raise _undone(deleted[0], error) from None
         for record_set in going:
             if record_set not in in_the_way:
                 await self._delete(record_set)
 
     def _rest(self, change: NameChange, error: ServiceError) -> None:
         """Remember a refusal after which the engine would soon send the same again."""
-        if error.forbidden or any(each.cause is Cause.OTHER for each in error.refusals):
+        causes = {Cause.OTHER, Cause.MALFORMED} if self._unanswered else {Cause.OTHER}
+        if error.forbidden or any(each.cause in causes for each in error.refusals):
             self.known.refused[change.after] = self._now() + REST_SECONDS, replace(error)
 
     def _check_rested(self, change: NameChange) -> None:
@@ -81,11 +86,14 @@ class ZoneWriter:
     def _now(self) -> float:
         return self.api.budgets.clock.monotonic()
 
-    async def _restore(self, deleted: list[ListedSet]) -> None:
-        """Put record sets back whose successor Azure refused. The name would otherwise stay without an answer."""
+    async def _restore(self, deleted: list[ListedSet]) -> bool:
+        """Put record sets back whose successor Azure refused. Return True if one of them answers again."""
+        is_back = False
         for record_set in deleted:
             with suppress(ServiceError):
                 await self._put(record_set, record_set, is_new=True)
+                is_back = True
+        return is_back
 
     async def _put(
         self, record_set: RecordSet, old: ListedSet | None, *, is_new: bool, displaces: bool = False
@@ -97,18 +105,43 @@ class ZoneWriter:
         path = self.api.path(self.zone_id, key)
         request = ApiRequest("PutRecordSet", "PUT", path, body=content, zone=self.zone_id, headers=condition)
         alias = bool(alias_of(record_set))
-        await self.api.write(request, partial(write_error, key=key, creates=is_new, alias=alias, displaces=displaces))
+        refuse = partial(write_error, key=key, creates=is_new, alias=alias, displaces=displaces)
+        await self._write(request, refuse, PUT_BACK_TRIES if record_set is old else TRIES)
         self.has_written = True
 
     async def _delete(self, old: ListedSet) -> None:
         path = self.api.path(self.zone_id, old.key)
         request = ApiRequest("DeleteRecordSet", "DELETE", path, zone=self.zone_id, headers={"If-Match": old.etag})
-        status = await self.api.write(request, partial(write_error, key=old.key, creates=False, alias=False))
+        status = await self._write(request, partial(write_error, key=old.key, creates=False, alias=False))
         if self.known.keys is not None:
             self.known.keys.discard(old.key)
         if status == HTTPStatus.NO_CONTENT:  # it did not exist
             raise refused(old.key, Cause.STALE, CHANGED)
         self.has_written = True
+
+    async def _write(self, request: ApiRequest, refuse: Callable[[Problem], ServiceError], most: int = TRIES) -> int:
+        """Make a call. Once a change has begun, repeat it as soon as Azure allows."""
+        budgets = self.api.budget(self.zone_id, Operation.WRITE), self.api.budgets.subscription
+        tries, waited = 0, 0.0
+        while True:
+            try:
+                return await self.api.write(request, refuse)
+            except ServiceError as error:
+                tries += 1
+                if consequence(error).maybe_applied:
+                    self._unanswered = error
+                pause = pause_after(error, tries, most=most, creates="If-None-Match" in request.headers)
+                wait = max(pause or 0, *(budget.stop for budget in budgets))
+                waited += wait
+                if not self.has_written or pause is None or waited > LONGEST_WAIT:
+                    raise
+            await self.api.budgets.clock.sleep(timedelta(seconds=wait))
+
+
+def _undone(old: RecordSet, error: ServiceError) -> ServiceError:
+    """Return the error after a put-back. The engine would retry a passing failure at once, and empty the name again."""
+    message = f"{error.message}; the old record was put back, and the change is tried again later"
+    return refused(old.key, Cause.UNDONE, message) if error.failure in NOT_NOW else error
 
 
 def _check_private(record_set: RecordSet) -> None:

@@ -21,8 +21,8 @@ from libdnsapi.engine.rest.budget import TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.runtime.clock import Clock
-from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.items import DOMAIN, item
+from tests.fakes.jumping_clock import JumpingClock
 
 PROVIDERS = f"/subscriptions/{SUBSCRIPTION}/resourceGroups/{GROUP}/providers/Microsoft.Network"
 PROFILE = f"{PROVIDERS}/trafficManagerProfiles/Shop"
@@ -45,7 +45,7 @@ def scope_of(*, private: bool = False) -> ZoneScope:
     return ZoneScope(SUBSCRIPTION, GROUP, private)
 
 
-class RacingClock(FakeClock):
+class RacingClock(JumpingClock):
     """A minute passes at each look, so that no budget waits."""
 
     def monotonic(self) -> float:

@@ -84,8 +84,6 @@ def test_an_alias_waits_for_a_record_set_that_it_refers_to(target: str, names: t
 @pytest.mark.parametrize(
     ("type_", "properties", "why"),
     [
-        ("A", {"ARecords": []}, "it has no values"),
-        ("CNAME", {}, "it has no values"),
         (
             "A",
             {"aRecords": [{"ipv4Address": "192.0.2.1"}], "isAutoRegistered": True},

@@ -26,6 +26,7 @@ from tests.azure_controller.builders import PROFILE
         (404, "ResourceGroupNotFound", "", Failure.NO_SUCH_ZONE),
         (404, "SubscriptionNotFound", "", Failure.ACCESS_DENIED),
         (409, "Conflict", "Another operation is pending.", Failure.PRIOR_REQUEST_NOT_COMPLETE),
+        (409, "Conflict", "Operation group '|CNAME|www' already has 1 queued.", Failure.PRIOR_REQUEST_NOT_COMPLETE),
         (429, "RetryableErrorDueToAnotherOperation", "", Failure.PRIOR_REQUEST_NOT_COMPLETE),
         (429, "Throttled", "", Failure.THROTTLED),
         (401, "ExpiredAuthenticationToken", "", Failure.ACCESS_DENIED),

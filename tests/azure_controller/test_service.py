@@ -137,8 +137,8 @@ async def test_a_refusal_says_whether_a_call_changed_something(before: list[Json
     assert raised.value.wrote_nothing == (not before)
 
 
-@pytest.mark.parametrize(("calls", "failure"), [(0, Failure.THROTTLED), (1, Failure.UNKNOWN_OUTCOME)])
-async def test_a_failure_after_the_first_call_of_a_name_has_an_unknown_outcome(calls: int, failure: Failure) -> None:
+@pytest.mark.parametrize("calls", [0, 1])
+async def test_throttling_that_does_not_end_says_whether_a_part_was_written(calls: int) -> None:
     azure, passed = without_sockets(), []
     await azure.change([], a("www"))
     old = (await azure.read())["www A"]
@@ -151,7 +151,7 @@ async def test_a_failure_after_the_first_call_of_a_name_has_an_unknown_outcome(c
     azure.before_calls(throttle)
     with pytest.raises(ServiceError) as raised:
         await azure.change([old], cname("www"))
-    assert raised.value.failure is failure
+    assert (raised.value.failure, raised.value.wrote_a_part) == (Failure.THROTTLED, bool(calls))
 
 
 async def test_a_record_set_without_an_etag_is_never_changed() -> None:

@@ -23,6 +23,7 @@ PACKAGES = {
     "history": "libdnsapi.engine._history",
     "core": "core_controller.zoneunit",
     "dns": "libdnsapi.dns",
+    "azure": "azure_controller",
     "route53": "route53_controller",
     "bridge": "bridge_controller",
 }

@@ -512,6 +512,20 @@
   new: ''
   provider: route53
 
+# Azure
+- rule: Azure's refused call is repeated while the name is empty
+  story: test_the_old_record_comes_back_when_azure_is_no_longer_busy
+  function: azure.retries:pause_after
+  old: if tries < most
+  new: if False
+  provider: azure
+- rule: Azure's emptied record set stays ours
+  story: test_a_record_set_that_azure_has_emptied_is_repaired
+  function: azure.records:_why_foreign
+  old: if type_ not in FIELDS
+  new: if len(properties) == 1
+  provider: azure
+
 # Child Zones
 - rule: A deleted child waits for its delegation
   story: test_a_child_keeps_its_hosted_zone_while_a_paused_parent_delegates_to_it

@@ -5,6 +5,7 @@ from typing import Self
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject
+from tests.simulation.actors.azure import Azure
 from tests.simulation.actors.bridge import Bridge
 from tests.simulation.actors.child import Child
 from tests.simulation.actors.external_dns import ExternalDns
@@ -25,6 +26,7 @@ class Cluster:
     def __init__(self, stage: Stage, parameters: JsonObject) -> None:
         self.world = world = World(stage, parameters)
         self.tenants, self.owner, self.stranger = Tenants(world), Owner(world), Stranger(world)
+        self.azure = Azure(world)
         self.provider, self.machine = FaultyProvider(world), Machine(world)
         self.external_dns, self.child, self.bridge = ExternalDns(world), Child(world), Bridge(world)
         self.time = stage

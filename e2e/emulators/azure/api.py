@@ -71,6 +71,8 @@ def _route(world: World, request: Request) -> Result:
         raise ApiError(404, "ParentResourceNotFound", f"Parent resource '{domain}' not found.", wrapped=True)
     if not name:
         return _page(world, request, [zone.sets[key] for key in sorted(zone.sets)])
+    if request.method != "GET" and world.next_writes and (refusal := world.next_writes.popleft()):
+        raise refusal
     return _record_call(request, zone, name, type_)
 
 

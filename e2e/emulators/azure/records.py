@@ -49,6 +49,7 @@ def delete(zone: Zone, name: str, type_: str, headers: Mapping[str, str]) -> tup
     if name == "@" and type_ in {"NS", "SOA"}:  # [records]
         raise _bad("The record sets of the zone itself cannot be deleted.")
     del zone.sets[name.lower(), type_]
+    zone.empty_aliases(old["id"])
     return 200, None
 
 

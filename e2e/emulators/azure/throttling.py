@@ -26,16 +26,22 @@ def admit(world: World, method: str, operation: str, zone: str, *, private: bool
     tokens, filled_at = world.buckets.get(method, (size, now))
     tokens = min(size, tokens + (now - filled_at) * rate)
     if tokens < 1:
-        raise _throttled("SubscriptionRequestsThrottled", 1)
+        raise throttled("SubscriptionRequestsThrottled", 1)
     world.buckets[method] = tokens - 1, now
     recent = world.recent[operation, zone, str(private)]
     while recent and recent[0] <= now - 60:
         recent.popleft()
     if len(recent) >= PER_MINUTE[operation][private]:
-        raise _throttled("Throttled", recent[0] + 60 - now)
+        raise throttled("Throttled", recent[0] + 60 - now)
     recent.append(now)
 
 
-def _throttled(code: str, seconds: float) -> ApiError:
+def throttled(code: str, seconds: float) -> ApiError:
+    """Return the answer that asks for a pause."""
     message = f"Too many requests for subscription '{SUBSCRIPTION}'."
     return ApiError(429, code, message, wrapped=True, headers={"Retry-After": str(ceil(seconds))})
+
+
+def busy() -> ApiError:
+    """Return the answer to a write while an earlier one is still queued [report: dnscontrol 4363]."""
+    return ApiError(409, "Conflict", "Another operation is pending for requested object.")

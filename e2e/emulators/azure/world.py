@@ -66,6 +66,12 @@ class Zone:
         self.sets[name.lower(), type_] = {**fields, "properties": {"fqdn": fqdn, **own, **properties}}
         return self.sets[name.lower(), type_]
 
+    def empty_aliases(self, target: str) -> None:
+        """Empty the aliases to a resource that is gone. Their ETags stay [report: terraform-provider-azurerm 9044]."""
+        for (_, type_), listed in self.sets.items():
+            if listed["properties"].get("targetResource", {}).get("id", "").lower() == target.lower():
+                listed["properties"] |= {"targetResource": {}} | ({} if type_ == "CNAME" else {f"{type_}Records": []})
+
 
 @dataclass
 class World:
@@ -79,6 +85,8 @@ class World:
     """A larger $top is refused [assumed]."""
     may_list_zones: bool = True
     may_write: bool = True
+    next_writes: deque[ApiError | None] = field(default_factory=deque)
+    """The refusals of the next writes of record sets. None lets one pass."""
     revoked: bool = False
     """True: the principal gets no more tokens."""
     token_seconds: int = 3600

@@ -14,6 +14,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import Dialect, Guard, Priority, Service
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 from libdnsapi.engine.failures import consequence
+from libdnsapi.engine.zoneunit._alias_targets import follow_targets
 from libdnsapi.engine.zoneunit._marker_survey import is_marker
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.plan._delegations import without_orphans
@@ -91,6 +92,7 @@ class Submission:
                 for batch in queue if atomic else ():
                     self._note_all(all_wait(batch, (), self.dialect))
                 break
+        follow_targets(self.calls, self.items, self.memory, self.dialect)
         removals = unconfirmed(self.accepted, state.deletion_guard)
         guard = counted(state.deletion_guard, self.now, removals, self.action.managed)
         for change_id, groups in ((PARTLY, self.partly), (ANSWERED, self.answered)):
@@ -162,7 +164,8 @@ class Submission:
     def _may_be_partly_applied(self, error: ServiceError) -> bool:
         traits = self.dialect.traits
         is_refusal = error.failure in _REFUSALS and not is_denied(error)
-        return not traits.atomic and (is_refusal or (traits.bulk and not consequence(error).maybe_applied))
+        has_begun = traits.bulk or error.wrote_a_part
+        return not traits.atomic and (is_refusal or (has_begun and not consequence(error).maybe_applied))
 
     def _accepted(self, batch: Batch, change_id: str) -> None:
         if change_id:
@@ -194,6 +197,8 @@ class Submission:
                 return False
         elif batch and (error.failure in _REFUSALS or is_denied(error)):
             return self._refused(batch, error, queue)
+        else:
+            self._note_partly(batch, error)
         if error.failure is Failure.NO_SUCH_ZONE:
             self.memory.zone_in_doubt()
             return False
@@ -216,11 +221,14 @@ class Submission:
         elif error.failure in _REFUSALS or is_denied(error) or error.failure is Failure.UNKNOWN_OUTCOME:
             self.memory.bulk_failed(batch, error, now, self.settings)
 
-    def _refused(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> bool:
-        self.refusals += 1
+    def _note_partly(self, batch: Batch, error: ServiceError) -> None:
         if self._may_be_partly_applied(error):
             self.partly.extend(batch)
             self.memory.names_changed(group.name for group in batch)
+
+    def _refused(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> bool:
+        self.refusals += 1
+        self._note_partly(batch, error)
         isolation = self._isolation(batch, error, queue)
         self._note_all(isolation)
         queue.extendleft(reversed(isolation.batches))

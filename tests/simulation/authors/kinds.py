@@ -1,6 +1,7 @@
 """The kinds of story: the usual one for each provider, and those about what only Route 53 has."""
 
 from tests.simulation.authors.author import Author
+from tests.simulation.authors.azure import AzureAuthor
 from tests.simulation.authors.bridge import BridgeAuthor
 from tests.simulation.authors.delegation import DelegationAuthor
 from tests.simulation.authors.edits import EditsAuthor
@@ -11,6 +12,7 @@ from tests.simulation.world.providers import PROVIDERS
 
 KINDS: dict[str, tuple[str, type[Author]]] = {
     **{provider: (provider, Author) for provider in PROVIDERS},
+    "azure": ("azure", AzureAuthor),
     "bridge": ("bridge", BridgeAuthor),
     "route53-edits": ("route53", EditsAuthor),
     "route53-groups": ("route53", GroupsAuthor),

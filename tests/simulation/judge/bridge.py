@@ -7,26 +7,17 @@ from collections.abc import Container
 from copy import deepcopy
 from dataclasses import replace
 from math import inf
-from typing import Any, NamedTuple
+from typing import Any
 
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.history import _seconds
-from tests.simulation.judge.judge import Judge
-from tests.simulation.judge.objects import Claim, Content, Document, condition
+from tests.simulation.judge.objects import Claim, Document, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
+from tests.simulation.judge.put_backs import PutBackJudge
 from tests.simulation.judge.splits import PUT_BACK, SplitJudge
 from tests.simulation.world.bridge import TTL, WITNESS, SimulatedBridge
 from tests.simulation.world.records import Key, at
 from tests.simulation.world.zone import Write
-
-
-class Before(NamedTuple):
-    """A record set before our last write of it."""
-
-    sent_at: float
-    content: Content
-    owners: set[Claim]
-    is_ours: bool
 
 
 class BridgeOwnership(Ownership):
@@ -47,7 +38,7 @@ class BridgeOwnership(Ownership):
             self._grant(claim, seen, Excuse.MIXED_VALUES)
 
 
-class BridgeJudge(Judge):
+class BridgeJudge(PutBackJudge):
     """Set `server` before the first step."""
 
     TRUSTS_ANSWERS = False
@@ -58,7 +49,6 @@ class BridgeJudge(Judge):
         self.ownership = BridgeOwnership(self.objects, self.zone, self._provider)
         self._splits = SplitJudge(self.objects, self.ownership, self.broken)
         self._ttls: dict[str, int] = {}
-        self._before: dict[Key, Before] = {}
         self._pages: dict[str, list[Document]] = {}
         self._deleted_while_refused: set[Claim] = set()
 
@@ -96,9 +86,7 @@ class BridgeJudge(Judge):
         if write.ours and all(self._is_put_back(write, key) for key in keys):
             self._put_back(write, keys)
             return
-        for key in keys if write.ours else ():
-            owners, is_ours = set(self.ownership.owners[key]), bool(self.ownership.ours_at(key))
-            self._before[key] = Before(write.sent_at, content(at(write.before, key)), owners, is_ours)
+        self._remember(write)
         self.ownership.unfinished = {each.key for each in write.after.values()}
         super().written(write)
         self.ownership.unfinished = ()
@@ -120,19 +108,6 @@ class BridgeJudge(Judge):
             return False
         back, listed = content(at(write.after, key)), content(at(self.ownership.shown_at(write.sent_at), key))
         return back <= before.content or Excuse.PUT_BACK_OF_REPLACED.covers(back <= listed)
-
-    def _put_back(self, write: Write, keys: list[Key]) -> None:
-        """The records are what they were before, also if that was drift. The history has only their deletion."""
-        ownership = self.ownership
-        is_whole = all(content(at(write.after, key)) == self._before[key].content for key in keys)
-        self.history.written(replace(write, ours=is_whole))
-        ownership.note(write, keys)
-        self.last_write = self.objects.now
-        for key in keys:
-            before, records = self._before[key], at(write.after, key)
-            ownership.wrote(records, (claim for claim in before.owners if claim.gone_at == inf))
-            if not before.is_ours or not ownership.owners[key]:
-                ownership.ours -= {record.id for record in records}
 
     def check(self) -> None:
         while self.server.rejected and self.server.rejected[0][0] + PUT_BACK < self.objects.now:

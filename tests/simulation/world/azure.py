@@ -1,8 +1,11 @@
 """Azure's API on the simulated zone, for the adapter's real service. Each record set takes a call of its own."""
 
-from collections.abc import Sequence
+import asyncio
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
+from datetime import timedelta
 from functools import partial
+from math import inf
 from typing import Any
 from urllib.parse import unquote
 
@@ -15,6 +18,7 @@ from tests.azure_controller.builders import RacingClock, scope_of, service_with
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.plain import ACCOUNT, key_of
 from tests.simulation.world.records import DOMAIN, Key, Record, Records, at, remove
+from tests.simulation.world.zone import Write
 
 ZONE_ID = scope_of().zone_id(DOMAIN)
 _FIELDS = {
@@ -38,6 +42,66 @@ class Change:
 
     began: float = 0.0
     creates: Sequence[Key] = ()
+    calls_in_gap: int | None = None
+    """How many record sets were sent since a deletion made room for them. None while the name has an answer."""
+
+
+class SleepingClock(RacingClock):
+    """No budget waits, but a pause between two tries takes its time."""
+
+    async def sleep(self, duration: timedelta) -> None:
+        await asyncio.sleep(duration.total_seconds())
+
+
+class AzureServer:
+    """What Azure keeps beside the records. Call it to get the service of a new process."""
+
+    def __init__(self, calls: Calls) -> None:
+        self._calls, self._zone = calls, calls.zone
+        self.next_busy: tuple[int, float, int] | None = None
+        """How many calls pass in the next gap, then for how long writes are refused, and with which status."""
+        self.refuses_successor = False
+        self.gaps: list[tuple[str, float, float]] = []
+        """A name that was empty when Azure became busy, that time, and its end."""
+        self._busy = -inf, 0
+        self._emptied: dict[Key, tuple[str, Callable[[], bool]]] = {}
+
+    def __call__(self) -> AzureService:
+        fields = {"session": None, "url": "", "token": "", "calls": self._calls, "server": self}
+        real = service_with(SimulatedAzure, SleepingClock(), **fields)
+        return SimulatedService(real.api, ACCOUNT, real.scope, real.budgets)
+
+    def admit(self, key: Key, calls_in_gap: int | None) -> None:
+        """Raise RefusedError if a write meets one of the faults."""
+        now = self._zone.now
+        if self.next_busy and self.next_busy[0] == calls_in_gap:
+            (_, seconds, status), self.next_busy = self.next_busy, None
+            self._busy = now + seconds, status
+            self.gaps.append((key.name, now, now + seconds))
+            self._zone.counts["interrupted changes"] += 1
+        if now < self._busy[0]:
+            raise RefusedError(self._busy[1], "Conflict", "Another operation is pending." * (self._busy[1] == 409))
+        if self.refuses_successor and calls_in_gap is not None:
+            self.refuses_successor = False
+            raise RefusedError(400, "BadRequest", "")
+
+    def empty(self, key: Key, has_owner: Callable[[], bool]) -> None:
+        """Remove all values. Somebody deletes the rest by hand once it has no RecordSet.
+
+        Unlike at Azure and its emulator, the ETag changes: the judge relies on it for the history's old contents.
+        """
+        before = self._zone.records
+        self._emptied[key] = self._zone.new_id(), has_owner
+        after = {id_: each for id_, each in before.items() if each.key != key}
+        self._zone.store(Write(False, self._zone.now, before, after))
+
+    def empty_sets(self, records: Records) -> dict[Key, str]:
+        """Return the ETags of the record sets without values."""
+        free = (key for key in self._emptied if not at(records, key) and not self._zone.obstacle(records, key))
+        return {key: self._emptied[key][0] for key in free if self._emptied[key][1]()}
+
+    def written(self, key: Key) -> None:
+        self._emptied.pop(key, None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,6 +109,7 @@ class SimulatedAzure(RestClient):
     """One resource group with one zone at most."""
 
     calls: Calls
+    server: AzureServer
     change: Change = field(default_factory=Change)
 
     async def _send(self, request: ApiRequest, _token: str) -> tuple[int, bytes]:
@@ -69,7 +134,12 @@ class SimulatedAzure(RestClient):
         key = Key(DOMAIN if name == "@" else f"{name}.{DOMAIN}", type_)
         successors = [each for each in self.change.creates if calls.zone.excludes(each, key)]
         creates = {"PutRecordSet": [key], "DeleteRecordSet": successors}[request.action]
-        await calls.change(partial(self._write, request, key), [key], creates, began=self.change.began)
+        change = self.change
+        in_gap = change.calls_in_gap if request.method == "PUT" else None
+        if in_gap is not None:
+            change.calls_in_gap += 1
+        done = await calls.change(partial(self._write, request, key, in_gap), [key], creates, began=change.began)
+        change.calls_in_gap = 0 if request.method == "DELETE" and successors and at(done.before, key) else None
         return {}
 
     def _shown(self) -> Json:
@@ -95,14 +165,18 @@ class SimulatedAzure(RestClient):
         self._shown()
         visible = self.calls.zone.visible
         self.calls.log.read(visible, None)
-        return {"value": [_listed(at(visible, key)) for key in sorted({each.key for each in visible.values()})]}
+        listed = [_listed(at(visible, key)) for key in sorted({each.key for each in visible.values()})]
+        empty = (_entry(key, etag, {"TTL": 300}) for key, etag in self.server.empty_sets(visible).items())
+        return {"value": [*listed, *empty]}
 
-    def _write(self, request: ApiRequest, key: Key, records: Records) -> None:
+    def _write(self, request: ApiRequest, key: Key, calls_in_gap: int | None, records: Records) -> None:
         self._shown()
+        self.server.admit(key, calls_in_gap)
         zone, there = self.calls.zone, at(records, key)
-        if request.method == "DELETE" and not there:
+        etag = _etag(there) if there else self.server.empty_sets(records).get(key)
+        if request.method == "DELETE" and not etag:
             raise RefusedError(204, "", "")
-        if request.headers.get("If-Match") != (_etag(there) if there else None):
+        if request.headers.get("If-Match") != etag:
             raise RefusedError(412, "PreconditionFailed", "")
         remove(records, there)
         if request.method == "PUT":
@@ -113,21 +187,16 @@ class SimulatedAzure(RestClient):
             sent = request.body["properties"]
             values = sent.get(f"{key.type}Records") or [sent["CNAMERecord"]]
             zone.add(records, key, sent["TTL"], (_value(key.type, each) for each in values))
+        self.server.written(key)
 
 
 class SimulatedService(AzureService):
     """The real service. It only tells the simulated API which calls belong together."""
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
-        self.api.change.began = self.api.calls.zone.now
+        self.api.change.began, self.api.change.calls_in_gap = self.api.calls.zone.now, None
         self.api.change.creates = [key_of(new) for change in batch for new in change.after]
         return await super().submit(zone_id, batch)
-
-
-def connect(calls: Calls) -> AzureService:
-    """Return the service of a new process. Its budgets never run out."""
-    real = service_with(SimulatedAzure, RacingClock(), session=None, url="", token="", calls=calls)
-    return SimulatedService(real.api, ACCOUNT, real.scope, real.budgets)
 
 
 def _etag(records: Sequence[Record]) -> str:
@@ -135,14 +204,17 @@ def _etag(records: Sequence[Record]) -> str:
 
 
 def _listed(records: Sequence[Record]) -> Json:
-    name, type_ = records[0].key.group
+    type_ = records[0].key.type
     values = [
         {"value": [each.value]} if type_ == "TXT" else dict(zip(_FIELDS[type_], each.value.split(), strict=True))
         for each in records
     ]
     content = {"CNAMERecord": values[0]} if type_ == "CNAME" else {f"{type_}Records": values}
-    relative = name.removesuffix(DOMAIN)[:-1] or "@"
-    return {"name": relative, "type": type_, "etag": _etag(records), "properties": {"TTL": records[0].ttl, **content}}
+    return _entry(records[0].key, _etag(records), {"TTL": records[0].ttl, **content})
+
+
+def _entry(key: Key, etag: str, properties: Json) -> Json:
+    return {"name": key.name.removesuffix(DOMAIN)[:-1] or "@", "type": key.type, "etag": etag, "properties": properties}
 
 
 def _value(type_: str, record: Json) -> str:

@@ -93,6 +93,6 @@ PROVIDERS = {
     "ids-only": SimulatedProvider("rfc2136", MemoryDialect(Traits(Guard.PRESENCE, grants_zones=True)), _plain),
     "no-promises": SimulatedProvider("rfc2136", MemoryDialect(Traits(grants_zones=True)), _plain),
     "google": SimulatedProvider("google", GOOGLE, _google, "managedZoneID", id_form="1{:018d}"),
-    "azure": SimulatedProvider("azure", AZURE, lambda zones, _: partial(azure.connect, zones[0]), "zoneID"),
+    "azure": SimulatedProvider("azure", AZURE, lambda zones, _: azure.AzureServer(zones[0]), "zoneID"),
     "bridge": SimulatedProvider("bridge", BRIDGE, lambda zones, _: SimulatedBridge(zones[0])),
 }

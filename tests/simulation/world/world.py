@@ -14,6 +14,7 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, ResourceType
 from libdnsapi.testing.world import ACCOUNTS
 from tests.core_controller.zoneunit.objects import condition, namespace
+from tests.simulation.judge.azure import AzureJudge
 from tests.simulation.judge.bridge import BridgeJudge
 from tests.simulation.judge.judge import Judge
 from tests.simulation.world.calls import Calls
@@ -77,7 +78,7 @@ class World:
         self.api = ApiServer(self.clock)
         self.events = Events()
         deletes_zones = self.parameters.get("zoneDeletionPolicy") == "Delete"
-        new_judge = BridgeJudge if provider.dialect.traits.best_effort else Judge
+        new_judge = {"azure": AzureJudge, "bridge": BridgeJudge}.get(provider.chart, Judge)
         self.judge = new_judge(provider, self.zone, self.child, self.network, deletes_zones=deletes_zones)
         self.zone.logs[self.network], self.child.logs[self.network] = self.judge, self.judge.delegation
         stage.judges.append(self.judge)

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.zoneunit.plan._aliases import is_empty
 from libdnsapi.engine.zoneunit.plan._differences import difference, in_full
 from libdnsapi.engine.zoneunit.plan._marker_proofs import marker_of, needed_markers, proves
 from libdnsapi.engine.zoneunit.plan._ownership import is_marked
@@ -68,6 +69,9 @@ def _shared_conflict(item: Item, observed: RecordSet, context: NameContext, *, s
 
 def _obstacle(item: Item, desired: RecordSet, observed: RecordSet, context: NameContext) -> ConditionValue | None:
     dialect, provider = context.dialect, context.dialect.words.subject
+    if is_empty(observed):
+        message = f"{provider} has a record set without values here, which no RecordSet owns. Delete it there."
+        return unprogrammed(item, Reason.PROVIDER_CONFLICT, message)
     if not item.adopts:
         message = (
             f"{provider} already has {shown(observed, dialect)}, which no RecordSet of this Zone owns; this one asks "

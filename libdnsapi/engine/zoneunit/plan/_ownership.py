@@ -18,6 +18,7 @@ from pydantic import JsonValue
 
 from libdnsapi.engine.adapter import Guard, RecordSet
 from libdnsapi.engine.zoneunit.plan import _fingerprints as fingerprints
+from libdnsapi.engine.zoneunit.plan._aliases import is_emptied_in_deletion
 from libdnsapi.engine.zoneunit.plan.names import NameContext, own_mark
 from libdnsapi.engine.zoneunit.snapshot import Item
 
@@ -51,6 +52,7 @@ def own_part(item: Item, observed: RecordSet, context: NameContext) -> RecordSet
     is_deleted_again = fingerprints.replaced(digest) in deleted and not observed.handles
     if is_deleted_again and context.is_shared and item.facts.mark is not None and not item.facts.mark.digest:
         is_deleted_again = _is_as_marked(item, observed, context)  # before the tag, it may have been for drift
+    is_deleted_again |= is_emptied_in_deletion(item, observed, context)
     return observed if digest in intents or is_deleted_again or _is_altered(item, observed, context) else None
 
 
