@@ -169,6 +169,13 @@ class Removals(WireModel):
     count: int
 
 
+class UnansweredRemovals(WireModel):
+    """The record sets that one call without an answer may have deleted, as short hashes."""
+
+    at: datetime
+    record_sets: tuple[str, ...]
+
+
 class DeletionGuard(WireModel):
     """The state of the guard against mass deletion."""
 
@@ -194,6 +201,8 @@ class DeletionGuard(WireModel):
     """Short hashes of the items whose deletion the owner has confirmed."""
     used_token: str = ""
     """The last token that was used. Each token works once."""
+    unanswered: tuple[UnansweredRemovals, ...] = ()
+    """Further deletions in the counting period, which may have been applied."""
 
 
 class Restore(WireModel):

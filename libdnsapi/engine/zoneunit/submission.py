@@ -18,6 +18,7 @@ from libdnsapi.engine.zoneunit._alias_targets import follow_targets
 from libdnsapi.engine.zoneunit._marker_survey import is_marker
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.plan._delegations import without_orphans
+from libdnsapi.engine.zoneunit.plan._unanswered_deletions import after_call
 from libdnsapi.engine.zoneunit.plan._written import Call, event_sentences
 from libdnsapi.engine.zoneunit.plan.actions import Notice, SubmitChanges
 from libdnsapi.engine.zoneunit.plan.deletions import counted, unconfirmed
@@ -95,6 +96,8 @@ class Submission:
         follow_targets(self.calls, self.items, self.memory, self.dialect)
         removals = unconfirmed(self.accepted, state.deletion_guard)
         guard = counted(state.deletion_guard, self.now, removals, self.action.managed)
+        unanswered = [group for call in self.calls if not call.confirmed for group in call.batch]
+        guard = after_call(guard, self.accepted, unanswered, self.now)
         for change_id, groups in ((PARTLY, self.partly), (ANSWERED, self.answered)):
             if groups:
                 self.sent.append(self._change(groups, change_id))

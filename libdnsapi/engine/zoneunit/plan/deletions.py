@@ -12,6 +12,7 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 from libdnsapi.engine._pacing_limits import HOLD_NOTICE_DELAY
+from libdnsapi.engine.zoneunit.plan._unanswered_deletions import maybe_deleted
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
 from libdnsapi.engine.zoneunit.plan.outcomes import short_hash
 from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
@@ -70,10 +71,12 @@ def judge(
         guard = _in_window(guard, case, settings)
     held_items = _still_held(guard, _all_hashes(wanted), case)
     coming = len(case.doomed - confirmed - _all_hashes(wanted))
-    if case.exempt or not (held_items or (wanted and _too_many(_deletions(wanted) + coming, guard, case, settings))):
+    unanswered = maybe_deleted(guard, removals)
+    uncounted = _deletions(wanted) + coming + unanswered
+    if case.exempt or not (held_items or (wanted and _too_many(uncounted, guard, case, settings))):
         return GuardVerdict((*free, *wanted), (), guard.model_copy(update=_NOTHING_HELD))
     if guard.held_since is None or not held_items:
-        deleted = sum(entry.count for entry in guard.removals)
+        deleted = unanswered + sum(entry.count for entry in guard.removals)
         guard = guard.model_copy(update={**_NOTHING_HELD, "held_since": case.now, "deleted": deleted})
     before, guard = guard.held, guard.model_copy(update={"held": tuple(sorted(held_items | _all_hashes(wanted)))})
     token = guard.token if guard.held == before else _token(guard, case)
@@ -129,7 +132,9 @@ def counted(guard: DeletionGuard, now: datetime, count: int, managed: int) -> De
 
 def _in_window(guard: DeletionGuard, case: GuardCase, settings: ZoneUnitSettings) -> DeletionGuard:
     recent = tuple(entry for entry in guard.removals if case.now - entry.at < settings.deletion_window)
-    return guard.model_copy(update={"removals": recent, "managed": guard.managed if recent else 0})
+    unanswered = tuple(entry for entry in guard.unanswered if case.now - entry.at < settings.deletion_window)
+    managed = guard.managed if recent else 0
+    return guard.model_copy(update={"removals": recent, "unanswered": unanswered, "managed": managed})
 
 
 def _too_many(wanted: int, guard: DeletionGuard, case: GuardCase, settings: ZoneUnitSettings) -> bool:

@@ -19,6 +19,7 @@ from libdnsapi.engine.zoneunit.plan._fingerprints import with_fingerprints
 from libdnsapi.engine.zoneunit.plan._halving import next_changes
 from libdnsapi.engine.zoneunit.plan._pacing import collected_shifts, small_changes
 from libdnsapi.engine.zoneunit.plan._pacing import collected_until as collected_until  # noqa: PLC0414 — moved
+from libdnsapi.engine.zoneunit.plan._unanswered_deletions import before_call
 from libdnsapi.engine.zoneunit.plan.actions import Notice, Plan, SubmitChanges, Waiting
 from libdnsapi.engine.zoneunit.plan.batches import first, in_order, pack
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
@@ -97,6 +98,7 @@ def submit(plan: Plan, waiting: Waiting, allowance: Allowance, now: datetime) ->
         return replace(plan, wake_at=earliest(now + allowance.wait, plan.wake_at))
     state = plan.status.state
     state = state.with_changes((*state.pending_record_set_changes, intent(batch, now)))
+    state = state.model_copy(update={"deletion_guard": before_call(state.deletion_guard, batch, now)})
     action = SubmitChanges(waiting.zone_id, batch, waiting.managed)
     notices = (*plan.notices, *overwrite_notices(batch))
     return replace(plan, status=replace(plan.status, state=state), actions=(*plan.actions, action), notices=notices)
