@@ -1,51 +1,80 @@
-"""`make simulate`: plays new stories on all processors until the time is over or a promise breaks."""
+"""`make simulate`: plays new stories on all processors until the time is over, and reports each distinct finding."""
 
 import argparse
 import os
 import secrets
 import sys
 import time
-from collections import Counter
-from concurrent.futures import ProcessPoolExecutor
-from itertools import count, cycle
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from concurrent.futures import FIRST_COMPLETED, Executor, ProcessPoolExecutor, wait
+from functools import partial
+from itertools import count, cycle, islice
+from math import inf
 
 from tests.simulation.authors.kinds import KINDS
-from tests.simulation.search import search
+from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.search import Failure, Search, search
 
-STORIES = 25
-"""For each job."""
-
-
-def play(provider: str, seed: int) -> tuple[Counter[str], str]:
-    """Return what the stories from this seed on had in them, and the report if one broke a promise."""
-    found = search(provider, range(seed, seed + STORIES))
-    return found.counts, found.failure.report() if found.failure else ""
+SHORTENING = 30
+"""Seconds that a long run spends on making the story of one finding shorter."""
 
 
-def main() -> int:
+class Tally:
+    """What the stories of a run had in them."""
+
+    def __init__(self) -> None:
+        self.counts, self.excuses = Counter[str](), Counter[str]()
+        self.findings: dict[str, list[Failure]] = defaultdict(list)
+
+    def add(self, found: Search) -> None:
+        self.counts.update(found.counts)
+        self.excuses.update(found.excuses)
+        if found.failure:
+            self.findings[found.failure.signature].append(found.failure)
+
+    def __str__(self) -> str:
+        counts = (f"{number:,} {what}" for what, number in sorted(self.counts.items()))
+        return f"{', '.join(counts)}, {len(self.findings)} distinct findings"
+
+
+def play(pool: Executor, stories: Iterator[tuple[str, int]], at_once: int, until: float) -> Iterator[Search]:
+    """Yield the result of each story. No story begins after the time `until`, except the first ones."""
+    running = {pool.submit(search, kind, [seed]) for kind, seed in islice(stories, at_once)}
+    while running:
+        done, running = wait(running, return_when=FIRST_COMPLETED)
+        if time.monotonic() < until:
+            running |= {pool.submit(search, kind, [seed]) for kind, seed in islice(stories, len(done))}
+        yield from (each.result() for each in done)
+
+
+def main(arguments: list[str]) -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--minutes", type=float, default=10)
+    parser.add_argument(
+        "--minutes", type=float, default=10, help="0 plays one story, and makes it as short as possible"
+    )
     parser.add_argument("--seed", type=int, default=secrets.randbelow(10**9), help="the first seed; default: a new one")
     parser.add_argument("--provider", choices=KINDS, help="the kind of story; default: all, in turn")
-    options = parser.parse_args()
-    jobs = zip(cycle([options.provider] if options.provider else KINDS), count(options.seed, STORIES))
-    total, began, workers = Counter[str](), time.monotonic(), os.cpu_count() or 1
+    options = parser.parse_args(arguments)
+    kinds = [options.provider] if options.provider else [*KINDS]
+    # Authors choose their variants by remainders of the seed, so each kind needs consecutive seeds.
+    stories = ((kind, options.seed + number // len(kinds)) for kind, number in zip(cycle(kinds), count()))
+    tally, began, workers = Tally(), time.monotonic(), (os.cpu_count() or 1) if options.minutes else 1
     with ProcessPoolExecutor(workers) as pool:
-        running = [pool.submit(play, *next(jobs)) for _ in range(workers + 1)]
-        while running:
-            counts, report = running.pop(0).result()
-            total.update(counts)
-            minutes = (time.monotonic() - began) / 60
-            print(f"{minutes:5.1f} min: {', '.join(f'{number:,} {what}' for what, number in sorted(total.items()))}")
-            if report:
-                print(report)
-                pool.shutdown(cancel_futures=True)
-                return 1
-            if minutes < options.minutes:
-                running.append(pool.submit(play, *next(jobs)))
-    print(f"No promise was broken. The first seed was {options.seed}.")
-    return 0
+        for found in play(pool, stories, workers, began + 60 * options.minutes):
+            tally.add(found)
+            if found.failure or tally.counts["stories"] % 50 == 0:
+                print(f"{(time.monotonic() - began) / 60:5.1f} min: {found.failure or tally}")
+        examples = [min(alike, key=lambda each: len(each.story.steps)) for alike in tally.findings.values()]
+        reports = pool.map(partial(Failure.report, seconds=SHORTENING if options.minutes else inf), examples)
+        for number, (alike, report) in enumerate(zip(tally.findings.values(), reports, strict=True), 1):
+            print(f"\nFinding {number}, in {len(alike)} of the stories: {report}")
+    if options.minutes:
+        print("Stories in which the judge made each exception:")
+        print(*(f"{tally.excuses[each.name]:7,} {each.name}" for each in Excuse), sep="\n")
+    print(f"{tally}. The first seed was {options.seed}.")
+    return 1 if tally.findings else 0
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(sys.argv[1:]))

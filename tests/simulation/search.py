@@ -1,12 +1,17 @@
 """Plays the stories of some seeds until one breaks a promise."""
 
+import re
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from math import inf
 
 from tests.simulation.authors.kinds import KINDS
+from tests.simulation.judge.exceptions import USES
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.story import Story
+
+_WORD = re.compile(r"[A-Za-z][a-z][A-Za-z]*")
 
 
 @dataclass(frozen=True)
@@ -18,9 +23,17 @@ class Failure:
     story: Story
     error: BrokenPromiseError
 
-    def report(self) -> str:
-        """Return the shortest story that breaks this promise, as a test that can be pasted."""
-        story = self.story.shortest(self.error.promise)
+    def __str__(self) -> str:
+        return f"SEED={self.seed} PROVIDER={self.kind} {self.error}"
+
+    @property
+    def signature(self) -> str:
+        """The finding without its names, types and numbers. Two faults that break the same rule can have the same."""
+        return " ".join(word for word in re.split(r"[\s,:()\[\]']+", str(self.error)) if _WORD.fullmatch(word))
+
+    def report(self, seconds: float = inf) -> str:
+        """Return the shortest story found in this time that breaks this promise, as a test that can be pasted."""
+        story = self.story.shortest(self.error.promise, seconds)
         return f"SEED={self.seed} PROVIDER={self.kind}\n{story.play() or self.error}\n\n{story}"
 
 
@@ -29,6 +42,8 @@ class Search:
     """What the stories had in them, and the first failure."""
 
     counts: Counter[str] = field(default_factory=Counter)
+    excuses: Counter[str] = field(default_factory=Counter)
+    """By name: the stories in which the judge made an exception."""
     failure: Failure | None = None
 
 
@@ -38,7 +53,8 @@ def search(kind: str, seeds: Iterable[int]) -> Search:
     found = Search()
     for seed in seeds:
         author = new_author(seed)
-        story = Story(provider, author.options)
+        USES.clear()
+        story = Story(provider if isinstance(provider, str) else provider[seed % len(provider)], author.options)
         simulation = story.begin()
         try:
             with simulation:
@@ -53,4 +69,5 @@ def search(kind: str, seeds: Iterable[int]) -> Search:
             raise
         finally:
             found.counts.update(simulation.world.network.counts, stories=1)
+            found.excuses.update(USES.keys())
     return found

@@ -1,6 +1,8 @@
 """A story as data: it can be played again, made shorter, and printed as a test."""
 
+import time
 from dataclasses import dataclass, field, replace
+from math import inf
 from operator import attrgetter
 from typing import Any
 
@@ -50,11 +52,13 @@ class Story:
             return error
         return None
 
-    def shortest(self, promise: str) -> "Story":
+    def shortest(self, promise: str, seconds: float = inf) -> "Story":
         """Leave out all steps without which the same promise breaks, first many at a time."""
-        story = self
+        story, until = self, time.monotonic() + seconds
         for size in (32, 16, 8, 4, 2, 1, 1):
             for end in range(len(story.steps), 0, -size):
+                if time.monotonic() > until:
+                    return story
                 shorter = replace(story, steps=[*story.steps[: max(0, end - size)], *story.steps[end:]])
                 if (error := shorter.play()) and error.promise == promise:
                     story = shorter
