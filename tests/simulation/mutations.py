@@ -22,6 +22,7 @@ PACKAGES = {
     "engine": "libdnsapi.engine.zoneunit",
     "history": "libdnsapi.engine._history",
     "core": "core_controller.zoneunit",
+    "rfc2136": "rfc2136_controller",
     "dns": "libdnsapi.dns",
     "azure": "azure_controller",
     "route53": "route53_controller",

@@ -1,7 +1,51 @@
-# Safety rules, and the edit that switches each off. `function` begins with engine, core, dns or route53.
+# Safety rules, and the edit that switches each off. `function` begins with a key of PACKAGES in mutations.py.
 # `provider` is a provider or another kind of story (authors/kinds.py).
 # `story` names a test in a file test_*stories.py, for a race that too few random stories have.
 # `seed` is played first, because its story noticed the edit last time. If it no longer does, all seeds from 0 follow.
+
+# Retain, the guard, the pause, and what adapters send and read
+- rule: A misspelt deletion policy deletes nothing
+  function: core.plan.retention:fate_in
+  old: asked == DELETE
+  new: asked != RETAIN
+  provider: rules
+- rule: Retain needs the Zone's permission
+  function: core.plan.retention:_permission
+  old: get(ALLOW_RETAIN_ANNOTATION)
+  new: get(ALLOW_RETAIN_ANNOTATION, PERMITTED)
+  provider: rules
+- rule: The guard counts the deletions of the last ten minutes
+  function: engine.plan.deletions:_too_many
+  old: ' + sum(entry.count for entry in guard.removals)'
+  new: ''
+  provider: rules
+- rule: The guard counts deletions without an answer
+  function: engine.plan._unanswered_deletions:after_call
+  old: ', unanswered, began)'
+  new: ', (), began)'
+  provider: route53
+  story: test_deletions_whose_answer_was_lost_count_for_the_guard
+- rule: The guard counts deletions before the call
+  function: engine.plan.sending:submit
+  old: before_call(state.deletion_guard, batch, now)
+  new: state.deletion_guard
+  provider: rfc2136
+  story: test_deletions_right_before_a_crash_count_for_the_guard
+- rule: A paused zone is not deleted
+  function: engine.plan.cleanup:_delete_zone
+  old: 'if paused(snapshot):'
+  new: 'if False:'
+  provider: rules
+- rule: An update requires the values that were read
+  function: rfc2136.updates:_require
+  old: else standing.values
+  new: else ()
+  provider: rfc2136
+- rule: A name after the end of a page is not absent
+  function: route53.reading:NameReading.take
+  old: last=page.next is None
+  new: last=True
+  provider: route53-gitops
 
 # The stored intent
 - rule: The intent is stored before the call

@@ -10,6 +10,7 @@ from tests.simulation.actors.bridge import Bridge
 from tests.simulation.actors.child import Child
 from tests.simulation.actors.external_dns import ExternalDns
 from tests.simulation.actors.faults import FaultyProvider, Machine
+from tests.simulation.actors.gitops import GitOps
 from tests.simulation.actors.owner import Owner
 from tests.simulation.actors.stranger import Stranger
 from tests.simulation.actors.tenants import Tenants
@@ -29,7 +30,7 @@ class Cluster:
         self.azure = Azure(world)
         self.provider, self.machine = FaultyProvider(world), Machine(world)
         self.external_dns, self.child, self.bridge = ExternalDns(world), Child(world), Bridge(world)
-        self.time = stage
+        self.gitops, self.time = GitOps(world, self.tenants), stage
 
     @property
     def claims(self) -> list[str]:

@@ -1,7 +1,7 @@
 """The few names and values that everybody uses, so that they collide."""
 
 from libdnsapi.api.meta import JsonObject
-from tests.simulation.world.records import DOMAIN, Key, Record
+from tests.simulation.world.records import Key, Record, full_name
 
 NAMESPACES = ("team-a", "team-a", "team-a", "team-b", "dns")
 NAMES = ("www", "api", "mail", "shop")
@@ -25,7 +25,17 @@ _FIELDS = {"A": "addresses", "AAAA": "addresses", "TXT": "values", "NS": "nameSe
 
 
 def key(name: str, type_: str, member: str = "") -> Key:
-    return Key(f"{name}.{DOMAIN}", type_, member)
+    return Key(full_name(owner_name(name)), type_, member)
+
+
+def owner_name(name: str) -> str:
+    """Return a name as a RecordSet's spec has it. Stories write `apex` and `any`, which also fit an object's name."""
+    return {"apex": "@", "any": "*"}.get(name, name)
+
+
+def label(name: str) -> str:
+    """The reverse of `owner_name`."""
+    return {"@": "apex", "*": "any"}.get(name, name)
 
 
 def values(type_: str, series: int, size: int) -> list[str]:

@@ -66,6 +66,9 @@ class FaultyProvider:
 
         self._network.accidents.append(Accident("read", 0, False, happen))
 
+    def list_in_pages(self, size: int) -> None:
+        self._zone.page_size = size
+
     def propagate_in(self, *seconds: float) -> None:
         """Have the next changes take these times in turn."""
         self._zone.propagation = cycle(seconds)

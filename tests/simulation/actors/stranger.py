@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from tests.simulation.actors import contents
 from tests.simulation.world.network import Accident, Request, Route
-from tests.simulation.world.records import Key, Record, Records, Routing, at, beside, remove
+from tests.simulation.world.records import DOMAIN, Key, Record, Records, Routing, at, beside, remove
 from tests.simulation.world.vpcs import VPCS
 from tests.simulation.world.world import World
 from tests.simulation.world.zone import Write
@@ -43,6 +43,9 @@ class Stranger:
             after = {**before, record.id: record._replace(ttl=ttl)}
             self._zone.store(Write(False, self._world.clock.monotonic(), before, after))
 
+    def empty_zone(self) -> None:
+        self._zone.store(Write(False, self._world.clock.monotonic(), self._zone.records, {}))
+
     def associate(self, vpc: str) -> None:
         """Associate a VPC. Another account needs an authorization."""
         zone = self._zone
@@ -72,7 +75,11 @@ class Stranger:
             iter(there or beside(before, key)), Record("", key, 300, "", (("weight", 1),) if key.member else ())
         )
         new = Record("", key, model.ttl, value, routing if routing and action == "put" else model.routing)
-        if not self._zone.id or self._zone.obstacle(before, key, new.ttl, new.routing):
+        if (
+            not self._zone.id
+            or key.group == (DOMAIN, "CNAME")
+            or self._zone.obstacle(before, key, new.ttl, new.routing)
+        ):
             return
         self._change(action, after, new, there)
         self._zone.store(Write(False, self._world.clock.monotonic(), before, after), new_version=new_version)

@@ -127,13 +127,15 @@ class Tenants:
     def recreate(self, claim: str, name: str, *, retain: bool = False) -> None:
         """Delete a RecordSet and create it for another DNS name, as `kubectl replace --force` does."""
         if spec := self._spec(claim):
-            key = _key(claim)
             (self.abandon if retain else self.delete)(claim)
-            for pause in (0.1, 1, 10, 100):
-                self._world.wait(pause)
-                if self._api.read(RECORD_SETS, key) is None:
-                    self._put(key, {**spec, "name": name})
-                    return
+            self.put_when_gone(_key(claim), {**spec, "name": contents.owner_name(name)})
+
+    def put_when_gone(self, key: ObjectKey, spec: JsonObject) -> None:
+        for pause in (0.1, 1, 10, 100):
+            self._world.wait(pause)
+            if self._api.read(RECORD_SETS, key) is None:
+                self.put(key, spec)
+                return
 
     def move(self, claim: str, namespace: str) -> None:
         """Move a record to another namespace, as the manual says."""
@@ -161,10 +163,17 @@ class Tenants:
 
     def _create(self, namespace: str, name: str, type_: str, body: JsonObject, twin: str) -> None:
         member = f"-{body['setIdentifier']}" if "setIdentifier" in body else ""
-        spec = {"zoneRef": ZONE._asdict(), "provider": self._world.reference, "name": name, "type": type_, **body}
-        self._put(ObjectKey(namespace, f"{name}-{type_.lower()}{member}{twin}"), spec)
+        key = ObjectKey(namespace, f"{contents.label(name)}-{type_.lower()}{member}{twin}")
+        self.put(key, self.spec(name, type_, body))
 
-    def _put(self, key: ObjectKey, spec: JsonObject) -> None:
+    def spec(self, name: str, type_: str, body: JsonObject) -> JsonObject:
+        place = {"zoneRef": ZONE._asdict(), "provider": self._world.reference}
+        return {**place, "name": contents.owner_name(name), "type": type_, **body}
+
+    def put(self, key: ObjectKey, spec: JsonObject) -> None:
+        """Create a RecordSet, unless it exists or the API server refuses it."""
+        if (spec["name"], spec["type"]) == ("@", "CNAME"):
+            return
         found = self._api.read(NAMESPACES, ObjectKey("", key.namespace))
         if found is None:
             metadata = {"name": key.namespace, "labels": {"dns": "yes"}, "finalizers": ["kubernetes"]}

@@ -5,7 +5,7 @@ from itertools import product
 from random import Random
 from typing import TypeVar
 
-from tests.simulation.actors.contents import DELEGATING_TYPES, NAMES, NAMESPACES, TYPES
+from tests.simulation.actors.contents import DELEGATING_TYPES, NAMES, NAMESPACES, TYPES, label
 from tests.simulation.actors.stranger import ACTIONS, THEIRS
 from tests.simulation.authors import migration
 from tests.simulation.judge.objects import Claim, Objects
@@ -77,7 +77,7 @@ class Author:
         if chosen := self.one(near, near, published, published, live, claims) or live:
             claim = self.one(*chosen)
             self._namespace, self._claim, self._type = claim.namespace, str(claim), claim.key.type
-            self._name = claim.key.name.partition(".")[0]
+            self._name = label(claim.document["spec"]["name"])
 
     def _main_step(self, objects: Objects) -> Step:
         """Return what somebody does on purpose. The owner soon ends a state in which nothing else can happen."""

@@ -1,16 +1,18 @@
-"""The kinds of story: the usual one for each provider, and those about what only Route 53 has."""
+"""The kinds of story: the usual one for each provider, and those about one subject. Several providers take turns."""
 
 from tests.simulation.authors.author import Author
 from tests.simulation.authors.azure import AzureAuthor
 from tests.simulation.authors.bridge import BridgeAuthor
 from tests.simulation.authors.delegation import DelegationAuthor
 from tests.simulation.authors.edits import EditsAuthor
+from tests.simulation.authors.gitops import GitOpsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
 from tests.simulation.authors.networks import NetworksAuthor
+from tests.simulation.authors.rules import RulesAuthor
 from tests.simulation.authors.sharing import SharingAuthor
 from tests.simulation.world.providers import PROVIDERS
 
-KINDS: dict[str, tuple[str, type[Author]]] = {
+KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     **{provider: (provider, Author) for provider in PROVIDERS},
     "azure": ("azure", AzureAuthor),
     "bridge": ("bridge", BridgeAuthor),
@@ -19,4 +21,8 @@ KINDS: dict[str, tuple[str, type[Author]]] = {
     "route53-shared": ("route53", SharingAuthor),
     "route53-private": ("route53", NetworksAuthor),
     "route53-delegation": ("route53", DelegationAuthor),
+    "rules": (("cloudflare", "google", "azure"), RulesAuthor),
+    "route53-rules": ("route53", RulesAuthor),
+    "gitops": (("google", "rfc2136", "cloudflare", "azure"), GitOpsAuthor),
+    "route53-gitops": ("route53", GitOpsAuthor),
 }

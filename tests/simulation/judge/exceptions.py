@@ -7,7 +7,7 @@ from collections import Counter
 from enum import Enum, unique
 
 USES = Counter[str]()
-"""By name: how often this process has made each exception."""
+"""By name: how often the judge has made each exception in the present story."""
 
 
 @unique
@@ -43,7 +43,7 @@ class Excuse(Enum):
     GAP_BETWEEN_NAMESPACES = "No deletion waits for a successor in another namespace."
     HEALTH_CHECK_RETRIED = "A member with a missing health check is tried again for ever."
     WAITS_BEHIND_RETAIN = "A successor waits while its predecessor's deletion policy is misspelt or not permitted."
-    DS_WAITS_BEHIND_NS = "A new DS waits while the deletion of its NS is held or paused."
+    DS_WAITS_BEHIND_NS = "A new DS waits while the deletion of its NS is held."
     MEMBERS_CONFLICT_IN_PAUSE = "A member conflicts with what a pause holds back."
 
     # Another design would avoid these. Add none: keep a new fault in test_known_faults.py.

@@ -1,13 +1,14 @@
 """Checks the seven promises. It shares no code with the planners, and sees only objects and the provider's log."""
 
 from collections import deque
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 from datetime import datetime
 from math import inf
 
 from libdnsapi.testing.clock import START
 from tests.simulation.judge import delegation, groups, sharing, statuses
 from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.judge.guard import GuardJudge
 from tests.simulation.judge.history import HistoryJudge
 from tests.simulation.judge.networks import NetworkJudge
 from tests.simulation.judge.objects import Claim, Document, Objects, condition
@@ -17,7 +18,6 @@ from tests.simulation.judge.shifts import half_shifts
 from tests.simulation.judge.writes import Finding, KeyWrite
 from tests.simulation.judge.zones import ZoneJudge
 from tests.simulation.world.network import Network
-from tests.simulation.world.process import MOST_DELETIONS
 from tests.simulation.world.providers import SimulatedProvider
 from tests.simulation.world.records import Records, at
 from tests.simulation.world.zone import Write, Zone
@@ -54,6 +54,7 @@ class Judge:
         self.networks = NetworkJudge(zone, self.objects, self.zone, self.broken)
         self.delegation = delegation.DelegationJudge(child, self.objects, self.broken, deletes=deletes_zones)
         self.history = HistoryJudge(provider.dialect.traits.guard, network, self.broken)
+        self._guard = GuardJudge(self.objects, self.broken)
         self._propagation = Propagation(self.objects)
         self.last_write = 0.0
         """When we last wrote anything but a reminder."""
@@ -85,7 +86,7 @@ class Judge:
         self.history.check_end()
         self.check()
 
-    def read(self, shown: Records, names: Collection[str] | None) -> None:
+    def read(self, shown: Records, names: Container[str] | None) -> None:
         in_doubt = any(since <= self.objects.now - IN_DOUBT for since in self._unanswered)
         self.ownership.read(shown, names, in_doubt=in_doubt)
         sharing.disown_unknown_contents(self.objects, self.ownership)
@@ -110,8 +111,8 @@ class Judge:
         guarded = not Excuse.ZONE_DELETED_UNGUARDED.covers(is_ending and any(part.deletes for part in ours))
         for part in ours:
             self._found((*part.findings(guarded=guarded), *groups.joins(part), *half_shifts(part)))
-        if guarded and sum(part.is_unconfirmed_deletion for part in ours) > MOST_DELETIONS:
-            self.broken("Every deletion was asked for", "too many record sets went at once without a confirmation")
+        if guarded:
+            self._guard.written(ours)
         self.ownership.note(write, [part.key for part in ours])
         for part in ours:
             self.last_write = self.objects.now
@@ -183,7 +184,7 @@ class Judge:
         if claim not in owners:
             return
         owners.remove(claim)
-        if claim.may_be_retained:
+        if self.objects.may_have_retained(claim):
             self.ownership.ours -= {record.id for record in left}
         elif left and not owners:
             self.broken("No orphan", f"{claim} is gone, and its record is not: {left[0]}")
@@ -203,10 +204,8 @@ class Judge:
         self._has_changes = bool(changes)
         if not changes:
             self.ownership.without_ids.clear()
-        held = status.get("zone", {}).get("heldDeletions")
+        self._guard.unit_changed(unit, gone=gone)
         for claim in self.objects.claims.values():
-            if held and claim.deleting:
-                claim.tokens.add(held["token"])
             may_be_created = not claim.was_programmed and not self.objects.noticed(claim.deleted_at, self.objects.now)
             may_be_written = self.ownership.ours_at(claim.key) or not claim.leaves or may_be_created
             if self._unanswered and claim.placed_at < inf and may_be_written:
@@ -225,7 +224,6 @@ class Judge:
             claim.has_digest = "digest" in entry.get("provider", {}).get("state", {})
             if item.get("deletionRequested"):
                 claim.leaves = claim.deleting
-                claim.was_held |= claim.deleting and statuses.is_held(said)
                 continue
             claim.placed_at = min(claim.placed_at, self.objects.now)
             self.ownership.claim_changed(claim)

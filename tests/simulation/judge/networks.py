@@ -49,6 +49,7 @@ class NetworkJudge:
         elif not self._objects.is_late(sent_at):
             self._removable.add(vpc)
             self._ours.add(vpc)
+            self._judge.respect_the_pause(f"{vpc} was added", sent_at)
         elif vpc not in {*self._zone.vpcs, *self._zone.authorized}:  # what we had revoked comes back as a stranger's
             self._ours.discard(vpc)
 
@@ -57,6 +58,7 @@ class NetworkJudge:
         if sent_at is None or self._objects.is_late(sent_at):
             return
         self._removed_at[vpc] = self._objects.now
+        self._judge.respect_the_pause(f"{vpc} was removed", sent_at)
         lists = [each for each in self._objects.believable(self._lists, sent_at) if vpc not in each]
         if vpc not in self._removable or self._judge.is_shared(sent_at):
             self._broken("Strangers are safe", f"the association of {vpc} was removed, which others may need")

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.world.network import Network
-from tests.simulation.world.records import DOMAIN, MISSING_CHECK, Key, Record, Routing, routed
+from tests.simulation.world.records import MISSING_CHECK, Key, Record, Routing, full_name, routed
 
 Document = dict[str, Any]
 Content = frozenset[tuple[int, str]]
@@ -53,13 +53,14 @@ class Claim:
     kept_since: float = inf
     """When the Zone listed its uid in `keep-records`."""
     may_be_deleted: bool = False
-    """It was being deleted without Retain at some time."""
+    """It was being deleted with the policy Delete at some time."""
     may_be_retained: bool = False
     leaves: bool = False
     """The ledger asks for its deletion."""
     was_programmed: bool = False
     has_digest: bool = False
     """Its entry in the ledger names the content that it wrote."""
+    is_held: bool = False
     was_held: bool = False
     tokens: set[str] = field(default_factory=set)
     """The tokens for held deletions that were shown since its deletion."""
@@ -78,6 +79,10 @@ class Claim:
     @property
     def deleting(self) -> bool:
         return self.deleted_at < inf
+
+    @property
+    def deletion_policy(self) -> str:
+        return _annotation(self.document, "deletion-policy") or "Delete"
 
     @property
     def retains_nothing(self) -> bool:
@@ -112,7 +117,7 @@ class Objects:
         self.former: list[Claim] = []
         self.zone: Document = {}
         self.zone_deleted_at = inf
-        self._permits_retain_since = inf
+        self._retain_permissions = [(-inf, False)]
         self.policies: list[tuple[float, str]] = []
         """Since when other namespaces may write which names."""
         self.pauses = [(-inf, False)]
@@ -148,7 +153,7 @@ class Objects:
 
     def admissions(self, claim: Claim, since: float) -> list[bool]:
         """Return what each policy since this time says about a claim."""
-        name = claim.key.name.removesuffix(f".{DOMAIN}")
+        name = claim.document["spec"]["name"]
         is_owners = claim.namespace == "dns"
         return [is_owners or bool(re.fullmatch(each, name)) for each in self.believable(self.policies, since)]
 
@@ -158,12 +163,25 @@ class Objects:
 
     def retained_since(self, claim: Claim) -> float:
         """Return since when a claim asks for Retain and may do so, or the Zone's owner keeps its record."""
-        permitted_since = 0 if claim.namespace == "dns" else self._permits_retain_since
-        return min(claim.kept_since, max(claim.retains_since, permitted_since))
+        since, is_permitted = (0, True) if claim.namespace == "dns" else self._retain_permissions[-1]
+        return min(claim.kept_since, max(claim.retains_since, since if is_permitted else inf))
+
+    def may_have_retained(self, claim: Claim) -> bool:
+        """Return True if a deleted claim has asked to keep its record, and may have had the permission."""
+        is_owners = claim.namespace == "dns" or claim.kept_since < inf
+        return claim.may_be_retained and (is_owners or any(self.believable(self._retain_permissions, claim.deleted_at)))
+
+    def is_undecided(self, claim: Claim) -> bool:
+        """Return True for a deleted claim whose deletion policy is misspelt or not permitted."""
+        return claim.deleting and claim.deletion_policy != "Delete" and self.retained_since(claim) == inf
+
+    def is_paused(self, sent_at: float) -> bool:
+        """Return True if the pause forbids a call that was sent at this time."""
+        return all(self.believable(self.pauses, sent_at))
 
     def claim_changed(self, document: Document) -> Claim:
         metadata, spec = document["metadata"], document["spec"]
-        key = Key(f"{spec['name']}.{DOMAIN}", spec["type"], spec.get("setIdentifier", ""))
+        key = Key(full_name(spec["name"]), spec["type"], spec.get("setIdentifier", ""))
         new = Claim(metadata["namespace"], metadata["name"], key, "adoption" in spec)
         claim = self.claims.setdefault((new.namespace, new.name), new)
         adoption = spec.get("adoption", {})
@@ -175,11 +193,11 @@ class Objects:
         content = frozenset((spec["ttl"], routed(value, _routing(spec))) for value in values)
         claim.versions.setdefault(metadata["generation"], Version(self.now, content))
         claim.document = document
-        retains = _annotation(document, "deletion-policy") == "Retain"
+        retains = claim.deletion_policy == "Retain"
         claim.retains_since = min(claim.retains_since, self.now) if retains else claim.kept_since
         if "deletionTimestamp" in metadata:
             claim.deleted_at = min(claim.deleted_at, self.now)
-            claim.may_be_deleted |= not retains
+            claim.may_be_deleted |= claim.deletion_policy == "Delete"
             claim.may_be_retained |= retains
         return claim
 
@@ -199,12 +217,11 @@ class Objects:
             (self.policies, pattern),
             (self.pauses, _annotation(document, "paused") == "true"),
             (self.permissions, _annotation(document, "allow-adoption") == "true"),
+            (self._retain_permissions, _annotation(document, "allow-retain") == "true"),
             (self.removals, json.loads(_annotation(document, "remove-markers") or "{}").get("txtOwnerId", "")),
         ):
             if not history or history[-1][1] != value:
                 history.append((self.now, value))
-        permits = _annotation(document, "allow-retain") == "true"
-        self._permits_retain_since = min(self._permits_retain_since, self.now) if permits else inf
         kept = _annotation(document, "keep-records").split(",")
         for claim in (each for each in self.claims.values() if each.document["metadata"]["uid"] in kept):
             claim.kept_since, claim.may_be_retained = min(claim.kept_since, self.now), True

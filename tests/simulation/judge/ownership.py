@@ -1,7 +1,8 @@
 """Who owns which record, worked out from the provider's log and the objects alone."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Container, Iterable
+from itertools import takewhile
 from math import inf
 
 from libdnsapi.engine.adapter import Guard
@@ -34,8 +35,8 @@ class Ownership:
         self.records: Records = {}
         self.markers = Markers()
         self._reads: list[tuple[float, Records]] = [(-inf, {})]
-        self._read_at: dict[str, list[float]] = defaultdict(list)
-        """By name; "" stands for the whole zone."""
+        self._read_at: list[tuple[float, Container[str] | None]] = []
+        """When we read which names. None stands for the whole zone."""
         self.history: dict[Key, list[tuple[float, Content]]] = defaultdict(list)
         self.written_at: dict[Key, list[float]] = defaultdict(list)
         self.last_written_at: dict[Key, float] = {}
@@ -66,7 +67,12 @@ class Ownership:
         return next(shown for read_at, shown in reversed(self._reads) if read_at <= time)
 
     def was_read(self, name: str, since: float, until: float) -> bool:
-        return any(since <= time <= until for time in (*self._read_at[name], *self._read_at[""]))
+        recent = takewhile(lambda read: read[0] >= since, reversed(self._read_at))
+        return any(time <= until and (names is None or name in names) for time, names in recent)
+
+    def differs(self, claim: Claim) -> bool:
+        """Return True unless the provider has exactly what a claim asks for."""
+        return content(at(self.records, claim.key)) != claim.contents[-1]
 
     def ours_at(self, key: Key) -> list[Record]:
         return [record for record in at(self.records, key) if record.id in self.ours]
@@ -128,12 +134,11 @@ class Ownership:
         self.own_contents.pop(key, None)
         self.without_ids = {each for each in self.without_ids if each[0] != key}
 
-    def read(self, shown: Records, names: Collection[str] | None, *, in_doubt: bool) -> None:
+    def read(self, shown: Records, names: Container[str] | None, *, in_doubt: bool) -> None:
         kept = {id_: each for id_, each in self.shown.items() if names is not None and each.key.name not in names}
         new = {id_: each for id_, each in shown.items() if names is None or each.key.name in names}
         self._reads.append((self._objects.now, kept | new))
-        for name in [""] if names is None else names:
-            self._read_at[name].append(self._objects.now)
+        self._read_at.append((self._objects.now, names))
         for claim in self._objects.claims.values():
             if claim.placed_at < inf and (names is None or claim.key.name in names):
                 self._offer(claim, in_doubt=in_doubt)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from math import inf
 
-from tests.simulation.judge import groups
+from tests.simulation.judge import groups, refusals
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.markers import marker_names
 from tests.simulation.judge.objects import COMPARISON, REACTION, Claim, Document, Objects, condition
@@ -12,11 +12,7 @@ from tests.simulation.judge.shifts import waits_for_sibling
 from tests.simulation.judge.writes import Finding
 from tests.simulation.world.records import Key, at
 
-REFUSALS = frozenset({"ProviderInvalidRequest", "ExternalResourceNotFound", "ExternalResourceMismatch"})
-
-
-def is_held(said: Document) -> bool:
-    return "unusually many" in said["message"]
+DEFERRED = "ProviderChangeDeferred"
 
 
 def false_claims(claim: Claim, ownership: Ownership, since: float) -> Iterator[Finding]:
@@ -58,13 +54,15 @@ def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     accepted, programmed = claim.condition("Accepted"), claim.condition("Programmed")
     if accepted.get("observedGeneration") != max(claim.versions) and not claim.deleting:
         return False
-    if "paused" in programmed["message"] or accepted["reason"] == "ZoneNotResolved":
+    if accepted["reason"] == "ZoneNotResolved" or (programmed["reason"] == DEFERRED and objects.pauses[-1][1]):
         return not objects.zone or objects.pauses[-1][1]
     if claim.deleting:
-        return _may_wait(claim, objects)
+        return _may_wait(claim, objects, ownership)
     if accepted["reason"] == "RecordSetConflict":
         others = (each for each in objects.claims.values() if each.key.name == claim.key.name and each is not claim)
         return any(claim.is_preview or not other.is_preview for other in others)
+    if accepted["reason"] == "NotAllowedByZone":
+        return refusals.is_not_allowed(claim, objects)
     return accepted["status"] == "False" or _has_result(claim, programmed, objects, ownership)
 
 
@@ -77,12 +75,13 @@ def _has_result(claim: Claim, programmed: Document, objects: Objects, ownership:
         return _lacks_marker(claim, objects, ownership)
     if reason == "ProviderConflict":
         return _has_obstacle(claim, objects, ownership)
-    if "Waiting for an NS record" in programmed["message"]:
-        return claim.key.type == "DS" and _lacks_delegation(Key(claim.key.name, "NS"), objects, ownership)
-    if "Another RecordSet of this Zone is recorded" in programmed["message"]:
-        is_blocked = any(old.key == claim.key and _waits_to_retain(old) for old in objects.at(claim.key.name))
-        return _follows_a_deletion(claim, objects) or Excuse.WAITS_BEHIND_RETAIN.covers(is_blocked)
-    return programmed["status"] == "True" or reason in REFUSALS or _follows_a_deletion(claim, objects)
+    if reason in refusals.REFUSALS:
+        return refusals.is_true(reason, claim, objects, ownership)
+    if reason == DEFERRED:
+        is_orphan = claim.key.type == "DS" and _lacks_delegation(Key(claim.key.name, "NS"), objects, ownership)
+        is_blocked = any(old.key == claim.key and objects.is_undecided(old) for old in objects.at(claim.key.name))
+        return is_orphan or Excuse.WAITS_BEHIND_RETAIN.covers(is_blocked)
+    return programmed["status"] == "True" or _follows_a_deletion(claim, objects)
 
 
 def _has_obstacle(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
@@ -114,32 +113,27 @@ def _lacks_marker(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
 
 
 def _lacks_delegation(key: Key, objects: Objects, ownership: Ownership) -> bool:
-    """Return True if there is no NS record, or only one whose deletion is held or paused."""
-    going = [owner.condition("Programmed") for owner in ownership.owners[key] if owner.deleting]
-    waits = any(is_held(said) or objects.pauses[-1][1] for said in going)
+    """Return True if there is no NS record, or only one whose deletion is held."""
+    waits = any(owner.is_held for owner in ownership.owners[key])
     return not at(ownership.records, key) or Excuse.DS_WAITS_BEHIND_NS.covers(waits)
 
 
-def _may_wait(claim: Claim, objects: Objects) -> bool:
-    """A deletion may wait for a confirmation, for the permission to retain, and for a successor."""
-    said = (claim.condition("Accepted"), claim.condition("Programmed"))
-    if claim.kept_since < inf:
-        return False
-    if is_held(said[1]):
-        return not claim.is_preview and "heldDeletions" in objects.zone["status"]
-    if _waits_to_retain(claim):
-        return True
-    if said[0]["reason"] == "OwnerStateNotResolved":  # Retain, or its permission, ended after core had acted on it
+def _may_wait(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
+    """A deletion may wait for a confirmation, for a valid deletion policy, and for a successor."""
+    accepted, programmed = (claim.condition(type_)["reason"] for type_ in ("Accepted", "Programmed"))
+    if accepted == "OwnerStateNotResolved":
         return Excuse.RETAIN_WITHDRAWN.covers(claim.may_be_retained and objects.retained_since(claim) == inf)
-    others = [new for new in objects.at(claim.key.name) if new.namespace == claim.namespace and new is not claim]
-    is_named = any(f"{new} " in said[1]["message"] for new in others)
-    has_successor = any(not new.deleting or Excuse.SUCCESSOR_IS_DELETED.covers(_waits_to_retain(new)) for new in others)
-    return is_named and has_successor and objects.zone_deleted_at == inf
-
-
-def _waits_to_retain(claim: Claim) -> bool:
-    """Return True for a deleted claim that keeps its name until the Zone permits Retain."""
-    return claim.deleting and claim.retains_since < inf and claim.condition("Accepted")["reason"] == "NotAllowedByZone"
+    if accepted in {"NotAllowedByZone", "DeniedByPolicy"} and objects.is_undecided(claim):
+        return True
+    if claim.kept_since < inf or programmed != DEFERRED:
+        return False
+    if claim.is_held:
+        return not claim.is_preview and "heldDeletions" in objects.zone["status"]
+    others = (new for new in objects.at(claim.key.name) if new.namespace == claim.namespace and new is not claim)
+    successors = (new for new in others if new.key.group == claim.key.group or ownership.excludes(new.key, claim.key))
+    return objects.zone_deleted_at == inf and any(
+        not new.deleting or Excuse.SUCCESSOR_IS_DELETED.covers(objects.is_undecided(new)) for new in successors
+    )
 
 
 def _follows_a_deletion(claim: Claim, objects: Objects) -> bool:

@@ -103,7 +103,7 @@ class KeyWrite:
         yield from self.respects_the_pause()
 
     def respects_the_pause(self) -> Iterator[Finding]:
-        if all(self.objects.believable(self.objects.pauses, self.write.sent_at)):
+        if self.objects.is_paused(self.write.sent_at):
             yield "One owner", f"{self.key} was written while the Zone was paused"
 
     def _strangers_are_safe(self) -> Iterator[Finding]:

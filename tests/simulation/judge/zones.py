@@ -27,6 +27,14 @@ class ZoneJudge:
         """True if the zone has the tag, or a class asked for it."""
         return self.shared_at < inf or self._was_asked_for
 
+    def has_refused(self, name: str, *, since: float) -> bool:
+        """Return True if the provider has refused new content at a name since this time."""
+        return self._zone.refuses.get(name, -inf) >= since
+
+    def respect_the_pause(self, what: str, sent_at: float) -> None:
+        if self._objects.is_paused(sent_at):
+            self._broken("One owner", f"{what} while the Zone was paused")
+
     def class_changed(self, document: Document) -> None:
         self._was_asked_for |= SHARED_TAG in document["spec"]["parameters"].get("tags", ())
 
@@ -39,6 +47,8 @@ class ZoneJudge:
     def deleted(self, write: Write) -> None:
         if write.ours and (not self.deletes or self._objects.zone_deleted_at == inf):
             self._broken("Every deletion was asked for", "nobody asked for the deletion of the zone")
+        if write.ours:
+            self.respect_the_pause("the zone was deleted", write.sent_at)
         is_new = self.shared_at >= write.sent_at - PREPARATION
         if write.ours and self.shared_at < inf and not Excuse.SHARED_JUST_BEFORE_DELETION.covers(is_new):
             self._broken("Strangers are safe", "a shared zone was deleted")
@@ -61,5 +71,6 @@ class ZoneJudge:
             self._shown_shared_at = min(self._shown_shared_at, self._objects.now)
 
     def tags_written(self, sent_at: float) -> None:
+        self.respect_the_pause("the tags were written", sent_at)
         if self.is_shared(sent_at):
             self._broken("Strangers are safe", "the tags of a shared zone were written")

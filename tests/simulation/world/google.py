@@ -13,6 +13,7 @@ from e2e.emulators.google.world import World, Zone
 from google_controller.zones import TOKEN_LABEL
 from libdnsapi.engine.rest.client import ApiRequest
 from tests.simulation.world.calls import Calls
+from tests.simulation.world.pages import Pages
 from tests.simulation.world.plain import record_sets
 from tests.simulation.world.records import DOMAIN, Key, Records, at, plain, remove
 
@@ -25,6 +26,7 @@ class SimulatedGoogle:
     def __init__(self, calls: Calls) -> None:
         self._calls, self._zone = calls, calls.zone
         self.reserved: set[str] = set()
+        self._pages = Pages()
 
     async def call(self, request: ApiRequest, read: Callable[[int, bytes], Any]) -> Any:  # noqa: ANN401 — its result
         try:
@@ -57,10 +59,14 @@ class SimulatedGoogle:
                 id_ = request.path.rpartition("/")[2]
                 return {"id": id_, "status": "done" if zone.now >= float(id_) else "pending"}
             case "ListRecordSets":
-                name = request.query.get("name")
-                self._calls.log.read(zone.visible, None if name is None else [plain(name)])
-                return {"rrsets": [each for each in _listed(zone.visible) if name in {None, each["name"]}]}
+                return self._page(plain(request.query.get("name", "")), request.query.get("pageToken"))
         return shown
+
+    def _page(self, name: str, token: str | None) -> Json:
+        found = {id_: each for id_, each in self._zone.visible.items() if name in {"", each.key.name}}
+        start = Key(*token.split()) if token else None
+        records, end = self._pages.read(self._calls, found, start, [name] if name else None)
+        return {"rrsets": _listed(records)} | ({"nextPageToken": str(end)} if end else {})
 
     def _shown(self, zone_id: str) -> Json:
         zone = self._zone

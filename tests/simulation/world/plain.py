@@ -1,4 +1,4 @@
-"""A `Service` that keeps exactly the promises of its dialect's traits. DNS servers are simulated with it, too."""
+"""A `Service` that keeps exactly the promises of its dialect's traits."""
 
 from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from functools import partial
@@ -72,11 +72,14 @@ class PlainService(Service):
         found = await self._calls.ask(partial(self._read, asked))
         return {name: tuple(each for each in found if each.key.name == name) for name in asked}
 
-    def _read(self, names: Collection[str] | None, *, whole: bool = False) -> list[RecordSet]:
+    def _transfer(self, *, whole: bool) -> Records:
         if whole or not self._traits.versions or self._copy[0] != self._zone.visible_version:
             self._copy = self._zone.visible_version, self._zone.visible
+        return self._copy[1]
+
+    def _read(self, names: Collection[str] | None, *, whole: bool = False) -> list[RecordSet]:
         fails = self._traits.guard is Guard.NONE and self._zone.now < self._zone.empty_until
-        shown = {} if fails else self._copy[1]
+        shown = {} if fails else self._transfer(whole=whole)
         self._calls.log.read(shown, names)
         return record_sets(shown, ids=self._traits.guard is Guard.PRESENCE)
 
@@ -91,15 +94,9 @@ class PlainService(Service):
         return ""
 
     def _by_name(self, change: NameChange, records: Records) -> None:
-        compares = self._traits.guard is Guard.CONTENT
         for old in change.before:
-            # As in RFC 2136, the comparison leaves the TTL out.
-            if compares and {spelled(each) for each in at(records, key_of(old))} != set(old.values):
-                raise self._refused(key_of(old), Cause.STALE)
             remove(records, at(records, key_of(old)))
         for new in change.after:
-            if compares and at(records, key_of(new)):
-                raise self._refused(key_of(new), Cause.STALE)
             self._check(key_of(new), records)
             remove(records, at(records, key_of(new)))
             self._zone.add(records, key_of(new), new.ttl, map(plain, new.values))
@@ -127,6 +124,5 @@ class PlainService(Service):
             raise self._refused(key, Cause.STALE)
 
     def _refused(self, key: Key, cause: Cause) -> ServiceError:
-        self._copy = (0, {})
         refusal = Refusal(key.name, key.type, cause, cause.value, conflict=cause is Cause.STALE)
         return ServiceError(Failure.BATCH_REFUSED, cause.value, refusals=(refusal,))

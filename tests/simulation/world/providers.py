@@ -25,6 +25,7 @@ from tests.simulation.world.cloudflare import SimulatedCloudflare
 from tests.simulation.world.google import SimulatedGoogle
 from tests.simulation.world.plain import ACCOUNT, PlainService
 from tests.simulation.world.records import Key
+from tests.simulation.world.rfc2136 import SimulatedServer
 from tests.simulation.world.route53 import SimulatedRoute53, WatchedService
 
 CHARTS = Path(__file__).parents[3] / "charts/dnsapi/charts"
@@ -74,6 +75,10 @@ def _plain(zones: Sequence[Calls], dialect: Dialect) -> Connect:
     return partial(PlainService, zones[0], dialect)
 
 
+def _rfc2136(zones: Sequence[Calls], dialect: Dialect) -> Connect:
+    return partial(SimulatedServer, zones[0], dialect)
+
+
 def _route53(zones: Sequence[Calls], _: Dialect) -> Connect:
     return partial(WatchedService, SimulatedRoute53(*zones))
 
@@ -89,7 +94,7 @@ def _google(zones: Sequence[Calls], _: Dialect) -> Connect:
 PROVIDERS = {
     "route53": SimulatedProvider("route53", ROUTE53, _route53, "hostedZoneId", id_form="Z{:012d}"),
     "cloudflare": SimulatedProvider("cloudflare", CLOUDFLARE, _cloudflare, "zoneID", has_cloudflares_exclusions=True),
-    "rfc2136": SimulatedProvider("rfc2136", Rfc2136Dialect(), _plain, removes_orphans=True),
+    "rfc2136": SimulatedProvider("rfc2136", Rfc2136Dialect(), _rfc2136, removes_orphans=True),
     "ids-only": SimulatedProvider("rfc2136", MemoryDialect(Traits(Guard.PRESENCE, grants_zones=True)), _plain),
     "no-promises": SimulatedProvider("rfc2136", MemoryDialect(Traits(grants_zones=True)), _plain),
     "google": SimulatedProvider("google", GOOGLE, _google, "managedZoneID", id_form="1{:018d}"),

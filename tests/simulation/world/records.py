@@ -42,6 +42,10 @@ class Record(NamedTuple):
 Records = dict[str, Record]
 
 
+def full_name(name: str) -> str:
+    return DOMAIN if name == "@" else f"{name}.{DOMAIN}"
+
+
 def routed(value: str, routing: Routing) -> str:
     return " ".join((value, *(f"{name}={setting}" for name, setting in routing)))
 

@@ -20,8 +20,9 @@ from route53_controller.service import Route53Service
 from tests.fakes.route53 import place
 from tests.simulation.judge.objects import LONGEST_CALL
 from tests.simulation.world.calls import Calls
+from tests.simulation.world.pages import Pages
 from tests.simulation.world.plain import ACCOUNT, key_of
-from tests.simulation.world.records import DOMAIN, Records
+from tests.simulation.world.records import DOMAIN, Key, Records
 from tests.simulation.world.route53_records import apply_batch, listed
 from tests.simulation.world.vpcs import REGION, change_vpc
 from tests.simulation.world.zone import Zone
@@ -34,7 +35,10 @@ class WatchedService(Route53Service):
 
     async def look_up(self, zone_id: str, names: Collection[str], *how: object) -> Mapping[str, tuple[RecordSet, ...]]:
         _WANTED.set(names)
-        return await super().look_up(zone_id, names, *how)
+        try:
+            return await super().look_up(zone_id, names, *how)
+        finally:
+            _WANTED.set(())
 
 
 class SimulatedRoute53:
@@ -44,6 +48,7 @@ class SimulatedRoute53:
         self._zones = {calls.zone.domain: calls for calls in zones}
         self._ask, self._tell, self._clock = zones[0].ask, zones[0].tell, zones[0].network.clock
         self._references: set[str] = set()
+        self._pages = Pages(lambda key: place(RecordKey(*key)))
 
     async def caller_account(self) -> str:
         return ACCOUNT
@@ -107,11 +112,15 @@ class SimulatedRoute53:
         await self._tell(partial(change, self._clock.monotonic()))
 
     async def list_record_sets(self, zone_id: str, *, start: RecordKey | None, **_: object) -> RecordPage:
+        if start is None:
+            _WANTED.set(())
+
         def page() -> RecordPage:
             calls = self._calls(zone_id)
-            calls.log.read(calls.zone.visible, start and _names_from(start, calls.zone))
-            found = sorted(listed(calls.zone.visible), key=lambda each: place(each.key))
-            return RecordPage(tuple(each for each in found if not start or place(each.key) >= place(start)), None)
+            visible, first = calls.zone.visible, start and Key(start.name, *start.set_key)
+            wanted = {*_WANTED.get(), *(each.key.name for each in visible.values())} if _WANTED.get() else None
+            records, end = self._pages.read(calls, visible, first, wanted)
+            return RecordPage(tuple(sorted(listed(records), key=lambda each: place(each.key))), end and RecordKey(*end))
 
         return await self._ask(page)
 
@@ -152,12 +161,6 @@ class SimulatedRoute53:
 def _hosted(zone: Zone) -> HostedZone:
     vpcs = tuple(Network(each, REGION) for each in zone.vpcs)
     return HostedZone(zone.id, zone.domain, zone.token, bool(vpcs), None, () if vpcs else zone.name_servers, vpcs)
-
-
-def _names_from(start: RecordKey, zone: Zone) -> set[str]:
-    """Return the names that a list from this start shows, and the wanted ones that it leaves out."""
-    names = {start.name, *_WANTED.get(), *(record.key.name for record in zone.visible.values())}
-    return {name for name in names if place(RecordKey(name, "")) >= place(RecordKey(start.name, ""))}
 
 
 def _pending(in_sync_at: float) -> ChangeInfo:

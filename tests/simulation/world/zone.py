@@ -1,7 +1,7 @@
 """The zone at the provider: what is really in it, what reads show of it, and a log of who did what."""
 
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Container, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from itertools import count, repeat
 from math import inf
@@ -53,7 +53,7 @@ class Log(Protocol):
     @property
     def networks(self) -> NetworkLog: ...
     def written(self, write: Write) -> None: ...
-    def read(self, shown: Records, names: Collection[str] | None) -> None: ...
+    def read(self, shown: Records, names: Container[str] | None) -> None: ...
 
 
 @dataclass
@@ -84,6 +84,8 @@ class Zone:
     """For each change: the seconds until it has reached all name servers."""
     refuses: dict[str, float] = field(default_factory=dict)
     """By name: until when new content is refused there."""
+    page_size: int = 300
+    """Record sets in one page of a list, at Route 53 and Google."""
     empty_until: float = -inf
     """Until when a provider without a guard lists nothing."""
     last_written: Key = Key(f"www.{DOMAIN}", "A")  # noqa: RUF009 — immutable

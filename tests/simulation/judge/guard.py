@@ -1,0 +1,39 @@
+"""The guard against mass deletion holds when it has to."""
+
+from collections.abc import Callable, Iterable
+from hashlib import sha256
+
+from tests.simulation.judge.objects import LONGEST_CALL, Document, Objects
+from tests.simulation.judge.writes import KeyWrite
+from tests.simulation.world.process import MOST_DELETIONS
+
+WINDOW = 600 - LONGEST_CALL
+"""Seconds in which deletions surely count together: ten minutes from the decision, which comes before the call."""
+
+
+class GuardJudge:
+    """Counts the deletions in the provider's log."""
+
+    def __init__(self, objects: Objects, broken: Callable[[str, str], None]) -> None:
+        self._objects, self._broken = objects, broken
+        self._deleted_at: dict[object, float] = {}
+        """By the RecordSets that asked for it, because a deletion can take several calls."""
+
+    def written(self, parts: Iterable[KeyWrite]) -> None:
+        new = {tuple(part.owners): part.write.sent_at for part in parts if part.is_unconfirmed_deletion}
+        self._deleted_at |= new
+        if new and sum(time > self._objects.now - WINDOW for time in self._deleted_at.values()) > MOST_DELETIONS:
+            self._broken("Every deletion was asked for", "too many record sets went without a confirmation")
+
+    def unit_changed(self, unit: Document, *, gone: bool) -> None:
+        """Follow which deletions are held. A new Zone counts from zero."""
+        if gone:
+            self._deleted_at.clear()
+        status = unit.get("status", {})
+        hold = status.get("zone", {}).get("heldDeletions")
+        held = status.get("provider", {}).get("state", {}).get("deletionGuard", {}).get("held", ())
+        for claim in self._objects.claims.values():
+            if hold and claim.deleting:
+                claim.tokens.add(hold["token"])
+            claim.is_held = claim.leaves and sha256(str(claim).encode()).hexdigest()[:8] in held
+            claim.was_held |= claim.is_held
