@@ -90,9 +90,11 @@ class Judge:
         in_doubt = any(since <= self.objects.now - IN_DOUBT for since in self._unanswered)
         self.ownership.read(shown, names, in_doubt=in_doubt)
         sharing.disown_unknown_contents(self.objects, self.ownership)
-        self.delegation.parent_read(shown, in_doubt=in_doubt)
+        if names is None or delegation.KEY.name in names:
+            self.delegation.parent_read(shown, in_doubt=in_doubt)
         if any(since <= self.objects.now - IN_DOUBT for since in self._lost):
-            hidden = (record for record in self.ownership.records.values() if shown.get(record.id) != record)
+            read = (each for each in self.ownership.records.values() if names is None or each.key.name in names)
+            hidden = (record for record in read if shown.get(record.id) != record)
             for key in {record.key for record in hidden if record.id in self.ownership.ours}:
                 Excuse.LOST_ANSWER_AND_LAG.covers()
                 self.ownership.ours -= {record.id for record in at(self.ownership.records, key)}
