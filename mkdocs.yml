@@ -64,6 +64,7 @@ nav:
       - File formats: reference/file-formats.md
       - Flags of ExternalDNS: reference/external-dns.md
       - Limits: reference/limits.md
+      - Dangling records: reference/dangling-records.md
       - Routing groups: reference/groups.md
       - Edge cases: reference/edge-cases.md
       - Simulation: reference/simulation.md

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from core_controller.conversions import PatientConversions
 from core_controller.grants.reconciler import GrantReconciler
 from core_controller.grants.watches import WantedGrants
+from core_controller.metrics import CoreMetrics
 from core_controller.other_cores import warn_of_other_cores
 from core_controller.payloads import Payloads
 from core_controller.settings import CoreSettings
@@ -85,6 +86,7 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     collector_queue = manager.queue(COLLECTOR)
     mappers = Mappers(caches, dirty, queue.add, collector_queue.add, manager.clock)
     mappers.attach()
+    caches.record_sets.add_listener(CoreMetrics(manager.metrics.registry).record_set)
     payloads = Payloads(InterpretingEngine(), PatientConversions(conversions, manager.clock))
     gatherer = CoreGatherer(caches, payloads, settings.limits, statuses.newest)
     applier = CoreApplier(manager.client, caches, manager.recorder, statuses, manager.confirm_leadership)

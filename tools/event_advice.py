@@ -47,8 +47,8 @@ WARNINGS: dict[str, Advice] = {
         "Another Zone exists for the subdomain that contains this name.", "Create the RecordSet in that Zone."
     ),
     WarningReason.DELEGATION_OUTDATED: Advice(
-        "A delegation has none of the name servers of the Zone for this domain.",
-        "Name that Zone in `ns.fromZone`, or write its `status.nameServers` into the delegation.",
+        "A delegation has none of the name servers of the Zone for this domain, or that zone is gone.",
+        "Name that Zone in `ns.fromZone`, or write its `status.nameServers` into the delegation, or delete it.",
     ),
     WarningReason.NOT_DELEGATED: Advice(
         "The Zone above a public Zone does not delegate to its name servers. Source objects get this Event too.",
@@ -61,6 +61,10 @@ WARNINGS: dict[str, Advice] = {
     WarningReason.ALIAS_LEFT_BEHIND: Advice(
         "An A alias was taken over, and no RecordSet manages the AAAA alias beside it.",
         'Use the pipeline\'s `takeOver`, annotate the object with `dualstack: "true"`, or delete it at Route 53.',
+    ),
+    WarningReason.DANGLING_TARGET: Advice(
+        "The target of an alias, CNAME, MX or SRV [was deleted](dangling-records.md).",
+        "Restore the target, or edit or delete this RecordSet.",
     ),
     WarningReason.ONLY_STANDBYS: Advice(
         "All members of the group have weight 0, or it has only a Secondary. So these members get all traffic.",

@@ -12,6 +12,7 @@ from functools import partial
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 from prometheus_client.metrics import MetricWrapperBase
 
+from core_controller.metrics import CoreMetrics
 from libdnsapi.engine.zoneunit.metrics import ZoneMetrics
 from libdnsapi.runtime.metrics import Metrics
 from sources_controller.metrics import SourcesMetrics
@@ -32,6 +33,7 @@ def _provider_sections() -> Iterator[tuple[str, Register]]:
 
 SECTIONS: dict[str, Register] = {
     "Every process": Metrics,
+    "Core": CoreMetrics,
     **dict(_provider_sections()),
     "The webhook": WebhookMeasures,
     "The sources": SourcesMetrics,

@@ -130,6 +130,7 @@ class CoreGatherer:
             visibility=Visibility() if view is None else visibility(PublishedClaim(claim), view),
             namespace_deleting=namespace is not None and namespace.metadata.deleting,
             child=self._child(claim, zone),
+            has_lost_zone=view is not None and view.has_lost_zone(claim),
         )
         return facts if view is None or facts.child is None else replace(facts, visibility=_following(facts, view))
 

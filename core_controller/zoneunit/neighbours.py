@@ -12,7 +12,9 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.dns._child_zones import is_gone, name_servers
 from libdnsapi.dns._other_zones import first_seen, may_see, served, visibility_of
+from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.visibility import OtherZone, ancestors
 from libdnsapi.runtime.store import Change
 
@@ -77,7 +79,7 @@ def _published(claim: RecordSet | None) -> _PublishedName | None:
 
 def _shown(zone: Zone | None) -> tuple[object, ...]:
     """Return what the warnings in other Zones depend on."""
-    return () if zone is None else (served(zone), visibility_of(zone))
+    return () if zone is None else (served(zone), is_gone(zone), visibility_of(zone))
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,6 +125,12 @@ class VisibleZone:
         if domain not in self.zones:
             self.zones[domain] = first_seen(self.zone, self._of_domain(domain))
         return self.zones[domain]
+
+    def has_lost_zone(self, claim: RecordSet) -> bool:
+        """Return whether a delegation has the name servers of a Zone whose hosted zone is gone, and of no other."""
+        servers = set(claim.name_servers)
+        zones = filter(None, self._of_domain(fqdn(claim.spec.name, self.domain))) if servers else ()
+        return {is_gone(zone) for zone in zones if not servers.isdisjoint(name_servers(zone))} == {True}
 
     def _of_domain(self, domain: str) -> Iterator[Zone | None]:
         return map(self.caches.zones.fitting, self.caches.zones.by_index(BY_DOMAIN, domain))

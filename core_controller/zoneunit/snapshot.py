@@ -166,6 +166,8 @@ class ClaimFacts:
     namespace_deleting: bool = False
     child: ChildZone | None = None
     """None without `ns.fromZone`, without the parent Zone, or if the claim may not name that child."""
+    has_lost_zone: bool = False
+    """The claim delegates to a Zone whose hosted zone is gone."""
 
     @property
     def neighbour(self) -> PublishedClaim:

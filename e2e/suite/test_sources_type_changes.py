@@ -17,6 +17,7 @@ pytest_plugins = ("e2e.suite.sources_process",)
 pytestmark = pytest.mark.usefixtures("sources")
 
 BALANCER = "k8s-shop-0123456789-111.us-east-1.elb.amazonaws.com"
+MISSING_CHECK = "0f1e2d3c-0000-4000-8000-123456789abc"
 CDN = "cdn.example.net"
 ALIAS = (None, (f"ALIAS {BALANCER}",))
 MARKER = ('"heritage=external-dns"',)
@@ -96,6 +97,40 @@ def test_an_object_gets_changes_and_loses_its_set_identifier_without_a_gap(
         [("DELETE", "green"), ("CREATE", "first")],
         [("DELETE", "first"), ("CREATE", "")],
     ]
+
+
+def test_a_primary_stays_while_its_new_identifier_is_refused_and_the_edit_can_be_undone(
+    cluster: Cluster, applied: Applied, zone: Document, team: str, domain: str
+) -> None:
+    """The Secondary would get all traffic."""
+    zone_id, host = cluster.hosted_zone_id(zone), f"a.{domain}"
+    config = {"spec": {"config": {"aws-routing-policies": "true"}}}
+    cluster.kube.merge_patch(EXTERNAL_DNS, "DNSProvider", team, "main", config)
+    main = _ingress(team, host, set_identifier="main", aws_failover="PRIMARY")
+    spare = _ingress(team, host, set_identifier="spare", aws_failover="SECONDARY")
+    spare["metadata"]["name"] = "spare"
+    applied.apply(main, spare, implementer=Implementer(cluster.kube, (BALANCER,)))
+    _await_reasons(cluster, team, main="Programmed", spare="Programmed")
+    since = last_batch(cluster)
+
+    cluster.apply(_ingress(team, host, set_identifier="new", aws_failover="PRIMARY", aws_health_check_id=MISSING_CHECK))
+    _await_reasons(cluster, team, main="ProviderChangeDeferred", new="ProviderInvalidRequest", spare="Programmed")
+    cluster.apply(main)
+    _await_reasons(cluster, team, main="Programmed", spare="Programmed")
+
+    assert not [batch for batch in cluster.emulator.log(since) if batch.hosted_zone_id == zone_id]
+
+
+def _await_reasons(cluster: Cluster, team: str, **wanted: str) -> None:
+    def look() -> list[tuple[str, str]]:
+        return sorted(
+            (one["spec"]["setIdentifier"], condition["reason"])
+            for one in cluster.kube.list(DNS, "RecordSet", team)
+            for condition in one.get("status", {}).get("conditions", ())
+            if condition["type"] == "Programmed"
+        )
+
+    eventually(look, lambda found: found == sorted(wanted.items()), what=f"the members {wanted}")
 
 
 def _await_only_member(cluster: Cluster, team: str, identifier: str | None) -> None:

@@ -9,7 +9,19 @@ from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.options import FILE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.options import output as output_option
-from kubectl_dns.plans import changes, children, delegations, dry_run, groups, manifests, markdown, owners, rules, texts
+from kubectl_dns.plans import (
+    changes,
+    children,
+    delegations,
+    dry_run,
+    groups,
+    manifests,
+    markdown,
+    owners,
+    rules,
+    targets,
+    texts,
+)
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.manifests import Key, Manifests
 from kubectl_dns.plans.offline import compared, rechecked
@@ -80,7 +92,7 @@ def command(  # noqa: PLR0913 — one argument an option
     found = [one.in_file(new.files.get(one.key, "")) for one in found]
     for one in new.unnamed:
         found.append(PlannedChange(PlannedAction.CREATE, one.key, after=one.spec, file=one.file).refused(one.problem))
-    notes, domains = list(changes.guarded(found)), texts.marked(domains)
+    notes, domains = [*changes.guarded(found), *(() if offline else targets.dangling(found))], texts.marked(domains)
     if shape == "json":
         listed = [texts.as_json(one, domains) for one in found]
         output.document("Plan", {"summary": texts.totals(found), "changes": listed, "notes": notes})
@@ -131,7 +143,7 @@ def _together(
 ) -> list[PlannedChange]:
     """Evaluate how the changes affect each other."""
     owned = owners.judged(children.judged(found, domains, around), pairs, around)
-    return groups.noted(delegations.noted(owned, domains, around), around)
+    return targets.noted(groups.noted(delegations.noted(owned, domains, around), around), domains, around)
 
 
 def _zones(found: Manifests) -> dict[ZoneKey, Document]:

@@ -1,6 +1,6 @@
 """The facts that a plan needs besides its manifests. They come from the cluster, if the user may read them."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
 
@@ -72,8 +72,18 @@ class Surroundings:
 
     def record_sets(self, zone: ZoneKey, name: str, namespace: str) -> Sequence[Document]:
         """Return the stored RecordSets at a name: of all namespaces or, if that is forbidden, of this one."""
+        return self._list(namespace).get((zone, name), ())
+
+    def all_record_sets(self, namespaces: Iterable[str]) -> Iterator[Document]:
+        """Yield the stored RecordSets: of all namespaces or, if that is forbidden, of these."""
+        for namespace in sorted(namespaces):
+            yield from (one for at_name in self._list(namespace).values() for one in at_name)
+            if self.sees_all:
+                return
+
+    def _list(self, namespace: str) -> Mapping[tuple[ZoneKey, str], Sequence[Document]]:
         if self._cluster is None:
-            return ()
+            return {}
         scope = "" if self.sees_all else namespace
         if scope not in self._listed:
             found, self.sees_all = claims.widest(self._cluster, "recordsets", namespace)
@@ -81,7 +91,7 @@ class Surroundings:
             by_name = self._listed[scope] = {}
             for one in found:
                 by_name.setdefault((claims.zone_of(one), one["spec"]["name"]), []).append(one)
-        return self._listed[scope].get((zone, name), ())
+        return self._listed[scope]
 
     def _get(self, resource: str, namespace: str, name: str, group: str = DNS) -> Document | Absent:
         key = resource, namespace, name

@@ -251,5 +251,6 @@ class WarningReason(StrEnum):
     HIDES_RECORD_SETS = "HidesRecordSets"
     ENDS_WILDCARD = "EndsWildcard"
     ALIAS_LEFT_BEHIND = "AliasLeftBehind"
+    DANGLING_TARGET = "DanglingTarget"
     ONLY_STANDBYS = "OnlyStandbys"
     TTL_ADJUSTED = "TTLAdjusted"

@@ -27,3 +27,9 @@ def is_failing(child: Zone) -> bool:
     """Return True if the name servers in a Zone's status may not have its zone: it is not accepted, or was lost."""
     programmed = find_condition(child.status.conditions, ConditionType.PROGRAMMED)
     return not has_condition(child, ConditionType.ACCEPTED) or (programmed is not None and programmed.reason in _LOST)
+
+
+def is_gone(child: Zone) -> bool:
+    """Return True if the provider does not find a Zone's hosted zone. The status still has its name servers."""
+    programmed = find_condition(child.status.conditions, ConditionType.PROGRAMMED)
+    return programmed is not None and programmed.reason == Reason.EXTERNAL_RESOURCE_NOT_FOUND

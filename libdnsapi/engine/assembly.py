@@ -196,6 +196,7 @@ def add_zone_units(
         ZoneMetrics(manager.metrics.registry, names.metrics),
         history=_add_history(dialect, settings, manager, stores),
         unserved=scope_of(adapter),
+        enqueue=queue.add,
     )
     reconciler = ZoneUnitReconciler(means, settings.zone_units)
 

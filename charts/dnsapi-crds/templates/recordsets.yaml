@@ -430,7 +430,7 @@ spec:
                 type: object
               delegation:
                 description: 'For type NS: Served if the name servers belong to a Zone in this cluster, Abandoned
-                  once it is deleted.'
+                  once its zone is gone.'
                 enum:
                 - Served
                 - Abandoned

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 
 from core_controller.zoneunit.plan.actions import EmitEvent
-from core_controller.zoneunit.plan.child_zones import placed_servers
+from core_controller.zoneunit.plan.child_zones import child_servers, placed_servers
 from core_controller.zoneunit.plan.projection import zone_result
 from core_controller.zoneunit.plan.provider_warnings import provider_advice
 from core_controller.zoneunit.plan.retention import policy_warning
@@ -99,6 +99,8 @@ def _delegation(facts: ClaimFacts) -> Delegation | None:
     seen, status = facts.visibility, facts.claim.status
     if facts.child is not None and not placed_servers(facts):
         return None
+    if facts.has_lost_zone and child_servers(facts) in ((), facts.claim.name_servers):
+        return Delegation.ABANDONED
     same = facts.child is not None or status.observed_generation == facts.claim.metadata.generation
     before = status.delegation if same and seen.delegates_past is None else None
     if seen.delegation is Delegation.ABANDONED:
@@ -130,11 +132,19 @@ def _record_set_advice(
         yield from lasting_advice(facts.neighbour, facts.visibility, zone.spec.domain_name, reader)
         yield from provider_advice(facts)
         if delegation is Delegation.ABANDONED:
-            yield abandoned_advice(facts.neighbour, zone.spec.domain_name)
+            yield _lost_zone(name) if facts.has_lost_zone else abandoned_advice(facts.neighbour, zone.spec.domain_name)
     yield from _annotation_advice("RecordSet", claim.metadata.annotations)
     about_name = name_advice(claim.spec, zone.spec.domain_name) if zone is not None and name is not None else ()
     for text in (*about_name, *content_advice(claim.spec)):
         yield Advice(WarningReason.LIKELY_MISTAKE, text)
+
+
+def _lost_zone(name: str) -> Advice:
+    message = (
+        f"{name} is still delegated to name servers that no longer have its zone. Anyone who gets a zone on these "
+        "servers can take over the name. Delete this RecordSet, or delegate to a new zone."
+    )
+    return Advice(WarningReason.DELEGATION_OUTDATED, message)
 
 
 def _deletion_advice(snapshot: UnitSnapshot, facts: ClaimFacts) -> Iterator[Advice | StatusWarning]:

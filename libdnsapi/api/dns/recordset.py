@@ -96,7 +96,7 @@ class RecordSetStatus(WireModel):
     provider: ProviderPublic | None = None
     """Provider-specific public data."""
     delegation: Delegation | None = None
-    """For type NS: Served if the name servers belong to a Zone in this cluster, Abandoned once it is deleted."""
+    """For type NS: Served if the name servers belong to a Zone in this cluster, Abandoned once its zone is gone."""
     name_servers: tuple[DomainName, ...] | None = Field(default=None, max_length=MAX_VALUES)
     """With ns.fromZone: the name servers that were accepted last. Programmed says whether they are published."""
     conditions: tuple[Condition, ...] = Field(default=(), json_schema_extra=CONDITIONS_LIST)

@@ -17,6 +17,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.dns._targets import Target, targets_of
 from libdnsapi.dns.names import APEX, fqdn
 from libdnsapi.engine.adapter import Adoption, Dialect, InvalidPayloadError, RecordSet, UnwritableError
 from libdnsapi.engine.dialect import parsed
@@ -191,6 +192,7 @@ def _item(
         digest=digest,
         places=places,
         set_identifier=item.set_identifier or "",
+        targets=_targets(item, desired, dialect),
         problem=problem,
         invalid_adoption=invalid,
         adopts=adoption.enabled,
@@ -206,6 +208,11 @@ def _item(
         # The zone's own NS records are never ours. A mark on them is a mistake or a forgery.
         facts=replace(facts, mark=None) if _is_zones_own(item) else facts,
     )
+
+
+def _targets(item: RecordSetItem, desired: RecordSet | None, dialect: Dialect) -> tuple[Target, ...]:
+    values = item.rdata.values if item.rdata is not None else (name for _, name in item.targets())
+    return () if desired is None else targets_of(item.name, item.type.value, values, dialect.targets(desired))
 
 
 def _is_zones_own(item: RecordSetItem) -> bool:

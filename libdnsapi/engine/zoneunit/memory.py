@@ -14,6 +14,7 @@ from libdnsapi.engine.adapter import Dialect, ProviderZone, ZonePolicy
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit._bulk_memory import BulkMemory
+from libdnsapi.engine.zoneunit._losses import Losses
 from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey, is_marker
 from libdnsapi.engine.zoneunit._member_edits import MemberEdits
 from libdnsapi.engine.zoneunit._network_memory import NetworkMemory
@@ -75,6 +76,8 @@ class ZoneMemory:
     """What is known about the networks of a private zone."""
     records: Records | None = None
     """The zone's record sets by name. None before the first complete list."""
+    losses: Losses = field(default_factory=Losses, kw_only=True)
+    """What has disappeared from `records`."""
     edited_from: dict[ObjectKey, str] = field(default_factory=dict, kw_only=True)
     """For items with an edit that is not sent yet: the digest of what they had published before."""
     doubtful: set[str] = field(default_factory=set)
@@ -392,6 +395,7 @@ class ZoneMemory:
 
     def _store(self, found: Records) -> None:
         records = self.records if self.records is not None else {}
+        self.losses.note_read(records, found)
         for name, record_sets in found.items():
             if record_sets:
                 records[name] = record_sets
@@ -414,6 +418,7 @@ class ZoneMemory:
     def take_list(self, listing: RecordListing, now: datetime | None = None) -> None:
         """Store the result of a complete list."""
         self.compared_at = now
+        self.losses.note_list(self.records, listing.found)
         self.records, self.listing, self.request = listing.found, None, listing.request
         self.version, self.list_at = listing.version, None if listing.whole else self.list_at
         self.attention.forget()

@@ -1,5 +1,6 @@
 """Reconciles one zone in rounds of gather, observe, plan and apply, until nothing is left to do now."""
 
+from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
@@ -15,6 +16,7 @@ from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.names import ControllerNames
 from libdnsapi.engine.parameters import ParametersSource
 from libdnsapi.engine.status import Recorder
+from libdnsapi.engine.zoneunit._dangling import DanglingRecords
 from libdnsapi.engine.zoneunit._two_lists import TwoLists
 from libdnsapi.engine.zoneunit.apply import Applier
 from libdnsapi.engine.zoneunit.gather import Gatherer
@@ -63,6 +65,8 @@ class Dependencies:
     metrics: ZoneMetrics = field(default_factory=ZoneMetrics)
     history: HistoryRecorder | None = field(default=None, kw_only=True)
     unserved: Unserved = field(default=serves_all, kw_only=True)
+    enqueue: Callable[[ObjectKey], None] = field(default=lambda _: None, kw_only=True)
+    """Queues another unit, when a name that its records point to has changed."""
 
 
 class ZoneUnitReconciler:
@@ -91,6 +95,7 @@ class ZoneUnitReconciler:
             self._writer, self._live_checks, keeper, board, means.clock, means.random, history=means.history
         )
         self._history = means.history
+        self._dangling = DanglingRecords(means.stores, means.enqueue)
         self._memories: dict[ObjectKey, ZoneMemory] = {}
         self._asking: dict[ObjectKey, tuple[Service, str]] = {}
 
@@ -122,6 +127,7 @@ class ZoneUnitReconciler:
         memory = self._memory(unit)
         snapshot = await self._gatherer.gather(unit, memory, self._clock.now())
         if not in_scope(snapshot):
+            self._dangling.note_unserved(snapshot)
             self._metrics.forget(unit.key)
             return None, False
         if _identity_is_looked_at_again(snapshot):
@@ -131,6 +137,7 @@ class ZoneUnitReconciler:
         service = self._service(snapshot, memory)
         observation = await self._observe(snapshot, memory, service)
         snapshot = await self._newest(snapshot, memory)
+        observation = self._dangling.observe(snapshot, observation, memory)
         plan = make_plan(snapshot, observation)
         since = memory.imminent_since or snapshot.now
         memory.planned(snapshot, plan)
@@ -201,6 +208,7 @@ class ZoneUnitReconciler:
     async def _forget(self, key: ObjectKey) -> Result:
         """Forget a deleted unit, and remove our finalizer from its slices that are being deleted."""
         self._memories.pop(key, None)
+        self._dangling.forget(key)
         if self._history is not None:
             self._history.forget(key)
         self._metrics.forget(key)

@@ -19,6 +19,7 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, RECONCILE_REQUEST_ANNOTATION, SHARED_TAG
 from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns._targets import Target
 from libdnsapi.engine._pacing_limits import PENDING_QUIET
 from libdnsapi.engine.adapter import Dialect, Network, ProviderZone, RecordSet, ZonePolicy
 from libdnsapi.engine.errors import ServiceError
@@ -26,6 +27,8 @@ from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey
 from libdnsapi.engine.zoneunit.state import UnitState, item_hash
 
 _TRUE = ConditionStatus.TRUE.value
+DeletedTargets = Mapping[ObjectKey, tuple[str, ...] | None]
+"""The deleted targets of some items. None: not known yet."""
 
 
 def earliest(*times: datetime | None) -> datetime | None:
@@ -113,6 +116,8 @@ class Item:
     digest: str
     places: tuple[ObjectKey, ...]
     set_identifier: str = field(default="", kw_only=True)
+    targets: tuple[Target, ...] = field(default=(), kw_only=True)
+    """The names that an alias, CNAME, MX or SRV points to."""
     problem: str = ""
     invalid_adoption: str = ""
     adopts: bool = False
@@ -456,6 +461,8 @@ class Observation:
     """What the last decision about records knew about ExternalDNS's markers."""
     suspects_first: bool = field(default=False, kw_only=True)
     """With `Traits.bulk`: True if it is the turn of the record sets from failed batches."""
+    deleted_targets: Mapping[str, DeletedTargets] | None = field(default=None, kw_only=True)
+    """By owner name. None: not known yet."""
     members_edited_at: Mapping[str, datetime] = field(default_factory=dict, kw_only=True)
     """For names whose members have just changed in the ledger: when that began."""
     networks: NetworkSight = field(default_factory=NetworkSight, kw_only=True)

@@ -156,6 +156,28 @@ async def test_a_failing_child_gets_no_new_delegation(failure: JsonObject) -> No
     assert (servers(world), words(world, NS)) == (None, {"Accepted": UNRESOLVED})
 
 
+@pytest.mark.parametrize(
+    ("spec", "dangles"),
+    [({}, True), ({"ns": {"nameServers": list(FIRST)}}, True), ({"ns": {"nameServers": list(SECOND)}}, False)],
+    ids=["fromZone", "its name servers", "other name servers"],
+)
+async def test_a_delegation_has_a_warning_while_its_hosted_zone_is_gone(spec: JsonObject, dangles: bool) -> None:
+    world = prepared()
+    world.put(parent(), child(), delegation("platform", **spec))
+    await world.settle()
+    before = world.record_set(OF_PLATFORM).status
+    world.provider.zones[CHILD] |= FAILURES["lost"]
+    await world.settle()
+    status = world.record_set(OF_PLATFORM).status
+    texts = " ".join(warning.message for warning in status.warnings or ())
+    assert ("take over" in texts, status.delegation == "Abandoned", CHILD.name in texts) == (dangles, dangles, False)
+
+    assign(world, FIRST)
+    await world.settle()
+    status = world.record_set(OF_PLATFORM).status
+    assert (status.warnings, status.delegation) == (before.warnings, before.delegation)
+
+
 async def test_a_child_that_was_released_leaves_the_record_and_a_warning() -> None:
     world = await delegated()
     for resource in (ZONES, ZONE_UNITS):

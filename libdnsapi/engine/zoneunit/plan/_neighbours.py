@@ -13,19 +13,21 @@ from libdnsapi.api.reasons import PREVIEW_REASONS, Reason, WarningReason
 from libdnsapi.dns.visibility import ancestors
 from libdnsapi.engine.adapter import Advising, RecordSet
 from libdnsapi.engine.zoneunit.plan._standbys import standby_advice
+from libdnsapi.engine.zoneunit.plan._targets import target_warnings
 from libdnsapi.engine.zoneunit.plan._ttls import ttl_warnings
 from libdnsapi.engine.zoneunit.plan.names import blocked_by, same_set
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, says_programmed, unprogrammed
 from libdnsapi.engine.zoneunit.plan.refusals import shown
-from libdnsapi.engine.zoneunit.snapshot import Item, ZoneSnapshot
+from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot
 
 Records = Mapping[str, tuple[RecordSet, ...]]
 
 
 def note_neighbours(
-    snapshot: ZoneSnapshot, records: Records, items: Iterable[Item], results: dict[ObjectKey, RecordOutcome]
+    snapshot: ZoneSnapshot, observation: Observation, items: Iterable[Item], results: dict[ObjectKey, RecordOutcome]
 ) -> None:
     """Add warnings, also the dialect's own, and conflicts to these items' results. Call this after all decisions."""
+    records, deleted = observation.records or {}, observation.deleted_targets
     advice = snapshot.dialect.advice if isinstance(snapshot.dialect, Advising) else lambda _: ()
     for item in items:
         if item.leaving:
@@ -36,6 +38,7 @@ def note_neighbours(
         result = results.get(item.key)
         warnings += _left_alias(item, result, snapshot, records)
         warnings += _only_standbys(item, snapshot, records)
+        warnings += target_warnings(item, None if deleted is None else deleted.get(item.name, {}).get(item.key, ()))
         warnings += ttl_warnings(item, (result or item.facts).mark, snapshot.dialect)
         if result is None and (rival or warnings != item.facts.warnings) and says_programmed(item):
             result = outcome(item, item.facts.programmed, mark=item.facts.mark)

@@ -68,7 +68,7 @@ def work_on_records(
     store_proofs(items, context, work)
     sent = {*context.intents, *(each.key for group in plan.groups for each in group.affected)}
     note_own_markers(snapshot, items, sent, observation.records, work)
-    note_neighbours(snapshot, observation.records, (*items, *previews), work.items)
+    note_neighbours(snapshot, observation, (*items, *previews), work.items)
 
 
 def _open_names(

@@ -1,0 +1,50 @@
+"""The target of an alias, CNAME, MX or SRV, and whether a zone has records for it. All names are full and canonical."""
+
+from collections.abc import Callable, Collection, Iterable, Iterator
+from typing import NamedTuple
+
+from libdnsapi.dns.visibility import ancestors
+
+TypesAt = Callable[[str], Collection[str]]
+"""Returns the record types at a name."""
+CUTS = frozenset({"NS", "DNAME"})
+"""The types that send resolvers elsewhere for all names below them."""
+_HOST = frozenset({"A", "AAAA", "CNAME"})
+_SERVICE = _HOST | {"TXT", "SRV", "TLSA", "SVCB", "HTTPS"}
+
+
+class Target(NamedTuple):
+    """A name that a record set points to. It needs a record of one of these types there."""
+
+    name: str
+    types: frozenset[str]
+
+    def is_in(self, types_at: TypesAt) -> bool:
+        """Return True if the name has a needed type, or gets it from a wildcard (RFC 4592, 3.3.1).
+
+        A name that exists only because of names below it is not seen to end a wildcard. That errs towards True.
+        """
+        if own := types_at(self.name):
+            return not self.types.isdisjoint(own)
+        for above in ancestors(self.name):
+            if (wild := types_at(f"*.{above}")) or types_at(above):
+                return not self.types.isdisjoint(wild)
+        return False
+
+    def sources(self) -> Iterator[str]:
+        """Yield the names whose records can answer for it: its own, and the wildcards above."""
+        yield self.name
+        yield from (f"*.{above}" for above in ancestors(self.name))
+
+
+def targets_of(owner: str, type_: str, values: Iterable[str], aliases: Iterable[str] = ()) -> tuple[Target, ...]:
+    """Return the targets of a record set. A CNAME leads to a host, unless its name has an underscore (RFC 8552)."""
+    found = [Target(_canonical(name), frozenset({type_})) for name in aliases]
+    if not found and type_ in {"CNAME", "MX", "SRV"}:
+        types = _SERVICE if type_ == "CNAME" and "_" in owner else _HOST
+        found = [Target(_canonical(last), types) for value in values for last in value.split()[-1:]]
+    return tuple(dict.fromkeys(each for each in found if each.name))
+
+
+def _canonical(name: str) -> str:
+    return name.lower().removesuffix(".")

@@ -1,0 +1,47 @@
+"""Remembers which record types have disappeared from the names of a zone.
+
+A name that was never seen proves nothing: somebody may have created it since the last comparison.
+"""
+
+from collections.abc import Iterable, Mapping
+from itertools import islice
+
+from libdnsapi.dns._targets import CUTS
+from libdnsapi.engine.adapter import RecordSet
+
+KEPT = 1000
+"""How many losses of a zone outlast a comparison. A record set that has its warning no longer needs them."""
+Records = Mapping[str, tuple[RecordSet, ...]]
+
+
+class Losses:
+    """The lost types by name, and the names whose types have changed."""
+
+    def __init__(self) -> None:
+        """Start empty."""
+        self.types: dict[str, frozenset[str]] = {}
+        self._changed: set[str] = set()
+
+    def note_read(self, known: Records, found: Records) -> None:
+        """Compare the names that were read with what was known of them."""
+        for name, record_sets in found.items():
+            old, new = ({each.key.type for each in side} for side in (known.get(name, ()), record_sets))
+            if old != new:
+                self._changed.update((name,) if CUTS.isdisjoint(old ^ new) else (name, f"*.{name}"))
+            if old - new:
+                self.add(name, old - new)
+
+    def note_list(self, known: Records | None, found: Records) -> None:
+        """Compare a complete list with the last one."""
+        self.types = dict(islice(self.types.items(), max(len(self.types) - KEPT, 0), None))
+        if known is not None:
+            self.note_read(known, {**dict.fromkeys(known, ()), **found})
+
+    def add(self, name: str, types: Iterable[str]) -> None:
+        """Note that a name had these types."""
+        self.types[name] = self.types.pop(name, frozenset()).union(types)
+
+    def take_changed(self) -> set[str]:
+        """Return the names whose types changed since the last call. A wildcard stands for all names that it covers."""
+        changed, self._changed = self._changed, set()
+        return changed
