@@ -48,7 +48,11 @@ def _is_shift(members: Sequence[Item], blocked: Sequence[Item], draft: NameDraft
     waiting = (*planned, *(item for item in blocked if item.facts.mark is not None))
     if any(_gives_up_its_share(item, draft, context) for item in waiting):
         return True
-    return bool(standby_advice(members[0].type, (*draft.remaining, *draft.creates.values()), context.dialect))
+    return _leaves_standbys(members[0].type, draft, context)
+
+
+def _leaves_standbys(type_: str, draft: NameDraft, context: NameContext) -> bool:
+    return bool(standby_advice(type_, (*draft.remaining, *draft.creates.values()), context.dialect))
 
 
 def _gives_up_its_share(item: Item, draft: NameDraft, context: NameContext) -> bool:
@@ -62,9 +66,12 @@ def _moves_traffic(item: Item, draft: NameDraft, context: NameContext) -> bool:
     """Return True if the item's planned change is part of a shift.
 
     New values never wait, because the old ones may be dead. Neither does a member that somebody else has deleted.
+    Members are taken over one by one, because some may belong to another owner for good.
     """
     if item.key not in draft.affected:
         return False
     if draft.observed(item) is None:
         return item.facts.mark is None
+    if draft.affected[item.key].overwrites and not _leaves_standbys(item.type, draft, context):
+        return False
     return _gives_up_its_share(item, draft, context)
