@@ -44,6 +44,8 @@ class ProviderRow:
     """The `--format` of its own listing. `kubectl_dns/imports/<name>.py` reads that, and its Terraform resources."""
     instance_pattern: str = ""
     """The pattern for names of its instances, if it has any."""
+    keeps_ttls: bool = False
+    """True if its RecordSets have `adoption.keepTTL`, because an edit can leave a name empty for a moment."""
 
     @property
     def has_instances(self) -> bool:
@@ -120,6 +122,7 @@ BUILT_IN = (
         pipeline_type="webhook",
         adopts_by_name=True,
         instance_pattern=INSTANCE_PATTERN,
+        keeps_ttls=True,
     ),
 )
 

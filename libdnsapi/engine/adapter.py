@@ -234,12 +234,14 @@ class Adoption:
     """A RecordSet's instructions for a record set that already exists.
 
     `enabled`: take it over if its content is equal. `creates_missing`: create it if it does not exist. `handles`: take
-    over only the record set with these handles; empty means any.
+    over only the record set with these handles; empty means any. `keeps_ttl`, with `Traits.adjusts_ttl`: another TTL
+    alone is no reason to overwrite it.
     """
 
     enabled: bool = False
     creates_missing: bool = False
     handles: tuple[str, ...] = ()
+    keeps_ttl: bool = False
 
 
 class UnwritableError(Exception):

@@ -77,43 +77,41 @@ def _meaning(record_set: RecordSet) -> frozenset[str]:
 
 @dataclass(frozen=True, slots=True)
 class Replacement:
-    """The change of one name.
+    """A change at one name that can leave it without an answer. It shares its calls with no other change.
 
     The protocol does not say whether deletions come before creations. Old record sets that are in the way of new ones
-    are therefore deleted in a call of their own.
+    are therefore deleted in a call of their own. Some providers also carry out an update as a deletion and a creation:
+    they delete all old entries of a call, and stop at the first new one that fails.
     """
 
     name: str
     old: Entries
-    """What is in the way."""
-    rest: Body
-    """The last call."""
-
-    @property
-    def calls(self) -> list[Body]:
-        """The bodies, in their order."""
-        in_the_way = [entry for entries in self.old.values() for entry in entries]
-        return [{"delete": in_the_way}, self.rest] if in_the_way else [self.rest]
-
-    def missing_in(self, listed: Entries) -> list[Entry]:
-        """Return the old entries to create again, if a list shows nothing in their place. Labels can hold old ids."""
-        there = [key for key in listed if key.name == self.name]
-        gone = (key for key in self.old if not any(_displaces(other, key) for other in there))
-        return [replace(entry, labels={}) for key in gone for entry in self.old[key]]
+    """What is updated, or in the way."""
+    new: Entries
+    calls: Sequence[Body]
+    """The bodies, in their order."""
 
 
 def calls(batch: Batch, view: ZoneView, adjusted: Entries) -> tuple[Body, list[Replacement]]:
-    """Return the body for all names that need only one call, and the other names."""
+    """Return one body for all plain creations and deletions, and the other changes."""
     together: Body = {}
     replacements = []
-    for change in batch:
-        old = {each.key: _as_written(each.key, view) for each in change.before}
-        planned = replacement(change.name, old, {each.key: adjusted[each.key] for each in change.after})
+    for planned in (each for change in batch for each in _parts(change, view, adjusted)):
         if planned.old:
             replacements.append(planned)
-        for verb, entries in () if planned.old else planned.rest.items():
-            together.setdefault(verb, []).extend(entries)
+        for body in () if planned.old else planned.calls:
+            for verb, entries in body.items():
+                together.setdefault(verb, []).extend(entries)
     return together, replacements
+
+
+def _parts(change: NameChange, view: ZoneView, adjusted: Entries) -> Iterator[Replacement]:
+    """Yield the edit of each record set of a name, and then the rest of its change."""
+    old = {each.key: as_written(each.key, view) for each in change.before}
+    new = {each.key: adjusted[each.key] for each in change.after}
+    for key in [key for key in old if key in new]:
+        yield replacement(change.name, {key: old.pop(key)}, {key: new.pop(key)})
+    yield replacement(change.name, old, new)
 
 
 def replacement(name: str, old: Entries, new: Entries) -> Replacement:
@@ -121,26 +119,22 @@ def replacement(name: str, old: Entries, new: Entries) -> Replacement:
 
     Providers pair `updateOld` and `updateNew` by position, so only single entries are updated.
     """
-    in_the_way = {}
-    rest: Body = {"create": [], "updateOld": [], "updateNew": [], "delete": []}
-    missing = _with_labels(new)
-    for key, entries in _with_labels(old).items():
-        if len(entries) == len(missing.get(key, ())) == 1:
-            rest["updateOld"] += entries
-            rest["updateNew"] += missing.pop(key)
-        elif any(_displaces(other, key) for other in new):
-            in_the_way[key] = entries
-        else:
-            rest["delete"] += entries
-    rest["create"] += (entry for entries in missing.values() for entry in entries)
-    return Replacement(name, in_the_way, {verb: entries for verb, entries in rest.items() if entries})
+    in_the_way = {key: old[key] for key in old if any(displaces(other, key) for other in new)}
+    going, coming = _with_labels(in_the_way), _with_labels(new)
+    if old.keys() == new.keys() and len(going) == len(coming) == 1:
+        return Replacement(name, old, new, [{"updateOld": going, "updateNew": coming}])
+    others = _with_labels({key: old[key] for key in old if key not in in_the_way})
+    bodies = {"delete": going}, {"create": coming, "delete": others}
+    filled = ({verb: entries for verb, entries in body.items() if entries} for body in bodies)
+    return Replacement(name, in_the_way, new, [body for body in filled if body])
 
 
-def _displaces(new: RecordKey, old: RecordKey) -> bool:
+def displaces(new: RecordKey, old: RecordKey) -> bool:
+    """Return True if two record sets of one name cannot both exist."""
     return new == old or dns_excludes(new.type, old.type)
 
 
-def _as_written(key: RecordKey, view: ZoneView) -> Sequence[Entry]:
+def as_written(key: RecordKey, view: ZoneView) -> Sequence[Entry]:
     """Return listed entries, with the quotes that a provider needs to find a TXT value that it lists bare."""
     return quoted(view.entries[key]) if key.type == "TXT" and view.txt == "QuotedWrites" else view.entries[key]
 
@@ -150,6 +144,6 @@ def quoted(entries: Sequence[Entry]) -> list[Entry]:
     return [replace(entry, targets=tuple(f'"{target}"' for target in entry.targets or ())) for entry in entries]
 
 
-def _with_labels(entries: Entries) -> dict[RecordKey, list[Entry]]:
+def _with_labels(entries: Entries) -> list[Entry]:
     """Add the field: some providers write into the labels, and crash without it."""
-    return {key: [replace(entry, labels=entry.labels or {}) for entry in found] for key, found in entries.items()}
+    return [replace(entry, labels=entry.labels or {}) for found in entries.values() for entry in found]

@@ -1,8 +1,11 @@
 """What the bridge can write, and what it promises: the engine's `Dialect`. Pure."""
 
+from dataclasses import replace
+
 from bridge_controller.values import is_plain_text
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.engine.adapter import Guard, RecordSet, Terms, Traits, UnwritableError
+from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine.adapter import Adoption, Guard, RecordSet, Terms, Traits, UnwritableError
 from libdnsapi.engine.dialect import ZoneFileDialect
 
 
@@ -32,6 +35,10 @@ class BridgeDialect(ZoneFileDialect):
                 "webhook providers do not agree on how to write others"
             )
         return record_set
+
+    def adoption(self, payload: JsonObject) -> Adoption:
+        """Also read `keepTTL`."""
+        return replace(super().adoption(payload), keeps_ttl=payload.get("keepTTL") is True)
 
 
 DIALECT = BridgeDialect()

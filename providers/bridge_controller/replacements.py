@@ -2,11 +2,14 @@
 
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import timedelta
 
 from bridge_controller import splits
-from bridge_controller.changes import Replacement
+from bridge_controller.changes import Body, Replacement
 from bridge_controller.entries import Entries
+from bridge_controller.put_backs import put_back
 from bridge_controller.webhook import Changes, Webhook
+from bridge_controller.zones import ZoneView
 from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 
@@ -15,6 +18,8 @@ _IGNORED = (
     "it does not list this type (see spec.types of the BridgeIdentity)"
 )
 _PUT_BACK = "the old record was put back. Each try leaves the name empty for a moment, so tries are rare."
+PAUSES = (0, 0, 1, 2, 4, 8)
+"""Seconds before each try to put old record sets back."""
 
 
 @dataclass(slots=True)
@@ -23,7 +28,7 @@ class Writer:
 
     webhook: Webhook
     caller: str
-    read: Callable[[], Awaitable[Entries]]
+    read: Callable[[], Awaitable[ZoneView]]
     """Returns a new list that has the witness, or raises ServiceError."""
     old: Entries
     """The list before the first call."""
@@ -45,10 +50,9 @@ class Writer:
         self.webhook.splits_bare_text |= bool(split)
         late_failure = await self._send(*(body for each in split.values() for body in each.calls))
         refusals = [*map(splits.refusal, split)]
-        for each, entries in await self._emptied(begun):
-            # A name that stays empty gets no refusal, because its new record sets must be tried again soon.
-            if await self._send({"create": each.missing_in(entries)}) is None:
-                refusals.append(_undone(each.name, failure, split, was_last=each is begun[-1]))
+        # A name that stays empty gets no refusal, because its new record sets must be tried again soon.
+        undone = await self._put_back(begun, begun[-1] if failure and begun else None)
+        refusals += (_undone(each, failure, split, was_last=each is begun[-1]) for each in undone)
         if failure or late_failure or refusals:
             error = failure or late_failure or ServiceError(Failure.BATCH_REFUSED, refusals[0].message)
             raise replace(error, refusals=tuple(refusals))
@@ -66,25 +70,49 @@ class Writer:
     async def _in_pieces(self) -> dict[RecordKey, Replacement]:
         """Return the way back for each text that a list shows in pieces. A call that failed can have written some."""
         try:
-            return splits.undoing(self.old, self.bare, await self.read()) if self.bare else {}
+            return splits.undoing(self.old, self.bare, (await self.read()).entries) if self.bare else {}
         except ServiceError:
             return {}  # the write stands, and the engine reads it back too
 
-    async def _emptied(self, begun: Sequence[Replacement]) -> list[tuple[Replacement, Entries]]:
-        """Return those that two lists in a row show with neither old nor new record sets. No answer proves that."""
-        entries: Entries = {}
-        for _ in range(2):
+    async def _put_back(self, begun: Sequence[Replacement], failed: Replacement | None) -> list[Replacement]:
+        """Restore what these changes have removed for nothing, and return those that are undone.
+
+        Only this call of `submit` knows the old entries, so it tries several times.
+        """
+        tried: list[Replacement] = []
+        for pause in PAUSES:
+            if pause:
+                await self.webhook.clock.sleep(timedelta(seconds=pause))
             try:
-                entries = await self.read() if begun else entries
-            except ServiceError:
-                return []  # writing blindly could replace a new record set that did arrive
-            begun = [each for each in begun if each.missing_in(entries)]
-        return [(each, entries) for each in begun]
+                damaged = await self._damaged(begun, failed)
+            except ServiceError:  # writing blindly could replace a new record set that did arrive
+                if failed or tried:
+                    continue
+                break
+            tried += (each for each, _ in damaged if each not in tried)
+            begun = [each for each, calls in damaged if await self._send(*calls)]
+            if not begun:
+                break
+        return [each for each in tried if each not in begun]
+
+    async def _damaged(
+        self, begun: Sequence[Replacement], failed: Replacement | None
+    ) -> list[tuple[Replacement, list[Body]]]:
+        """Return the put-backs that two lists in a row ask for. No answer proves what a call has done."""
+        if not begun:
+            return []
+        view = await self.read()
+        first = [(each, calls) for each in begun if (calls := put_back(each, view, failed=each is failed))]
+        view = await self.read() if first else view
+        return [(each, calls) for each, _ in first if (calls := put_back(each, view, failed=each is failed))]
 
 
-def _undone(name: str, failure: ServiceError | None, split: Iterable[RecordKey], *, was_last: bool) -> Refusal:
-    if any(each.name == name for each in split):
-        return Refusal(name, "", Cause.UNDONE, _PUT_BACK)
+def _undone(
+    change: Replacement, failure: ServiceError | None, split: Iterable[RecordKey], *, was_last: bool
+) -> Refusal:
+    name, type_ = change.name, next(iter(change.old)).type
+    if any(each in change.new for each in split):
+        return Refusal(name, type_, Cause.UNDONE, _PUT_BACK)
     if failure is not None and was_last:
-        return Refusal(name, "", Cause.UNDONE, f"{failure.message}; {failure.advice}; {_PUT_BACK}")
-    return Refusal(name, "", Cause.UNDONE, f"{_IGNORED}; {_PUT_BACK}", conflict=True)
+        return Refusal(name, type_, Cause.UNDONE, f"{failure.message}; {failure.advice}; {_PUT_BACK}")
+    return Refusal(name, type_, Cause.UNDONE, f"{_IGNORED}; {_PUT_BACK}", conflict=True)

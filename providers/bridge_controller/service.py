@@ -2,10 +2,10 @@
 
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import dataclass
+from functools import partial
 from hashlib import sha256
 
 from bridge_controller import changes, splits
-from bridge_controller.entries import Entries
 from bridge_controller.replacements import Writer
 from bridge_controller.webhook import Webhook
 from bridge_controller.zones import ZoneView
@@ -89,10 +89,7 @@ class BridgeService(Service):
         bare = splits.at_risk(adjusted) if view.txt == "Bare" else {}
         if self.webhook.splits_bare_text:
             _refuse(map(splits.refusal, bare))
-
-        async def read() -> Entries:
-            return (await self._view(zone_id)).entries
-
+        read = partial(self._view, zone_id)
         await Writer(self.webhook, self.caller, read, view.entries, bare).write(*changes.calls(batch, view, adjusted))
         return ""
 

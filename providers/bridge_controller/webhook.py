@@ -35,6 +35,8 @@ _NEGOTIATE = _Call("Negotiate", "GET", "/", Failure.UNAVAILABLE)
 _LIST = _Call("ListRecords", "GET", "/records", Failure.UNAVAILABLE)
 _ADJUST = _Call("AdjustEndpoints", "POST", "/adjustendpoints", Failure.BATCH_REFUSED)
 _APPLY = _Call("ApplyChanges", "POST", "/records", Failure.BATCH_REFUSED)
+_REFUSING = frozenset({400, 409, 422, 500})
+"""The statuses that can be about one record. ExternalDNS's server answers every failure with 500."""
 _WRONG_SERVER = "check that the port is that of the webhook protocol, not that of the provider's health checks"
 
 
@@ -54,7 +56,7 @@ class Webhook:
 
     def __init__(self, transport: Transport, clock: Clock, metrics: CallMetrics, permit: Callable[[], None]) -> None:
         """Call nobody yet. `permit` raises where another process leads."""
-        self._transport, self._clock, self._metrics, self._permit = transport, clock, metrics, permit
+        self._transport, self.clock, self._metrics, self._permit = transport, clock, metrics, permit
         self._turn = asyncio.Lock()
         self._begun = 0
         self._outcome: tuple[int, Listing | ServiceError] | None = None
@@ -81,7 +83,7 @@ class Webhook:
 
     async def _list(self, caller: str) -> Listing | ServiceError:
         try:
-            self.latest = Listing(await self._call(_LIST, caller, None, read_entries), self._clock.now())
+            self.latest = Listing(await self._call(_LIST, caller, None, read_entries), self.clock.now())
         except ServiceError as error:
             self.latest = None
             return error
@@ -117,5 +119,5 @@ class Webhook:
             return content
         message = f"the webhook provider answered {call.method} {call.path} with status {status}"
         advice = _WRONG_SERVER if status == HTTPStatus.NOT_FOUND else SEE_LOG
-        reason = Reason.PROVIDER_UNAVAILABLE  # the status does not tell a bad record from an outage
+        reason = None if status in _REFUSING else Reason.PROVIDER_UNAVAILABLE
         raise ServiceError(call.failure, message, str(status), advice=advice, reason=reason, wrote_nothing=harmless)

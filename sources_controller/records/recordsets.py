@@ -33,6 +33,7 @@ from sources_controller.pipelines.routing import Routing, ZonePlacement, route
 from sources_controller.pipelines.routing_policies import policy_refusal
 from sources_controller.pipelines.unselected import unselected
 from sources_controller.records.contents import Content
+from sources_controller.records.kept_ttls import with_kept_ttl
 from sources_controller.records.members import merge_members
 from sources_controller.records.object_names import RecordIdentity, object_name
 from sources_controller.records.parents import needs_delegation, parents_of
@@ -156,7 +157,7 @@ def desired(
         result.findings += merged.findings
         result.kept |= merged.refused
         contents = _of_selected_types(result, placement.pipeline, same, merged.contents)
-        result.record_sets += [_record_set(host, placement, content, existing, naming) for content in contents]
+        result.record_sets += [_record_set(host, placement, content, same, existing, naming) for content in contents]
     return result
 
 
@@ -228,7 +229,12 @@ def _adoption(pipeline: Pipeline, zone: TargetZone) -> JsonObject | None:
 
 
 def _record_set(
-    host: HostKey, placement: ZonePlacement, content: Content, existing: Sequence[RecordSet], naming: str
+    host: HostKey,
+    placement: ZonePlacement,
+    content: Content,
+    asked: Sequence[SourceEndpoint],
+    existing: Sequence[RecordSet],
+    naming: str,
 ) -> DesiredRecordSet:
     pipeline, zone = placement.pipeline, placement.zone
     spec: JsonObject = {
@@ -240,7 +246,7 @@ def _record_set(
         **content.fields,
     }
     if (adoption := _adoption(pipeline, zone)) is not None:
-        spec["adoption"] = adoption
+        spec["adoption"] = with_kept_ttl(adoption, zone, content, asked)
     contributors = ",".join(map(str, content.contributors))
     identity = RecordIdentity(
         host.hostname, content.type, pipeline.owner_id, zone.key, zone.provider, content.identifier

@@ -15,8 +15,8 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.secrets import IdentitySecrets
 from libdnsapi.runtime.clock import Clock
-from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.items import DOMAIN
+from tests.fakes.jumping_clock import JumpingClock
 
 NO_SERVER = "http://127.0.0.1:0"
 
@@ -41,7 +41,7 @@ def adapter(
     """Without a transport, it speaks HTTP to `webhook_url`."""
     options = {"instance": "home", "identity_namespaces": ("platform",), "webhook_url": NO_SERVER, **settings}
     secrets = IdentitySecrets({}, "the webhook provider")
-    context = AdapterContext(secrets, clock or FakeClock(), CollectorRegistry(), lambda: None, doubt)
+    context = AdapterContext(secrets, clock or JumpingClock(), CollectorRegistry(), lambda: None, doubt)
     return BridgeIdentities(BridgeSettings(**options, _cli_parse_args=False), context, transport)
 
 

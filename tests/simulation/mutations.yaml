@@ -556,6 +556,20 @@
   new: ''
   provider: route53
 
+# Refused edits at the bridge
+- rule: The bridge puts back what a failed edit removed
+  story: test_refused_edits_keep_their_records_at_a_provider_that_deletes_first
+  function: bridge.put_backs:put_back
+  old: if gone else
+  new: if False else
+  provider: bridge
+- rule: The bridge sends each edit alone
+  story: test_refused_edits_keep_their_records_at_a_provider_that_deletes_first
+  function: bridge.changes:replacement
+  old: Replacement(name, old, new,
+  new: Replacement(name, {}, new,
+  provider: bridge
+
 # Azure
 - rule: Azure's refused call is repeated while the name is empty
   story: test_the_old_record_comes_back_when_azure_is_no_longer_busy

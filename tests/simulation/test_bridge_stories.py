@@ -235,3 +235,19 @@ def test_the_listed_record_is_put_back_if_a_stranger_replaced_it_just_before_a_f
         s.stranger.write("put", "www", "CNAME", series=9, new_version=True)
         s.time.wait(40)
         assert answers(s, "www", "CNAME") == ["host-1-1.example.net"]
+
+
+def test_refused_edits_keep_their_records_at_a_provider_that_deletes_first() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.delete_first()
+        s.tenants.create("team-a", "api", "A")
+        publish(s)
+        s.owner.pause()
+        s.time.wait(15)
+        s.bridge.reject_edits(200)
+        for claim in s.claims:
+            s.tenants.edit(claim, series=2)
+        s.time.wait(15)
+        s.owner.resume()
+        s.time.wait(100)
+        assert answers(s, "www", "A") == answers(s, "api", "A") == ["192.0.1.1"]

@@ -4,6 +4,7 @@ import json
 import shlex
 from dataclasses import dataclass
 from http import HTTPStatus
+from itertools import takewhile
 
 from e2e.emulators.bridge.world import Json, Key, World
 
@@ -85,18 +86,31 @@ def _adjusted(world: World, entries: list[Json]) -> list[Json]:
     return [entry for entry in entries if entry["recordType"] not in world.dropped_types]
 
 
+def _steps(world: World, changes: Json) -> list[tuple[Json | None, Json | None]]:
+    """Return old and new entries. By default: create, then update, then delete. Source: rfc2136, inmemory."""
+    created, old, new, deleted = (changes.get(verb, []) for verb in ("create", "updateOld", "updateNew", "delete"))
+    if world.deletes_first:
+        return [*((each, None) for each in old + deleted), *((None, each) for each in created + new)]
+    return [*((None, each) for each in created), *zip(old, new, strict=True), *((each, None) for each in deleted)]
+
+
 def _apply(world: World, changes: Json) -> None:
-    """Create, then update, then delete. Source: rfc2136, inmemory."""
-    steps: list[tuple[Json | None, Json | None]] = [(None, new) for new in changes.get("create", ())]
-    steps += zip(changes.get("updateOld", ()), changes.get("updateNew", ()), strict=True)
-    steps += ((old, None) for old in changes.get("delete", ()))
     world.cache = [dict(world.records)] * world.cached_lists
     limit, world.fails_after = world.fails_after, None
-    for old, new in [] if world.ignores_writes else steps[:limit]:
+    for old, new in [] if world.ignores_writes else _steps(world, changes)[:limit]:
+        if new and not world.bad_targets.isdisjoint(new["targets"]):
+            _refuse_value(world, new)
         _step(world, old, new)
     if world.fails_after_writes or limit is not None:
         world.fails_after_writes = max(world.fails_after_writes - 1, 0)
         raise ProviderError
+
+
+def _refuse_value(world: World, new: Json) -> None:
+    earlier = list(takewhile(lambda target: target not in world.bad_targets, new["targets"]))
+    if earlier and world.deletes_first:
+        _step(world, None, new | {"targets": earlier})
+    raise ProviderError
 
 
 def _step(world: World, old: Json | None, new: Json | None) -> None:

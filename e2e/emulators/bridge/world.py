@@ -45,6 +45,10 @@ class World:
     """Writing one of these answers 500. The endpoints before it stay applied. Source: unifi."""
     bad_types: set[str] = field(default_factory=set)
     """Likewise for types. Source: rfc2136, when BIND refuses an address at a name with an underscore."""
+    bad_targets: set[str] = field(default_factory=set)
+    """Likewise for values. Source: unifi, which passes on what its controller refuses."""
+    deletes_first: bool = False
+    """All of `updateOld` and `delete` go first. Then each new value is created, until one fails. Source: unifi."""
     dropped_types: set[str] = field(default_factory=set)
     """`/adjustendpoints` leaves these out. Assumed."""
     added_settings: dict[str, str] = field(default_factory=dict)

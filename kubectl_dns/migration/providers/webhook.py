@@ -38,7 +38,7 @@ def _ttl(draft: Draft) -> None:
     ttl = seconds(draft, "min-ttl")
     draft.put("spec.defaults.ttl", ttl or DEFAULT_TTL)
     if not ttl:
-        words = f"ExternalDNS left it to the provider; dnsapi sends {DEFAULT_TTL}. For another, add --set min-ttl=60s"
+        words = f"records keep theirs; new and edited ones get {DEFAULT_TTL}. For another, add --set min-ttl=60s"
         draft.note(Fate.REMARK, "TTL", words)
 
 

@@ -199,6 +199,7 @@ def _item(
         creates_missing=adoption.creates_missing,
         adopted_handles=adoption.handles,
         overwrites=common.when_different == "Overwrite",
+        keeps_ttl=adoption.keeps_ttl,
         marker=common.marker,
         preview=is_preview(item.adoption),
         allowed=item.is_allowed,

@@ -126,6 +126,8 @@ class Item:
     """If set, only the record set with these handles may be taken over."""
     overwrites: bool = field(default=False, kw_only=True)
     """True if the adoption also takes over a record set that differs."""
+    keeps_ttl: bool = field(default=False, kw_only=True)
+    """True if it does not overwrite one that differs only in its TTL."""
     marker: MarkerSettings | None = field(default=None, kw_only=True)
     """If set, only a record set with this owner's marker may be taken over."""
     preview: bool = field(default=False, kw_only=True)

@@ -76,6 +76,16 @@ class Bridge:
         self._server.rejects = zone.now + seconds, silently
         zone.clock.loop.call_later(seconds, zone.out_of_order, seconds + 5 * RETRY)
 
+    def delete_first(self) -> None:
+        """From now on, delete all old entries of a call before anything is created."""
+        self._server.deletes_first = True
+
+    def reject_edits(self, seconds: float) -> None:
+        """Fail to write the new content of each edit. The next try may come much later."""
+        zone = self._world.zone
+        self._server.rejects_edits_until = zone.now + seconds
+        zone.clock.loop.call_later(seconds, zone.out_of_order, seconds + 5 * RETRY)
+
     def raise_ttls(self, minimum: int) -> None:
         self._server.min_ttl = minimum
 

@@ -18,8 +18,11 @@ class BridgeAuthor(Author):
         self._has_second_instance = seed % 3 == 0
         self._rejects_successors = seed % 5 == 4
         self._splits_texts = seed % 7 == 5
+        self._deletes_first = seed % 5 in (1, 3)
 
     def _opening(self) -> Iterator[Step]:
+        if self._deletes_first:
+            yield step("bridge.delete_first")
         if self._splits_texts:
             yield step("bridge.split_texts", self.one(800, 3000))
         if self._has_second_instance:
@@ -37,6 +40,9 @@ class BridgeAuthor(Author):
             yield step("bridge.misdirect_class", self.one(0.1, 5, 100))
         if self._rejects_successors and self._random.random() < 0.1:
             yield from self._failing_change_of_type()
+        if self._deletes_first and self._random.random() < 0.15:
+            yield step("bridge.reject_edits", self.one(40, 400))
+            yield self._edit()
         if self._splits_texts and self._random.random() < 0.3:
             yield from self._text_with_spaces()
         yield from super()._events(objects)

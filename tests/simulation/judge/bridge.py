@@ -98,13 +98,17 @@ class BridgeJudge(PutBackJudge):
         is_back = not at(write.before, key) and content(at(write.after, key)) <= content(seen)
         return Excuse.PUT_BACK_OF_DELETED.covers(missed and is_back)
 
+    def _may_be_undone(self, write: Write, key: Key) -> bool:
+        """Return True if a record set is empty, or this change writes it again after a call that broke off."""
+        return not at(write.before, key) or (write.sent_at, key) in self.server.returned
+
     def _is_put_back(self, write: Write, key: Key) -> bool:
         """Return True if a write only brings back values that an earlier call of the same change has deleted.
 
         If a stranger had just replaced them, those of the list before the change come back.
         """
         before = self._before.get(key)
-        if before is None or before.sent_at != write.sent_at or at(write.before, key):
+        if before is None or before.sent_at != write.sent_at or not self._may_be_undone(write, key):
             return False
         back, listed = content(at(write.after, key)), content(at(self.ownership.shown_at(write.sent_at), key))
         return back <= before.content or Excuse.PUT_BACK_OF_REPLACED.covers(back <= listed)
@@ -112,14 +116,29 @@ class BridgeJudge(PutBackJudge):
     def check(self) -> None:
         while self.server.rejected and self.server.rejected[0][0] + PUT_BACK < self.objects.now:
             self._check_put_back(*self.server.rejected.pop(0))
+        while self.server.failed_edits and self.server.failed_edits[0][0] + PUT_BACK < self.objects.now:
+            self._check_failed_edits(*self.server.failed_edits.pop(0))
         self._splits.check()
         super().check()
+
+    def _check_failed_edits(self, began: float, emptied: list[Key]) -> None:
+        """A refusal empties one record set at most. That is back at once, unless something else goes wrong too."""
+        ownership, until = self.ownership, began + PUT_BACK
+        if len(emptied) > 1:
+            self.broken("No gap", f"one refusal emptied all of {emptied}")
+        for key in emptied:
+            is_back = any(left and began <= time <= until for time, left in ownership.history[key])
+            if not is_back and not Excuse.NO_PUT_BACK.covers(self._is_disturbed(key.name, began)):
+                self.broken("No gap", f"the edit of {key} failed, and its old content was not put back")
+
+    def _is_disturbed(self, name: str, began: float) -> bool:
+        is_touched = any(key.name == name and time >= began for key, time in self.ownership.touched_at.items())
+        return is_touched or not self.objects.network.worked(began, began + PUT_BACK)
 
     def _check_put_back(self, began: float, successor: Key) -> None:
         """What went for a successor that failed is back at once, unless something else goes wrong too."""
         ownership, until = self.ownership, began + PUT_BACK
-        is_touched = any(key.name == successor.name and time >= began for key, time in ownership.touched_at.items())
-        is_disturbed = is_touched or not self.objects.network.worked(began, until)
+        is_disturbed = self._is_disturbed(successor.name, began)
         last = {key: [each for each in log if began <= each[0] <= until][-1:] for key, log in ownership.history.items()}
         changed = {key: found[0][1] for key, found in last.items() if found and key.name == successor.name}
         for old in (key for key, left in changed.items() if not left and ownership.excludes(key, successor)):

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from tests.simulation.judge.judge import Judge
 from tests.simulation.judge.objects import Claim, Content
 from tests.simulation.judge.ownership import changed_keys, content
-from tests.simulation.world.records import Key, at
+from tests.simulation.world.records import Key, Record, at
 from tests.simulation.world.zone import Write
 
 
@@ -18,6 +18,8 @@ class Before(NamedTuple):
     content: Content
     owners: set[Claim]
     is_ours: bool
+    left: list[Record]
+    """What that write left."""
 
 
 class PutBackJudge(Judge):
@@ -30,13 +32,18 @@ class PutBackJudge(Judge):
     def _remember(self, write: Write) -> None:
         for key in changed_keys(write) if write.ours else ():
             owners, is_ours = set(self.ownership.owners[key]), bool(self.ownership.ours_at(key))
-            self._before[key] = Before(write.sent_at, content(at(write.before, key)), owners, is_ours)
+            self._before[key] = Before(
+                write.sent_at, content(at(write.before, key)), owners, is_ours, at(write.after, key)
+            )
 
     def _put_back(self, write: Write, keys: list[Key]) -> None:
         """The records are what they were before, also if that was drift. The history has only their deletion."""
         ownership = self.ownership
         is_whole = all(content(at(write.after, key)) == self._before[key].content for key in keys)
-        self.history.written(replace(write, ours=is_whole))
+        # A put-back can take several calls. Together they undo the first write.
+        others = {id_: each for id_, each in write.before.items() if each.key not in keys}
+        first = others | {each.id: each for key in keys for each in self._before[key].left}
+        self.history.written(replace(write, ours=is_whole, before=first if is_whole else write.before))
         ownership.note(write, keys)
         self.last_write = self.objects.now
         for key in keys:

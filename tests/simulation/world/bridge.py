@@ -38,6 +38,9 @@ class FailedError(Exception):
 class SimulatedBridge:
     """Call it to get the service of a new process."""
 
+    deletes_first = False
+    """True: a call deletes all its old entries before it creates any."""
+
     def __init__(self, calls: Calls) -> None:
         self._calls, self._zone = calls, calls.zone
         self.ttls: dict[str, tuple[int, int]] = {}
@@ -55,10 +58,16 @@ class SimulatedBridge:
         """Until when successors of another type fail, and whether that happens without an error."""
         self.rejected: list[tuple[float, Key]] = []
         """When a change began whose successor failed."""
+        self.rejects_edits_until = -inf
+        """Until when the new content of an edit fails."""
+        self.failed_edits: list[tuple[float, list[Key]]] = []
+        """When a change began, and the record sets that its failed call had emptied for an edit."""
         self.txt: str | None = None
         """What the identity says. With any value, TXT values are listed bare, and split if they come bare."""
         self.deletions: set[tuple[float, Key]] = set()
         """When a change began, and what it asked to delete."""
+        self.returned: set[tuple[float, Key]] = set()
+        """Those of them that the same change wrote again."""
         self.next_try_at = -inf
         """Until when the bridge may wait with a change that it has taken back."""
         self.pieces: set[str] = set()
@@ -94,11 +103,13 @@ class SimulatedBridge:
         changes, (began, creates) = json.loads(body), self._change
         creates = [*creates, *map(_key, changes.get("create", ()))]
         deletes = [*map(_key, changes.get("delete", ()))]
-        for key in (key for key in map(_key, changes.get("create", ())) if (began, key) in self.deletions):
+        written = map(_key, (*changes.get("create", ()), *changes.get("updateNew", ())))
+        for key in (key for key in written if (began, key) in self.deletions - self.returned):
+            self.returned.add((began, key))
             rest = min(REST * 2 ** self._put_back[key.name], LONGEST_REST)
             self._put_back[key.name] += 1
             self.next_try_at = max(self.next_try_at, self._zone.now + rest)
-        self.deletions.update((began, key) for key in deletes)
+        self.deletions.update((began, key) for key in (*deletes, *map(_key, changes.get("updateOld", ()))))
         try:
             await self._calls.change(partial(self._apply, changes, began), deletes, creates, atomic=False, began=began)
         except FailedError:
@@ -157,9 +168,14 @@ class SimulatedBridge:
 
     def _steps(self, changes: Json, began: float, records: Records) -> Iterator[None]:
         """Change one value with each step."""
+        edited = [key for key in map(_key, changes.get("updateOld", ())) if at(records, key)]
+        for key in (*edited, *map(_key, changes.get("delete", ()))) if self.deletes_first else ():
+            yield from _delete(key, records)
         for entry in (*changes.get("create", ()), *changes.get("updateNew", ())):
-            key, ttl = _key(entry), entry["recordTTL"]
-            if self._zone.is_refused(key.name) or self._zone.obstacle(records, key):
+            key = _key(entry)
+            is_refused = self._zone.is_refused(key.name) or (key in edited and began < self.rejects_edits_until)
+            if (is_refused and (began, key) not in self.returned) or self._zone.obstacle(records, key):
+                self.failed_edits.append((began, [each for each in edited if not at(records, each)]))
                 raise FailedError
             until, is_silent = self.rejects
             if self._zone.now < until and self._is_successor(key):
@@ -169,15 +185,19 @@ class SimulatedBridge:
                     raise FailedError
                 self.ignored_successors.append((began, key))
                 continue
-            yield from _delete(key, records)
-            targets = [piece for target in entry["targets"] for piece in self._split(key, target)]
-            for target in targets:
-                self._zone.add(records, key, TTL, [plain(target)])
-                self.ttls[id_ := next(reversed(records))] = ttl, max(ttl, self.min_ttl)
-                self.pieces.update([id_] if targets != entry["targets"] else ())
-                yield
+            yield from self._put(entry, records)
         for entry in changes.get("delete", ()):
             yield from _delete(_key(entry), records)
+
+    def _put(self, entry: Json, records: Records) -> Iterator[None]:
+        key, ttl = _key(entry), entry["recordTTL"]
+        yield from _delete(key, records)
+        targets = [piece for target in entry["targets"] for piece in self._split(key, target)]
+        for target in targets:
+            self._zone.add(records, key, TTL, [plain(target)])
+            self.ttls[id_ := next(reversed(records))] = ttl, max(ttl, self.min_ttl)
+            self.pieces.update([id_] if targets != entry["targets"] else ())
+            yield
 
     def _split(self, key: Key, target: str) -> list[str]:
         return target.split() if self.txt and key.type == "TXT" and not target.startswith('"') else [target]

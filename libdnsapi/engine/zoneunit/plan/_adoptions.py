@@ -36,7 +36,7 @@ def decide_foreign(item: Item, desired: RecordSet, observed: RecordSet, draft: N
 
 def _is_same(item: Item, desired: RecordSet, observed: RecordSet, context: NameContext) -> bool:
     """Return True if a record set can be taken over as it is. An adjusted TTL may be one that no item can ask for."""
-    is_adjusted = not item.overwrites and adjusted(item, observed, context.dialect) is not None
+    is_adjusted = (item.keeps_ttl or not item.overwrites) and adjusted(item, observed, context.dialect) is not None
     return is_adjusted or context.dialect.matches(desired, observed)
 
 

@@ -11,7 +11,7 @@ from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine.errors import ServiceError
+from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import consequence, failure_message
 from libdnsapi.engine.zoneunit.plan.isolation import MESSAGE_LIMIT
 from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
@@ -20,6 +20,8 @@ from libdnsapi.engine.zoneunit.snapshot import Rejection
 Rejections = Mapping[ObjectKey, Rejection]
 FREE_FAILURES = 3
 """One wrong record set fails this many batches in a row at most. More failures look like an outage."""
+REFUSED_AFTER = 3
+"""A change that fails alone this often, while lists work, counts as refused. One failure can be a short outage."""
 
 
 def batch_limit(group: ChangeGroup, rejections: Rejections) -> int:
@@ -42,7 +44,8 @@ def next_changes(groups: Sequence[ChangeGroup], rejections: Rejections, *, suspe
 def failed_alone(group: ChangeGroup, error: ServiceError, retry_at: datetime, failures: int) -> Rejections:
     """Return the rejections after a call with only this change has failed."""
     message = f"The change failed and is tried again from time to time. {failure_message(error)}"[:MESSAGE_LIMIT]
-    reason = consequence(error).reason
+    is_open = error.failure is Failure.BATCH_REFUSED and failures < REFUSED_AFTER
+    reason = Reason.PROVIDER_UNAVAILABLE if is_open else consequence(error).reason
     return {
         each.key: Rejection(each.digest, reason, message, retry_at, failures, batch_limit=1) for each in group.affected
     }

@@ -39,7 +39,7 @@ async def test_one_bad_record_in_fifty_leaves_the_others_published(bad: str, sec
     assert {name for name, said in world.all_programmed().items() if said != PROGRAMMED} == {bad}
     assert len(world.records) == 49
     await world.run_for(3 * COMPARISON)
-    assert world.programmed(bad) == "False ProviderUnavailable"
+    assert world.programmed(bad) == "False ProviderInvalidRequest"
     assert "status 500; see the log of the provider's container" in world.message(bad)
     assert world.zone_condition() == PROGRAMMED
     assert world.writes <= 25

@@ -59,6 +59,11 @@ spec:
                     What happens when the existing record set differs: Fail reports it, Overwrite takes it over and
                     corrects it. Omitted means Fail. Outside the Zone's namespace, Overwrite needs the Zone's
                     annotation dns.appthrust.io/allow-adoption.
+                keepTTL:
+                  type: boolean
+                  description: >-
+                    With Overwrite, a record set that differs only in its TTL is taken over without a write. Its next
+                    edit sends spec.ttl. A pipeline sets this if no object names a TTL.
                 marker:
                   type: object
                   description: >-
