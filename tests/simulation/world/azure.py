@@ -83,6 +83,7 @@ class AzureServer:
             raise RefusedError(self._busy[1], "Conflict", "Another operation is pending." * (self._busy[1] == 409))
         if self.refuses_successor and calls_in_gap is not None:
             self.refuses_successor = False
+            self._zone.refuses[key.name] = max(now, self._zone.refuses.get(key.name, now))
             raise RefusedError(400, "BadRequest", "")
 
     def empty(self, key: Key, has_owner: Callable[[], bool]) -> None:
