@@ -7,7 +7,7 @@ import json
 import os
 import subprocess
 import sys
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import replace
 from pathlib import Path
@@ -28,9 +28,12 @@ FIRST = "65311bd1cc4a0df499a124597df850675374bcce"
 """0.1.0, the earliest version whose clusters every later one takes over."""
 SECOND = "5a42bef409f9adb91bbe87be016ca023c0151c95"
 """0.2.0, the first version with Cloudflare and DNS servers."""
+THIRD = "9310aacc737f9b1f9ebf5d6183e7b9b6f3038a93"
+"""0.3.0, the first version with Google, Azure, the bridge, a history, routing, and shared and private zones."""
 OPTIONAL = {one.name: Service(one.name, one.package) for one in BUILT_IN if one.name != ROUTE53.component}
 """The providers' controllers that a stack starts without."""
 CLOUDFLARE, RFC2136 = OPTIONAL["cloudflare"], OPTIONAL["rfc2136"]
+SOURCES = Service("sources", CORE.module, own_name="sources")
 
 
 class HistoryMissingError(RuntimeError):
@@ -65,14 +68,13 @@ def stack_of(version: str, directory: Path) -> Iterator[Stack]:
         Stack.down(running)
 
 
-def with_providers(stack: Stack, controllers: Iterable[Service], secret_namespace: str) -> Stack:
-    """Install more provider controllers from the chart of the stack's version, and return the stack with them.
+def with_services(stack: Stack, values: Mapping[Service, Document]) -> Stack:
+    """Install more services from the chart of the stack's version, and return the stack with them.
 
-    They are not started. They may read the Secrets of `secret_namespace`, which must exist.
+    They are not started. Each has its chart values; empty ones leave those that the stack has.
     """
-    added = [one for one in controllers if one not in services_of(stack)]
-    enabled: Document = {"enabled": True, "settings": {"secretNamespaces": [secret_namespace]}}
-    rendered = _install(stack, {one.component: enabled for one in added})
+    added = [one for one in values if one not in services_of(stack)]
+    rendered = _install(stack, {one.component: values[one] for one in added if values[one]})
     for one in added:
         account = rendered.account(one.component)
         stack.control_plane.kubeconfig_for(SYSTEM_NAMESPACE, account, stack.layout.kubeconfig(one.name))
@@ -111,7 +113,7 @@ def hand_over(stack: Stack) -> Stack:
 
 def services_of(stack: Stack) -> list[Service]:
     """Return the services that are installed in a stack."""
-    return [one for one in (*SERVICES, *OPTIONAL.values()) if one.name in stack.runner.chart_arguments]
+    return [one for one in (*SERVICES, *OPTIONAL.values(), SOURCES) if one.name in stack.runner.chart_arguments]
 
 
 def start_services(stack: Stack, but: Service | None = None) -> None:

@@ -21,11 +21,13 @@ class Service:
     component: str
     module: str
     uses_aws: bool = False
+    own_name: str = ""
+    """For a service that runs from the module of another."""
 
     @property
     def name(self) -> str:
         """The name in logs, pid files and on the command line."""
-        return self.module
+        return self.own_name or self.module
 
 
 CORE = Service("core", "core_controller")
@@ -52,7 +54,7 @@ class Ports:
 class Runner:
     """Starts and ends services of one stack; `chart_arguments` are the containers' by service name.
 
-    `source` is the checkout whose services they are.
+    `source` is the checkout whose services they are. `extra` and `variables` add options and environment variables.
     """
 
     layout: Layout
@@ -61,6 +63,7 @@ class Runner:
     endpoints: Mapping[str, str]
     extra: Mapping[str, Sequence[str]] = field(default_factory=dict)
     source: Path = ROOT
+    variables: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     def start(self, service: Service) -> daemons.Daemon:
         """Start a service, or return the one that runs."""
@@ -98,9 +101,11 @@ class Runner:
     def environment(self, service: Service) -> dict[str, str]:
         """Return the whole environment of a service: its own token, and where AWS is if it speaks to AWS."""
         environment = {"PATH": "/usr/bin:/bin", "KUBECONFIG": str(self.layout.kubeconfig(service.name))}
+        if self.source != ROOT:  # else Python would find the providers of this checkout
+            environment["PYTHONPATH"] = str(self.source / "providers")
         if service.uses_aws:
             environment |= DUMMY_CREDENTIALS | dict(self.endpoints)
-        return environment
+        return environment | dict(self.variables.get(service.name, {}))
 
 
 def replaced(arguments: Sequence[str], local: Mapping[str, str]) -> list[str]:

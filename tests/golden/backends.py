@@ -1,8 +1,8 @@
-"""The providers that the controllers of an earlier version write to: two emulators and a BIND, as real processes."""
+"""The providers that the controllers of an earlier version write to. `clouds.py` has those that 0.3.0 added."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from dataclasses import replace
 from typing import ClassVar, Self
 from urllib.parse import urlsplit
@@ -12,6 +12,8 @@ import dns.query
 import dns.tsig
 import dns.update
 import dns.zone
+from botocore.client import BaseClient
+from botocore.session import Session
 
 from e2e import releases
 from e2e.emulators.cloudflare.remote import emulator
@@ -20,11 +22,20 @@ from e2e.kube import Document
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.server import HOST, running
 from e2e.stack import services
-from e2e.stack.layout import ACCOUNT_ID
+from e2e.stack.layout import ACCOUNT_ID, DUMMY_CREDENTIALS
 from e2e.stack.stack import Stack, endpoints
 from tests.golden.cluster import claim
 
 TOKEN = "emulated-api-token"  # noqa: S105 — of the emulator
+GROUPS = {
+    "weighted": ({"weight": 90}, {"weight": 0}),
+    "failover": ({"failover": "Primary"}, {"failover": "Secondary"}),
+    "located": ({"geolocation": {"country": "US", "subdivision": "CA"}}, {"geolocation": {"country": "*"}}),
+    "nearest": ({"latencyRegion": "eu-central-1"},),
+    "several": ({"multiValueAnswer": True},),
+}
+REGION = "eu-central-1"
+AWS_KEYS = {name.lower(): DUMMY_CREDENTIALS[name] for name in ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")}
 
 
 class Backend(ABC):
@@ -35,11 +46,25 @@ class Backend(ABC):
     parameters: ClassVar[Document] = {}
     specials: ClassVar[Sequence[Document]] = ()
     """RecordSets with what is special about this provider. The first is named `special`."""
+    since_third: ClassVar[Sequence[Document]] = ()
+    """More of them, which need 0.3.0."""
+    variant = ""
+    """What is special about its zone, such as `private`."""
+    instance = "controller"
+    values: ClassVar[Document] = {"enabled": True, "settings": {"secretNamespaces": ["platform"]}}
+    """The chart values of its controller."""
+    stores_refusals = True
+    zone_adoption: Document | None = None
     secret = ""
     port: int
 
     def __init__(self, stack: Stack, domain: str) -> None:
         self.stack, self.domain = stack, domain
+
+    @classmethod
+    def name(cls) -> str:
+        """Return the name of its site, such as `route53-private`."""
+        return "-".join(filter(None, (cls.service.component, cls.variant)))
 
     @abstractmethod
     def running(self) -> Iterator[Self]:
@@ -60,6 +85,10 @@ class Backend(ABC):
     @abstractmethod
     def zone(self) -> Document:
         """Return the zone in the provider's own form, with its `records`."""
+
+    def recorded(self) -> Document:
+        """Return the zone with all that is needed to build it again."""
+        return self.zone()
 
     def ttls(self) -> dict[str, int]:
         """Return the TTLs by the first label of the name."""
@@ -90,6 +119,17 @@ class Route53(Backend):
         "evaluateTargetHealth": True,
     }
     specials = (claim("special", ttl=0, options={"alias": _alias}),)
+    since_third = tuple(
+        claim(
+            f"{name}-{number}",
+            at=name,
+            setIdentifier=f"Set {number}",
+            options=policy,
+            a={"addresses": [f"192.0.2.{number}"]},
+        )
+        for name, policies in GROUPS.items()
+        for number, policy in enumerate(policies, 1)
+    )
 
     @contextmanager
     def running(self) -> Iterator[Self]:
@@ -97,7 +137,7 @@ class Route53(Backend):
         yield self
 
     def identity(self, port: int) -> Document:
-        return {"accountID": ACCOUNT_ID, "region": "eu-central-1", "credentials": {"runtime": {}}}
+        return {"accountID": ACCOUNT_ID, "region": REGION, "credentials": {"runtime": {}}}
 
     def connect(self, stack: Stack, port: int) -> Stack:
         return replace(stack, runner=replace(stack.runner, endpoints=endpoints(f"http://{HOST}:{port}")))
@@ -108,9 +148,15 @@ class Route53(Backend):
         return {"enabled": True}
 
     def zone(self) -> Document:
-        (found,) = self.stack.emulator.zones()
+        (found,) = (one for one in self.stack.emulator.zones() if one["name"].rstrip(".") == self.domain)
         records = self.stack.emulator.records(str(found["id"]))
         return {**found, "records": [one.model_dump(mode="json", by_alias=True) for one in records]}
+
+    def recorded(self) -> Document:
+        """The records are as AWS lists them, because the emulator's own form lacks most routing policies."""
+        found = self.zone()
+        with closing(route53_client(self.stack)) as client:
+            return found | {"records": client.list_resource_record_sets(HostedZoneId=found["id"])["ResourceRecordSets"]}
 
     def changes(self) -> int:
         calls = self.stack.emulator.calls().items()
@@ -122,6 +168,19 @@ class Route53(Backend):
     @staticmethod
     def is_change(request: bytes) -> bool:
         return request.startswith(b"POST") and b"/rrset" in request.partition(b"\r\n")[0]
+
+
+class SharedRoute53(Route53):
+    variant = "shared"
+    parameters: ClassVar[Document] = {"tags": {"appthrust.io/shared": "true"}}
+
+
+class PrivateRoute53(Route53):
+    variant, since_third = "private", ()
+    parameters: ClassVar[Document] = {
+        "zoneType": "Private",
+        "vpcs": [{"id": "vpc-0a1b2c3d", "region": REGION}, {"id": "vpc-0e4f5a6b", "region": REGION}],
+    }
 
 
 class Cloudflare(Backend):
@@ -173,6 +232,7 @@ class DnsServer(Backend):
 
     service, identity_kind = releases.RFC2136, "Rfc2136Identity"
     specials = (claim("special", ttl=1),)
+    stores_refusals = False
 
     @contextmanager
     def running(self) -> Iterator[Self]:
@@ -211,7 +271,9 @@ class DnsServer(Backend):
         return dns.opcode.from_flags(int.from_bytes(request[4:6])) == dns.opcode.UPDATE  # after length and id
 
 
-BACKENDS = (Route53, Cloudflare, DnsServer)
+def route53_client(stack: Stack) -> BaseClient:
+    """Return AWS's own client for the stack's emulator."""
+    return Session().create_client("route53", REGION, endpoint_url=stack.emulator.http, **AWS_KEYS)
 
 
 def with_options(stack: Stack, service: services.Service, *options: str) -> Stack:

@@ -1,5 +1,7 @@
 """Objects for the cluster of an earlier version, and ways to wait for it and read it."""
 
+from itertools import count
+
 from e2e.claims import DNS, ROUTE53, verdict
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
@@ -12,7 +14,8 @@ KINDS = (
     *((DNS, kind) for kind in ("ZoneClass", "Zone", "RecordSet", "ZoneUnit", "ZoneUnitSlice")),
 )
 IDENTITIES = ((ROUTE53, "Route53Identity"),)
-OURS = ("dns", "platform", "app", "other", "")
+HISTORIES = (DNS, "ZoneHistory")
+OURS = ("dns", "platform", "app", "other", "team-b", "")
 PROVIDER = {"name": "route53.dns.appthrust.io", "version": "v1alpha1"}
 ALL_TYPES = ["A", "AAAA", "TXT", "CNAME", "MX", "CAA", "NS"]
 NAMESPACES: tuple[Document, ...] = (
@@ -31,11 +34,11 @@ def made(api_version: str, kind: str, namespace: str, name: str, spec: Document)
     }
 
 
-def zone(name: str, domain: str) -> Document:
+def zone(name: str, domain: str, more_types: tuple[str, ...] = ()) -> Document:
     """Return a Zone at Route 53."""
     rule = {
         "namespaces": {"selector": {"matchLabels": {"publishes": "yes"}}},
-        "records": [{"name": {"pattern": ".*"}, "types": ALL_TYPES}],
+        "records": [{"name": {"pattern": ".*"}, "types": [*ALL_TYPES, *more_types]}],
     }
     reference = {"namespace": "platform", "name": "public"}
     spec = {"domainName": domain, "zoneClassRef": reference, "provider": PROVIDER, "allowedRecordSets": [rule]}
@@ -62,17 +65,19 @@ def await_word(kube: Kube, claim_: Document, expected: str) -> None:
     eventually(words, lambda found: expected in found, what=f"{expected} of {key}")
 
 
-def at_rest(kube: Kube, identities: Kinds = IDENTITIES) -> list[Document]:
+def at_rest(kube: Kube, more: Kinds = IDENTITIES) -> list[Document]:
     """Return all objects once nothing is written any more, so that they are of one moment."""
     last: list[Document] = []
-    since = 0
+    since, polls = 0, count()
 
     def quiet() -> bool:
         nonlocal last, since
-        found = objects(kube, (*KINDS, *identities))
+        if next(polls) % 10:  # lists are expensive, and a later one shows each write in between
+            return False
+        found = objects(kube, (*KINDS, *more))
         since = since + 1 if found == last else 0
         last = found
-        return since > 30
+        return since > 3
 
     eventually(quiet, what="a moment without a write")
     return last

@@ -1,6 +1,6 @@
-"""Writes what 0.2.0 stores with each provider: `python -m tests.golden.record_providers` runs that version and asks it.
+"""`python -m tests.golden.record_providers [SITE...]` runs the last release, and writes what it stores at each site.
 
-`scenes.py` describes the moments. Each provider has a cluster of its own, so that its Zone has the name that the worlds
+`scenes.py` describes the moments. Each site has a cluster of its own, so that its Zone has the name that the worlds
 of the tests use.
 """
 
@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from contextlib import closing
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 
 from e2e import releases
@@ -19,12 +20,13 @@ from e2e.kube import Document, Kube
 from e2e.polling import eventually
 from e2e.stack.stack import Stack
 from e2e.toolchain import daemons
-from tests.golden import sites
-from tests.golden.backends import BACKENDS, Backend, DnsServer, with_options
-from tests.golden.cluster import at_rest, await_word, claim, made
+from tests.golden import pipelines, sites
+from tests.golden.backends import Backend, with_options
+from tests.golden.cluster import HISTORIES, at_rest, await_word, claim, made
 from tests.golden.relay import GARBLED, Relay
-from tests.golden.scenes import ANSWERED, GUARD, HELD, PROVIDER_FOLDERS, UNANSWERED, Call
+from tests.golden.scenes import ANSWERED, GUARD, HELD, HERE, RECORDED, UNANSWERED, Call
 
+RELEASE, FOLDER = releases.THIRD, "9310aacc"
 ZONE = (DNS, "Zone", "dns", "example-com")
 
 
@@ -41,17 +43,19 @@ class Recording:
     def run(self) -> None:
         """Go through all moments."""
         sites.settle(self.kube, [self.site])
-        if not isinstance(self.site.backend, DnsServer):  # a refusal by a DNS server is never stored
+        if self.site.backend.stores_refusals:
             rejected = self.kube.apply(self.site.own(claim("rejected", a={"addresses": [GARBLED]})))
             await_word(self.kube, rejected, "False/ProviderInvalidRequest")
         self.write("settled", self.moment())
+        if RECORDED[f"{FOLDER}/{self.site.name}"] == ("settled",):
+            return
 
         changed = self.prepare(ANSWERED)
         with self.relay.holding("after", self.start):
             self.write("answered", self.moment())
         self.finish(ANSWERED, changed)
 
-        changed = self.prepare(UNANSWERED)
+        changed = self.prepare(UNANSWERED.at(self.site.name))
         with self.relay.holding("before", self.start):
             moment = self.moment()
         self.write("unanswered", moment | {"arrived": self.finish(UNANSWERED, changed)})
@@ -61,7 +65,7 @@ class Recording:
         eventually(lambda: self.kube.get(*ZONE)["status"]["heldDeletions"], what="held deletions")
         self.write("held", self.moment())
 
-        token = self.kube.get(*ZONE)["status"]["heldDeletions"]["token"]  # 0.2.0 replaces its first token at once
+        token = self.kube.get(*ZONE)["status"]["heldDeletions"]["token"]
         confirmation = {"metadata": {"annotations": {"dns.appthrust.io/confirm-deletions": token}}}
         with self.relay.holding("before", lambda: self.kube.merge_patch(*ZONE, confirmation)):
             moment = self.moment()
@@ -88,26 +92,34 @@ class Recording:
         for one in changed:
             await_word(self.kube, one, "True/Programmed")
         eventually(lambda: not any(self.kube.find(DNS, "RecordSet", "app", name) for name in call.deleted))
-        return self.site.backend.zone()
+        return self.site.backend.recorded()
 
     def moment(self) -> Document:
         """Return what the API server stores and what the provider has."""
-        found = at_rest(self.kube, (self.site.identity_kind,))
+        found = at_rest(self.kube, (self.site.identity_kind, HISTORIES))
         ours = [
             one for one in found if one["kind"] != "Provider" or one["metadata"]["name"] == self.site.provider["name"]
         ]
-        now = datetime.now(UTC).isoformat(timespec="seconds")
-        return {"recordedAt": now, "objects": ours, "zone": self.site.backend.zone()}
+        return {"recordedAt": _now(), "objects": ours, "zone": self.site.backend.recorded()}
 
     def write(self, name: str, moment: Document) -> None:
-        """Write a moment with one object on each line. Objects that are as in the first moment are only named."""
+        """Write a moment. Objects that are as in the first moment are only named."""
         found = [title(one) if one in self.settled else one for one in moment["objects"]]
         self.settled = self.settled or moment["objects"]
-        parts = [f'"{key}":{_line(value)}' for key, value in moment.items() if key != "objects"]
-        parts.append('"objects":[\n' + ",\n".join(map(_line, found)) + "\n]")
-        file = PROVIDER_FOLDERS / self.site.name / f"{name}.json"
-        file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text("{\n" + ",\n".join(parts) + "\n}\n")
+        _write(f"{self.site.name}/{name}", moment | {"objects": found})
+
+
+def _now() -> str:
+    return datetime.now(UTC).isoformat(timespec="seconds")
+
+
+def _write(name: str, moment: Document) -> None:
+    """Write a file with one object on each line."""
+    parts = [f'"{key}":{_line(value)}' for key, value in moment.items() if key != "objects"]
+    parts.append('"objects":[\n' + ",\n".join(map(_line, moment["objects"])) + "\n]")
+    file = HERE / FOLDER / f"{name}.json"
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_text("{\n" + ",\n".join(parts) + "\n}\n")
 
 
 def _line(value: object) -> str:
@@ -115,21 +127,34 @@ def _line(value: object) -> str:
 
 
 def record(kind: type[Backend]) -> None:
-    """Record all moments of one provider."""
+    """Record all moments of one site."""
     with (
         tempfile.TemporaryDirectory(prefix="dnsapi-golden-") as folder,
-        releases.stack_of(releases.SECOND, Path(folder)) as stack,
+        releases.stack_of(RELEASE, Path(folder)) as stack,
         closing(stack.kube()) as kube,
         kind(stack, "example.com").running() as backend,
         Relay(backend.port, backend.is_change).running() as relay,
     ):
         releases.stop_services(stack)  # they start again with the relay and the guard
-        site = sites.Site(backend, relay.port)
+        site = sites.Site(backend, relay.port, RELEASE)
         guard = (f"--{name.replace('_', '-')}={value}" for name, value in GUARD.items())
         Recording(sites.serving(with_options(stack, backend.service, *guard), kube, [site]), kube, site, relay).run()
 
 
+def record_pipelines() -> None:
+    """Record one cluster whose pipelines publish at all providers."""
+    with (
+        tempfile.TemporaryDirectory(prefix="dnsapi-golden-") as folder,
+        sites.side_by_side(RELEASE, Path(folder)) as (stack, kube, found),
+    ):
+        sites.create_zones(kube, found)
+        pipelines.settle(stack, kube, found)
+        objects = at_rest(kube, (*pipelines.KINDS, *sorted({site.identity_kind for site in found})))
+        _write("pipelines", {"recordedAt": _now(), "objects": objects})
+
+
 if __name__ == "__main__":
-    for one in BACKENDS:
-        if one.service.component in sys.argv[1:] or not sys.argv[1:]:
-            record(one)
+    recorders = {kind.name(): partial(record, kind) for kind in (*sites.BACKENDS[RELEASE], *sites.ALONE)}
+    recorders["pipelines"] = record_pipelines
+    for chosen in sys.argv[1:] or recorders:
+        recorders[chosen]()

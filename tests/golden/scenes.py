@@ -1,25 +1,29 @@
 """What earlier versions stored, as `record.py` and `record_providers.py` wrote it down. These files never change."""
 
 import json
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from pathlib import Path
 
 from e2e.claims import title
+from libdnsapi.api.azure._identity import AZURE_IDENTITY_KIND
+from libdnsapi.api.bridge.identity import BRIDGE_IDENTITY_KIND
 from libdnsapi.api.cloudflare.identity import CLOUDFLARE_IDENTITY_KIND
+from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
+from libdnsapi.api.google.identity import GOOGLE_IDENTITY_KIND
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ResourceType
 from libdnsapi.api.rfc2136.identity import RFC2136_IDENTITY_KIND
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
 
-FOLDER = Path(__file__).parent / "65311bd"
-PROVIDER_FOLDERS = Path(__file__).parent / "5a42bef"
-PROVIDER_NAMES = ("route53", "cloudflare", "rfc2136")
+HERE = Path(__file__).parent
+FOLDER = HERE / "65311bd"
 MOMENTS = ("settled", "answered", "unanswered", "held", "confirmed")
 """One after the other in the same cluster:
 
@@ -29,12 +33,37 @@ MOMENTS = ("settled", "answered", "unanswered", "held", "confirmed")
 - held: the deletions `HELD` wait for a confirmation.
 - confirmed: they are confirmed, and their call is on its way.
 """
+RECORDED = {
+    **{f"5a42bef/{site}": MOMENTS for site in ("route53", "cloudflare", "rfc2136")},
+    **{f"9310aacc/{site}": MOMENTS for site in ("route53", "cloudflare", "rfc2136", "google", "azure", "bridge")},
+    "9310aacc/route53-shared": MOMENTS,
+    **{f"9310aacc/{provider}-private": ("settled",) for provider in ("route53", "google", "azure")},
+}
+"""The moments in each folder. A folder is named after a release's commit and a site."""
+LACKING = {
+    "bridge": ("apex-txt", "caa"),
+    "route53-private": ("sub",),
+    "google-private": ("sub",),
+    "azure-private": ("caa", "sub"),
+}
+"""The common RecordSets that a site does not have."""
 GUARD = {"max_delete_count": 2, "max_delete_percent": 10}
 """The settings of the provider controllers in these moments."""
 LEDGER_KINDS = (ZONE_UNITS, ZONE_UNIT_SLICES)
-_IDENTITIES = (ROUTE53_IDENTITIES, CLOUDFLARE_IDENTITY_KIND.resource, RFC2136_IDENTITY_KIND.resource)
+_IDENTITIES = (
+    CLOUDFLARE_IDENTITY_KIND,
+    RFC2136_IDENTITY_KIND,
+    GOOGLE_IDENTITY_KIND,
+    AZURE_IDENTITY_KIND,
+    BRIDGE_IDENTITY_KIND,
+)
 _KINDS = {
-    kind.kind: kind for kind in (NAMESPACES, PROVIDERS, *_IDENTITIES, ZONE_CLASSES, ZONES, RECORD_SETS, *LEDGER_KINDS)
+    kind.kind: kind
+    for kind in (
+        *(NAMESPACES, PROVIDERS, ZONE_CLASSES, ZONES, RECORD_SETS, *LEDGER_KINDS, ZONE_HISTORIES),
+        *(ROUTE53_IDENTITIES, *(one.resource for one in _IDENTITIES)),
+        *(DNS_PROVIDERS, CLUSTER_DNS_PROVIDERS, ResourceType("", "v1", "Service", "services")),
+    )
 }
 
 
@@ -54,6 +83,11 @@ class Call:
     def names(self) -> list[str]:
         """All of them, sorted."""
         return sorted((*self.written, *self.deleted, *self.copies))
+
+    def at(self, site: str) -> "Call":
+        """Return it without the copies of RecordSets that a site lacks."""
+        lacking = LACKING.get(site, ())
+        return replace(self, copies=tuple(name for name in self.copies if name.removeprefix("copy-") not in lacking))
 
 
 ANSWERED = Call(written=("new", "host-1"), deleted=("host-2",))
@@ -81,11 +115,16 @@ def scene(name: str) -> Scene:
     return Scene(datetime.fromisoformat(document["recordedAt"]), objects, document["route53"])
 
 
-def provider_scene(provider: str, moment: str, *, arrived: bool = False) -> Scene:
-    """Read a moment of 0.2.0. With `arrived`, the provider has applied the call that was on its way."""
-    first, document = (
-        json.loads((PROVIDER_FOLDERS / provider / f"{one}.json").read_text()) for one in ("settled", moment)
-    )
+def pipeline_scene() -> Scene:
+    """Read the cluster of 0.3.0 that `pipelines.py` describes."""
+    document = json.loads((HERE / "9310aacc" / "pipelines.json").read_text())
+    objects = [(_KINDS[one["kind"]], one) for one in document["objects"]]
+    return Scene(datetime.fromisoformat(document["recordedAt"]), objects, [])
+
+
+def provider_scene(folder: str, moment: str, *, arrived: bool = False) -> Scene:
+    """Read a moment of `RECORDED`. With `arrived`, the provider has applied the call that was on its way."""
+    first, document = (json.loads((HERE / folder / f"{one}.json").read_text()) for one in ("settled", moment))
     settled = {title(one): one for one in first["objects"]}
     found = [settled[one] if isinstance(one, str) else one for one in document["objects"]]
     objects = [(_KINDS[one["kind"]], one) for one in found]

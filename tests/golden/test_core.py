@@ -9,18 +9,18 @@ from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.testing.faults import WRITES
 from tests.core_controller.zoneunit.world import World
-from tests.golden.scenes import LEDGER_KINDS, MOMENTS, PROVIDER_NAMES, UNANSWERED, Scene, provider_scene, scene
+from tests.golden.scenes import LEDGER_KINDS, RECORDED, UNANSWERED, Scene, pipeline_scene, provider_scene, scene
 
 UNIT = ObjectKey("dns", "example-com")
 SCENES = {
     **{name: partial(scene, name) for name in ("settled", "in-flight", "put-off")},
-    **{f"{one}/{moment}": partial(provider_scene, one, moment) for one in PROVIDER_NAMES for moment in MOMENTS},
+    **{f"{one}/{moment}": partial(provider_scene, one, moment) for one in RECORDED for moment in RECORDED[one]},
 }
 
 
-async def taken_over(name: str) -> World:
+async def taken_over(recorded: Scene) -> World:
     """Return the world after core has looked at everything; the provider does nothing."""
-    world, recorded = World(LedgerLimits(inline=5, per_slice=5)), SCENES[name]()
+    world = World(LedgerLimits(inline=5, per_slice=5))
     world.clock.jump(recorded.recorded_at - world.clock.now())
     world.provided = False
     world.put(*recorded.objects)
@@ -53,7 +53,7 @@ def words(world: World) -> dict[ObjectKey, list[tuple[str, str, str]]]:
 
 @pytest.mark.parametrize("name", SCENES)
 async def test_nothing_is_wanted_and_only_what_waits_gets_new_words_once(name: str) -> None:
-    world = await taken_over(name)
+    world = await taken_over(SCENES[name]())
     waiting = {key for key, found in words(world).items() if ("Programmed", "True", "Programmed") not in found}
     written = [request.key for request in world.api.requests if request.verb in WRITES]
 
@@ -61,7 +61,7 @@ async def test_nothing_is_wanted_and_only_what_waits_gets_new_words_once(name: s
     assert waiting.issuperset(written)
     assert len(written) == len(set(written))
     before, now = verdicts(SCENES[name]()), words(world)
-    # That call is a bulk change, during which 0.2.0 had not yet told its RecordSets that they wait.
+    # That call is a bulk change, during which the release had not yet told its RecordSets that they wait.
     untold = UNANSWERED.names if name.endswith("/unanswered") else ()
     assert now.keys() == before.keys()
     assert {key.name for key in now if now[key] != before[key]} <= set(untold)
@@ -75,7 +75,7 @@ async def test_nothing_is_wanted_and_only_what_waits_gets_new_words_once(name: s
 
 @pytest.mark.parametrize("name", SCENES)
 async def test_an_edit_changes_one_item_and_no_mark(name: str) -> None:
-    world = await taken_over(name)
+    world = await taken_over(SCENES[name]())
     items, entries = ledger(world, "spec"), ledger(world, "status")
 
     await world.edit(RECORD_SETS, ObjectKey("app", "host-5"), {"spec": {"ttl": 60}})
@@ -85,3 +85,12 @@ async def test_an_edit_changes_one_item_and_no_mark(name: str) -> None:
     changed = [new for key in items for old, new in zip(items[key], after[key], strict=True) if old != new]
     assert [(item["recordSetName"], item["ttl"]) for item in changed] == [("host-5", 60)]
     assert ledger(world, "status") == entries
+
+
+async def test_delegations_and_what_pipelines_made_stay_in_their_ledgers() -> None:
+    recorded = pipeline_scene()
+
+    world = await taken_over(recorded)
+
+    assert {plural for _, plural in world.api.writes()} <= {"zones/status", "recordsets/status"}
+    assert words(world) == verdicts(recorded)

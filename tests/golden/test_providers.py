@@ -1,4 +1,4 @@
-"""Each provider's controller takes over what 0.2.0 stored: marks, digests, ids, calls in flight and held deletions.
+"""Each provider's controller takes over what releases stored: marks, digests, ids, calls, holds and history.
 
 tests/dns_servers/test_golden.py runs the same tests with a real DNS server.
 """
@@ -9,26 +9,46 @@ from pathlib import Path
 
 import pytest
 
-from tests.golden.scenes import ANSWERED, HELD, MOMENTS, UNANSWERED, Call, provider_scene
+from e2e.emulators.bridge.world import WITNESS
+from libdnsapi.api.dns._history_pages import entries_of, gaps_of
+from tests.golden.scenes import ANSWERED, HELD, MOMENTS, RECORDED, UNANSWERED, Call, provider_scene
 from tests.golden.worlds import WORLDS, TakenOver
 
 TakeOver = Callable[..., Awaitable[TakenOver]]
 REFUSED = {"taken", "rejected"}
-"""A stranger has the first name. Route 53 and Cloudflare refused the second record, and would accept it now."""
+"""A stranger has the first name. Some providers refused the second record, and would accept it now."""
+EMULATED = [folder for folder in RECORDED if not folder.endswith("/rfc2136")]
 
 
-@pytest.fixture(params=["route53", "cloudflare"])
-def provider(request: pytest.FixtureRequest) -> str:
+@pytest.fixture(params=EMULATED)
+def any_folder(request: pytest.FixtureRequest) -> str:
+    """A site with the moment `settled`."""
+    return request.param
+
+
+@pytest.fixture(params=[folder for folder in EMULATED if RECORDED[folder] == MOMENTS])
+def folder(request: pytest.FixtureRequest) -> str:
+    """A site with all moments."""
     return request.param
 
 
 @pytest.fixture
-async def take_over(provider: str, tmp_path: Path) -> AsyncIterator[TakeOver]:
+async def world(any_folder: str, tmp_path: Path) -> AsyncIterator[TakenOver]:
+    async with _world_of(any_folder)(provider_scene(any_folder, "settled"), tmp_path) as found:
+        yield found
+
+
+def _world_of(folder: str) -> Callable:
+    return WORLDS[Path(folder).name.partition("-")[0]]
+
+
+@pytest.fixture
+async def take_over(folder: str, tmp_path: Path) -> AsyncIterator[TakeOver]:
     async with AsyncExitStack() as stack:
 
         async def begin(moment: str, *, arrived: bool = False) -> TakenOver:
-            recorded = provider_scene(provider, moment, arrived=arrived)
-            return await stack.enter_async_context(WORLDS[provider](recorded, tmp_path))
+            recorded = provider_scene(folder, moment, arrived=arrived)
+            return await stack.enter_async_context(_world_of(folder)(recorded, tmp_path))
 
         yield begin
 
@@ -37,19 +57,22 @@ def not_programmed(world: TakenOver) -> set[str]:
     return {name for name, word in world.all_programmed().items() if word != "True Programmed"}
 
 
+async def not_applied(world: TakenOver, call: Call) -> list[str]:
+    """Return the names at which the provider does not have what a call asks for."""
+    ttls = {key.name.partition(".")[0]: one.ttl for key, one in (await world.standing()).items()}
+    unwritten = (name for name in call.written if ttls.get(name) != 60)
+    return sorted((*unwritten, *(set(call.copies) - ttls.keys()), *(ttls.keys() & call.deleted)))
+
+
 async def check_finished(world: TakenOver, call: Call) -> None:
     """Check that the provider has what a call asked for, and that the ledger says so."""
-    ttls = {key.name.partition(".")[0]: one.ttl for key, one in (await world.standing()).items()}
-    assert [ttls.get(name) for name in call.written] == [60] * len(call.written)
-    assert ttls.keys() >= set(call.copies)
-    assert ttls.keys().isdisjoint(call.deleted)
+    assert await not_applied(world, call) == []
     assert {status.key.name for status in world.item_statuses() if status.deletion_completed} == set(call.deleted)
     assert not_programmed(world) - set(call.deleted) <= REFUSED
     assert world.held_deletions() is None
 
 
-async def test_what_is_settled_is_left_alone_also_by_drift_checks(take_over: TakeOver) -> None:
-    world = await take_over("settled")
+async def test_what_is_settled_is_left_alone_also_by_drift_checks(world: TakenOver) -> None:
     stored, verdicts = world.stored(), world.all_programmed()
 
     await world.work()
@@ -64,8 +87,7 @@ async def test_what_is_settled_is_left_alone_also_by_drift_checks(take_over: Tak
     assert {field: world.stored().get(field) for field in stored} == stored
 
 
-async def test_every_record_set_is_still_ours_to_delete_and_the_strangers_is_not(take_over: TakeOver) -> None:
-    world = await take_over("settled")
+async def test_every_record_set_is_still_ours_to_delete_and_the_strangers_is_not(world: TakenOver) -> None:
     await world.change_items(list(world.all_programmed()), deletionRequested=True)
     await world.work()
 
@@ -73,11 +95,12 @@ async def test_every_record_set_is_still_ours_to_delete_and_the_strangers_is_not
     await world.work()
 
     left = {(key.name, key.type) for key in await world.standing()}
-    assert left - {("example.com", "NS"), ("example.com", "SOA")} == {("taken.example.com", "A")}
+    assert left - {("example.com", "NS"), ("example.com", "SOA"), (f"{WITNESS}.example.com", "TXT")} == {
+        ("taken.example.com", "A")
+    }
 
 
-async def test_large_and_adopted_record_sets_are_still_ours_to_edit(take_over: TakeOver) -> None:
-    world = await take_over("settled")
+async def test_large_and_adopted_record_sets_are_still_ours_to_edit(world: TakenOver) -> None:
     edit = Call(written=("adopted", "host-5", "many"), deleted=())
 
     await world.change_items(edit.written, ttl=60)
@@ -87,24 +110,42 @@ async def test_large_and_adopted_record_sets_are_still_ours_to_edit(take_over: T
     await check_finished(world, edit)
 
 
+async def test_the_history_goes_on_without_a_gap(world: TakenOver, any_folder: str) -> None:
+    before, gaps = [entry for entry, _ in entries_of(world.history())], list(gaps_of(world.history()))
+
+    await world.change_items(["host-5"], ttl=60)
+    await world.work()
+
+    *kept, added = (entry for entry, _ in entries_of(world.history()))
+    assert before or any_folder.startswith("5a42bef/")
+    assert kept == before
+    assert (added["name"], added["old"]["ttl"], added["new"]["ttl"]) == ("host-5.example.com", 300, 60)
+    assert list(gaps_of(world.history())) == gaps
+
+
 @pytest.mark.parametrize(
     ("moment", "arrived", "call"),
     [("answered", False, ANSWERED), ("unanswered", True, UNANSWERED), ("confirmed", True, HELD)],
 )
 async def test_a_call_that_the_provider_applied_is_not_made_again(
-    take_over: TakeOver, moment: str, arrived: bool, call: Call
+    take_over: TakeOver, folder: str, moment: str, arrived: bool, call: Call
 ) -> None:
-    world = await take_over(moment, arrived=arrived)
+    world, call = await take_over(moment, arrived=arrived), call.at(Path(folder).name)
+    # Azure takes one record set in each request, so the first answer comes before the others are sent.
+    rest = await not_applied(world, call) if folder.endswith("/azure") else []
 
     await world.work()
 
-    assert not world.calls.writes
+    assert sorted(world.sent) == rest != call.names
+    assert world.calls.writes == len(rest)
     await check_finished(world, call)
 
 
 @pytest.mark.parametrize(("moment", "call"), [("unanswered", UNANSWERED), ("confirmed", HELD)])
-async def test_a_call_that_never_arrived_is_made_once(take_over: TakeOver, moment: str, call: Call) -> None:
-    world = await take_over(moment)
+async def test_a_call_that_never_arrived_is_made_once(
+    take_over: TakeOver, folder: str, moment: str, call: Call
+) -> None:
+    world, call = await take_over(moment), call.at(Path(folder).name)
 
     await world.work()
 

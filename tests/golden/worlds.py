@@ -1,4 +1,4 @@
-"""Today's provider controllers in a recorded moment of 0.2.0: its objects in memory, its zone at the provider."""
+"""Today's provider controllers in a recorded moment: its objects in memory, its zone at the provider."""
 
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
@@ -6,25 +6,41 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
+from azure_controller import main as azure_main
+from bridge_controller import main as bridge_main
 from cloudflare_controller import main as cloudflare_main
+from e2e.emulators.google import world as google_world
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.server import running
+from google_controller import main as google_main
+from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.rfc2136.identity import RFC2136_IDENTITY_KIND, Rfc2136Identity
-from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet, Service
+from libdnsapi.engine._history.limits import HistorySettings
+from libdnsapi.engine._history.recorder import HistoryRecorder
+from libdnsapi.engine._history.writer import ALL, HistoryWriter
+from libdnsapi.engine.adapter import NameChange, Network, RecordKey, RecordSet, Service
 from libdnsapi.engine.controller import ProviderController
+from libdnsapi.engine.zoneunit.reconciler import Dependencies, ZoneUnitReconciler
 from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
+from libdnsapi.runtime.workqueue import WorkQueue
 from libdnsapi.testing.interceptor import Interceptor
-from libdnsapi.testing.world import ZoneWorld
+from libdnsapi.testing.items import UNIT
+from libdnsapi.testing.world import PlainParameters, ZoneWorld
 from rfc2136_controller import main as rfc2136_main
 from route53_controller import main as route53_main
+from route53_controller.aws import shapes
 from route53_controller.aws.api import AliasRecord, ChangeInfo, ChangeStatus
 from route53_controller.aws.wire import name_from_wire
 from route53_controller.service import Route53Service
+from tests.azure_controller.builders import without_sockets
+from tests.bridge_controller import builders as bridge
 from tests.cloudflare_controller.builders import cloudflare
 from tests.dns_servers.client import service
 from tests.fakes.route53 import FakeRoute53, FakeZone
+from tests.golden.backends import REGION
 from tests.golden.scenes import GUARD, LEDGER_KINDS, Scene
+from tests.google_controller.builders import google
 
 STEP = timedelta(seconds=10)
 
@@ -52,13 +68,28 @@ class TakenOver(ZoneWorld):
             self.kubernetes.seed(resource, document)
         self.sync()
 
+    def start(self) -> None:
+        """Start the controller with its history."""
+        kept, queue = HistorySettings(self.settings.controller_name), WorkQueue("history", self.clock)
+        self.writer = HistoryWriter(self.kubernetes, queue, self.clock, self.dialect, kept, UNIT.__eq__)
+        parts = (self.dialect, self.names, self.identities, self.kubernetes, self.stores, self.services)
+        recorder = HistoryRecorder(self.writer, self.stores, kept)
+        means = Dependencies(*parts, PlainParameters(self.dialect), self, self.clock, lambda: 0.0, history=recorder)
+        self.reconciler = ZoneUnitReconciler(means, self.settings)
+
+    def history(self) -> list[JsonObject]:
+        """Return the pages of the history."""
+        return [self.kubernetes.read(ZONE_HISTORIES, key) for key in self.kubernetes.keys(ZONE_HISTORIES)]
+
     def _note(self, batch: Sequence[NameChange]) -> None:
         self.sent += [change.name.partition(".")[0] for change in batch]
 
     async def work(self, duration: timedelta = timedelta(minutes=2)) -> None:
         """Reconcile every few seconds. `run` would not end while a zone's version is checked."""
+        await self.writer.reconcile(ALL)
         for _ in range(duration // STEP):
             await self.step()
+            await self.writer.reconcile(UNIT)
             self.clock.jump(STEP)
 
     async def standing(self) -> dict[RecordKey, RecordSet]:
@@ -91,8 +122,9 @@ def fill_route53(route53: FakeRoute53, recorded: Scene) -> None:
     """Give Route 53 the hosted zones of a moment, and the changes that it had taken."""
     for zone in recorded.zones:
         made = route53.add_zone(zone["name"].rstrip("."), zone["id"], reference=zone["callerReference"])
-        found = replace(made, name_servers=tuple(zone["nameServers"]))
-        route53.zones[made.id] = FakeZone(found, {}, dict(zone["tags"]))
+        found = replace(made, name_servers=tuple(zone["nameServers"]), private="vpcs" in zone)
+        vpcs = [Network(one, REGION) for one in zone.get("vpcs", ())]
+        route53.zones[made.id] = FakeZone(found, {}, dict(zone["tags"]), vpcs)
         route53.put(made.id, *map(_record_set, zone["records"]))
     states = [one["status"]["provider"]["state"] for kind, one in recorded.objects if kind.kind == "ZoneUnit"]
     changes = [change for state in states for change in state.get("pendingRecordSetChanges", ())]
@@ -102,6 +134,8 @@ def fill_route53(route53: FakeRoute53, recorded: Scene) -> None:
 
 
 def _record_set(document: JsonObject) -> RecordSet:
+    if "Name" in document:  # as AWS lists it
+        return shapes.record_set(document)
     found = RecordSet(
         RecordKey(name_from_wire(document["name"]), document["type"]), document["ttl"], tuple(document["values"])
     )
@@ -140,4 +174,39 @@ async def on_bind(recorded: Scene, folder: Path) -> AsyncIterator[TakenOver]:
         yield TakenOver(recorded, rfc2136_main.CONTROLLER, as_recorded)
 
 
-WORLDS = {"route53": at_route53, "cloudflare": at_cloudflare, "rfc2136": on_bind}
+@asynccontextmanager
+async def at_google(recorded: Scene, _: Path) -> AsyncIterator[TakenOver]:
+    (document,) = recorded.zones
+    record_sets = {(one["name"], one["type"]): one for one in document["records"]}
+    zone = google_world.Zone(google_world.PROJECT, document["body"], record_sets, document["changes"])
+    async with google() as found:
+        found.world.zones[zone.id] = zone
+        yield TakenOver(recorded, google_main.CONTROLLER, found.service(visibility=zone.body["visibility"].title()))
+
+
+@asynccontextmanager
+async def at_azure(recorded: Scene, _: Path) -> AsyncIterator[TakenOver]:
+    (document,) = recorded.zones
+    found = without_sockets(private=document["private"])
+    found.zone.tags = document["tags"]
+    found.zone.sets = {(one["name"], one["type"].rpartition("/")[2]): one for one in document["records"]}
+    yield TakenOver(recorded, azure_main.CONTROLLER, found.service)
+
+
+@asynccontextmanager
+async def at_the_bridge(recorded: Scene, _: Path) -> AsyncIterator[TakenOver]:
+    (document,) = recorded.zones
+    provider = bridge.provider_with_zone(min_ttl=document["minTTL"])
+    provider.records = {(one["dnsName"], one["recordType"]): one for one in document["records"]}
+    (identity,) = (one for kind, one in recorded.objects if kind.kind == "BridgeIdentity")
+    yield TakenOver(recorded, bridge_main.CONTROLLER, bridge.service(provider, **identity["spec"]))
+
+
+WORLDS = {
+    "route53": at_route53,
+    "cloudflare": at_cloudflare,
+    "rfc2136": on_bind,
+    "google": at_google,
+    "azure": at_azure,
+    "bridge": at_the_bridge,
+}

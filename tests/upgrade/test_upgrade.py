@@ -1,7 +1,6 @@
 """What an earlier version settled goes on under today's services: nothing is sent, nothing turns, little is written."""
 
 from collections.abc import Iterator, Sequence
-from contextlib import ExitStack, closing
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -14,12 +13,12 @@ from e2e.conditions import conditions_of
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
 from e2e.stack.stack import Stack
-from tests.golden.backends import BACKENDS, Route53
+from tests.golden import pipelines
 from tests.golden.cluster import at_rest, await_word
-from tests.golden.sites import Site, serving, settle
+from tests.golden.sites import Site, settle, side_by_side
 
 CLAIMS = ("Zone", "RecordSet")
-RELEASES = {"0.1.0": (releases.FIRST, (Route53,)), "0.2.0": (releases.SECOND, BACKENDS)}
+RELEASES = {"0.1.0": releases.FIRST, "0.2.0": releases.SECOND, "0.3.0": releases.THIRD}
 
 
 @dataclass(frozen=True)
@@ -45,14 +44,10 @@ class Released:
 
 @pytest.fixture(params=RELEASES)
 def released(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Released]:
-    """A release at rest, with all types and with claims that are refused."""
-    version, kinds = RELEASES[request.param]
-    with releases.stack_of(version, tmp_path) as found, closing(found.kube()) as kube, ExitStack() as running:
-        backends = [running.enter_context(kind(found, f"{kind.service.component}.example").running()) for kind in kinds]
-        sites = [Site(one, one.port, prefix=f"{one.service.component}-") for one in backends]
-        stack = serving(found, kube, sites)
+    """A release at rest, with all types and with claims that are refused. Since 0.3.0 it also has pipelines."""
+    with side_by_side(RELEASES[request.param], tmp_path) as (stack, kube, sites):
         settle(kube, sites)
-        yield Released(stack, kube, sites)
+        yield Released(pipelines.settle(stack, kube, sites) if sites[0].since_third else stack, kube, sites)
 
 
 def versions(objects: list[Document]) -> dict[str, str]:

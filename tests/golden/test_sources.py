@@ -1,0 +1,57 @@
+"""The sources take over what the pipelines of 0.3.0 made: they publish nothing new, and withdraw nothing."""
+
+from collections.abc import AsyncIterator
+from datetime import timedelta
+
+import pytest
+
+from libdnsapi.api.meta import ObjectKey
+from tests.golden.pipelines import PREFIX
+from tests.golden.scenes import pipeline_scene
+from tests.sources_controller.world import SERVICES, World
+
+KINDS = {kind for kind, _ in pipeline_scene().objects}
+
+
+@pytest.fixture
+async def world() -> AsyncIterator[World]:
+    """The recorded cluster; the test starts the sources."""
+    found, recorded = World(pipeline_namespace="dns-system"), pipeline_scene()
+    found.clock.jump(recorded.recorded_at - found.clock.now())
+    found.install(*(kind for kind in KINDS if kind.group))
+    for kind, document in recorded.objects:
+        found.api.seed(kind, document)
+    yield found
+    await found.stop()
+
+
+def wanted(world: World) -> dict[tuple[str, ObjectKey], object]:
+    """Return the spec of each object that is not being deleted."""
+    found = {(kind.kind, key): world.api.read(kind, key) for kind in KINDS for key in world.api.keys(kind)}
+    return {key: one.get("spec") for key, one in found.items() if "deletionTimestamp" not in one["metadata"]}
+
+
+async def test_no_object_comes_goes_or_gets_another_spec_also_after_the_grace_time(world: World) -> None:
+    before = wanted(world)
+
+    await world.start()
+    await world.clock.advance(timedelta(minutes=11))
+    await world.settle()
+
+    assert {"app/gone A", "app/both AAAA", "team-b/web A"} <= world.records().keys()
+    assert wanted(world) == before
+
+
+@pytest.mark.parametrize(
+    ("namespace", "name", "count"), [("app", "web", 10), ("app", "stays", 1), ("team-b", "web", 1)]
+)
+async def test_record_sets_still_follow_their_service(world: World, namespace: str, name: str, count: int) -> None:
+    before = wanted(world)
+    await world.start()
+
+    edit = {"metadata": {"annotations": {f"{PREFIX}target": "192.0.2.99"}}}
+    await world.api.merge_patch(SERVICES, ObjectKey(namespace, name), edit)
+    await world.settle()
+
+    now = wanted(world)
+    assert [now[key]["a"]["addresses"] for key in before if now[key] != before[key]] == [["192.0.2.99"]] * count
