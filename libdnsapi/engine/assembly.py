@@ -15,6 +15,7 @@ from libdnsapi.api.meta import NAMESPACES, SECRETS, Namespace, ObjectKey, Partia
 from libdnsapi.contract.cel import default_engine
 from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine._history.writer import HistoryWriter
+from libdnsapi.engine._late_secrets import AfterSecrets
 from libdnsapi.engine._scope import Unserved, scope_of, serves_all
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.context import AdapterContext
@@ -205,7 +206,8 @@ def add_zone_units(
         reconciler.hurry(unit)
 
     UnitMappers(caches, ask).attach()
-    manager.controller(ZONE_UNIT_CONTROLLER, reconciler, queue, workers=settings.workers)
+    patient = AfterSecrets(reconciler, stores, shared.secrets, manager.clock, manager.clock.now())
+    manager.controller(ZONE_UNIT_CONTROLLER, patient, queue, workers=settings.workers)
 
     uses: WorkQueue[UseKey] = WorkQueue(IN_USE_CONTROLLER, manager.clock, metrics=manager.metrics)
     UseMappers(caches, names.unit_finalizer, uses.add).attach()

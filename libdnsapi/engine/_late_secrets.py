@@ -1,0 +1,40 @@
+"""After a start, a ledger waits for the first list of its identity's Secrets, as the identity itself does."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine.identity.gather import PATIENCE
+from libdnsapi.engine.identity.reconciler import WAIT
+from libdnsapi.engine.secrets import CredentialSecret
+from libdnsapi.engine.zoneunit.stores import Stores
+from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.informer import Informer
+from libdnsapi.runtime.reconciler import Reconciler, Result
+
+
+@dataclass(frozen=True, slots=True)
+class AfterSecrets:
+    """Without this wait, the Secret would seem to be missing, and a healthy Zone would stop being Programmed."""
+
+    units: Reconciler[ObjectKey]
+    stores: Stores
+    secrets: Mapping[str, Informer[CredentialSecret]]
+    clock: Clock
+    started_at: datetime
+
+    async def reconcile(self, key: ObjectKey) -> Result:
+        """Reconcile the unit, unless it must wait."""
+        if self.clock.now() - self.started_at < PATIENCE and self._lacks_list(key):
+            return Result(requeue_after=WAIT)
+        return await self.units.reconcile(key)
+
+    def _lacks_list(self, key: ObjectKey) -> bool:
+        unit = self.stores.units.get(key)
+        zone_class = None if unit is None else self.stores.classes.get(unit.spec.zone.zone_class_ref.key)
+        identity = None if zone_class is None else self.stores.identities.get(zone_class.identity_key)
+        if identity is None or not identity.secret_name:
+            return False
+        informer = self.secrets.get(identity.metadata.namespace)
+        return informer is not None and not informer.synced.is_set()
