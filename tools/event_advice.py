@@ -178,6 +178,14 @@ SOURCES: dict[str, Advice] = {
         "The set identifier changed, and the pipeline's policy never deletes the old RecordSet.",
         "Delete the RecordSet that the message names.",
     ),
+    "KeptForSuccessor": Advice(
+        "The object that published the name is gone, and this one cannot publish it yet. The old record stays.",
+        "Give this object an address before the time in the message.",
+    ),
+    "UnevenAddressFamilies": Advice(
+        "Only some members of a group have IPv6, or IPv4. The message says whether that family is published.",
+        "Give all members the same families.",
+    ),
     "LeftInFormerZone": Advice(
         "The pipeline no longer uses the Zone of one of the object's RecordSets. That record stays, without updates.",
         "Delete the RecordSet that the message names.",

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Container
 from dataclasses import replace
+from datetime import datetime
 from typing import Any, Generic, TypeVar
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, PartialObject
@@ -114,6 +115,11 @@ class Adapter(Generic[T]):
     def watch_seen(self) -> bool:
         """True if this kind and the kinds that it needs are completely listed."""
         return self._watch.seen and self._is_ready()
+
+    @property
+    def installed_at(self) -> datetime | None:
+        """When the last CRD of this kind and the kinds that it needs was created. None if they have none."""
+        return max(filter(None, (watch.installed_at for watch in (self._watch, *self._needs))), default=None)
 
     def _is_ready(self) -> bool:
         return all(watch.seen for watch in self._needs)

@@ -10,6 +10,7 @@ from libdnsapi.api.selectors import LabelSelector
 from sources_controller.objects.annotations import Annotations, SourceFinding
 from sources_controller.objects.endpoints import (
     ALIAS_TYPES,
+    ALREADY_REPORTED,
     INVALID_HOSTNAME,
     LEFT_OUT_BY_FILTER,
     EndpointOptions,
@@ -170,10 +171,12 @@ class Claimant:
     def held_back(
         self, names: Iterable[str], targets: Targets | SourceHold, through: Through | None = None
     ) -> tuple[SourceEndpoint, ...]:
-        """Return withheld endpoints for names without targets, unless the hold itself causes an Event."""
-        if not isinstance(targets, SourceHold) or not (targets.expires or targets.quiet):
+        """Return withheld endpoints for names without targets."""
+        if not isinstance(targets, SourceHold):
             return ()
-        return self.withheld(names, targets.as_cause(), through)
+        return self.withheld(
+            names, targets.as_cause() if targets.expires or targets.quiet else ALREADY_REPORTED, through
+        )
 
     def left_out(
         self, wanted: Mapping[str, Targets], rules: Rules, through: Through | None = None

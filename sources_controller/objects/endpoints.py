@@ -72,6 +72,8 @@ class EndpointOptions:
 
     ttl: int | None = None
     dualstack: bool = False
+    asks_for_ipv6: bool = field(default=False, kw_only=True)
+    """True if our own annotation says `dualstack`, not that of a load balancer."""
     alias: bool | None = None
     alias_types: frozenset[RecordType] = frozenset()
     alias_hosted_zone_id: str | None = None
@@ -97,6 +99,10 @@ class WithheldCause:
     over: bool = False
     quiet: bool = False
     warning: bool = True
+
+
+ALREADY_REPORTED = WithheldCause("WithoutTarget", "the object has no target for it", over=True, quiet=True)
+"""The cause for a name without targets, if the object's hold or findings already say why."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -190,6 +196,7 @@ def read_options(annotations: Annotations) -> tuple[EndpointOptions, tuple[Sourc
     options = EndpointOptions(
         ttl=ttl,
         dualstack=annotations.dualstack,
+        asks_for_ipv6=bool(annotations.flag("dualstack")),
         alias=alias,
         alias_types=alias_types,
         alias_hosted_zone_id=annotations.get("alias-hosted-zone-id") or annotations.get("aws-target-hosted-zone"),

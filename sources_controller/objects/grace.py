@@ -54,6 +54,14 @@ class Grace(Generic[K, C]):
             self._since[key] = since
         return {cause: self._end(cause, started, now[0]) for cause, started in since.items()}
 
+    def causes(self, key: K) -> list[C]:
+        """Return the present causes of a key."""
+        return list(self._since.get(key, ()))
+
+    def since(self, start: datetime) -> End:
+        """Return the end of a grace time whose start is stored in the cluster."""
+        return End(start + self._length, start + self._length - self._clock.now())
+
     def running(self) -> list[tuple[K, C, End]]:
         """Return all grace times that are not over, by key and cause."""
         now = self._clock.monotonic()

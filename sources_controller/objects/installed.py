@@ -7,6 +7,7 @@ objects deletes no records.
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from datetime import datetime
 
 from pydantic import Field
 
@@ -79,6 +80,7 @@ class KindTable:
     kinds: dict[tuple[str, str], ResourceType] = field(default_factory=dict)
     defined: frozenset[tuple[str, str]] = frozenset()
     """The kinds that have a definition, including those that are being deleted."""
+    installed_at: dict[tuple[str, str], datetime | None] = field(default_factory=dict, compare=False)
 
     def resolve(self, group: str, plural: str) -> ResourceType | None:
         """Return a kind in the version that clients prefer, None if the cluster does not serve it."""
@@ -88,17 +90,17 @@ class KindTable:
 def kind_table(definitions: Iterable[CustomResourceDefinition]) -> KindTable:
     """Return the built-in kinds and the defined ones that are not being deleted."""
     kinds = {(kind.group, kind.plural): kind for kind in BUILT_IN}
-    defined = set()
+    defined = {}
     for definition in definitions:
         spec = definition.spec
-        defined.add((spec.group, spec.names.plural))
+        defined[spec.group, spec.names.plural] = definition.metadata.creation_timestamp
         served = [version.name for version in spec.versions if version.served]
         if served and not definition.metadata.deleting:
             version = max(served, key=preference)
             namespaced = spec.scope == "Namespaced"
             resource = ResourceType(spec.group, version, spec.names.kind, spec.names.plural, namespaced)
             kinds[spec.group, spec.names.plural] = resource
-    return KindTable(kinds, frozenset(defined))
+    return KindTable(kinds, frozenset(defined), defined)
 
 
 def preference(version: str) -> tuple[int, int, int, str]:

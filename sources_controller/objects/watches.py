@@ -7,6 +7,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Iterator
 from contextvars import Context
 from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Any, Generic, TypeVar
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType
@@ -65,6 +66,7 @@ class Watch(Generic[T]):
         """Prepare the watch. It starts with `follow`."""
         self.kind = kind
         self.resource: ResourceType | None = None
+        self._table = KindTable()
         self._manager = manager
         self._tasks = tasks
         self._informer: Informer[T] | None = None
@@ -77,6 +79,11 @@ class Watch(Generic[T]):
     def store(self) -> Store[T] | None:
         """The cache; None while the kind was never served."""
         return self._informer.store if self._informer is not None else None
+
+    @property
+    def installed_at(self) -> datetime | None:
+        """When the kind's CRD was created. None without one."""
+        return self._table.installed_at.get((self.kind.group, self.kind.plural))
 
     @property
     def seen(self) -> bool:
@@ -135,6 +142,7 @@ class Watch(Generic[T]):
         """Watch the kind in the version that the cluster prefers. Stop while it is not served."""
         kind = self.kind
         self._had_definition |= (kind.group, kind.plural) in table.defined
+        self._table = table
         resource = table.resolve(kind.group, kind.plural)
         if self._is_aggregated:
             resource = ResourceType(kind.group, kind.aggregated_version, kind.kind, kind.plural)

@@ -4,6 +4,7 @@
 - While one of its objects is held or cannot be seen, a RecordSet is pinned: nothing is removed from it, and values of
   its other objects are added.
 - A RecordSet stays for the grace time if an object still asks for it and somebody else's change withholds it.
+  It also stays that long for another object that cannot publish the name yet (`heirs`).
 - Nothing is deleted before all sources are read, by a policy other than sync, for a deleted pipeline or one that no
   longer covers the name, or while the object's new record cannot be published.
 - Creations and updates come before deletions, and a RecordSet stays until its successors are ready (`succession`).
@@ -27,6 +28,7 @@ from sources_controller.objects.endpoints import SourceEndpoint, SourceKey
 from sources_controller.objects.grace import Wait
 from sources_controller.pipelines.model import Pipeline, PipelineTable
 from sources_controller.records.additions import with_additions
+from sources_controller.records.heirs import waiting_heirs
 from sources_controller.records.object_names import has_own_name
 from sources_controller.records.patches import replacing
 from sources_controller.records.published import comes_from, contributors_of, pipeline_key, set_key
@@ -116,6 +118,8 @@ class HostPlan:
     held: set[Held] = field(default_factory=set)
     frozen: set[SourceKey] = field(default_factory=set)
     waits: set[Wait] = field(default_factory=set)
+    heirs: dict[SourceKey, Wait] = field(default_factory=dict)
+    """The objects for which the record of another object stays."""
 
 
 def plan_desired(snapshot: HostSnapshot, wanted: Desired) -> HostPlan:
@@ -153,6 +157,8 @@ def _plan_unwanted(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired, stay
     waiting = []
     for old in (one for one in snapshot.existing if one.key not in keys):
         match action := _unwanted(old, snapshot, wanted, stay[old.key]):
+            case Delete() if _stays_for_heirs(plan, old, snapshot, wanted):
+                pass
             case Delete() if succession.may_go(old) and succession.is_reachable(old, action.pipeline):
                 plan.actions.append(replace(action, successors=tuple(one.key for one in succession.successors(old))))
             case Delete():
@@ -162,6 +168,15 @@ def _plan_unwanted(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired, stay
             case None:
                 plan.findings += succession.kept_by_policy(old) + succession.left_behind(old)
     plan.findings += succession.findings(snapshot.host.hostname, waiting)
+
+
+def _stays_for_heirs(plan: HostPlan, old: RecordSet, snapshot: HostSnapshot, wanted: Desired) -> bool:
+    wait = Wait("heirs", old.key)
+    if wait in snapshot.waited or not (heirs := waiting_heirs(old, snapshot.endpoints, wanted, snapshot.table)):
+        return False
+    plan.waits.add(wait)
+    plan.heirs |= dict.fromkeys(sorted(heirs, key=str), wait)
+    return True
 
 
 def _plan_wanted(

@@ -32,7 +32,15 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
     table, existing = snapshot.table, {one.key: one for one in snapshot.existing}
     previews = {key: one for key, one in existing.items() if is_preview(one.spec.adoption)}
     publishing = PipelineTable({key: one for key, one in table.pipelines.items() if not one.preview})
-    wanted = desired(snapshot.host, snapshot.endpoints, publishing, snapshot.existing, snapshot.naming, snapshot.waited)
+    wanted = desired(
+        snapshot.host,
+        snapshot.endpoints,
+        publishing,
+        snapshot.existing,
+        snapshot.naming,
+        snapshot.waited,
+        complete=snapshot.complete,
+    )
     compared: list[DesiredRecordSet] = []
     if len(publishing.pipelines) < len(table.pipelines):
         switched = desired(snapshot.host, snapshot.endpoints, table, snapshot.existing, snapshot.naming)

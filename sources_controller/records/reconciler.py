@@ -12,7 +12,7 @@ from libdnsapi.runtime.store import Store
 from sources_controller.events import SourceEvents
 from sources_controller.objects.adapters import Adapter
 from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import SourceKey
+from sources_controller.objects.endpoints import SourceKey, WithheldCause
 from sources_controller.objects.evaluations import Evaluations
 from sources_controller.objects.grace import End, Grace, Wait
 from sources_controller.pipelines.model import PipelineTable
@@ -27,6 +27,7 @@ BY_HOST = "host"
 BY_CONTRIBUTOR = "contributor"
 BY_PIPELINE = "pipeline"
 AGAIN_AFTER_REFUSAL = timedelta(minutes=5)
+_INHERITED = WithheldCause("KeptForSuccessor", "the object that published it is gone, and this one cannot yet")
 
 
 class HostReconciler:
@@ -69,15 +70,7 @@ class HostReconciler:
     async def reconcile(self, key: HostKey) -> Result:
         """Plan a host name and write the changes. Deletions wait until all sources are read."""
         snapshot = self._gather(key)
-        plan = plan_host(snapshot)
-        ends = self._grace.ends(key, plan.held)
-        lapsed = frozenset(holding for holding, end in ends.items() if end.is_over)
-        own_ends = self._waits.ends(key, plan.waits)
-        waited = frozenset(wait for wait, end in own_ends.items() if end.is_over)
-        if lapsed or waited:
-            plan = plan_host(replace(snapshot, lapsed=lapsed, waited=waited))
-        waits = {holding: end for holding, end in ends.items() if not end.is_over}
-        plan.findings += [self._kept(key, holding, end) for holding, end in waits.items()]
+        plan, ends = self._plan(snapshot)
         self._frozen.pop(key, None)
         if plan.frozen:
             self._frozen[key] = plan.frozen
@@ -87,8 +80,38 @@ class HostReconciler:
             return Result(requeue_after=AGAIN_AFTER_REFUSAL)
         if snapshot.existing and not snapshot.complete:
             self._wait(key)
-        left = (end.left for end in (*ends.values(), *own_ends.values()) if not end.is_over)
+        left = (end.left for end in ends if not end.is_over)
         return Result(requeue_after=min(left, default=None))
+
+    def _plan(self, snapshot: HostSnapshot) -> tuple[HostPlan, list[End]]:
+        """Return the plan for the times that are over, and the ends of all times that it depends on."""
+        key, returning = snapshot.host, self._returning(snapshot)
+        snapshot = replace(snapshot, unseen=snapshot.unseen.union(map(str, returning)))
+        plan = plan_host(snapshot)
+        held = self._grace.ends(key, plan.held)
+        # Any new object makes the snapshot incomplete for a moment. That must not start a wait again.
+        waits = self._waits.ends(key, {*plan.waits, *(() if snapshot.complete else self._waits.causes(key))})
+        lapsed = frozenset(holding for holding, end in held.items() if end.is_over)
+        waited = frozenset(wait for wait, end in waits.items() if end.is_over)
+        if lapsed or waited:
+            plan = plan_host(replace(snapshot, lapsed=lapsed, waited=waited))
+        running = {holding: end for holding, end in held.items() if not end.is_over}
+        running |= {(source, _INHERITED): waits[wait] for source, wait in plan.heirs.items() if wait in waits}
+        plan.findings += [self._kept(key, holding, end) for holding, end in running.items()]
+        plan.frozen |= {*plan.heirs, *returning}
+        return plan, [*held.values(), *waits.values(), *returning.values()]
+
+    def _returning(self, snapshot: HostSnapshot) -> dict[SourceKey, End]:
+        """Return the objects that went with their CRD. They have the grace time to come back after the new CRD."""
+        found = {}
+        for record_set in snapshot.existing:
+            created = record_set.metadata.creation_timestamp
+            for source in map(SourceKey.parse, contributors_of(record_set)):
+                adapter = self._adapters.get(source.kind)
+                installed = adapter.installed_at if adapter is not None else None
+                if installed and created and created < installed and self._evaluations.get(source) is None:
+                    found[source] = self._grace.since(installed)
+        return {source: end for source, end in found.items() if not end.is_over}
 
     def _kept(self, key: HostKey, holding: Held, end: End) -> tuple[SourceKey, SourceFinding]:
         """Report to an object why its record stays, and until when."""

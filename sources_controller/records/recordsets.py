@@ -33,6 +33,7 @@ from sources_controller.pipelines.routing import Routing, ZonePlacement, route
 from sources_controller.pipelines.routing_policies import policy_refusal
 from sources_controller.pipelines.unselected import unselected
 from sources_controller.records.contents import Content
+from sources_controller.records.families import even_out
 from sources_controller.records.kept_ttls import with_kept_ttl
 from sources_controller.records.members import merge_members
 from sources_controller.records.object_names import RecordIdentity, object_name
@@ -119,18 +120,20 @@ class Desired:
     waits: set[Wait] = field(default_factory=set)
 
 
-def desired(
+def desired(  # noqa: PLR0913 — the parts of a snapshot
     host: HostKey,
     endpoints: Iterable[SourceEndpoint],
     table: PipelineTable,
     existing: Sequence[RecordSet] = (),
     naming: str = "",
     waited: frozenset[Wait] = frozenset(),
+    *,
+    complete: bool = True,
 ) -> Desired:
     """Route the endpoints of a name, merge them per pipeline and Zone, and return the RecordSets.
 
     `existing` are the RecordSets of the name that we made, `naming` the hash of the settings that decide about names.
-    `waited` are the waits that are over.
+    `waited` are the waits that are over. `complete` says that all objects are evaluated.
     """
     result = Desired()
     groups: dict[tuple[ObjectKey, ObjectKey], tuple[ZonePlacement, list[SourceEndpoint]]] = {}
@@ -154,6 +157,7 @@ def desired(
         relative = relative_name(host.hostname, placement.zone.domain)
         live = standing_in(placement.pipeline.key, placement.zone.key, existing)
         merged = merge_members(relative, placement, rejoined(same), live)
+        even_out(merged, same, live, _waiting_members(result, placement.pipeline), complete=complete)
         result.findings += merged.findings
         result.kept |= merged.refused
         contents = _of_selected_types(result, placement.pipeline, same, merged.contents)
@@ -175,6 +179,12 @@ def _with_parents(
                 _note(result, endpoint, Routing((placement,), findings=(refusal,), frozen=(zone,)))
             else:
                 yield ZonePlacement(placement.pipeline, zone)
+
+
+def _waiting_members(result: Desired, pipeline: Pipeline) -> set[str]:
+    """Return the set identifiers of the objects that a pipeline selects, and that have no targets now."""
+    asking = (one for one, only in result.withheld if only is None and not one.values)
+    return {one.options.routing.identifier for one in asking if pipeline.selection.taken(one) is not None}
 
 
 def _note(result: Desired, endpoint: SourceEndpoint, found: Routing) -> None:

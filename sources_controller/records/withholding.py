@@ -4,7 +4,13 @@ from collections.abc import Iterable
 
 from libdnsapi.api.dns.recordset import RecordSet
 from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.endpoints import NOT_SELECTED, SourceEndpoint, SourceKey, WithheldCause
+from sources_controller.objects.endpoints import (
+    ALREADY_REPORTED,
+    NOT_SELECTED,
+    SourceEndpoint,
+    SourceKey,
+    WithheldCause,
+)
 from sources_controller.pipelines.model import PipelineTable
 from sources_controller.pipelines.routing import route
 from sources_controller.records.published import comes_from, pipeline_key, set_key, targets_of
@@ -51,7 +57,9 @@ def unpublished(
     """Report to each object why a name that it requests is not published."""
     first: dict[SourceKey, SourceEndpoint] = {}
     for one, _ in wanted.withheld:
-        if one.withheld is not None and (one.source not in first or _rank(first[one.source]) > _rank(one)):
+        if one.withheld not in (None, ALREADY_REPORTED) and (
+            one.source not in first or _rank(first[one.source]) > _rank(one)
+        ):
             first[one.source] = one
     has_it = {source for source, _ in wanted.given}
     has_it |= {source for source in first for record_set in existing if comes_from(record_set, source)}

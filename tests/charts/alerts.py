@@ -384,10 +384,10 @@ CASES: dict[str, Case] = {
     ),
     "DnsapiSourcesHeld": Case(
         {f'dnsapi_sources_held{{{HERE},pod="a"}}': "0x10 2x90"},
-        80,
+        13,
         {"namespace": "dns-system"},
         "2 routes, Services or Ingresses keep their old records, because the new ones are unclear.",
-        {f'dnsapi_sources_held{{{HERE},pod="a"}}': "0x10 2x50 0 2x90"},
+        {f'dnsapi_sources_held{{{HERE},pod="a"}}': "0x10 2 0 2 0x90"},
     ),
 }
 """By the alert's name."""

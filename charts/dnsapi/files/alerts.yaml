@@ -386,7 +386,7 @@ groups:
           runbook_url: RUNBOOKS/DnsapiSourcesAbsent.md
       - alert: DnsapiSourcesHeld
         expr: sum by (namespace) (dnsapi_sources_held) > 0
-        for: 1h
+        for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} routes, Services or Ingresses keep their old records, because the new ones are unclear."

@@ -7,6 +7,7 @@ from sources_controller.kinds.service.model import EndpointSlice, KubernetesNode
 from sources_controller.objects.annotations import Annotations, SourceFinding
 from sources_controller.objects.claimant import LEFT_OUT_ANNOTATION, Claimant, Rules
 from sources_controller.objects.endpoints import (
+    ALREADY_REPORTED,
     SourceEndpoint,
     SourceEvaluation,
     SourceHold,
@@ -51,13 +52,16 @@ def evaluate_service(view: ServiceView, rules: Rules) -> SourceEvaluation:
     wanted = _wanted(view, names, rules)
     if isinstance(wanted, SourceHold):
         others = dict.fromkeys((name for name in internal if name not in names), inside)
-        return claimant.evaluation(claimant.publish(others, rules), wanted, findings)
+        return claimant.evaluation(
+            claimant.publish(others, rules), wanted, findings, claimant.withheld(names, ALREADY_REPORTED)
+        )
     for name in internal:
         wanted[name] = wanted.get(name, Targets()) | inside
     led = {name: wanted.get(name, Targets()) for name in (*names, *internal)}
     findings += claimant.without_target(led, rules, _hint(view.service))
     published = claimant.publish(wanted, rules)
     left_out = claimant.left_out(wanted, rules) + _ignored(view, rules)
+    left_out += claimant.withheld((name for name in names if not led[name]), ALREADY_REPORTED)
     return claimant.evaluation(published, findings=findings, withheld=left_out)
 
 

@@ -1,0 +1,36 @@
+"""Finds the objects that ask for a name whose record has lost its own objects, and cannot publish it yet. Pure.
+
+The record stays for them for one grace time, however many of them come and go. They are all of its namespace.
+"""
+
+from collections.abc import Sequence
+
+from libdnsapi.api.dns.recordset import RecordSet
+from sources_controller.objects.endpoints import LEFT_OUT_BY_FILTER, SourceEndpoint, SourceKey, interchangeable
+from sources_controller.pipelines.model import PipelineTable
+from sources_controller.pipelines.routing import route
+from sources_controller.records.published import comes_from, competes, pipeline_key
+from sources_controller.records.recordsets import Desired
+
+
+def waiting_heirs(
+    old: RecordSet, endpoints: Sequence[SourceEndpoint], wanted: Desired, table: PipelineTable
+) -> set[SourceKey]:
+    """Return the objects for which a RecordSet stays that would be deleted without a replacement."""
+    types = interchangeable(old.spec.type)
+    asking = [one for one in endpoints if one.type in types]
+    near = [one for one in wanted.record_sets if one.zone == old.zone_key and one.type in types]
+    is_replaced = any(not old.spec.set_identifier or competes(old, one.zone, one.set_key) for one in near)
+    if is_replaced or any(comes_from(old, one.source) for one in asking):
+        return set()
+    served = {source for one in wanted.record_sets if one.type in types for source in one.contributors}
+    return {one.source for one in asking if one.source not in served and _may_follow(one, old, table)}
+
+
+def _may_follow(endpoint: SourceEndpoint, old: RecordSet, table: PipelineTable) -> bool:
+    """Return False if a filter leaves an endpoint out, or it goes to another pipeline."""
+    if endpoint.withheld is not None and endpoint.withheld.reason == LEFT_OUT_BY_FILTER:
+        return False
+    found = route(endpoint, table)
+    is_unclear = found.held or found.kept or bool(found.frozen)
+    return is_unclear or any(one.pipeline.key == pipeline_key(old) for one in found.placements)
