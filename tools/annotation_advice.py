@@ -92,7 +92,7 @@ ANNOTATIONS: dict[str, Marking] = {
 LABELS: dict[str, Marking] = {
     names.ZONE_UNIT_LABEL: Marking("ZoneUnitSlice", "a name", "The ZoneUnit that the slice belongs to."),
     PIPELINE_LABEL: Marking("RecordSet", "a hash", "The pipeline that made it."),
-    ORPHANED_LABEL: Marking("RecordSet", "`true`", "Its pipeline was deleted; it stays until somebody deletes it."),
+    ORPHANED_LABEL: Marking("RecordSet", "`true`", "Its pipeline was deleted; no other has inherited it."),
     CONTRIBUTORS_ANNOTATION: Marking(
         "RecordSet", "a list", "An annotation: the routes, Services and Ingresses that ask for it."
     ),

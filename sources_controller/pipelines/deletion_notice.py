@@ -12,7 +12,7 @@ def deletion_notice(source: PipelineObject) -> Event:
     """Return the event about a pipeline that is gone."""
     label = f"{PIPELINE_LABEL}={hashed(pipeline_name(source.key))}"
     note = (
-        "the pipeline was deleted, but its RecordSets stay. To delete them:"
+        "the pipeline was deleted, but its RecordSets stay. To delete those that no other pipeline inherits:"
         f" kubectl delete recordsets --all-namespaces --selector {label}"
     )
     if source.spec.preview:

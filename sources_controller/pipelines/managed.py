@@ -14,7 +14,7 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns._described import DESCRIBED, RUNTIME_TYPES, SECRETLESS_TYPES
 from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ORDINARY_NAMES, ClusterDNSProvider, PipelineSpec
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
+from libdnsapi.api.externaldns.names import FORMER_PIPELINES_ANNOTATION, MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PREVIEW_ANNOTATION, VERSION
 from libdnsapi.dns.names import is_subdomain
@@ -116,15 +116,33 @@ def managed_objects(
         for own, parameters in classes.values()
     ]
     for zone in sorted((zone for zone in found if is_wanted(pipeline, zone.domain)), key=lambda zone: zone.id):
-        key = ObjectKey(home, f"{zone.domain[:_NAME_LENGTH].rstrip('.-')}-{hashed(pipeline.label + zone.id)[:8]}")
+        key = ObjectKey(home, zone_name(pipeline, zone))
         first: JsonObject = {PREVIEW_ANNOTATION: "true"} if pipeline.preview else {}
         spec, annotations = _zone(source, classes[zone.visibility][0], zone), _zone_annotations(source)
         made.append(ManagedObject(ZONES, key, labels, spec, annotations=annotations, first_annotations=first))
     return made + _kept(source, labels, set(zones) - {one.key for one in made})
 
 
+def zone_name(pipeline: Pipeline, zone: FoundZone) -> str:
+    """Return the name of the Zone that a pipeline makes for a zone."""
+    return f"{zone.domain[:_NAME_LENGTH].rstrip('.-')}-{hashed(pipeline.label + zone.id)[:8]}"
+
+
+def inherited_objects(source: PipelineObject, pipeline: Pipeline, zones: Iterable[Zone]) -> list[ManagedObject]:
+    """Return the inherited Zones and their classes. A Zone cannot change its class, so that gets the new identity."""
+    labels = {MANAGED_BY_LABEL: MANAGED_BY, PIPELINE_LABEL: pipeline.label}
+    identity: JsonObject = {"identityRef": {"name": managed_name(source, pipeline)}}
+    made, classes = [], set()
+    for zone in zones:
+        if former := zone.metadata.annotations.get(FORMER_PIPELINES_ANNOTATION):
+            annotations: JsonObject = {FORMER_PIPELINES_ANNOTATION: former}
+            made.append(ManagedObject(ZONES, zone.key, labels, {}, is_kept=True, annotations=annotations))
+            classes |= {zone.class_key} if zone.class_key.namespace == zone.key.namespace else set()
+    return made + [ManagedObject(ZONE_CLASSES, key, labels, identity, is_kept=True) for key in sorted(classes)]
+
+
 def _kept(source: PipelineObject, labels: dict[str, str], zones: Iterable[ObjectKey]) -> list[ManagedObject]:
-    """Return the Zones whose zone is no longer found. Their rules and permissions still follow the pipeline."""
+    """Return inherited Zones, and those whose zone is not found. Their rules and permissions follow the pipeline."""
     spec: JsonObject = {"allowedRecordSets": _admission(source)} if isinstance(source, ClusterDNSProvider) else {}
     return [
         ManagedObject(ZONES, key, labels, spec, is_kept=True, annotations=_zone_annotations(source))

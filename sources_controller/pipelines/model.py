@@ -18,7 +18,7 @@ from libdnsapi.api.externaldns.dnsprovider import (
     ZoneSelection,
     pipeline_resource,
 )
-from libdnsapi.api.externaldns.names import PIPELINE_LABEL
+from libdnsapi.api.externaldns.names import FORMER_PIPELINES_ANNOTATION, PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
@@ -104,6 +104,8 @@ class Pipeline:
     is_starting: bool = False
     visibilities: tuple[Visibility, ...] = tuple(Visibility)
     routing_policies: bool = False
+    duplicates: frozenset[ObjectKey] = frozenset()
+    """Its Zones that can publish nothing, because another of its Zones has their zone at the provider."""
 
     @property
     def kind(self) -> str:
@@ -242,7 +244,14 @@ def _selects(source: PipelineObject, selection: ZoneSelection, zone: Zone) -> bo
     named = {ref.key(source.metadata.namespace) for ref in selection.refs or ()}
     if zone.key in named:
         return True
-    return selection.selector is not None and selection.selector.matches(zone.metadata.labels)
+    labels = zone.metadata.labels
+    earlier = (labels | {PIPELINE_LABEL: label} for label in former_pipelines(zone))
+    return selection.selector is not None and any(map(selection.selector.matches, (labels, *earlier)))
+
+
+def former_pipelines(zone: Zone) -> list[str]:
+    """Return the labels of the pipelines that had a Zone before. Other pipelines may still select it by them."""
+    return [one for one in zone.metadata.annotations.get(FORMER_PIPELINES_ANNOTATION, "").split(",") if one]
 
 
 def _may_use(source: PipelineObject, zone: Zone, namespaces: Mapping[str, Labels]) -> bool:

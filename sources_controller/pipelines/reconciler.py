@@ -17,13 +17,20 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.store import Store
 from sources_controller.metrics import SourcesMetrics
-from sources_controller.pipelines.managed import ManagedObject, found_zones, managed_objects, spec_problem
+from sources_controller.pipelines.inheritance import label_of
+from sources_controller.pipelines.managed import (
+    ManagedObject,
+    inherited_objects,
+    managed_objects,
+    spec_problem,
+    zone_name,
+)
 from sources_controller.pipelines.model import Pipeline, PipelineObject
 from sources_controller.pipelines.status import PipelineState, status_of
 from sources_controller.pipelines.tables import PipelineStores, PipelineTables
-from sources_controller.pipelines.zone_filter import matching_zones, private_zones
+from sources_controller.pipelines.zone_filter import private_zones
 from sources_controller.records.patches import replacing
-from sources_controller.records.reconciler import BY_PIPELINE
+from sources_controller.records.reconciler import BY_PIPELINE, REFUSED_BY_PIPELINE
 
 TABLE = ObjectKey("", "")
 """The queue key that triggers a rebuild of the table."""
@@ -73,21 +80,24 @@ class PipelineReconciler:
         if source is None or source.metadata.deleting:
             return Result()
         pipeline = self._tables.pipeline(source)
-        refusal = None
+        refusal, taken = None, None
         is_valid = pipeline.problem is None and key not in self._tables.owner_conflicts
         if source.spec.is_managed and is_valid and spec_problem(source) is None:
-            refusal = await self._manage(source, pipeline)
+            objects, taken = self._needed(source, pipeline)
+            refusal = await self._manage(source, objects)
         if (refusal is not None) != (key in self._tables.refused):
             self._tables.refused ^= {key}
             self._rebuild()
-        await self._report(source, pipeline, refusal)
+        await self._report(source, pipeline, refusal, taken)
         return Result(requeue_after=CHECK)
 
     def _rebuild(self) -> None:
         if changed := self._tables.rebuild():
             self._changed(changed)
 
-    async def _report(self, source: PipelineObject, pipeline: Pipeline, refusal: str | None) -> None:
+    async def _report(
+        self, source: PipelineObject, pipeline: Pipeline, refusal: str | None, taken: ObjectKey | None
+    ) -> None:
         records = self._record_sets.count(BY_PIPELINE, pipeline.label)
         self._metrics.records.labels(pipeline.full_name).set(records)
         identity = self._tables.identity(source, pipeline)
@@ -102,13 +112,15 @@ class PipelineReconciler:
             tuple(found for zone in pipeline.zones if (found := self._stores.zones.fitting(zone.key)) is not None),
             self._idle(pipeline),
             tuple(private_zones(source, pipeline, identity)),
+            self._record_sets.count(REFUSED_BY_PIPELINE, pipeline.label),
+            taken,
         )
         status = status_of(state)
         if status == source.status:
             return
         patch: JsonObject = {
             "metadata": {"resourceVersion": source.metadata.resource_version},
-            "status": status.model_dump(mode="json", by_alias=True, exclude_none=True),
+            "status": {"refusedRecords": None, **status.model_dump(mode="json", by_alias=True, exclude_none=True)},
         }
         resource = pipeline_resource(source.key)
         raw = await self._client.merge_patch(resource, source.key, patch, subresource="status")
@@ -119,19 +131,27 @@ class PipelineReconciler:
 
     # Managed pipelines.
 
-    async def _manage(self, source: PipelineObject, pipeline: Pipeline) -> str | None:
+    def _needed(self, source: PipelineObject, pipeline: Pipeline) -> tuple[list[ManagedObject], ObjectKey | None]:
+        """Return the objects of a managed pipeline, and a Zone of another pipeline that has one of its zones."""
+        home, wanted = source.metadata.namespace or self._home, self._tables.wanted_zones(source)
+        zones = [zone for zone in self._tables.zones() if zone.metadata.namespace == home]
+        served = [(zone, found) for zone in zones if (found := wanted.served_by(zone)) is not None]
+        own = [(zone, found) for zone, found in served if label_of(zone) == pipeline.label]
+        owned = {found.id for _, found in own}
+        elsewhere = {found.id: zone.key for zone, found in served if zone.key.name != zone_name(pipeline, found)}
+        free = [found for some in wanted.by_domain.values() for found in some if found.id not in elsewhere]
+        labelled = [zone.key for zone in zones if zone.metadata.labels.get(PIPELINE_LABEL) == pipeline.label]
+        objects = inherited_objects(source, pipeline, (zone for zone, _ in own))
+        objects += managed_objects(source, pipeline, home, free, labelled)
+        return objects, next((key for id_, key in elsewhere.items() if id_ not in owned), None)
+
+    async def _manage(self, source: PipelineObject, objects: list[ManagedObject]) -> str | None:
         """Create the objects that a managed pipeline needs. Return what the API server refused."""
-        home = source.metadata.namespace or self._home
-        found = matching_zones(source, pipeline, found_zones(source, self._tables.identity(source, pipeline)))
-        zones = [
-            zone.key
-            for zone in self._stores.all_zones()
-            if zone.metadata.namespace == home and zone.metadata.labels.get(PIPELINE_LABEL) == pipeline.label
-        ]
-        for wanted in managed_objects(source, pipeline, home, found, zones):
+        for wanted in objects:
             shown = f"{wanted.resource.kind} {wanted.key}"
             try:
-                if not await self._ensure(wanted):
+                # Two pipelines can inherit Zones of one class. The first one keeps the class.
+                if not await self._ensure(wanted) and not (wanted.is_kept and wanted.resource is not ZONES):
                     return f"{shown} exists and was not made for this pipeline; it is left alone"
             except (ForbiddenError, InvalidError, NotFoundError) as error:
                 return f"{shown} cannot be made: {error.message}"
@@ -150,7 +170,7 @@ class PipelineReconciler:
     async def _ensure(self, wanted: ManagedObject) -> bool:
         """Create an object or update its spec. Return False if somebody else created it; it is then left unchanged.
 
-        Raises NotFoundError where its namespace or its kind does not exist.
+        One whose pipeline is gone is taken over. Raises NotFoundError where its namespace or its kind does not exist.
         """
         try:
             existing = rest.read_object(await self._client.get(wanted.resource, wanted.key))
@@ -160,7 +180,9 @@ class PipelineReconciler:
                     await self._client.create(wanted.resource, wanted.key.namespace, wanted.body())
             return True
         labels = _metadata(existing, "labels")
-        if labels.get(MANAGED_BY_LABEL) != MANAGED_BY or labels.get(PIPELINE_LABEL) != wanted.labels[PIPELINE_LABEL]:
+        label = labels.get(PIPELINE_LABEL)
+        is_own = label == wanted.labels[PIPELINE_LABEL]
+        if labels.get(MANAGED_BY_LABEL) != MANAGED_BY or not label or (not is_own and label in self._stores.labels()):
             return False
         spec = existing.get("spec")
         now: JsonObject = spec if isinstance(spec, dict) else {}
@@ -169,9 +191,12 @@ class PipelineReconciler:
         }
         there = _metadata(existing, "annotations")
         annotations: JsonObject = {key: value for key, value in wanted.annotations.items() if there.get(key) != value}
-        if patch or annotations:
-            metadata: JsonObject = {"metadata": {"annotations": annotations}} if annotations else {}
-            await self._client.merge_patch(wanted.resource, wanted.key, {"spec": patch, **metadata})
+        if patch or annotations or not is_own:
+            metadata: JsonObject = {
+                "labels": {**wanted.labels},
+                **({"annotations": annotations} if annotations else {}),
+            }
+            await self._client.merge_patch(wanted.resource, wanted.key, {"spec": patch, "metadata": metadata})
         return True
 
 

@@ -15,7 +15,7 @@ from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
 from sources_controller.pipelines.managed import spec_problem
 from sources_controller.pipelines.model import Pipeline, PipelineObject
-from sources_controller.pipelines.status_notes import left_out, without_records
+from sources_controller.pipelines.status_notes import left_out, refused, without_records
 from sources_controller.pipelines.visibility import ZONE_TYPE
 from sources_controller.records.outcomes import PASSING
 
@@ -33,7 +33,7 @@ class PipelineState:
 
     `older_owner` is an older pipeline with the same owner id. `refusal` says what the controller may not create for it.
     `zones` are its Zone objects. `idle` names the field of its spec that selects nothing. `private` are private zones
-    that match its filters but are skipped by default.
+    that match its filters but are skipped by default. `taken` is another pipeline's Zone for one of its zones.
     """
 
     source: PipelineObject
@@ -46,6 +46,8 @@ class PipelineState:
     zones: tuple[Zone, ...] = ()
     idle: str | None = None
     private: tuple[FoundZone, ...] = ()
+    refused: int = 0
+    taken: ObjectKey | None = None
 
 
 def status_of(state: PipelineState) -> PipelineStatus:
@@ -61,6 +63,7 @@ def status_of(state: PipelineState) -> PipelineStatus:
         observed_generation=generation,
         last_sync_time=old.last_sync_time,
         records=state.records,
+        refused_records=state.refused or None,
         zones=zones,
         conditions=conditions,
     )
@@ -99,7 +102,7 @@ def _verdict(state: PipelineState) -> Verdict:
     if problem is not None or state.refusal is not None:
         return _ready(ConditionStatus.FALSE, INVALID_SPEC, problem or state.refusal or "")
     verdict = _identity_verdict(state) or _zone_verdict(state)
-    notes = [*left_out(state.pipeline, state.private)]
+    notes = [*refused(state.pipeline, state.refused), *left_out(state.pipeline, state.private)]
     if verdict.is_true and not state.records and (causes := [*without_records(state.pipeline)]):
         notes += ["it has no records", *causes]
     return _ready(verdict.status, verdict.reason, "; ".join((verdict.message, *notes)))
@@ -125,6 +128,12 @@ def _zone_verdict(state: PipelineState) -> Verdict:
     broken = next((found for zone in state.zones if (found := _zone_problem(zone)) is not None), None)
     if broken is not None:
         return broken
+    if state.taken is not None:
+        message = (
+            f"Zone {state.taken} of another pipeline manages a zone of this one. Delete that pipeline to let this one"
+            " inherit the Zone, or name the Zone in spec.zones"
+        )
+        return _ready(ConditionStatus.FALSE, ZONE_NOT_FOUND, message)
     if zones:
         nothing = f"; {state.idle}, so nothing of that kind is published" if state.idle is not None else ""
         counted = "1 Zone" if len(zones) == 1 else f"{len(zones)} Zones"

@@ -2,11 +2,21 @@
 
 from collections.abc import Iterator, Sequence
 
+from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.model import Pipeline
 from sources_controller.pipelines.visibility import ZONE_TYPE
 
 ZONES_SHOWN = 5
+
+
+def refused(pipeline: Pipeline, count: int) -> Iterator[str]:
+    """Yield what is refused of the pipeline's RecordSets and Zones."""
+    if count:
+        counted = "1 RecordSet is" if count == 1 else f"{count} RecordSets are"
+        yield f"{counted} refused: see those with the label {PIPELINE_LABEL}={pipeline.label}"
+    for key in sorted(pipeline.duplicates)[:ZONES_SHOWN]:
+        yield f"delete Zone {key}, which is an unused copy of another"
 
 
 def left_out(pipeline: Pipeline, private: Sequence[FoundZone]) -> Iterator[str]:

@@ -2,13 +2,17 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
+from itertools import groupby
+from operator import attrgetter
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import Namespace, ObjectKey
 from libdnsapi.runtime.store import Store
+from sources_controller.pipelines.inheritance import WantedZones, duplicates, label_of
 from sources_controller.pipelines.managed import found_zones, managed_name, spec_problem, without_lost
 from sources_controller.pipelines.model import Labels, Pipeline, PipelineObject, PipelineTable, pipeline_of
 from sources_controller.pipelines.object_filter import RunningSources
@@ -35,6 +39,10 @@ class PipelineStores:
         """Return all pipelines' objects that fit their models."""
         keys = self.pipelines.keys() + self.cluster_pipelines.keys()
         return [found for key in sorted(keys) if (found := self.get(key)) is not None]
+
+    def labels(self) -> set[str]:
+        """Return the labels of all pipelines, also of those that do not fit their model."""
+        return {hashed(pipeline_name(key)) for key in self.pipelines.keys() + self.cluster_pipelines.keys()}
 
     def all_zones(self) -> list[Zone]:
         """Return all Zones that fit their model."""
@@ -78,10 +86,33 @@ class PipelineTables:
             return None
         return store.fitting(ObjectKey(source.metadata.namespace or self._home, managed_name(source, pipeline)))
 
+    def wanted_zones(self, source: PipelineObject) -> WantedZones:
+        """Return the zones that a pipeline would make Zones for."""
+        pipeline = pipeline_of(source, (), {}, self._home, self._running())
+        identity = self.identity(source, pipeline)
+        if identity is None or pipeline.problem or spec_problem(source) or owner_problem(source):
+            return WantedZones(source, pipeline.label, self._home, {}, {})
+        store, domain = self._stores.identities[source.spec.type], attrgetter("domain")
+        keys = store.keys()
+        near = list(filter(None, (store.fitting(key) for key in keys if key.namespace == identity.key.namespace)))
+        same = {label_of(one) for one in near if one.account == identity.account}
+        found = sorted(matching_zones(source, pipeline, found_zones(source, identity)), key=domain)
+        by_domain = {name: list(some) for name, some in groupby(found, domain)}
+        accounts = {label: label in same for label in map(label_of, near)}
+        return WantedZones(source, pipeline.label, self._home, by_domain, accounts)
+
+    def zones(self) -> list[Zone]:
+        """Return all Zones. Inherited ones have their new label already, so that no RecordSet seems orphaned."""
+        zones, owned = self._stores.all_zones(), {"", *self._stores.labels()}
+        if any(label_of(zone) not in owned for zone in zones):
+            for heir in map(self.wanted_zones, self._stores.objects()):
+                zones = [zone if label_of(zone) in owned else heir.inherit(zone) for zone in zones]
+        return zones
+
     def rebuild(self) -> frozenset[ObjectKey]:
         """Rebuild the table and return the keys of the pipelines that changed."""
         objects = self._stores.objects()
-        zones = self._stores.all_zones()
+        zones = self.zones()
         labels = {one.metadata.namespace: self._labels(one.metadata.namespace) for one in objects}
         made = {one.key: self._made(one, zones, labels) for one in objects}
         self.refused &= made.keys()
@@ -107,12 +138,14 @@ class PipelineTables:
         found = found_zones(source, identity)
         own = {zone.key for zone in made.zones if admits_domain(source, made, zone.domain)}
         left = {zone.key for zone in without_lost((zone for zone in zones if zone.key in own), found)}
+        spare = duplicates(zone for zone in zones if zone.key in left)
         lacking = {(zone.domain, zone.visibility) for zone in matching_zones(source, made, found)}
         lacking -= {(zone.domain, zone.visibility) for zone in made.zones}
         can_start = made.problem is None and spec_problem(source) is None and source.key not in self.refused
         return replace(
             made,
-            zones=tuple(zone for zone in made.zones if zone.key in left),
+            zones=tuple(zone for zone in made.zones if zone.key in left and zone.key not in spare),
+            duplicates=spare,
             is_starting=can_start and (is_listing(identity) or bool(lacking)),
         )
 

@@ -5,8 +5,9 @@ from collections.abc import Iterable
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, PIPELINE_LABEL
 from libdnsapi.runtime.indexer import Indexers
+from sources_controller.records.outcomes import is_refused
 from sources_controller.records.published import contributors_of, is_ours
-from sources_controller.records.reconciler import BY_CONTRIBUTOR, BY_HOST, BY_PIPELINE
+from sources_controller.records.reconciler import BY_CONTRIBUTOR, BY_HOST, BY_PIPELINE, REFUSED_BY_PIPELINE
 from sources_controller.records.recordsets import HostKey
 
 
@@ -30,4 +31,9 @@ def _pipeline(record_set: RecordSet) -> Iterable[str]:
     return (label,) if label and is_ours(record_set) else ()
 
 
-RECORD_SET_INDEXES: Indexers[RecordSet] = {BY_HOST: _hosts, BY_CONTRIBUTOR: _contributors, BY_PIPELINE: _pipeline}
+RECORD_SET_INDEXES: Indexers[RecordSet] = {
+    BY_HOST: _hosts,
+    BY_CONTRIBUTOR: _contributors,
+    BY_PIPELINE: _pipeline,
+    REFUSED_BY_PIPELINE: lambda one: _pipeline(one) if is_refused(one) else (),
+}

@@ -17,10 +17,11 @@ from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.objects.evaluations import Evaluations
 from sources_controller.pipelines.deletion_notice import deletion_notice
+from sources_controller.pipelines.inheritance import has_conflict
 from sources_controller.pipelines.reconciler import TABLE
 from sources_controller.pipelines.tables import PipelineTables
 from sources_controller.records.indexes import host_of
-from sources_controller.records.outcomes import outcome_findings, still_stands
+from sources_controller.records.outcomes import is_refused, outcome_findings, still_stands
 from sources_controller.records.published import (
     contributors_of,
     is_ours,
@@ -106,6 +107,8 @@ class PublicationMappers:
         host = host_of(new)
         if host is None:
             return
+        if is_refused(old) != is_refused(new) and (pipeline := pipeline_key(new)) is not None:
+            self._pipelines.add_after(pipeline, STATUS_DELAY)
         has_moved_on = self._record_sets.count(BY_HOST, str(host)) > 1 and progress(old) != progress(new)
         if has_moved_on or leaves_alias_behind(old) != leaves_alias_behind(new):
             self._hosts.add(host)
@@ -136,7 +139,8 @@ class PublicationMappers:
         old, new = change.old, change.new
         if old is None or new is None or not same_but_status(old, new) or _facts(old) != _facts(new):
             self._pipelines.add(TABLE)
-        for key in self._tables.users(change.key):
+        waiting = [key for key, one in self._tables.current.pipelines.items() if one.is_starting] if new is None else []
+        for key in (*self._tables.users(change.key), *waiting):
             self._pipelines.add_after(key, STATUS_DELAY)
 
     def identity_changed(self, change: Change[Identity]) -> None:
@@ -150,7 +154,13 @@ class PublicationMappers:
 
 def _facts(zone: Zone) -> tuple[object, ...]:
     """Return the parts of a Zone's status that the table depends on."""
-    return zone.status.provider, zone.status.visibility, zone.status.name_servers, zone.status.child_zones
+    return (
+        zone.status.provider,
+        zone.status.visibility,
+        zone.status.name_servers,
+        zone.status.child_zones,
+        has_conflict(zone),
+    )
 
 
 def same_but_status(old: KubernetesObject, new: KubernetesObject) -> bool:

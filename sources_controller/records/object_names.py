@@ -6,17 +6,18 @@ parts.
 
 A deleted RecordSet keeps its name while its successor cannot be published. If it is wanted again in that time, deleting
 the successor first would remove the record. So it comes back under a spare name, and keeps that.
+A RecordSet that a pipeline has inherited keeps its name too.
 """
 
 import re
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, ProviderRef
 from libdnsapi.api.externaldns._labels import hashed
-from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, OWNER_ANNOTATION
+from libdnsapi.api.externaldns.names import FIRST_OWNER_ANNOTATION, HOSTNAME_ANNOTATION, OWNER_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from sources_controller.records.published import SetKey, competes, has_record, is_live
 
@@ -53,11 +54,13 @@ class RecordIdentity:
 
 def object_name(identity: RecordIdentity, existing: Iterable[RecordSet]) -> str:
     """Return the name of a wanted RecordSet; `existing` are our RecordSets of its host name."""
-    names = identity.names()
     found = {one.metadata.name: one for one in existing}
     staying = {name: one for name, one in found.items() if not one.metadata.deleting}
-    if own := [name for name in names if name in staying]:
-        return max(own, key=lambda name: is_live(staying[name]))
+    inherited = [name for name, one in staying.items() if FIRST_OWNER_ANNOTATION in one.metadata.annotations]
+    names = [name for name in identity.names() if name not in inherited] or identity.names()
+    own = [name for name in inherited if is_made_for(staying[name], identity)]
+    if own := own + [name for name in names if name in staying]:
+        return max(own, key=lambda name: (is_live(staying[name]), has_record(staying[name])))
     is_waiting = any(has_record(found[name]) for name in names if name in found)
     # Without the identifier: a member may also wait for a successor that has another one.
     if is_waiting and any(competes(one, identity.zone, SetKey(identity.type)) for one in staying.values()):
@@ -67,7 +70,22 @@ def object_name(identity: RecordIdentity, existing: Iterable[RecordSet]) -> str:
 
 def has_own_name(record_set: RecordSet) -> bool:
     """Return True if a RecordSet has a name that we generate. A user's copy has a different name."""
+    return record_set.metadata.name in replace(identity_of(record_set), owner=first_owner(record_set)).names()
+
+
+def is_made_for(record_set: RecordSet, identity: RecordIdentity) -> bool:
+    """Return True if a RecordSet has this identity, and is no copy."""
+    return identity_of(record_set) == identity and has_own_name(record_set)
+
+
+def first_owner(record_set: RecordSet) -> str:
+    """Return the owner id that a RecordSet's name was made from."""
+    annotations = record_set.metadata.annotations
+    return annotations.get(FIRST_OWNER_ANNOTATION) or annotations.get(OWNER_ANNOTATION, "")
+
+
+def identity_of(record_set: RecordSet) -> RecordIdentity:
+    """Return the identity of one of our RecordSets, with its present owner."""
     annotations, spec = record_set.metadata.annotations, record_set.spec
     hostname, owner = annotations.get(HOSTNAME_ANNOTATION, ""), annotations.get(OWNER_ANNOTATION, "")
-    identity = RecordIdentity(hostname, spec.type, owner, record_set.zone_key, spec.provider, spec.set_identifier or "")
-    return record_set.metadata.name in identity.names()
+    return RecordIdentity(hostname, spec.type, owner, record_set.zone_key, spec.provider, spec.set_identifier or "")

@@ -30,6 +30,12 @@ def outcome_findings(old: RecordSet, new: RecordSet) -> list[SourceFinding]:
     return findings
 
 
+def is_refused(record_set: RecordSet) -> bool:
+    """Return True if the Zone or the provider does not publish a RecordSet, for a cause that needs somebody's help."""
+    reasons = {one.reason for one in record_set.status.conditions if not one.is_true}
+    return bool(reasons - PASSING - PREVIEW_REASONS) and not record_set.metadata.deleting
+
+
 def still_stands(finding: SourceFinding, now: RecordSet | None) -> bool:
     """Return True if a finding still applies. A change of type causes a conflict only for a moment."""
     return now is not None and any(one.is_false and one.reason == finding.reason for one in now.status.conditions)

@@ -88,6 +88,15 @@ class Orphan:
 
 
 @dataclass(frozen=True, slots=True)
+class Mark:
+    """Change labels or annotations of one of our RecordSets, if it still has this version."""
+
+    key: ObjectKey
+    metadata: JsonObject
+    resource_version: str
+
+
+@dataclass(frozen=True, slots=True)
 class Delete:
     """Delete one of our RecordSets if it still has this uid and version, and its `successors` still exist."""
 
@@ -103,7 +112,7 @@ class Delete:
     identifier: str = ""
 
 
-Action = Create | Update | Orphan | Delete
+Action = Create | Update | Orphan | Mark | Delete
 
 
 @dataclass(slots=True)
@@ -261,7 +270,7 @@ def _unwanted(
 ) -> Delete | Orphan | None:
     """Decide about one of our RecordSets that no object asks for."""
     meta = record_set.metadata
-    if meta.deleting or not _is_as_made(record_set):
+    if meta.deleting or not is_as_made(record_set):
         return None
     key = pipeline_key(record_set)
     pipeline = snapshot.table.get(key) if key is not None else None
@@ -287,7 +296,7 @@ def _unwanted(
     )
 
 
-def _is_as_made(record_set: RecordSet) -> bool:
+def is_as_made(record_set: RecordSet) -> bool:
     """Return True unless a RecordSet is a user's copy.
 
     A copy has another name, or contributors in another namespace.
@@ -334,7 +343,7 @@ def _order(action: Action) -> tuple[int, bool, ObjectKey]:
             return 0, False, action.desired.key
         case Update():
             return 1, False, action.key
-        case Orphan():
+        case Orphan() | Mark():
             return 2, False, action.key
         case Delete():
             return 3, action.type is RecordType.A, action.key

@@ -12,6 +12,7 @@ from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.pipelines.model import Pipeline, PipelineTable
 from sources_controller.records.object_names import has_own_name
+from sources_controller.records.orphans import inheritances
 from sources_controller.records.plan import (
     Action,
     Create,
@@ -46,7 +47,10 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
         switched = desired(snapshot.host, snapshot.endpoints, table, snapshot.existing, snapshot.naming)
         compared, wanted.findings = [one for one in switched.record_sets if one.pipeline.preview], switched.findings
     published = tuple(one for key, one in existing.items() if key not in previews)
-    plan = plan_desired(replace(snapshot, table=publishing, existing=published), wanted)
+    real = replace(snapshot, table=publishing, existing=published)
+    plan = plan_desired(real, wanted)
+    if first := in_order(inheritances(real, wanted, table)):
+        return replace(plan, actions=first)  # these writes queue the name again
     plan.findings += [finding for one in compared if one.key in existing.keys() - previews for finding in _stuck(one)]
     asked = [*plan.actions, *(Create(one) for one in compared if one.key in previews or one.key not in existing)]
     actions = [

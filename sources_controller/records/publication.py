@@ -19,7 +19,7 @@ from sources_controller.metrics import SourcesMetrics
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.pipelines.model import Pipeline
-from sources_controller.records.plan import Action, Create, Delete, HostPlan, Orphan, Update
+from sources_controller.records.plan import Action, Create, Delete, HostPlan, Mark, Orphan, Update
 from sources_controller.records.published import SetKey, is_ours
 from sources_controller.records.recordsets import DesiredRecordSet
 
@@ -70,6 +70,8 @@ class Publication:
             case Orphan():
                 mark: JsonObject = {"metadata": {"labels": {ORPHANED_LABEL: "true"}}}
                 await self._patch(action.key, mark, action.resource_version)
+            case Mark():
+                await self._patch(action.key, {"metadata": action.metadata}, action.resource_version)
             case Delete():
                 if all([await self._exists(key) for key in action.successors]):
                     await self._delete(action)

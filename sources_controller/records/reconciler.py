@@ -26,6 +26,7 @@ from sources_controller.records.withholding import Held
 BY_HOST = "host"
 BY_CONTRIBUTOR = "contributor"
 BY_PIPELINE = "pipeline"
+REFUSED_BY_PIPELINE = "refused"
 AGAIN_AFTER_REFUSAL = timedelta(minutes=5)
 _INHERITED = WithheldCause("KeptForSuccessor", "the object that published it is gone, and this one cannot yet")
 

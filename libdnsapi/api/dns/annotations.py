@@ -12,7 +12,9 @@ from libdnsapi.api import names
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
+    FIRST_OWNER_ANNOTATION,
     FOLLOWS_ALIAS_ANNOTATION,
+    FORMER_PIPELINES_ANNOTATION,
     HOSTNAME_ANNOTATION,
     NEEDS_DELEGATION_ANNOTATION,
     OWNER_ANNOTATION,
@@ -62,6 +64,8 @@ KNOWN: Mapping[str, Known] = {
     CONTRIBUTORS_ANNOTATION: Known(),
     SETTINGS_ANNOTATION: Known(),
     FOLLOWS_ALIAS_ANNOTATION: Known(),
+    FIRST_OWNER_ANNOTATION: Known(),
+    FORMER_PIPELINES_ANNOTATION: Known(),
     NEEDS_DELEGATION_ANNOTATION: Known(),
 }
 

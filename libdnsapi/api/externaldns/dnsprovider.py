@@ -443,6 +443,8 @@ class PipelineStatus(WireModel):
     """The Zones that it publishes into."""
     conditions: tuple[Condition, ...] = Field(default=(), json_schema_extra=CONDITIONS_LIST)
     """Ready: ProviderInitialized, or ZoneNotFound, AuthFailed or InvalidSpec."""
+    refused_records: int | None = Field(default=None, ge=1)
+    """How many of its RecordSets the Zone or the provider refuses; absent if none."""
 
 
 class DNSProvider(KubernetesObject):

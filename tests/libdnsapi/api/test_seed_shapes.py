@@ -72,10 +72,18 @@ ROWS: list[tuple[type[KubernetesObject], str, str, str]] = [
 
 
 ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
-    (Zone, "status"): {"paused", "heldDeletions", "handledReconcileRequest", "markers", "warnings", "visibility"},
+    (Zone, "status"): {
+        "paused",
+        "heldDeletions",
+        "handledReconcileRequest",
+        "markers",
+        "childZones",
+        "warnings",
+        "visibility",
+    },
     (RecordSet, "spec.ns"): {"fromZone"},
     (RecordSet, "status"): {"fqdn", "delegation", "nameServers", "warnings"},
-    (ZoneUnit, "status.zone"): {"heldDeletions", "handledReconcileRequest", "markers", "visibility"},
+    (ZoneUnit, "status.zone"): {"heldDeletions", "handledReconcileRequest", "markers", "childZones", "visibility"},
     (ZoneUnit, "status.recordSets[]"): {"warnings"},
     (ZoneUnit, "spec.recordSets[]"): {"replacedBy", "rdata", "setIdentifier"},
     (RecordSet, "spec"): {"rdata", "setIdentifier"},
