@@ -143,14 +143,14 @@ class Mappers:
     def namespace(self, change: Change[Namespace]) -> None:
         """Mark the Zones of the namespace, and its claims in Zones of other namespaces."""
         old, new = change.old, change.new
-        if old is not None and new is not None and old.metadata.labels == new.metadata.labels:
+        if old is not None and new is not None and _namespace_says(old) == _namespace_says(new):
             return
         name = change.key.name
         for key in self._caches.zones.by_index(BY_NAMESPACE, name):
             self._names(key, ())
         for claim_key in self._caches.record_sets.by_index(BY_NAMESPACE, name):
             claim = self._caches.record_sets.get(claim_key)
-            if claim is not None and claim.zone_key.namespace != name:
+            if claim is not None and (claim.zone_key.namespace != name or claim.metadata.deleting):
                 self._names(claim.zone_key, (claim.spec.name,))
 
     def _ledger(self, unit: ObjectKey, old: LedgerState, new: LedgerState) -> None:
@@ -197,6 +197,10 @@ def _record_sets_see_the_same(old: Zone, new: Zone) -> bool:
         and _acceptance(old) == _acceptance(new)
         and visibility_of(old) is visibility_of(new)
     )
+
+
+def _namespace_says(found: Namespace) -> tuple[object, ...]:
+    return found.metadata.labels, found.metadata.deleting
 
 
 def _class_says(found: ZoneClass) -> tuple[object, ...]:

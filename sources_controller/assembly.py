@@ -28,7 +28,7 @@ from sources_controller.objects.cluster_domain import cluster_domain
 from sources_controller.objects.discovery import KindDiscovery
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.objects.evaluations import Evaluations
-from sources_controller.objects.grace import Grace, Wait
+from sources_controller.objects.grace import Grace
 from sources_controller.objects.installed import (
     CUSTOM_RESOURCE_DEFINITIONS,
     CustomResourceDefinition,
@@ -38,6 +38,7 @@ from sources_controller.objects.reconciler import SourceReconciler
 from sources_controller.objects.references import References
 from sources_controller.objects.remarks import Remarks
 from sources_controller.objects.sources import SourceWatches
+from sources_controller.objects.waits import Wait
 from sources_controller.objects.watches import Tasks, Watch, all_settled
 from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
 from sources_controller.pipelines.reconciler import TABLE, PipelineReconciler
@@ -177,7 +178,7 @@ class Assembly:
             evaluations=self.evaluations,
             remarks=self._remarks,
             published=self._publications.published,
-            enqueue=self._host_queue.add_after,
+            enqueue=self._publications.add_with_rivals,
             clock=manager.clock,
             grace=settings.gateway_address_grace,
             naming=settings.naming,

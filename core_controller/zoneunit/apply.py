@@ -12,6 +12,7 @@ import structlog
 
 from core_controller.zoneunit.caches import CoreCaches, observe_claim
 from core_controller.zoneunit.delegation_checks import DelegationChecks
+from core_controller.zoneunit.namespace_checks import confirm_namespaces
 from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES, FEW_WRITES
 from core_controller.zoneunit.plan.actions import (
     Action,
@@ -69,6 +70,7 @@ class CoreApplier:
         next pass plans with it.
         """
         await self._delegations.confirm(plan)
+        await confirm_namespaces(self._client, self._caches.namespaces, plan.namespaces)
         unsafe = await self._unsafe_releases(unit, plan)
         late: list[Failure] = [(release, _unseen(release)) for release in unsafe]
         finalizers = [a for a in plan.actions if isinstance(a, SetFinalizers) and a not in unsafe]

@@ -188,12 +188,13 @@ class CoreGatherer:
         return tuple(sorted(key for key in placed_keys if key in asking or self._is_unreadable(key)))
 
     def _orphans(self, unit: ObjectKey, entries: LedgerEntries) -> tuple[PlacedItem, ...]:
-        """Return the items whose claim is gone or asks for another Zone."""
+        """Return the items whose claim is gone or asks for another Zone. Kept ones go only with their zone."""
         asking = set(self._claim_keys(unit))
         return tuple(
             placed
             for placed in entries.all()
             if placed.item is not None and placed.item.key not in asking and not self._is_unreadable(placed.item.key)
+            if not placed.item.kept
         )
 
     def _is_unreadable(self, key: ObjectKey) -> bool:

@@ -41,6 +41,8 @@ def translate(draft: Draft) -> None:
         return
     for name, row in ((name, FLAGS[name]) for name in FLAGS if name in draft.flags and FLAGS[name].is_copied):
         draft.put(row.text, {Takes.NOTHING: True, Takes.ONE: draft.one(name), Takes.MANY: draft.many(name)}[row.takes])
+    if draft.one("policy") == "upsert-only":  # ExternalDNS updates a record for an object of any namespace
+        draft.put("spec.namespaceHandover", value=True)
     domains.translate(draft, may_have_parent=provider == "cloudflare" and "zone-id-filter" in draft.flags)
     draft.put("spec.zoneIDFilter", draft.many("zone-id-filter"))
     selection.translate(draft)

@@ -75,11 +75,11 @@ def conflict(claim: NameClaim, owners: Iterable[C], rules: PairRules) -> NameCon
     """Return the first conflict with an owner of the same name, or None.
 
     An owner that is being deleted does not block a successor in its own namespace. The provider then replaces one
-    record set by the other in a single change.
+    record set by the other in a single change. An owner can name another `successor_namespace`.
     """
     members = 0
     for owner in owners:
-        if owner.leaving and owner.key.namespace == claim.key.namespace:
+        if owner.leaving and getattr(owner, "successor_namespace", owner.key.namespace) == claim.key.namespace:
             continue
         if _excludes(claim, owner, rules):
             return NameConflict(owner)

@@ -101,7 +101,7 @@ class WithheldCause:
     warning: bool = True
 
 
-ALREADY_REPORTED = WithheldCause("WithoutTarget", "the object has no target for it", over=True, quiet=True)
+ALREADY_REPORTED = WithheldCause("NoTarget", "the object has no target for it", over=True, quiet=True)
 """The cause for a name without targets, if the object's hold or findings already say why."""
 
 

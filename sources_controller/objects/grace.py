@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Generic, TypeVar
 
-from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
+from sources_controller.objects.waits import Wait
 
 K = TypeVar("K", bound=Hashable)
 C = TypeVar("C", bound=Hashable)
@@ -25,15 +25,6 @@ class End:
     def is_over(self) -> bool:
         """Whether it has ended."""
         return self.left <= timedelta()
-
-
-@dataclass(frozen=True, slots=True)
-class Wait:
-    """A wait that belongs to a name, not to one of its objects. Without a `length`, it lasts the grace time."""
-
-    cause: str
-    subject: ObjectKey
-    length: timedelta | None = None
 
 
 class Grace(Generic[K, C]):

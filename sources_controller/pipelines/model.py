@@ -104,6 +104,7 @@ class Pipeline:
     is_starting: bool = False
     visibilities: tuple[Visibility, ...] = tuple(Visibility)
     routing_policies: bool = False
+    namespace_handover: bool = False
     duplicates: frozenset[ObjectKey] = frozenset()
     """Its Zones that can publish nothing, because another of its Zones has their zone at the provider."""
 
@@ -224,6 +225,7 @@ def pipeline_of(
         regex=RegexFilter(filters.regex_include, filters.regex_exclude) if filters is not None else RegexFilter(),
         zone_ids=ids,
         problem=problem,
+        namespace_handover=bool(spec.namespace_handover),
         visibilities=visibilities,
         routing_policies=config.get(ROUTING_POLICIES) == "true",
     )

@@ -3,11 +3,17 @@
 from collections.abc import Iterable
 
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, PIPELINE_LABEL
+from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, PIPELINE_LABEL, POLICY_ANNOTATION
 from libdnsapi.runtime.indexer import Indexers
 from sources_controller.records.outcomes import is_refused
 from sources_controller.records.published import contributors_of, is_ours
-from sources_controller.records.reconciler import BY_CONTRIBUTOR, BY_HOST, BY_PIPELINE, REFUSED_BY_PIPELINE
+from sources_controller.records.reconciler import (
+    BY_CONTRIBUTOR,
+    BY_HOST,
+    BY_PIPELINE,
+    KEPT_BY_HOSTNAME,
+    REFUSED_BY_PIPELINE,
+)
 from sources_controller.records.recordsets import HostKey
 
 
@@ -22,6 +28,11 @@ def _hosts(record_set: RecordSet) -> Iterable[str]:
     return () if host is None else (str(host),)
 
 
+def _kept(record_set: RecordSet) -> Iterable[str]:
+    host = host_of(record_set) if record_set.metadata.annotations.get(POLICY_ANNOTATION) == "upsert-only" else None
+    return () if host is None else (host.hostname,)
+
+
 def _contributors(record_set: RecordSet) -> Iterable[str]:
     return contributors_of(record_set) if is_ours(record_set) else ()
 
@@ -33,6 +44,7 @@ def _pipeline(record_set: RecordSet) -> Iterable[str]:
 
 RECORD_SET_INDEXES: Indexers[RecordSet] = {
     BY_HOST: _hosts,
+    KEPT_BY_HOSTNAME: _kept,
     BY_CONTRIBUTOR: _contributors,
     BY_PIPELINE: _pipeline,
     REFUSED_BY_PIPELINE: lambda one: _pipeline(one) if is_refused(one) else (),

@@ -29,7 +29,7 @@ from sources_controller.records.published import (
     pipeline_key,
     settings_of,
 )
-from sources_controller.records.reconciler import BY_CONTRIBUTOR, BY_HOST
+from sources_controller.records.reconciler import BY_CONTRIBUTOR, BY_HOST, KEPT_BY_HOSTNAME
 from sources_controller.records.recordsets import HostKey
 from sources_controller.records.succession import progress
 
@@ -64,6 +64,12 @@ class PublicationMappers:
         found = (self._record_sets.get(key) for key in keys)
         return {host: settings_of(one) for one in found if one is not None and (host := host_of(one)) is not None}
 
+    def add_with_rivals(self, host: HostKey, delay: timedelta = timedelta()) -> None:
+        """Queue a name, also in the namespaces whose RecordSets may yield it."""
+        others = (key.namespace for key in self._record_sets.by_index(KEPT_BY_HOSTNAME, host.hostname))
+        for namespace in dict.fromkeys((host.namespace, *others)):
+            self._hosts.add_after(HostKey(namespace, host.hostname), delay)
+
     def all_hosts(self, delay: timedelta = timedelta()) -> None:
         """Queue every name that is wanted or published."""
         for host in self._evaluations.hosts():
@@ -86,7 +92,7 @@ class PublicationMappers:
             host = host_of(one) if one is not None else None
             key = pipeline_key(one) if one is not None else None
             if host is not None:
-                self._hosts.add(host)
+                self.add_with_rivals(host)
             if host is not None and key is not None:
                 self._pipelines.add_after(key, STATUS_DELAY)
 
@@ -109,9 +115,10 @@ class PublicationMappers:
             return
         if is_refused(old) != is_refused(new) and (pipeline := pipeline_key(new)) is not None:
             self._pipelines.add_after(pipeline, STATUS_DELAY)
-        has_moved_on = self._record_sets.count(BY_HOST, str(host)) > 1 and progress(old) != progress(new)
+        may_wait = self._record_sets.count(BY_HOST, str(host)) > 1 or is_refused(new)
+        has_moved_on = may_wait and progress(old) != progress(new)
         if has_moved_on or leaves_alias_behind(old) != leaves_alias_behind(new):
-            self._hosts.add(host)
+            self.add_with_rivals(host)
 
     def pipeline_changed(self, change: Change[Any]) -> None:
         """Rebuild the table and queue the pipeline. For a deleted one, report what happens to its records.

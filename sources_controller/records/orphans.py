@@ -15,6 +15,7 @@ from libdnsapi.api.externaldns.names import (
     OWNER_LABEL,
     PIPELINE_ANNOTATION,
     PIPELINE_LABEL,
+    POLICY_ANNOTATION,
 )
 from libdnsapi.api.meta import JsonObject
 from sources_controller.objects.endpoints import interchangeable
@@ -48,6 +49,9 @@ def _would_make(heir: Pipeline, old: RecordSet, snapshot: HostSnapshot) -> bool:
     own = set_key(old)
     if own.type not in heir.selection.types or old.zone_key not in {zone.key for zone in heir.zones}:
         return False
+    if not snapshot.endpoints:  # a pipeline that never deletes would have kept it
+        was_kept = POLICY_ANNOTATION in old.metadata.annotations and snapshot.complete
+        return was_kept and heir.policy != "sync" and heir.covers(snapshot.host.hostname)
     asking = (one for one in snapshot.endpoints if own.type in interchangeable(one.type))
     fitting = (one for one in asking if one.options.routing.identifier == own.identifier or comes_from(old, one.source))
     return any(place.pipeline is heir for one in fitting for place in route(one, snapshot.table).placements)

@@ -14,7 +14,7 @@ from libdnsapi.api.externaldns.names import NEEDS_DELEGATION_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
 from sources_controller.objects.annotations import SourceFinding
-from sources_controller.objects.grace import Wait
+from sources_controller.objects.waits import Wait
 from sources_controller.pipelines.delegation import delegates, is_above
 from sources_controller.pipelines.model import TargetZone
 from sources_controller.pipelines.routing import ZonePlacement

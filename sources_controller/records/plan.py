@@ -7,6 +7,7 @@
   It also stays that long for another object that cannot publish the name yet (`heirs`).
 - Nothing is deleted before all sources are read, by a policy other than sync, for a deleted pipeline or one that no
   longer covers the name, or while the object's new record cannot be published.
+  Under upsert-only, a RecordSet without objects can be replaced (`keeping`).
 - Creations and updates come before deletions, and a RecordSet stays until its successors are ready (`succession`).
 """
 
@@ -25,7 +26,7 @@ from libdnsapi.api.externaldns.names import (
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceEndpoint, SourceKey
-from sources_controller.objects.grace import Wait
+from sources_controller.objects.waits import Wait
 from sources_controller.pipelines.model import Pipeline, PipelineTable
 from sources_controller.records.additions import with_additions
 from sources_controller.records.heirs import waiting_heirs
@@ -60,6 +61,8 @@ class HostSnapshot:
     lapsed: frozenset[Held] = frozenset()
     naming: str = ""
     waited: frozenset[Wait] = frozenset()
+    rivals: tuple[RecordSet, ...] = ()
+    """Our RecordSets of this name in other namespaces whose objects still ask for it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,6 +113,8 @@ class Delete:
     why: str = ""
     successors: tuple[ObjectKey, ...] = ()
     identifier: str = ""
+    yields_to: str = ""
+    """If set, core is told first that the record may only be replaced, by a RecordSet of this namespace."""
 
 
 Action = Create | Update | Orphan | Mark | Delete
@@ -281,7 +286,7 @@ def _unwanted(
         return None
     if _is_pinned(record_set, _lasting(record_set, wanted, key)):
         return None
-    if not _still_serves(pipeline, record_set, snapshot.host.hostname):
+    if not still_serves(pipeline, record_set, snapshot.host.hostname):
         return None
     return Delete(
         meta.key,
@@ -323,7 +328,7 @@ def _is_pinned(record_set: RecordSet, kept: Collection[str]) -> bool:
     return any(contributor in kept for contributor in contributors_of(record_set))
 
 
-def _still_serves(pipeline: Pipeline, record_set: RecordSet, hostname: str) -> bool:
+def still_serves(pipeline: Pipeline, record_set: RecordSet, hostname: str) -> bool:
     """Whether a pipeline still covers the name and uses the RecordSet's Zone."""
     return pipeline.covers(hostname) and record_set.zone_key in {zone.key for zone in pipeline.zones}
 

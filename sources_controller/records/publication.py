@@ -1,7 +1,7 @@
 """Executes the plan of a host name, with one write for each action, in order."""
 
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
-from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, ORPHANED_LABEL
+from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, ORPHANED_LABEL, YIELDS_TO_ANNOTATION
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.runtime.errors import (
     AlreadyExistsError,
@@ -110,12 +110,13 @@ class Publication:
         self._count(desired.pipeline, "update")
         return []
 
-    async def _patch(self, key: ObjectKey, patch: JsonObject, resource_version: str) -> None:
+    async def _patch(self, key: ObjectKey, patch: JsonObject, resource_version: str) -> bytes:
         metadata = patch.get("metadata")
         conditional: JsonObject = {**metadata} if isinstance(metadata, dict) else {}
         conditional["resourceVersion"] = resource_version
         raw = await self._client.merge_patch(RECORD_SETS, key, {**patch, "metadata": conditional})
         self._record_sets.observe(raw)
+        return raw
 
     async def _exists(self, key: ObjectKey) -> bool:
         """Ask the API server whether a RecordSet exists and is not being deleted; the cache may be behind.
@@ -131,8 +132,14 @@ class Publication:
         return not RecordSet.model_validate_json(raw).metadata.deleting
 
     async def _delete(self, action: Delete) -> None:
+        version = action.resource_version
+        if action.yields_to:
+            patch: JsonObject = {"metadata": {"annotations": {YIELDS_TO_ANNOTATION: action.yields_to}}}
+            version = RecordSet.model_validate_json(
+                await self._patch(action.key, patch, version)
+            ).metadata.resource_version
         try:
-            await self._client.delete(RECORD_SETS, action.key, uid=action.uid, resource_version=action.resource_version)
+            await self._client.delete(RECORD_SETS, action.key, uid=action.uid, resource_version=version)
             # Read what is left of it, so that the cache knows of the deletion before the watch does.
             self._record_sets.observe(await self._client.get(RECORD_SETS, action.key))
         except NotFoundError:

@@ -14,16 +14,19 @@ from sources_controller.objects.adapters import Adapter
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey, WithheldCause
 from sources_controller.objects.evaluations import Evaluations
-from sources_controller.objects.grace import End, Grace, Wait
+from sources_controller.objects.grace import End, Grace
+from sources_controller.objects.waits import Wait
 from sources_controller.pipelines.model import PipelineTable
 from sources_controller.records.plan import HostPlan, HostSnapshot
 from sources_controller.records.previews import plan_host
 from sources_controller.records.publication import Publication
-from sources_controller.records.published import contributors_of
+from sources_controller.records.published import comes_from, contributors_of
 from sources_controller.records.recordsets import HostKey
 from sources_controller.records.withholding import Held
 
 BY_HOST = "host"
+KEPT_BY_HOSTNAME = "kept"
+"""The RecordSets of upsert-only pipelines, by their host name without the namespace."""
 BY_CONTRIBUTOR = "contributor"
 BY_PIPELINE = "pipeline"
 REFUSED_BY_PIPELINE = "refused"
@@ -134,7 +137,14 @@ class HostReconciler:
             ages={one: made for one in unseen if (made := self._made(one)) is not None},
             complete=self._complete(),
             naming=self._naming,
+            rivals=self._rivals(key),
         )
+
+    def _rivals(self, key: HostKey) -> tuple[RecordSet, ...]:
+        keys = self._record_sets.by_index(KEPT_BY_HOSTNAME, key.hostname)
+        hosts = ((one, HostKey(one.namespace, key.hostname)) for one in keys if one.namespace != key.namespace)
+        found = ((self._record_sets.get(one), self._evaluations.endpoints(host)) for one, host in hosts)
+        return tuple(one for one, asked in found if one and any(comes_from(one, each.source) for each in asked))
 
     def _is_unseen(self, contributor: str, host: HostKey) -> bool:
         """Whether an object is held, not evaluated yet, or of a kind that is not watched completely."""

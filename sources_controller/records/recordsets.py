@@ -21,13 +21,14 @@ from libdnsapi.api.externaldns.names import (
     OWNER_LABEL,
     PIPELINE_ANNOTATION,
     PIPELINE_LABEL,
+    POLICY_ANNOTATION,
     SOURCE_LABEL,
 )
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.names import APEX
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceEndpoint, SourceKey, interchangeable
-from sources_controller.objects.grace import Wait
+from sources_controller.objects.waits import Wait
 from sources_controller.pipelines.model import Pipeline, PipelineTable, TargetZone
 from sources_controller.pipelines.routing import Routing, ZonePlacement, route
 from sources_controller.pipelines.routing_policies import policy_refusal
@@ -278,6 +279,7 @@ def _record_set(
             HOSTNAME_ANNOTATION: host.hostname,
             CONTRIBUTORS_ANNOTATION: contributors,
             **settings_annotation(naming),
+            **({POLICY_ANNOTATION: pipeline.policy} if pipeline.policy != "sync" else {}),
             **({FOLLOWS_ALIAS_ANNOTATION: "true"} if content.follows_alias else {}),
             **({NEEDS_DELEGATION_ANNOTATION: "true"} if needs_delegation(placement, existing) else {}),
         },

@@ -87,7 +87,10 @@ class Succession:
                     f"{set_key(old).at(old.spec.name)} stays published: the policy {pipeline.policy} deletes nothing."
                     f" Delete RecordSet {old.key.name} to let {one.set_key} replace it"
                 )
-                findings += [(source, SourceFinding("KeptByPolicy", note)) for source in one.contributors]
+                findings += [
+                    (source, SourceFinding("KeptByPolicy", note, patient=not comes_from(old, source)))
+                    for source in one.contributors
+                ]
         return findings
 
     def left_behind(self, old: RecordSet) -> list[tuple[SourceKey, SourceFinding]]:
@@ -111,14 +114,14 @@ class Succession:
         later = [
             one for one in group if one.set_key.identifier not in ("", own.identifier) and self._moved_to(one, old)
         ]
-        return [one for one in later if _needs_place_of(one, old)] or later
+        return [one for one in later if needs_place_of(one.spec, old)] or later
 
     def _can_replace(self, one: DesiredRecordSet, old: RecordSet) -> bool:
         found = self.existing.get(one.key)
         if found is not None and is_live(found):
             return True
         cause = _obstacle(found)
-        return cause is not None and cause.reason == Reason.PROVIDER_CONFLICT and _needs_place_of(one, old)
+        return cause is not None and cause.reason == Reason.PROVIDER_CONFLICT and needs_place_of(one.spec, old)
 
     def _in_other_zones(self, old: RecordSet) -> list[DesiredRecordSet]:
         """Return the successors in another Zone of the same pipeline, or else of one that the object moved to."""
@@ -145,10 +148,10 @@ class Succession:
         return any(has_record(one) for one in self.existing.values() if one is old or one.metadata.deleting)
 
 
-def _needs_place_of(one: DesiredRecordSet, old: RecordSet) -> bool:
+def needs_place_of(spec: JsonObject, old: RecordSet) -> bool:
     """Return True if two members cannot be in one group."""
-    (policy, place), (old_policy, old_place) = _policy(one.spec), _policy(old.spec.to_json())
-    return policy != old_policy or (place == old_place and (place is not None or one.spec.get("ttl") != old.spec.ttl))
+    (policy, place), (old_policy, old_place) = _policy(spec), _policy(old.spec.to_json())
+    return policy != old_policy or (place == old_place and (place is not None or spec.get("ttl") != old.spec.ttl))
 
 
 def _policy(spec: JsonObject) -> tuple[str | None, object]:

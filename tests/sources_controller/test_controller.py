@@ -15,6 +15,7 @@ from libdnsapi.api.externaldns.names import (
     PIPELINE_LABEL,
 )
 from libdnsapi.api.meta import ObjectKey
+from tests.sources_controller.test_parent_zones import SERVERS, report
 from tests.sources_controller.world import (
     GATEWAYS,
     HTTP_ROUTES,
@@ -201,11 +202,13 @@ async def test_routes_of_two_namespaces_stay_two_claims(world: World) -> None:
 @pytest.mark.spec("ROUTE-LC-013")
 async def test_a_name_that_moves_to_a_nearer_zone_goes_from_the_old_one_once_it_is_live(world: World) -> None:
     world.put(GATEWAYS, gateway())
-    world.put(HTTP_ROUTES, http_route(hosts=("a.sub.example.com",)))
+    world.put(HTTP_ROUTES, http_route(hosts=("a.sub.example.com",), annotations={"ttl": "1"}))
     await world.start()
     assert world.records() == {"apps/a.sub A": ["192.0.2.1"]}
     world.zone("sub.example.com")
-    world.report_public("example-com", "sub-example-com")
+    delegation = {"domainName": "sub.example.com", "delegatedAt": "sub.example.com", "nameServers": SERVERS}
+    report(world, "example-com", childZones=[delegation])
+    report(world, "sub-example-com", nameServers=SERVERS)
     refs = {"refs": [{"namespace": "dns", "name": "example-com"}, {"namespace": "dns", "name": "sub-example-com"}]}
     world.cluster_provider("main", "", zones=refs)
     await world.settle(20)

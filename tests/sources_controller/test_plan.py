@@ -10,7 +10,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from sources_controller.objects.endpoints import SourceEndpoint, SourceKey
 from sources_controller.pipelines.visibility import Visibility
-from sources_controller.records.plan import Create, Delete, HostSnapshot, Orphan, Update
+from sources_controller.records.plan import Create, Delete, HostSnapshot, Mark, Orphan, Update
 from sources_controller.records.previews import plan_host
 from sources_controller.records.recordsets import HostKey, desired
 from tests.sources_controller.test_routing import pipeline, table, zone
@@ -129,8 +129,8 @@ UNWANTED = [
     ({"unseen": frozenset({"Service/apps/one"})}, []),
     ({"table": table()}, [Orphan]),
     ({"table": table(), "complete": False}, []),
-    ({"table": table(pipeline("main", zone("example.com"), policy="upsert-only"))}, []),
-    ({"table": table(pipeline("main", zone("example.com"), policy="create-only"))}, []),
+    ({"table": table(pipeline("main", zone("example.com"), policy="upsert-only"))}, [Mark]),
+    ({"table": table(pipeline("main", zone("example.com"), policy="create-only"))}, [Mark]),
     ({"table": table(pipeline("main"))}, []),
     ({"table": table(pipeline("main", zone("example.com", "other")))}, []),
     ({"table": table(pipeline("main", zone("example.com"), include=("example.org",)))}, []),

@@ -1,5 +1,7 @@
 """A pipeline inherits what a deleted one of its tenant left, if it would have made the same."""
 
+from datetime import timedelta
+
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
@@ -169,3 +171,22 @@ async def test_a_pipeline_that_selects_the_zones_of_a_renamed_one_keeps_them(man
     await manage(managed, "second")
 
     assert ready(managed, "own", "apps")["status"] == "True"
+
+
+@pytest.mark.parametrize("kind", [CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS])
+async def test_removing_the_kind_of_a_pipeline_deletes_nothing(managed: World, kind: ResourceType) -> None:
+    await manage(managed, "own", "apps")
+    managed.put(SERVICES, service(named(provider="own", cluster_provider="main")))
+    await managed.settle()
+    made = {one: managed.api.keys(one) for one in (RECORD_SETS, ZONES, ZONE_CLASSES, ROUTE53_IDENTITIES)}
+
+    await managed.api.delete(kind, *managed.api.keys(kind))
+    managed.api.missing.add(kind)
+    await managed.settle()
+    await managed.stop()
+    await managed.start()
+    await managed.clock.advance(timedelta(minutes=6))
+    await managed.settle()
+
+    assert ({one: managed.api.keys(one) for one in made}, owners(managed).count("orphan")) == (made, 1)
+    assert not any(found["metadata"].get("ownerReferences") for one in made for found in every(managed, one))

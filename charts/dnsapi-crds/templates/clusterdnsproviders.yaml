@@ -474,6 +474,10 @@ spec:
                 type: boolean
                 description: 'True: names are only compared with the provider. Remove it to switch; it cannot be
                   added later.'
+              namespaceHandover:
+                type: boolean
+                description: 'True: with upsert-only, a name whose objects are gone passes to another namespace
+                  after the grace time.'
               allowedNamespaces:
                 description: Which namespaces may publish into the managed Zones; required without spec.zones.
                 properties:
@@ -739,6 +743,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              refusedRecords:
+                minimum: 1
+                type: integer
+                description: How many of its RecordSets the Zone or the provider refuses; absent if none.
+                format: int64
             type: object
         required:
         - spec

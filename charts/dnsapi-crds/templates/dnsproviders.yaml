@@ -475,6 +475,10 @@ spec:
                 type: boolean
                 description: 'True: names are only compared with the provider. Remove it to switch; it cannot be
                   added later.'
+              namespaceHandover:
+                type: boolean
+                description: 'True: with upsert-only, a name whose objects are gone passes to another namespace
+                  after the grace time.'
             required:
             - type
             type: object
@@ -654,6 +658,11 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              refusedRecords:
+                minimum: 1
+                type: integer
+                description: How many of its RecordSets the Zone or the provider refuses; absent if none.
+                format: int64
             type: object
         required:
         - spec

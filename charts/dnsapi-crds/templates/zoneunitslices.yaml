@@ -297,6 +297,16 @@ spec:
                       type: string
                       description: 'With deletionRequested: the claim of this namespace that takes over, if its
                         item is in another ledger object.'
+                    kept:
+                      type: boolean
+                      description: 'True: the claim ended with its namespace. The record set stays until another
+                        claim replaces it.'
+                    yieldsTo:
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                      description: 'With deletionRequested: the namespace of the claims that take over, which replacedBy
+                        then refers to.'
                   required:
                   - recordSetNamespace
                   - recordSetName

@@ -101,3 +101,5 @@ class UnitPlan:
     """Child Zones whose delegation this pass changes. They are first compared with the live objects."""
     undelegated: Zone | None = None
     """The Zone whose ledger this pass deletes. The API server is first checked for a remaining delegation."""
+    namespaces: tuple[str, ...] = ()
+    """Namespaces whose end would keep a record that this pass deletes. The API server is asked first."""

@@ -4,12 +4,14 @@ from collections import Counter
 
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
 from core_controller.zoneunit.plan.existing_claims import decide_evicted, decide_holder
+from core_controller.zoneunit.plan.kept_items import decide_kept
 from core_controller.zoneunit.plan.members import refused_members
 from core_controller.zoneunit.plan.new_claims import decide_newcomer
 from core_controller.zoneunit.plan.ownership import age, displaced_items, leaving, name_owners, newest_places
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
 from core_controller.zoneunit.plan.successors import is_handing_over, refused_entry, wait_for_refused
+from core_controller.zoneunit.plan.yielding import hand_over, make_room
 from core_controller.zoneunit.snapshot import NameGroup, OwnerState, UnitSnapshot
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -25,9 +27,12 @@ def decide_name(
     evicted = _evict(snapshot, group, placement)
     owners = name_owners(snapshot, group, evicted)
     name = NameState(snapshot, zone, owners, placement, refused_members(snapshot, zone, group))
+    handovers = make_room(name, group)
     places = {facts.claim.key: newest_places(facts.placed).get(facts.claim.key) for facts in group.claims}
     newcomers = sorted((facts for facts in group.claims if places[facts.claim.key] is None), key=age)
     entering = [decide_newcomer(name, facts) for facts in newcomers]
+    for handover in handovers.values():
+        hand_over(name, handover, entering)
     decisions = list(entering)
     for facts in sorted(group.claims, key=lambda facts: facts.claim.metadata.deleting):  # successors come first
         place = places[facts.claim.key]
@@ -35,10 +40,14 @@ def decide_name(
             continue
         if facts.claim.key in evicted:
             decisions.append(decide_evicted(name, facts))
+        elif facts.claim.key in handovers:
+            decisions.append(handovers[facts.claim.key].waiting(facts))
         else:
             refused = refused_entry(entering, decisions) if facts.claim.metadata.deleting else {}
             decisions.append(
-                wait_for_refused(name, facts, place, refused, group) or decide_holder(name, facts, place, group)
+                decide_kept(name, facts, place)
+                or wait_for_refused(name, facts, place, refused, group)
+                or decide_holder(name, facts, place, group)
             )
     return decisions
 

@@ -15,7 +15,7 @@ from core_controller.zoneunit.plan.decisions import (
 from core_controller.zoneunit.plan.events import retained
 from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item, name_conflict
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict
-from core_controller.zoneunit.plan.retention import RETAIN, DeletionDecision, fate
+from core_controller.zoneunit.plan.retention import RETAIN, DeletionDecision, fate, outlives_namespace
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -84,7 +84,7 @@ def _release(snapshot: UnitSnapshot, facts: ClaimFacts) -> ClaimDecision:
     """
     if not _had_item(snapshot, facts):
         return ClaimDecision(facts, None, finalizers=without_finalizer(facts))
-    if fate(snapshot, facts.claim) is DeletionDecision.STAYS:
+    if fate(snapshot, facts.claim) is DeletionDecision.STAYS or outlives_namespace(snapshot, facts):
         event = retained(snapshot, facts.claim)
         return ClaimDecision(facts, None, finalizers=without_finalizer(facts, events=(event,)))
     verdict = undecided(

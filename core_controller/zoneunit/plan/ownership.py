@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from core_controller.zoneunit.plan.child_zones import child_servers
-from core_controller.zoneunit.plan.retention import DeletionDecision, fate
+from core_controller.zoneunit.plan.retention import DeletionDecision, fate, outlives_namespace
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
@@ -47,6 +47,11 @@ class ItemOwner:
     def leaving(self) -> bool:
         """Whether the record set is being deleted."""
         return self.item.is_leaving
+
+    @property
+    def successor_namespace(self) -> str:
+        """The namespace whose claims may replace the record set while it is being deleted."""
+        return self.item.successor_namespace
 
     def to_json(self) -> JsonObject:
         """Return the item."""
@@ -131,7 +136,7 @@ def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[Obj
 
 def _goes(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
     """Return True if a deleted claim gives up its name: its record set is deleted, or it has none to retain."""
-    if not facts.claim.metadata.deleting:
+    if not facts.claim.metadata.deleting or outlives_namespace(snapshot, facts):
         return False
     wish = fate(snapshot, facts.claim)
     has_none = not any(place.may_have_record for place in facts.placed)
@@ -176,6 +181,12 @@ def name_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Iterable[
         message = f"{what} conflicts with RecordSet {owner.key}: {found.problem}"
     elif owner.leaving:
         message = f"{what} is still being deleted for RecordSet {owner.key}. The name is free after that."
+    elif owner.item.kept:
+        message = (
+            f"The record of RecordSet {owner.key} was kept when its namespace ended. An upsert-only pipeline replaces "
+            "it after the grace time if it has spec.namespaceHandover. A create-only pipeline never does."
+        )
+        return LostName(undecided(Reason.OWNER_STATE_NOT_RESOLVED, message), owner.key)
     elif owner.state is OwnerState.MISSING:
         message = (
             f"The name is reserved for RecordSet {owner.key}, which does not exist. Restore that RecordSet, or create "

@@ -12,6 +12,7 @@ from core_controller.zoneunit.plan.actions import (
 )
 from core_controller.zoneunit.plan.decisions import ClaimDecision, finalizer_refused
 from core_controller.zoneunit.plan.events import arrival_events, news, record_set_events, zone_events
+from core_controller.zoneunit.plan.kept_items import assumed_namespaces
 from core_controller.zoneunit.plan.names import decide_name
 from core_controller.zoneunit.plan.notices import warning_events, with_notices, zone_with_notices
 from core_controller.zoneunit.plan.placement import ItemPlacement
@@ -67,7 +68,14 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
     deletes = any(isinstance(action, DeleteLedger) and not action.ref.is_slice for action in actions)
     children = tuple(child for _, decision in decided if (child := _followed_child(decision)) is not None)
     awaiting = _awaiting(snapshot, decided)
-    return UnitPlan(actions, _requeue(core, decided), awaiting, children, snapshot.zone if deletes else None)
+    return UnitPlan(
+        actions,
+        _requeue(core, decided),
+        awaiting,
+        children,
+        snapshot.zone if deletes else None,
+        namespaces=assumed_namespaces(snapshot.groups),
+    )
 
 
 def _followed_child(decision: ClaimDecision) -> Zone | None:

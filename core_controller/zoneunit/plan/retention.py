@@ -11,6 +11,7 @@ from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import is_true, listed_uids
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION, KEEP_RECORDS_ANNOTATION
 from libdnsapi.api.reasons import Reason
@@ -44,6 +45,13 @@ def fate_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> DeletionDeci
         message = f"The annotation {DELETION_POLICY_ANNOTATION} must be {DELETE} or {RETAIN}. Correct or remove it."
         return refused(Reason.DENIED_BY_POLICY, message)
     return DeletionDecision.STAYS if claim.metadata.namespace == key.namespace else _permission(key, zone)
+
+
+def outlives_namespace(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
+    """Return True if a claim of a pipeline that never deletes ends with its namespace, and is not retained anyway."""
+    meta = facts.claim.metadata
+    ends = meta.deleting and facts.namespace_deleting and POLICY_ANNOTATION in meta.annotations
+    return ends and fate(snapshot, facts.claim) is not DeletionDecision.STAYS
 
 
 def policy_warning(snapshot: UnitSnapshot, facts: ClaimFacts) -> str:

@@ -121,7 +121,7 @@ def _holds_predecessor(facts: ClaimFacts, group: NameGroup) -> bool:
     """Return whether the provider keeps a deleted record only as long as this claim's item asks for its place."""
     spec, namespace = facts.claim.spec, facts.claim.key.namespace
     kept = (each.item for each in group.items if each.item is not None and each.is_marked and not each.is_clean)
-    leaving = (item for item in kept if item.is_leaving and item.key.namespace == namespace)
+    leaving = (item for item in kept if item.is_leaving and item.successor_namespace == namespace)
     return any(item.type is spec.type or dns_excludes(item.type, spec.type) for item in leaving)
 
 
@@ -138,7 +138,9 @@ def _successors(name: NameState, old: RecordSetItem, group: NameGroup) -> Iterat
 
 
 def _is_candidate(new: RecordSet, old: RecordSetItem) -> bool:
-    return not new.metadata.deleting and new.key.namespace == old.key.namespace and not is_preview(new.spec.adoption)
+    return (
+        not new.metadata.deleting and new.key.namespace == old.successor_namespace and not is_preview(new.spec.adoption)
+    )
 
 
 def _is_sibling(new: RecordSet, old: RecordSetItem) -> bool:

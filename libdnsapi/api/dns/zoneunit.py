@@ -61,11 +61,20 @@ class RecordSetItem(RecordContent):
     """True: the claim is being deleted and the external record set must go."""
     replaced_by: str | None = Field(default=None, min_length=1, max_length=253)
     """With deletionRequested: the claim of this namespace that takes over, if its item is in another ledger object."""
+    kept: bool | None = None
+    """True: the claim ended with its namespace. The record set stays until another claim replaces it."""
+    yields_to: str | None = Field(default=None, min_length=1, max_length=63)
+    """With deletionRequested: the namespace of the claims that take over, which replacedBy then refers to."""
 
     @property
     def key(self) -> ObjectKey:
         """The RecordSet's key."""
         return ObjectKey(self.record_set_namespace, self.record_set_name)
+
+    @property
+    def successor_namespace(self) -> str:
+        """The namespace whose claims may replace the record set while it is being deleted."""
+        return self.yields_to or self.record_set_namespace
 
     @property
     def is_allowed(self) -> bool:

@@ -363,6 +363,8 @@ class PipelineSpec(WireModel):
     """Takes over exactly the records that this ExternalDNS deployment has marked, and corrects those that differ."""
     preview: bool | None = None
     """True: names are only compared with the provider. Remove it to switch; it cannot be added later."""
+    namespace_handover: bool | None = None
+    """True: with upsert-only, a name whose objects are gone passes to another namespace after the grace time."""
 
     @property
     def is_managed(self) -> bool:

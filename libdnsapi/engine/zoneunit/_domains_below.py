@@ -21,7 +21,7 @@ class DomainsBelow:
     def __init__(self, units: Store[ZoneUnit]) -> None:
         """Start empty."""
         self._units = units
-        self._known: dict[str, dict[tuple[ObjectKey, int | None], str]] = {}
+        self._known: dict[str, dict[tuple[ObjectKey, int], str]] = {}
 
     def of(self, domain: str) -> tuple[str, ...]:
         """Return the domains below a domain, sorted."""

@@ -181,7 +181,7 @@ class Gatherer:
 
     def _doomed(self, items: dict[ObjectKey, Item], terminating: frozenset[str]) -> frozenset[ObjectKey]:
         claims = ((key, self._stores.record_sets.digest(key)) for key in items if key.namespace in terminating)
-        return frozenset(key for key, claim in claims if claim is None or not claim.retains)
+        return frozenset(key for key, claim in claims if (items[key].allowed if claim is None else not claim.retains))
 
     def _live_claims(self, items: dict[ObjectKey, Item]) -> frozenset[ObjectKey]:
         claims = ((key, self._stores.record_sets.digest(key)) for key in items)

@@ -204,7 +204,8 @@ def _item(
         preview=is_preview(item.adoption),
         allowed=item.is_allowed,
         leaving=item.is_leaving,
-        successor=ObjectKey(item.record_set_namespace, item.replaced_by) if item.replaced_by else None,
+        yields_to=item.yields_to or "",
+        successor=ObjectKey(item.successor_namespace, item.replaced_by) if item.replaced_by else None,
         zones_own=_is_zones_own(item),
         # The zone's own NS records are never ours. A mark on them is a mistake or a forgery.
         facts=replace(facts, mark=None) if _is_zones_own(item) else facts,

@@ -136,6 +136,8 @@ class Item:
     leaving: bool = False
     successor: ObjectKey | None = field(default=None, kw_only=True)
     """For an item that is being deleted: the item in another ledger object that replaces it."""
+    yields_to: str = field(default="", kw_only=True)
+    """For an item that is deleted only to make room: the namespace of its successors."""
     zones_own: bool = False
     """True for the zone's own NS records. They are never ours to delete, whatever the ledger says."""
     facts: ItemFacts = ItemFacts()

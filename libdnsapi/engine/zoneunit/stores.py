@@ -9,7 +9,7 @@ from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
-from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
+from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION, POLICY_ANNOTATION
 from libdnsapi.api.meta import Namespace, ObjectKey, PartialObject
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.engine.zoneunit._domains_below import BY_ANCESTOR, domains_above
@@ -65,6 +65,7 @@ def claim_of(key: ObjectKey, found: PartialObject) -> Claim:
     del key
     metadata = found.metadata
     retains = metadata.annotations.get(DELETION_POLICY_ANNOTATION, "Delete") != "Delete"
+    retains |= POLICY_ANNOTATION in metadata.annotations
     source = metadata.annotations.get(PIPELINE_ANNOTATION, "")[:_LONGEST_SOURCE]
     return Claim(metadata.uid, metadata.deleting, retains, sys.intern(source))
 

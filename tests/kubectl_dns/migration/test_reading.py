@@ -99,6 +99,7 @@ def test_every_spelling_gives_the_same_pipeline(spelling: str) -> None:
     ("values", "options", "path", "value"),
     [
         ({"txtOwnerId": "a"}, "--aws-account-id 123456789012", "policy", "upsert-only"),
+        ({"txtOwnerId": "a"}, "--aws-account-id 123456789012", "namespaceHandover", True),
         ({"txtOwnerId": "a"}, "--aws-account-id 123456789012", "sources", ["service", "ingress"]),
         ({"provider": "cloudflare"}, "--chart bitnami", "config", {"cloudflare-proxied": "true"}),
         ({"provider": "cloudflare"}, "--chart official", "config", None),

@@ -85,7 +85,7 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
     (RecordSet, "status"): {"fqdn", "delegation", "nameServers", "warnings"},
     (ZoneUnit, "status.zone"): {"heldDeletions", "handledReconcileRequest", "markers", "childZones", "visibility"},
     (ZoneUnit, "status.recordSets[]"): {"warnings"},
-    (ZoneUnit, "spec.recordSets[]"): {"replacedBy", "rdata", "setIdentifier"},
+    (ZoneUnit, "spec.recordSets[]"): {"replacedBy", "kept", "yieldsTo", "rdata", "setIdentifier"},
     (RecordSet, "spec"): {"rdata", "setIdentifier"},
 }
 """Optional fields of ours: for people who look at a healthy object, for handovers, for more types and routing."""

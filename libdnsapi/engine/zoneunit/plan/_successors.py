@@ -40,10 +40,10 @@ def _is_refused_with(old: Item, new: Item, draft: NameDraft, context: NameContex
 
 def _succeeds(new: Item, old: Item, draft: NameDraft, context: NameContext) -> bool:
     """Return True if `new` needs the place of `old`, or is a member of its group that does not exist yet."""
-    namespace = old.key.namespace
-    if new.key.namespace != namespace or namespace in context.terminating or context.zone_deleting:
+    namespace = old.yields_to or old.key.namespace
+    if new.key.namespace != namespace or context.zone_deleting:
         return False
-    if not (new.allowed and context.serving):
+    if not old.yields_to and (namespace in context.terminating or not (new.allowed and context.serving)):
         return False
     if new.type != old.type:
         return context.dialect.excludes(new.type, old.type)

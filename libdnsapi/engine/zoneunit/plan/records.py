@@ -204,7 +204,11 @@ def _delete(item: Item, observed: RecordSet, own: RecordSet, draft: NameDraft, *
 
 def _predecessors(item: Item, leaving: Sequence[Item]) -> list[Item]:
     """Return the deleted items whose record set this item takes over."""
-    return [other for other in leaving if other.set_key == item.set_key and other.key.namespace == item.key.namespace]
+    return [
+        other
+        for other in leaving
+        if other.set_key == item.set_key and (other.yields_to or other.key.namespace) == item.key.namespace
+    ]
 
 
 def _decide_leaving(item: Item, live: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
