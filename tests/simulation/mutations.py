@@ -26,6 +26,7 @@ PACKAGES = {
     "dns": "libdnsapi.dns",
     "azure": "azure_controller",
     "route53": "route53_controller",
+    "sources": "sources_controller",
     "bridge": "bridge_controller",
 }
 

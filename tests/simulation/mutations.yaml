@@ -757,3 +757,39 @@
   old: consequence(error).maybe_applied or
   new: ''
   provider: route53
+
+# The sources
+- rule: A kind that is not served does not count as empty
+  function: sources.records.reconciler:HostReconciler._is_unseen
+  old: ' or not adapter.watch_seen'
+  new: ''
+  provider: sources
+- rule: Records stay for the grace time
+  seed: 7
+  function: sources.objects.grace:Grace._end
+  old: now - started[0]
+  new: 2 * (now - started[0])
+  provider: sources
+- rule: The sources leave a copy of their RecordSet alone
+  seed: 3
+  function: sources.records.plan:_unwanted
+  old: ' or not is_as_made(record_set)'
+  new: ''
+  provider: sources
+- rule: A narrowed domain filter deletes nothing
+  seed: 1
+  function: sources.records.plan:_unwanted
+  old: not still_serves(pipeline, record_set, snapshot.host.hostname)
+  new: 'False'
+  provider: sources-pipelines
+- rule: The policy create-only edits nothing
+  seed: 4
+  function: sources.records.plan:_plan_wanted
+  old: wanted.pipeline.policy == "create-only"
+  new: 'False'
+  provider: sources-pipelines
+- rule: Only the policy sync deletes
+  function: sources.records.plan:_unwanted
+  old: pipeline.policy != "sync"
+  new: 'False'
+  provider: sources-pipelines

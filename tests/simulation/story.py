@@ -8,6 +8,7 @@ from typing import Any
 
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.simulation import Simulation
+from tests.simulation.sources.simulation import SourcesSimulation
 
 
 @dataclass(frozen=True)
@@ -40,8 +41,12 @@ class Story:
     """The keyword arguments of its `Simulation`."""
     steps: list[Step] = field(default_factory=list)
 
+    @property
+    def _world(self) -> type[Simulation]:
+        return SourcesSimulation if "pipeline" in self.options else Simulation
+
     def begin(self) -> Simulation:
-        return Simulation(self.provider, **self.options)
+        return self._world(self.provider, **self.options)
 
     def play(self) -> BrokenPromiseError | None:
         try:
@@ -67,4 +72,4 @@ class Story:
     def __str__(self) -> str:
         option = "".join(f", {name}={value!r}".replace("'", '"') for name, value in self.options.items() if value)
         lines = "".join(f"        s.{each}\n" for each in self.steps)
-        return f'def test_story() -> None:\n    with Simulation("{self.provider}"{option}) as s:\n{lines}'
+        return f'def test_story() -> None:\n    with {self._world.__name__}("{self.provider}"{option}) as s:\n{lines}'

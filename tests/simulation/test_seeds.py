@@ -10,14 +10,17 @@ from tests.simulation.world.providers import PROVIDERS
 STORIES = 20
 SHARES = dict.fromkeys(KINDS, 6) | dict.fromkeys(PROVIDERS, 14) | {"route53": 12, "route53-groups": 8}
 """How many stories are of each kind."""
-ADDED = {"google": 5, "azure": 5, "bridge": 5}
+SOURCES = {kind: 3 for kind in KINDS if kind.startswith("sources")}
+"""Their stories have little in common, so each kind begins at seed 0."""
+ADDED = {"google": 5, "azure": 5, "bridge": 5} | SOURCES
 """These kinds get their seeds after the others, which so keep theirs."""
 SHARES |= ADDED
 
 
 @pytest.mark.parametrize(("place", "kind"), [*enumerate([*(kind for kind in KINDS if kind not in ADDED), *ADDED])])
 def test_no_story_breaks_a_promise(place: int, kind: str) -> None:
-    found = search(kind, range(place * STORIES, place * STORIES + SHARES[kind]))
+    first = 0 if kind in SOURCES else place * STORIES
+    found = search(kind, range(first, first + SHARES[kind]))
     assert found.failure is None, found.failure.report()
     assert found.counts["stories"] == SHARES[kind]
     assert found.counts["crashes"]

@@ -18,7 +18,7 @@ class FaultyProvider:
     """The provider on a bad day."""
 
     def __init__(self, world: World) -> None:
-        self._zone, self._network, self._ownership = world.zone, world.network, world.judge.ownership
+        self._zone, self._network, self._judge = world.zone, world.network, world.judge
 
     def refuse(self, name: str, seconds: float) -> None:
         """Refuse all new content at a name."""
@@ -59,7 +59,7 @@ class FaultyProvider:
 
         async def happen(_: Request) -> None:
             now, last = self._network.clock.monotonic(), self._zone.empty_until
-            were_shown = last <= 0 or self._zone.records.keys() <= self._ownership.shown.keys()
+            were_shown = last <= 0 or self._zone.records.keys() <= self._judge.ownership.shown.keys()
             if were_shown and now > last + 120:
                 self._zone.empty_until = now + seconds
                 self._network.out_of_order(seconds + 60)
@@ -103,7 +103,7 @@ class Machine:
 
         async def happen(request: Request) -> None:
             late = partial(asyncio.sleep, 0) if route == "read" else request
-            self._network.deliver_late(late, LEASE - 1 if route == "core" else frozen_for)
+            self._network.deliver_late(late, LEASE - 1 if route in {"core", "sources"} else frozen_for)
             await self._die(route, LEASE)
 
         self._network.accidents.append(Accident(route, skip, False, happen))
@@ -128,5 +128,5 @@ class Machine:
         self._network.out_of_order(seconds)
 
     async def _die(self, route: Route, down_for: float) -> None:
-        self.kill("core" if route == "core" else "engine", down_for=down_for)
+        self.kill(route if route in self._processes else "engine", down_for=down_for)
         await asyncio.Future()

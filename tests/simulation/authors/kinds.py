@@ -10,6 +10,7 @@ from tests.simulation.authors.groups import GroupsAuthor
 from tests.simulation.authors.networks import NetworksAuthor
 from tests.simulation.authors.rules import RulesAuthor
 from tests.simulation.authors.sharing import SharingAuthor
+from tests.simulation.sources.authors import ChildAuthor, PipelinesAuthor, RoutingAuthor, SourcesAuthor
 from tests.simulation.world.providers import PROVIDERS
 
 KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
@@ -25,4 +26,8 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "route53-rules": ("route53", RulesAuthor),
     "gitops": (("google", "rfc2136", "cloudflare", "azure"), GitOpsAuthor),
     "route53-gitops": ("route53", GitOpsAuthor),
+    "sources": ("route53", SourcesAuthor),
+    "sources-groups": ("route53", RoutingAuthor),
+    "sources-pipelines": ("route53", PipelinesAuthor),
+    "sources-child": ("route53", ChildAuthor),
 }

@@ -35,8 +35,12 @@ class Excuse(Enum):
     SPLIT_TEXT = "Nobody can know beforehand that a webhook provider splits a text."
     OLD_CONTENT_UNKNOWN = "The history has what we read; a provider that does not compare may have had something else."
     REPORT_AFTER_NEXT_CALL = "A status about one change can be stored just after the next call."
+    CHANGE_IN_TWO_STEPS = "Without atomic batches, a name is empty between a deletion and the creation that follows."
 
     # The manual promises this behaviour.
+    ANOTHER_SUCCESSOR_WON = "Of two successors that exclude each other, only one gets the name."
+    KEPT_BY_POLICY = "A RecordSet that upsert-only or create-only keeps can leave no room for a new one."
+    ORPHAN_KEEPS_ITS_NAME = "What a new pipeline would not have made stays until a person deletes it."
     DRIFT = "What replaces our record while a RecordSet owns it may be overwritten or deleted."
     ZONE_DELETED_UNGUARDED = "The guard holds nothing while a Zone is deleted with zoneDeletionPolicy Delete."
     GAP_AT_THE_END = "No deletion waits for a successor while its Zone or namespace is deleted."

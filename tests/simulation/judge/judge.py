@@ -1,4 +1,4 @@
-"""Checks the seven promises. It shares no code with the planners, and sees only objects and the provider's log."""
+"""Checks the eight promises. It shares no code with the planners, and sees only objects and the provider's log."""
 
 from collections import deque
 from collections.abc import Container, Iterable, Iterator
@@ -10,6 +10,7 @@ from tests.simulation.judge import delegation, groups, sharing, statuses
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.guard import GuardJudge
 from tests.simulation.judge.history import HistoryJudge
+from tests.simulation.judge.names import NameJudge
 from tests.simulation.judge.networks import NetworkJudge
 from tests.simulation.judge.objects import Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
@@ -56,6 +57,7 @@ class Judge:
         self.history = HistoryJudge(provider.dialect.traits.guard, network, self.broken)
         self._guard = GuardJudge(self.objects, self.broken)
         self._propagation = Propagation(self.objects)
+        self._names = NameJudge()
         self.last_write = 0.0
         """When we last wrote anything but a reminder."""
         self._findings: list[Finding] = []
@@ -115,6 +117,7 @@ class Judge:
             self._found((*part.findings(guarded=guarded), *groups.joins(part), *half_shifts(part)))
         if guarded:
             self._guard.written(ours)
+        self._found(self._names.findings(ours))
         self.ownership.note(write, [part.key for part in ours])
         for part in ours:
             self.last_write = self.objects.now
@@ -169,6 +172,7 @@ class Judge:
             self.broken("It ends", f"objects changed more than {MOST_CHANGES} times in a minute")
 
     def _claim_changed(self, claim: Claim, *, gone: bool) -> None:
+        self._names.claim_changed(claim, self.objects.now)
         if (said := claim.condition("Programmed"))["status"] == "True":
             if claim.is_preview:
                 self.broken("The status is true", f"the preview {claim} is Programmed")

@@ -9,11 +9,11 @@ from typing import Any, Literal
 
 from tests.simulation.world.clock import VirtualClock
 
-Route = Literal["core", "engine", "history", "read", "write"]
-"""Writes of core or the engine to the API server, those of histories apart; reads and writes at the provider."""
+Route = Literal["core", "engine", "sources", "history", "read", "write"]
+"""Writes of each process to the API server, those of histories apart; reads and writes at the provider."""
 Request = Callable[[], Awaitable[Any]]
 """Delivers a request and returns the answer."""
-ONE_WAY = {"core": 0.01, "engine": 0.01, "history": 0.01, "read": 0.05, "write": 0.05}
+ONE_WAY = {"core": 0.01, "engine": 0.01, "sources": 0.01, "history": 0.01, "read": 0.05, "write": 0.05}
 
 
 @dataclass
@@ -33,7 +33,7 @@ class Network:
         self.clock = clock
         self.accidents: list[Accident] = []
         self.counts = counts
-        self.crashes: dict[Route, list[float]] = {"core": [], "engine": []}
+        self.crashes: dict[Route, list[float]] = {"core": [], "engine": [], "sources": []}
         self.failed_pages: list[float] = []
         """When a write of the history failed."""
         self.late_until = -inf

@@ -50,6 +50,11 @@ def routed(value: str, routing: Routing) -> str:
     return " ".join((value, *(f"{name}={setting}" for name, setting in routing)))
 
 
+def alias_target(record: Record) -> str:
+    """Return where an alias of Route 53 leads. Its value is `alias TARGET ZONE-ID EVALUATES-HEALTH`."""
+    return record.value.split()[1] if record.value.startswith("alias ") else ""
+
+
 def misfits(one: Record, other: Record) -> bool:
     """Return True for two members that Route 53 refuses in one group."""
     if one.key == other.key or one.key.group != other.key.group or not (one.routing and other.routing):

@@ -125,7 +125,7 @@ class SimulatedRoute53:
         return await self._ask(page)
 
     async def change_record_sets(self, zone_id: str, changes: Sequence[RecordSetChange]) -> ChangeInfo:
-        calls = self._zones[DOMAIN]
+        calls = next((each for each in self._zones.values() if each.zone.id == zone_id), self._zones[DOMAIN])
 
         def edit(records: Records) -> None:
             apply_batch(self._calls(zone_id).zone, _hosted(calls.zone), records, changes)

@@ -7,16 +7,16 @@ from functools import partial
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.aws import wire
-from route53_controller.aws.api import ChangeAction, HostedZone, RecordSetChange
+from route53_controller.aws.api import AliasRecord, ChangeAction, HostedZone, RecordSetChange, alias_of
 from route53_controller.aws.errors import RefusedBatchError
 from tests.fakes.route53_batches import Refusal, applied
 from tests.simulation.world.plain import key_of, record_sets
-from tests.simulation.world.records import MISSING_CHECK, Records, Routing, at, plain, remove
+from tests.simulation.world.records import MISSING_CHECK, Record, Records, Routing, alias_target, at, plain, remove
 from tests.simulation.world.zone import Zone
 
 
 def listed(records: Records) -> list[RecordSet]:
-    return [replace(each, routing=_to_wire(at(records, key_of(each))[0].routing)) for each in record_sets(records)]
+    return [_with_options(each, at(records, key_of(each))[0]) for each in record_sets(records)]
 
 
 def apply_batch(zone: Zone, hosted: HostedZone, records: Records, changes: Sequence[RecordSetChange]) -> None:
@@ -32,7 +32,20 @@ def apply_batch(zone: Zone, hosted: HostedZone, records: Records, changes: Seque
         key, new = key_of(change.record_set), change.record_set
         remove(records, at(records, key))
         if change.action is ChangeAction.CREATE:
-            zone.add(records, key, new.ttl, map(plain, new.values), _from_wire(new))
+            zone.add(records, key, new.ttl or 0, _values(new), _from_wire(new))
+
+
+def _with_options(record_set: RecordSet, first: Record) -> RecordSet:
+    if alias_target(first):
+        _, target, zone_id, evaluates = first.value.split()
+        record_set = RecordSet(record_set.key, None, extra=AliasRecord(target, zone_id, evaluates == "True"))
+    return replace(record_set, routing=_to_wire(first.routing))
+
+
+def _values(record_set: RecordSet) -> list[str]:
+    if alias := alias_of(record_set):
+        return [f"alias {alias.dns_name} {alias.hosted_zone_id} {alias.evaluate_target_health}"]
+    return [plain(each) for each in record_set.values]
 
 
 def _to_wire(routing: Routing) -> wire.Routing | None:

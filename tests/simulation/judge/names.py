@@ -1,0 +1,63 @@
+"""Promise 8, for the names that RecordSets ask for: no write of ours gives their clients less than they had."""
+
+from collections.abc import Iterator, Sequence
+
+from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.judge.objects import Claim
+from tests.simulation.judge.resolver import FAMILIES, Served, Service, resolve, service_of
+from tests.simulation.judge.writes import Finding, KeyWrite
+from tests.simulation.world.records import DOMAIN, at
+
+PROMISE = "A wanted name keeps working"
+
+
+class NameJudge:
+    """Resolves each wanted name before and after a write."""
+
+    def __init__(self) -> None:
+        self._wishes: dict[Claim, list[tuple[float, Service]]] = {}
+        """Since when a claim has asked for which service."""
+
+    def claim_changed(self, claim: Claim, now: float) -> None:
+        history, service = self._wishes.setdefault(claim, []), service_of(claim.wanted.routing)
+        if not history or history[-1][1] != service:
+            history.append((now, service))
+
+    def findings(self, parts: Sequence[KeyWrite]) -> Iterator[Finding]:
+        """`parts` are those of one write."""
+        for part in parts:
+            for claim in part.objects.at(part.key.name):
+                if not claim.deleting and claim in self._wishes:
+                    yield from self._losses(part, claim)
+
+    def _losses(self, part: KeyWrite, claim: Claim) -> Iterator[Finding]:
+        write, key = part.write, claim.key
+        for type_ in FAMILIES if key.type == "CNAME" else [key.type]:
+            before, after = (
+                resolve({DOMAIN: Served((), each)}, key.name, type_) for each in (write.before, write.after)
+            )
+            lost = (each for each in before.records if each in part.removed)
+            if after.service >= before.service or all(service_of(each.routing) <= after.service for each in lost):
+                continue
+            wanted = min(part.objects.believable(self._wishes[claim], write.sent_at))
+            if after.service < wanted and _counts(part, claim) and not _is_excused(part, claim):
+                yield PROMISE, f"{claim} asks for {key}, and its clients get {after.records} for {before.records}"
+
+
+def _counts(part: KeyWrite, claim: Claim) -> bool:
+    """Return True if a claim is admitted, and was known when the write was decided."""
+    sent_at, olds = part.write.sent_at, [old for old in part.owners if old is not claim]
+    is_known = all(old.deleting for old in olds) or part.objects.noticed(claim.placed_at, sent_at)
+    return is_known and all(part._waits_for(old, claim, sent_at) for old in olds)
+
+
+def _is_excused(part: KeyWrite, claim: Claim) -> bool:
+    write, olds = part.write, [old for old in part.owners if old is not claim]
+    is_half_done = any(key.name == claim.key.name and not at(write.after, key) for key in write.creates)
+    has_rival = any(part.provider.excludes(key, claim.key) or key == claim.key != part.key for key in write.creates)
+    return (
+        Excuse.CHANGE_IN_TWO_STEPS.covers(is_half_done and not part.provider.dialect.traits.atomic)
+        or Excuse.ANOTHER_SUCCESSOR_WON.covers(has_rival or (olds and claim.key == part.key and part.added))
+        or Excuse.VALUE_WITHDRAWN.covers(part._withdraws())
+        or part._excuses_gap(olds, claim)
+    )

@@ -1,0 +1,131 @@
+"""What the cluster's administrators do: with pipelines and Zones, and with Gateways and kinds."""
+
+from math import inf
+
+from pydantic import JsonValue
+
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import ROUTE53_CONTROLLER, ROUTE53_PROVIDER
+from libdnsapi.api.route53.identity import ROUTE53_IDENTITY_KIND
+from libdnsapi.testing.faults import Fault, refused
+from tests.core_controller.zoneunit.objects import allow
+from tests.simulation.sources import manifests
+from tests.simulation.sources.manifests import ACCOUNT, HOME, ORPHANED, RESOURCES
+from tests.simulation.sources.world import SourcesWorld
+from tests.simulation.world.records import DOMAIN
+from tests.sources_controller.world import CRDS, GATEWAYS
+
+PROVIDER = {"name": ROUTE53_PROVIDER, "version": "v1alpha1"}
+SELECTOR = {"selector": {"matchLabels": {"dns": "yes"}}}
+WATCHED = RESOURCES | {each.kind: each for each in (GATEWAYS, CLUSTER_DNS_PROVIDERS, ZONES)}
+LONGEST_RETRY = 30
+"""Seconds between two attempts to list a kind."""
+
+
+class Pipeline:
+    """The one pipeline. It is `managed`, or selects Zones for the `cluster`, or for one `tenant`."""
+
+    def __init__(self, world: SourcesWorld, form: str, policy: str) -> None:
+        self._world, self._is_managed = world, form == "managed"
+        self._resource = DNS_PROVIDERS if form == "tenant" else CLUSTER_DNS_PROVIDERS
+        self._key = ObjectKey("team-a" if form == "tenant" else "", "main")
+        self._spec = {"type": "aws", "policy": policy, "config": {"aws-routing-policies": "true"}}
+        if self._is_managed:
+            self._spec["config"]["aws-account-id"] = ACCOUNT
+            self._spec |= {"allowedNamespaces": SELECTOR, "allowedRecords": {"name": {"pattern": ".*"}}}
+        else:
+            self._spec["zones"] = SELECTOR
+            self._add_class()
+        self.add_zones()
+        self.exclude()
+
+    def apply(self, **spec: JsonValue) -> None:
+        """Create the pipeline, or change these fields. None removes one."""
+        self._spec = {name: value for name, value in (self._spec | spec).items() if value is not None}
+        self._world.put(self._resource, self._key, {"spec": self._spec})
+
+    def exclude(self, *names: str) -> None:
+        self.apply(domainFilter={"include": [DOMAIN], "exclude": [f"{each}.{DOMAIN}" for each in names]})
+
+    def delete(self) -> None:
+        self._world.delete(self._resource, self._key)
+
+    def rename(self, name: str, *, prunes_first: bool = False, pause: float = 0) -> None:
+        old, self._key = self._key, ObjectKey(self._key.namespace, name)
+        if old != self._key:
+            self._world.delete(self._resource, old) if prunes_first else self.apply()
+            self._world.wait(pause)
+            self.apply() if prunes_first else self._world.delete(self._resource, old)
+
+    def clean_up(self) -> None:
+        """Delete the orphaned RecordSets, as the manual says."""
+        world = self._world
+        for key in world.api.keys(RECORD_SETS):
+            if (found := world.api.read(RECORD_SETS, key)) and ORPHANED in found["metadata"]["labels"]:
+                world.judge.cleaned_up(found)
+                world.delete(RECORD_SETS, key)
+
+    def add_zones(self) -> None:
+        """Give each hosted zone a Zone. A managed pipeline does that itself."""
+        for zone in (self._world.zone, self._world.child):
+            if zone.id and not self._is_managed:
+                spec = {"domainName": zone.domain, "zoneClassRef": {"name": "public"}, "provider": PROVIDER}
+                spec |= {"adoption": {"hostedZoneId": zone.id}, "allowedRecordSets": [allow()]}
+                body = {"metadata": {"labels": {"dns": "yes"}}, "spec": spec}
+                self._world.put(ZONES, ObjectKey(HOME, zone.domain), body)
+
+    def _add_class(self) -> None:
+        identity = {"accountID": ACCOUNT, "region": "us-east-1", "credentials": {"runtime": {}}}
+        zone_class = {
+            "provider": PROVIDER,
+            "controllerName": ROUTE53_CONTROLLER,
+            "identityRef": {"name": "public"},
+            "parameters": {"zoneCreationPolicy": "Deny", "zoneDeletionPolicy": "Retain"},
+            "allowedZones": {"namespaces": {"from": "Same"}},
+        }
+        for resource, spec in ((ROUTE53_IDENTITY_KIND.resource, identity), (ZONE_CLASSES, zone_class)):
+            self._world.put(resource, ObjectKey(HOME, "public"), {"spec": spec})
+
+
+class Platform:
+    """It begins with all kinds, and the Gateways east and west."""
+
+    def __init__(self, world: SourcesWorld) -> None:
+        self._world, self._api = world, world.api
+        self.install_kinds()
+        self.gateway("east", "one")
+        self.gateway("west", "two")
+
+    def gateway(self, name: str, balancer: str, *, routes_from: str = "All") -> None:
+        self._world.put(GATEWAYS, ObjectKey("infra", name), manifests.gateway(balancer, routes_from))
+
+    def delete_gateway(self, name: str) -> None:
+        self._world.delete(GATEWAYS, ObjectKey("infra", name))
+
+    def install_kinds(self) -> None:
+        self._api.missing.clear()
+        for kind in ("Gateway", "HTTPRoute", "DNSEndpoint"):
+            self._world.put(CRDS, _definition(kind), manifests.definition(WATCHED[kind]))
+
+    def remove_kind(self, kind: str) -> None:
+        """Delete a CRD. Kubernetes deletes its objects first."""
+        self._world.delete(CRDS, _definition(kind))
+        for key in self._api.keys(WATCHED[kind]):
+            self._world.delete(WATCHED[kind], key)
+        self._world.patch(CRDS, _definition(kind), {"metadata": {"finalizers": None}})
+        self._api.missing.add(WATCHED[kind])
+
+    def forbid(self, kind: str, seconds: float) -> None:
+        """Restart the sources while a kind cannot be listed."""
+        fault = self._api.fail(Fault(refused(403, "Forbidden"), "list", WATCHED[kind], times=inf))
+        self._world.clock.loop.call_later(seconds, self._api.faults.remove, fault)
+        self._world.processes["sources"].kill(1)
+        self._world.network.out_of_order(seconds + LONGEST_RETRY)
+
+
+def _definition(kind: str) -> ObjectKey:
+    return ObjectKey("", f"{WATCHED[kind].plural}.{WATCHED[kind].group}")

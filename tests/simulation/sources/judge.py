@@ -1,0 +1,171 @@
+"""The judge of the stories about the sources. It sees the objects and the logs of both hosted zones."""
+
+from collections.abc import Callable, Iterable, Sequence
+from math import inf
+from typing import Self
+
+from tests.simulation.judge.judge import BrokenPromiseError
+from tests.simulation.judge.names import PROMISE
+from tests.simulation.judge.objects import REACTION, Document
+from tests.simulation.judge.resolver import FAMILIES, Served, Service, resolve, service_of
+from tests.simulation.judge.writes import Finding
+from tests.simulation.sources.losses import Loss, serves_only_ipv4
+from tests.simulation.sources.published import Made, Published
+from tests.simulation.sources.results import Results
+from tests.simulation.sources.wishes import GRACE, Moment, Wishes
+from tests.simulation.world.network import Network
+from tests.simulation.world.records import Key, Record, at
+from tests.simulation.world.zone import Write, Zone
+
+INHERITANCE = 90
+"""Seconds of undisturbed work in which a new pipeline must have taken over what it would have made."""
+
+
+class ZoneLog:
+    """Passes the writes of records on, and drops all other entries of a provider's log."""
+
+    def __init__(self, written: Callable[[Write], None]) -> None:
+        self.written = written
+
+    def __getattr__(self, _: str) -> Self:
+        return self
+
+    def __call__(self, *_: object, **__: object) -> None:
+        """Drop an entry."""
+
+
+class SourcesJudge:
+    """Judges by names and by the wishes of people. The other kinds of story judge core and the engine in detail."""
+
+    def __init__(self, zones: Sequence[Zone], network: Network) -> None:
+        self._zones, self._network = zones, network
+        self.published = Published()
+        self.objects = Wishes(self.published.has)
+        self.last_write = 0.0
+        """When a record, or the spec of a RecordSet, last changed."""
+        self._strangers: set[Record] = set()
+        self._outlived: set[Record] = set()
+        self._findings: list[Finding] = []
+
+    @property
+    def now(self) -> float:
+        return self._network.clock.monotonic()
+
+    @property
+    def zones(self) -> dict[str, Served]:
+        return {each.domain: Served(each.name_servers, each.records) for each in self._zones if each.id}
+
+    def broken(self, promise: str, what: str) -> None:
+        self._findings.append((promise, f"at {self.now:.2f} s, {what}"))
+
+    def check(self) -> None:
+        if self._findings:
+            raise BrokenPromiseError(*self._findings[0])
+
+    def check_end(self) -> None:
+        results = Results(self.zones, self.objects.moments[-1], self.published, self._strangers, self._outlived)
+        self._found(results.findings())
+        self.check()
+
+    def cleaned_up(self, document: Document) -> None:
+        """Whoever deletes orphans means their records, but not those that a pipeline has had time to inherit."""
+        made = self.published.made[document["metadata"]["uid"]]
+        moments = self.objects.since(self._calm_before(self.now, INHERITANCE))
+        is_same = len({one["metadata"]["uid"] for each in moments for one in each.pipelines}) == 1
+        made.by_hand |= not (is_same and all(_would_make(each, made) for each in moments))
+
+    def object_changed(self, kind: str, event: str, document: Document) -> None:
+        made, is_gone = self.published.made.get(document["metadata"]["uid"]), event == "DELETED"
+        old = made and made.document
+        self.published.object_changed(kind, document, self.now, gone=is_gone)
+        self.objects.object_changed(kind, document, self.now, gone=is_gone)
+        if kind == "RecordSet" and (not old or old["metadata"]["generation"] != document["metadata"]["generation"]):
+            self.last_write = self.now
+            if made:
+                self._check_change(made)
+        if made and is_gone and made.with_namespace and self._had_policy_to_keep():
+            self._outlived.update(at(self.zones[made.domain].records, made.key))
+
+    def written(self, zone: Zone, write: Write) -> None:
+        before, after = set(write.before.values()), set(write.after.values())
+        if not write.ours:
+            self._strangers |= after - before
+            return
+        self.last_write = self.now
+        earlier = self.zones | {zone.domain: Served(zone.name_servers, write.before)}
+        for record in sorted(before - after):
+            if record in self._strangers:
+                self.broken("Strangers are safe", f"a stranger's record was changed or deleted: {record}")
+            elif not _replaces(write, record) and not self.published.at(record.key.name):
+                self.broken("Every deletion was asked for", f"a record without a RecordSet was deleted: {record}")
+            for family in FAMILIES:
+                self._check_loss(record, family, earlier, write)
+        for record in sorted(after - before):
+            if record.key.type == "AAAA" and not resolve(earlier, record.key.name, "AAAA").service:
+                self._check_first_ipv6(record.key, zone.domain)
+
+    def _check_first_ipv6(self, key: Key, domain: str) -> None:
+        """Clients with both families prefer IPv6, so it must not begin with a standby while the others have none."""
+        if [resolve(self.zones, key.name, each).service for each in FAMILIES] != [Service.FULL, Service.STANDBY]:
+            return
+        for owner in (each for each in self.published.at(key.name) if (each.domain, each.key) == (domain, key)):
+            moments = self.objects.since(self._calm_before(owner.created_at))
+            if all(serves_only_ipv4(each.at(owner.namespace, key.name)) for each in moments):
+                self.broken(PROMISE, f"the standby {key} gets all clients that have IPv6")
+
+    def _check_loss(self, record: Record, family: str, earlier: dict[str, Served], write: Write) -> None:
+        before, after = (resolve(each, record.key.name, family) for each in (earlier, self.zones))
+        if record not in before.records or after.service >= min(before.service, service_of(record.routing)):
+            return
+        for owner in self.published.owners(before.domain, record.key)[:1]:
+            decided_at = min(write.sent_at, owner.deleted_at)
+            since, is_ending = self._calm_before(decided_at), owner.namespace in self.published.terminating
+            moments, is_replaced = self.objects.since(since), _replaces(write, record)
+            loss = Loss(family, before, after, owner, moments, write.sent_at, is_ending, is_replaced)
+            self._found(loss.findings())
+
+    def _check_change(self, made: Made) -> None:
+        """Judge an edit or the deletion of a RecordSet."""
+        if made.by_hand or made.with_namespace:
+            return
+        moments = self.objects.since(self._calm_before(self.now))
+        policies = {one for each in moments for one in each.policies(made.namespace, made.key.name)}
+        if made.is_copy:
+            self.broken("Strangers are safe", f"a RecordSet that {made.namespace} wrote by hand was changed or deleted")
+        elif made.deleted_at == inf and policies <= {"create-only"}:
+            self.broken("One owner", f"{made.key} was edited, although no pipeline may update it")
+        elif made.deleted_at < inf and "sync" not in policies and not self._may_yield(made, moments):
+            self.broken("Every deletion was asked for", f"the RecordSet of {made.key} was deleted against the policy")
+
+    def _may_yield(self, made: Made, moments: list[Moment]) -> bool:
+        """A RecordSet yields to an object of its namespace, and after the grace time to one of another."""
+        place = made.namespace, made.key.name
+        if any(each.at(*place) for each in moments):
+            return True
+        lately = self.objects.since(self.now - GRACE + 1) if self._network.worked(self.now - GRACE, self.now) else []
+        was_used = any(one.targets and made.comes_from(one.source) for each in lately for one in each.at(*place))
+        return any(each.hands_over for each in moments) and not was_used
+
+    def _had_policy_to_keep(self) -> bool:
+        return any(one["spec"]["policy"] != "sync" for each in self.objects.moments for one in each.pipelines)
+
+    def _calm_before(self, time: float, seconds: float = REACTION) -> float:
+        """Return the latest time whose state all controllers must have known by this one."""
+        while not self._network.worked(time - seconds, time):
+            time -= REACTION
+        return time - seconds
+
+    def _found(self, findings: Iterable[Finding]) -> None:
+        for finding in findings:
+            self.broken(*finding)
+
+
+def _replaces(write: Write, record: Record) -> bool:
+    return any(key.name == record.key.name for key in write.creates)
+
+
+def _would_make(moment: Moment, made: Made) -> bool:
+    place = made.namespace, made.key.name
+    wishes = moment.at(*place)
+    fits = all(each.member == made.key.member and made.key.type in dict(each.records) for each in wishes)
+    return bool(wishes and fits and moment.policies(*place))

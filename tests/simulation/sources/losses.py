@@ -1,0 +1,82 @@
+"""Promises 2 and 8 for the sources: what one write of ours takes from the clients of a name."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.judge.names import PROMISE
+from tests.simulation.judge.resolver import Answer, Service, service_of
+from tests.simulation.judge.writes import Finding
+from tests.simulation.sources.manifests import is_address
+from tests.simulation.sources.published import Made
+from tests.simulation.sources.wishes import Moment, Wish
+
+
+@dataclass(frozen=True)
+class Loss:
+    """A name works less well for one address family, because the record of `owner` was changed or deleted."""
+
+    family: str
+    before: Answer
+    after: Answer
+    owner: Made
+    moments: list[Moment]
+    """All that the controllers may have taken for the present when they decided."""
+    sent_at: float
+    is_ending: bool
+    """Whether the owner's namespace is being deleted."""
+    is_replaced: bool
+    """Whether the same write gives the name another record."""
+
+    def findings(self) -> Iterator[Finding]:
+        owner = self.owner
+        what = f"clients of {owner.key.name} {self.family} get {self.after.records} for {self.before.records}"
+        if owner.by_hand:
+            return
+        is_wanted = all(_service(self._wishes(each), self.family) > self.after.service for each in self.moments)
+        if is_wanted and not Excuse.GAP_AT_THE_END.covers(self.is_ending):
+            yield PROMISE, f"{what}, although {self._wishes(self.moments[-1])[0].source} asks for it"
+        elif not self.is_replaced and _never_deletes(owner, self.moments):
+            yield "Every deletion was asked for", f"{what}, although no pipeline with the policy sync covers it"
+
+    def _wishes(self, moment: Moment) -> list[Wish]:
+        kept = (each for each, until in moment.kept.items() if until > self.sent_at)
+        place = self.owner.namespace, self.owner.key.name
+        return [each for each in (*moment.wishes, *kept) if each.targets and (each.namespace, each.host) == place]
+
+
+def _never_deletes(made: Made, moments: list[Moment]) -> bool:
+    """Without a pipeline a RecordSet stays, too, but only as long as its namespace."""
+    policies = [each.policies(made.namespace, made.key.name) for each in moments]
+    return not any("sync" in each for each in policies) and (not made.with_namespace or all(policies))
+
+
+def serves_only_ipv4(wishes: list[Wish]) -> bool:
+    return _service(wishes, "A") is Service.FULL and agree(wishes) and _service(wishes, "AAAA") < Service.FULL
+
+
+def agree(wishes: list[Wish]) -> bool:
+    """Return True if the wishes for one name can all be published together."""
+    return all(_fit(one, other) for one in wishes for other in wishes)
+
+
+def _fit(one: Wish, other: Wish) -> bool:
+    if one.member == other.member:
+        can_merge = one.targets == other.targets or all(map(is_address, one.targets + other.targets))
+        return can_merge and one.routing == other.routing
+    if not _are_siblings(one, other):
+        return False
+    mine, theirs = (next(option for option in each.routing if option[0] != "healthCheckID") for each in (one, other))
+    return mine[0] == theirs[0] and (mine[0] == "weight" or mine != theirs)
+
+
+def _are_siblings(one: Wish, other: Wish) -> bool:
+    have_one_type = ("CNAME" in dict(one.records)) == ("CNAME" in dict(other.records))
+    return bool(one.member and other.member) and one.member != other.member and have_one_type
+
+
+def _service(wishes: list[Wish], family: str) -> Service:
+    """Return the best service that is asked for. Of wishes for the same place, any may be the admitted one."""
+    services = {each: service_of(each.routing) if each.has(family) else Service.NONE for each in wishes}
+    rivals = ([one, *(each for each in wishes if not (_are_siblings(one, each) or _fit(one, each)))] for one in wishes)
+    return max((min(map(services.get, each)) for each in rivals), default=Service.NONE)

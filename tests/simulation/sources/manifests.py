@@ -1,0 +1,99 @@
+"""The objects of the stories about the sources, and the few values that they use."""
+
+from dataclasses import dataclass
+
+from libdnsapi.api.meta import JsonObject, ResourceType
+from tests.simulation.world.records import DOMAIN, MISSING_CHECK
+from tests.sources_controller.world import DNS_ENDPOINTS, HTTP_ROUTES, INGRESSES, PREFIX, SERVICES, http_route
+
+ACCOUNT = "123456789012"
+HOME = "dns"
+ORPHANED = "sources.dns.appthrust.io/orphaned"
+RESOURCES = {each.kind: each for each in (INGRESSES, HTTP_ROUTES, SERVICES, DNS_ENDPOINTS)}
+BALANCERS = {
+    "none": (),
+    "one": ("192.0.2.1",),
+    "two": ("192.0.2.2", "192.0.2.3"),
+    "last": ("192.0.2.9",),
+    "dual": ("192.0.2.4", "2001:db8::4"),
+    "host": ("lb.example.net",),
+    "elb": ("web-123.eu-central-1.elb.amazonaws.com",),
+    "cdn": ("d111111abcdef8.cloudfront.net",),
+}
+ROLES = {
+    "primary": {"aws-failover": "PRIMARY", "aws-health-check-id": "0f1e2d3c-0000-4000-8000-000000000001"},
+    "secondary": {"aws-failover": "SECONDARY"},
+    "heavy": {"aws-weight": "100"},
+    "idle": {"aws-weight": "0"},
+    "default": {"aws-geolocation-country-code": "*"},
+    "local": {"aws-geolocation-country-code": "DE"},
+}
+MISTYPED = "not a target"
+
+
+@dataclass(frozen=True)
+class App:
+    """What a team says in a source object. A route has the addresses of its `gateway`, others of their `balancer`."""
+
+    hosts: str = "www"
+    """Relative names, with spaces between them."""
+    balancer: str = "one"
+    gateway: str = "east"
+    accepted: bool = True
+    tier: str = "public"
+    member: str = ""
+    role: str = "heavy"
+    refused: bool = False
+    """Whether the member names a health check that does not exist."""
+    mistyped: bool = False
+
+    def manifest(self, kind: str) -> JsonObject:
+        hosts, targets = [f"{each}.{DOMAIN}" for each in self.hosts.split()], BALANCERS[self.balancer]
+        notes = {} if kind == "DNSEndpoint" else self._annotations()
+        status = {"loadBalancer": {"ingress": [{"ip" if is_address(each) else "hostname": each} for each in targets]}}
+        match kind:
+            case "Ingress":
+                body = {"spec": {"rules": [{"host": each} for each in hosts]}, "status": status}
+            case "Service":
+                notes["hostname"] = ",".join(hosts)
+                body = {"spec": {"type": "LoadBalancer", "clusterIP": "10.0.0.1"}, "status": status}
+            case "HTTPRoute":
+                body = http_route(hosts=hosts, gateway=self.gateway, accepted=str(self.accepted))
+            case _:
+                body = {"spec": {"endpoints": [each for host in hosts for each in _endpoints(host, targets)]}}
+        annotations = {PREFIX + name: value for name, value in notes.items()}
+        return body | {"metadata": {"labels": {"tier": self.tier}, "annotations": annotations}}
+
+    def _annotations(self) -> dict[str, str]:
+        check = {"aws-health-check-id": MISSING_CHECK} if self.refused else {}
+        routing = {"set-identifier": self.member, **ROLES[self.role], **check} if self.member else {}
+        return routing | ({"target": MISTYPED} if self.mistyped else {})
+
+
+def is_address(target: str) -> bool:
+    return target[-1].isdigit()
+
+
+def type_of(target: str) -> str:
+    return "AAAA" if ":" in target else "A" if is_address(target) else "CNAME"
+
+
+def gateway(balancer: str, routes_from: str) -> JsonObject:
+    listener = {"name": "http", "port": 80, "protocol": "HTTP", "allowedRoutes": {"namespaces": {"from": routes_from}}}
+    addresses = [{"type": "IPAddress" if is_address(one) else "Hostname", "value": one} for one in BALANCERS[balancer]]
+    return {"spec": {"listeners": [listener]}, "status": {"addresses": addresses}}
+
+
+def definition(resource: ResourceType) -> JsonObject:
+    names, versions = {"plural": resource.plural, "kind": resource.kind}, [{"name": resource.version, "served": True}]
+    return {
+        "metadata": {"finalizers": ["customresourcecleanup.apiextensions.k8s.io"]},
+        "spec": {"group": resource.group, "names": names, "scope": "Namespaced", "versions": versions},
+    }
+
+
+def _endpoints(host: str, targets: tuple[str, ...]) -> list[JsonObject]:
+    return [
+        {"dnsName": host, "recordType": type_, "targets": [each for each in targets if type_of(each) == type_]}
+        for type_ in sorted(set(map(type_of, targets)))
+    ]

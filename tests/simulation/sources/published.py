@@ -1,0 +1,81 @@
+"""The RecordSets of a story about the sources, as a person who watches them knows them."""
+
+from dataclasses import dataclass
+from math import inf
+
+from tests.simulation.judge.objects import Document, condition
+from tests.simulation.sources.manifests import ORPHANED
+from tests.simulation.sources.wishes import Wish
+from tests.simulation.world.records import Key
+
+
+@dataclass
+class Made:
+    """One RecordSet."""
+
+    namespace: str
+    domain: str
+    key: Key
+    document: Document
+    created_at: float
+    was_accepted: bool = False
+    deleted_at: float = inf
+    by_hand: bool = False
+    """A person deleted it, and meant its record."""
+    with_namespace: bool = False
+
+    @property
+    def is_copy(self) -> bool:
+        return self.document["metadata"]["name"] == "copy"
+
+    @property
+    def is_orphan(self) -> bool:
+        return ORPHANED in self.document["metadata"]["labels"]
+
+    def comes_from(self, source: str) -> bool:
+        listed = self.document["metadata"]["annotations"].get("sources.dns.appthrust.io/contributors", "")
+        return source.lower() in listed.lower().split(",")
+
+
+class Published:
+    """Follows RecordSets, Zones and namespaces."""
+
+    def __init__(self) -> None:
+        self.made: dict[str, Made] = {}
+        """By uid."""
+        self.former: list[Made] = []
+        self.terminating: set[str] = set()
+        self._domains: dict[str, str] = {}
+
+    def at(self, host: str) -> list[Made]:
+        return [each for each in self.made.values() if each.key.name == host]
+
+    def owners(self, domain: str, key: Key) -> list[Made]:
+        return [each for each in self.made.values() if each.was_accepted and (each.domain, each.key) == (domain, key)]
+
+    def has(self, wish: Wish) -> bool:
+        return any(each.deleted_at == inf and each.comes_from(wish.source) for each in self.at(wish.host))
+
+    def note_by_hand(self, document: Document) -> None:
+        self.made[document["metadata"]["uid"]].by_hand = True
+
+    def object_changed(self, kind: str, document: Document, now: float, *, gone: bool) -> None:
+        metadata = document["metadata"]
+        if kind == "Zone":
+            self._domains[metadata["name"]] = document["spec"]["domainName"]
+        elif kind == "Namespace" and "deletionTimestamp" in metadata:
+            (self.terminating.discard if gone else self.terminating.add)(metadata["name"])
+        elif kind == "RecordSet":
+            self._record_set_changed(document, now)
+            if gone:
+                self.former.append(self.made.pop(metadata["uid"]))
+
+    def _record_set_changed(self, document: Document, now: float) -> None:
+        metadata, spec = document["metadata"], document["spec"]
+        domain = self._domains[spec["zoneRef"]["name"]]
+        key = Key(f"{spec['name']}.{domain}".removeprefix("@."), spec["type"], spec.get("setIdentifier", ""))
+        made = self.made.setdefault(metadata["uid"], Made(metadata["namespace"], domain, key, document, now))
+        made.document = document
+        made.was_accepted |= condition(document.get("status", {}), "Accepted")["status"] == "True"
+        if "deletionTimestamp" in metadata and made.deleted_at == inf:
+            made.deleted_at, made.with_namespace = now, made.namespace in self.terminating

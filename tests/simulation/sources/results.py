@@ -1,0 +1,106 @@
+"""Promises 4 and 7 for the sources: at rest, a name has the answer that its objects ask for, and no other."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from math import inf
+
+from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.judge.resolver import FAMILIES, Served, resolve
+from tests.simulation.judge.writes import Finding
+from tests.simulation.sources.losses import agree
+from tests.simulation.sources.published import Made, Published
+from tests.simulation.sources.wishes import Moment, Wish
+from tests.simulation.world.providers import PROVIDERS
+from tests.simulation.world.records import MISSING_CHECK, Key, Record, Routing, alias_target
+
+_excludes = PROVIDERS["route53"].excludes
+Entry = tuple[Key, str, Routing]
+"""A record with its target, whether it is an alias or not."""
+
+
+@dataclass(frozen=True)
+class Results:
+    """The state of a world at rest."""
+
+    zones: Mapping[str, Served]
+    moment: Moment
+    published: Published
+    strangers: set[Record]
+    outlived: set[Record]
+    """The records that were left when their namespace ended."""
+
+    def findings(self) -> Iterator[Finding]:
+        for namespace in self.published.terminating:
+            yield "It ends", f"the namespace {namespace} is still being deleted"
+        for domain, zone in self.zones.items():
+            for record in zone.records.values():
+                if record not in self.strangers | self.outlived and not self.published.owners(domain, record.key):
+                    yield "No orphan", f"{record} has no RecordSet"
+        for made in self.published.made.values():
+            if self._is_left_over(made):
+                yield "No orphan", f"nobody in {made.namespace} asks for {made.key}, and its RecordSet stays"
+        for host in sorted({each.host for each in self.moment.wishes}):
+            yield from self._wrong_answer(host)
+
+    def _is_left_over(self, made: Made) -> bool:
+        wishes = (each for each in self.moment.wishes if each.namespace == made.namespace)
+        if any(
+            made.comes_from(one.source) if one.mistyped else one.targets and one.host == made.key.name for one in wishes
+        ):
+            return False
+        is_synced = self.moment.policies(made.namespace, made.key.name) == ["sync"]
+        return is_synced and not (made.is_copy or made.is_orphan or made.deleted_at < inf)
+
+    def _wrong_answer(self, host: str) -> Iterator[Finding]:
+        moment = self.moment
+        wishes = [
+            one for one in moment.wishes if one.host == host and one.targets and moment.policies(one.namespace, host)
+        ]
+        if not wishes:
+            return
+        policy = moment.policies(wishes[0].namespace, host)[0]
+        records = (each for family in FAMILIES for each in resolve(self.zones, host, family).records)
+        found = {(each.key, alias_target(each) or each.value, each.routing) for each in records}
+        wanted = {
+            (Key(host, type_, one.member), target, one.routing) for one in wishes for type_, target in one.records
+        }
+        if {each.member for each in wishes} != {each.member for each in wishes if each.has("AAAA")}:
+            # A group begins with IPv6 only if all its members have it.
+            wanted = {each for each in wanted if each[0].type != "AAAA" or each in found}
+        keys = {key for key, _, _ in wanted}
+        found = {each for each in found if each[0] in keys or each[0] not in {one.key for one in self.outlived}}
+        if not _satisfies(found, wanted, policy) and not self._has_obstacle(wishes, keys, policy):
+            yield "It ends", f"{host} answers {sorted(found)}, and {wishes[0].source} asks for {sorted(wanted)}"
+
+    def _has_obstacle(self, wishes: list[Wish], keys: set[Key], policy: str) -> bool:
+        host, namespace = wishes[0].host, wishes[0].namespace
+        made = self.published.at(host)
+        there = {each for zone in self.zones.values() for each in zone.records.values() if each.key.name == host}
+        has_rival = any(each.host == host and each.namespace != namespace for each in self.moment.wishes)
+        if (
+            (has_rival and any(each.namespace != namespace for each in made))
+            or not agree(wishes)
+            or any(each.mistyped and one.comes_from(each.source) for each in self.moment.wishes for one in made)
+            or any(("healthCheckID", MISSING_CHECK) in each.routing for each in wishes)
+            or any(
+                _excludes(each.key, key) or each.key.group == key.group
+                for each in there & self.strangers
+                for key in keys
+            )
+        ):
+            return True
+        kept = [each for each in made if each.key not in keys or policy == "create-only"]
+        is_blocked = any(_excludes(each.key, key) or (each.key.member and key.member) for each in kept for key in keys)
+        is_elsewhere = there & self.outlived or any(each.namespace != namespace for each in made)
+        return Excuse.KEPT_BY_POLICY.covers(
+            policy != "sync" and (is_blocked or (is_elsewhere and not self.moment.hands_over))
+        ) or Excuse.ORPHAN_KEEPS_ITS_NAME.covers(
+            any(each.is_orphan and (each.key not in keys or each.namespace != namespace) for each in made)
+        )
+
+
+def _satisfies(found: set[Entry], wanted: set[Entry], policy: str) -> bool:
+    keys = {key for key, _, _ in wanted}
+    if policy == "create-only":
+        return keys <= {key for key, _, _ in found}
+    return wanted == {each for each in found if policy == "sync" or each[0] in keys}

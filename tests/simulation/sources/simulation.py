@@ -1,0 +1,68 @@
+"""What a story about the sources is written with."""
+
+from tests.simulation.actors.faults import FaultyProvider, Machine
+from tests.simulation.actors.stranger import Stranger
+from tests.simulation.judge.objects import COMPARISON
+from tests.simulation.judge.resolver import resolve
+from tests.simulation.simulation import Simulation
+from tests.simulation.sources.admins import Pipeline, Platform
+from tests.simulation.sources.teams import Teams
+from tests.simulation.sources.wishes import GRACE
+from tests.simulation.sources.world import SourcesWorld
+from tests.simulation.world.providers import PROVIDERS
+from tests.simulation.world.records import DOMAIN
+from tests.simulation.world.world import Stage
+
+
+class Neighbour(Stranger):
+    """A stranger who can also create a hosted zone in the account."""
+
+    def create_child(self) -> None:
+        if not self._world.child.id:
+            self._world.child.create()
+
+    def delegate_child(self) -> None:
+        if self._world.child.id:
+            self.write("put", "sub", "NS", value=self._world.child.name_servers[0])
+
+
+class SourcesSimulation(Simulation):
+    """Begins with one pipeline, in one of the forms that `Pipeline` names."""
+
+    def __init__(self, provider: str, *, pipeline: str, policy: str = "sync") -> None:
+        self.time = Stage(PROVIDERS[provider])
+        self.world = world = SourcesWorld(self.time)
+        self.platform, self.pipeline, self.teams = Platform(world), Pipeline(world, pipeline, policy), Teams(world)
+        self.provider, self.machine, self.stranger = FaultyProvider(world), Machine(world), Neighbour(world)
+
+    def answer(self, name: str, type_: str = "A") -> list[str]:
+        """Return the values that a resolver finds at a name."""
+        return sorted(each.value for each in resolve(self.world.judge.zones, f"{name}.{DOMAIN}", type_).records)
+
+    def end(self) -> None:
+        """Stop the faults: each name must get its answer and come to rest. Then edit and delete all objects."""
+        network, judge = self.world.network, self.world.judge
+        network.accidents.clear()
+        self.platform.install_kinds()
+        self.pipeline.add_zones()
+        self.time.wait(max(0, network.works_again_at - judge.now) + COMPARISON + 2 * GRACE)
+        judge.check_end()
+        rests_since = judge.now
+        self.world.processes["sources"].kill(1)
+        self.time.wait(GRACE + 60)
+        if judge.last_write > rests_since:
+            judge.broken("It ends", f"a restart of the sources led to a write at {judge.last_write:.2f} s")
+        self._change_all_addresses()
+        self.teams.delete(*self.teams.apps)
+        self.time.wait(GRACE + 120)
+        judge.check_end()
+
+    def _change_all_addresses(self) -> None:
+        """A name that gets no more updates looks right until its address changes."""
+        self.pipeline.apply(labelFilter=None, namespaces=None)
+        self.pipeline.exclude()
+        self.platform.gateway("east", "last")
+        for source in self.teams.apps:
+            self.teams.apply(source, balancer="last", gateway="east", accepted=True, mistyped=False, refused=False)
+        self.time.wait(GRACE + 180)
+        self.world.judge.check_end()

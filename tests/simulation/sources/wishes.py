@@ -1,0 +1,155 @@
+"""What the source objects and pipelines ask for, read as docs/how-to/sources.md describes it."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator
+from math import inf
+from typing import NamedTuple
+
+from tests.simulation.judge.objects import Document
+from tests.simulation.judge.resolver import FAMILIES, is_within
+from tests.simulation.sources.manifests import MISTYPED, RESOURCES, type_of
+from tests.simulation.world.records import Routing
+
+GRACE = 300
+_ALIASES = {"elb.amazonaws.com": ("A",), "cloudfront.net": FAMILIES}
+_OPTIONS = {
+    "aws-failover": ("failover", str.capitalize),
+    "aws-geolocation-country-code": ("geolocation", "/{}/".format),
+    "aws-health-check-id": ("healthCheckID", str),
+    "aws-weight": ("weight", int),
+}
+
+
+class Wish(NamedTuple):
+    """One name of one object. It has no targets while it is withheld or has a mistake."""
+
+    kind: str
+    namespace: str
+    name: str
+    host: str
+    targets: tuple[str, ...]
+    member: str
+    routing: Routing
+    mistyped: bool
+    selected: bool
+
+    @property
+    def source(self) -> str:
+        return f"{self.kind}/{self.namespace}/{self.name}"
+
+    @property
+    def records(self) -> set[tuple[str, str]]:
+        """Type and target of each record."""
+        return {(type_, target) for target in self.targets for type_ in _types(target)}
+
+    def has(self, family: str) -> bool:
+        return any(type_ in {family, "CNAME"} for type_, _ in self.records)
+
+
+class Moment(NamedTuple):
+    """What is asked for from a time on. `kept` are earlier wishes, each with the time until which its records stay."""
+
+    since: float
+    wishes: list[Wish]
+    kept: dict[Wish, float]
+    pipelines: list[Document]
+
+    @property
+    def hands_over(self) -> bool:
+        """Whether a name whose record is kept may pass to another namespace."""
+        specs = (each["spec"] for each in self.pipelines)
+        return any(each["policy"] == "upsert-only" and each.get("namespaceHandover") for each in specs)
+
+    def at(self, namespace: str, host: str) -> list[Wish]:
+        return [each for each in self.wishes if (each.namespace, each.host) == (namespace, host)]
+
+    def policies(self, namespace: str, host: str) -> list[str]:
+        """Return the policy of each pipeline that covers a name."""
+        specs = (each["spec"] for each in self.pipelines if each["metadata"].get("namespace", namespace) == namespace)
+        return [one["policy"] for one in specs if not any(is_within(host, x) for x in one["domainFilter"]["exclude"])]
+
+
+class Wishes:
+    """Follows the objects. `is_published` tells whether a RecordSet comes from a wish."""
+
+    def __init__(self, is_published: Callable[[Wish], bool]) -> None:
+        self.moments = [Moment(-inf, [], {}, [])]
+        self.removed_kinds: set[str] = set()
+        self._objects: dict[str, dict[tuple[str, str], Document]] = defaultdict(dict)
+        self._is_published = is_published
+
+    def since(self, time: float) -> list[Moment]:
+        return self.moments[sum(each.since <= time for each in self.moments) - 1 :]
+
+    def object_changed(self, kind: str, document: Document, now: float, *, gone: bool) -> None:
+        metadata = document["metadata"]
+        if kind == "CustomResourceDefinition":
+            note = self.removed_kinds.add if "deletionTimestamp" in metadata else self.removed_kinds.discard
+            note(document["spec"]["names"]["kind"])
+        elif kind in {*RESOURCES, "Gateway", "DNSProvider", "ClusterDNSProvider"}:
+            key = metadata.get("namespace", ""), metadata["name"]
+            self._objects[kind][key] = document
+            if gone:
+                del self._objects[kind][key]
+        else:
+            return
+        pipelines = [*self._objects["DNSProvider"].values(), *self._objects["ClusterDNSProvider"].values()]
+        wishes = [one for of in RESOURCES for each in self._objects[of].values() for one in self._read(each, pipelines)]
+        self.moments.append(Moment(now, wishes, dict(self._kept(wishes, now)), pipelines))
+
+    def _kept(self, wishes: list[Wish], now: float) -> Iterator[tuple[Wish, float]]:
+        last = self.moments[-1]
+        lost = (each for each in last.wishes if each.targets and each not in wishes and self._is_published(each))
+        grace_ends = now + GRACE - 1  # the API server's times have whole seconds
+        for old, until in (dict.fromkeys(lost, inf) | last.kept).items():
+            asking = [each for each in wishes if (each.namespace, each.host) == (old.namespace, old.host)]
+            own = next((each for each in asking if each.source == old.source), None)
+            if old.kind in self.removed_kinds or (own and own.mistyped):
+                yield old, until
+            elif not own.targets if own else self._has_grace(old, asking):
+                yield old, min(until, grace_ends)
+
+    def _has_grace(self, gone: Wish, asking: list[Wish]) -> bool:
+        """Return True if a new object waits for its address, or the kind is back and its objects are not."""
+        if not asking:
+            return not self.moments[-1].at(gone.namespace, gone.host)
+        are_new = not any(each.targets or self._is_published(each) for each in asking)
+        return are_new and any(each.selected for each in asking)
+
+    def _read(self, document: Document, pipelines: list[Document]) -> Iterator[Wish]:
+        metadata = document["metadata"]
+        notes = {name.partition("/")[2]: value for name, value in metadata["annotations"].items()}
+        routing = tuple((option, read(notes[name])) for name, (option, read) in _OPTIONS.items() if name in notes)
+        is_selected = all(_selects(each["spec"], metadata) for each in pipelines)
+        is_mistyped, member = notes.get("target") == MISTYPED, notes.get("set-identifier", "")
+        source = document["kind"], metadata["namespace"], metadata["name"]
+        hosts, targets = self._names(document, notes)
+        for host in dict.fromkeys(hosts):
+            given = tuple(dict.fromkeys(targets)) if is_selected and not is_mistyped else ()
+            yield Wish(*source, host, given, member, routing, is_mistyped, is_selected)
+
+    def _names(self, document: Document, notes: dict[str, str]) -> tuple[list[str], list[str]]:
+        """Return an object's hosts and targets."""
+        spec, status = document["spec"], document.get("status")
+        match document["kind"]:
+            case "DNSEndpoint":
+                entries = spec["endpoints"]
+                return [each["dnsName"] for each in entries], [one for each in entries for one in each["targets"]]
+            case "HTTPRoute":
+                gateway = self._objects["Gateway"].get(("infra", spec["parentRefs"][0]["name"]))
+                is_open = gateway and gateway["spec"]["listeners"][0]["allowedRoutes"]["namespaces"]["from"] == "All"
+                is_attached = is_open and status["parents"][0]["conditions"][0]["status"] == "True"
+                return spec["hostnames"], [
+                    each["value"] for each in gateway["status"]["addresses"]
+                ] if is_attached else []
+        hosts = [each["host"] for each in spec["rules"]] if "rules" in spec else notes["hostname"].split(",")
+        return hosts, [one for each in status["loadBalancer"]["ingress"] for one in each.values()]
+
+
+def _selects(spec: Document, metadata: Document) -> bool:
+    label, namespace = f"tier={metadata['labels']['tier']}", metadata["namespace"]
+    return spec.get("labelFilter", label) == label and namespace in spec.get("namespaces", [namespace])
+
+
+def _types(target: str) -> tuple[str, ...]:
+    return next((types for domain, types in _ALIASES.items() if is_within(target, domain)), (type_of(target),))

@@ -1,0 +1,37 @@
+"""Faults that are not mended yet. Each has a row in docs/reference/edge-cases.md."""
+
+import pytest
+
+from tests.simulation.sources.simulation import SourcesSimulation
+
+
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="admission wants a check of the target's health")
+def test_a_failover_member_can_be_an_alias_to_cloudfront() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply("Ingress/team-a/web", member="main", role="primary")
+        s.teams.apply("Ingress/team-a/standby", member="standby", role="secondary", balancer="cdn")
+
+
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="each Zone decides alone who owns a name")
+def test_a_name_keeps_its_namespace_when_it_moves_into_a_child_zone() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply("Ingress/team-b/owner", hosts="www.sub")
+        s.time.wait(60)
+        s.teams.apply("Ingress/team-a/refused", hosts="www.sub", balancer="two")
+        s.time.wait(60)
+        s.stranger.create_child()
+        s.pipeline.add_zones()
+        s.time.wait(120)
+        s.stranger.delegate_child()
+        assert s.answer("www.sub") == ["192.0.2.1"]
+
+
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="a deletion does not wait for the other kinds' watches")
+def test_a_name_stays_for_a_route_that_replaces_an_ingress_while_its_watch_is_behind() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply("Ingress/team-a/web")
+        s.time.wait(60)
+        s.machine.delay_watch("sources", "HTTPRoute", 30)
+        s.teams.move("Ingress/team-a/web", "HTTPRoute/team-a/web")
+        s.time.wait(10)
+        assert s.answer("www") == ["192.0.2.1"]

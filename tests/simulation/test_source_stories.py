@@ -1,0 +1,88 @@
+"""Stories in which the sources write the RecordSets, and a wanted name has to keep working."""
+
+import pytest
+
+from tests.simulation.sources.simulation import SourcesSimulation
+
+WEB, NEXT, STANDBY = "Ingress/team-a/web", "Ingress/team-a/next", "Ingress/team-a/standby"
+ONE, TWO = ["192.0.2.1"], ["192.0.2.2", "192.0.2.3"]
+
+
+@pytest.mark.parametrize("pipeline", ["managed", "cluster"])
+def test_a_name_stays_in_the_parent_until_a_strangers_child_zone_is_delegated(pipeline: str) -> None:
+    with SourcesSimulation("route53", pipeline=pipeline) as s:
+        s.teams.apply(WEB, hosts="www.sub")
+        s.time.wait(60)
+        s.stranger.create_child()
+        s.pipeline.add_zones()
+        s.time.wait(1200)
+        assert s.answer("www.sub") == ONE
+        s.stranger.delegate_child()
+        assert s.answer("www.sub") == ONE
+        s.time.wait(1200)
+        assert [each.key.type for each in s.world.zone.records.values()] == ["NS"]
+
+
+@pytest.mark.parametrize(("serving", "reserve"), [("primary", "secondary"), ("heavy", "idle"), ("default", "local")])
+def test_a_serving_member_stays_while_its_replacement_is_refused(serving: str, reserve: str) -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply(WEB, member="main", role=serving)
+        s.teams.apply(STANDBY, member="standby", role=reserve, balancer="two")
+        s.time.wait(60)
+        s.teams.move(WEB, NEXT, member="main2", refused=True)
+        s.time.wait(120)
+        assert s.answer("www") == ONE + TWO
+
+
+def test_ipv6_does_not_begin_with_a_member_of_weight_zero() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply(WEB, member="blue", role="heavy", balancer="elb")
+        s.time.wait(60)
+        s.teams.apply(STANDBY, member="green", role="idle", balancer="cdn")
+        s.time.wait(60)
+        assert (len(s.answer("www")), s.answer("www", "AAAA")) == (2, [])
+
+
+@pytest.mark.parametrize(("pipeline", "policy"), [("managed", "upsert-only"), ("cluster", "create-only")])
+def test_a_pipeline_that_never_deletes_keeps_the_records_of_a_deleted_namespace(pipeline: str, policy: str) -> None:
+    with SourcesSimulation("route53", pipeline=pipeline, policy=policy) as s:
+        s.teams.apply(WEB)
+        s.time.wait(60)
+        s.teams.delete_namespace("team-a")
+        s.time.wait(60)
+        assert s.answer("www") == ONE
+
+
+def test_upsert_only_follows_an_ingress_into_another_namespace_after_the_grace_time() -> None:
+    with SourcesSimulation("route53", pipeline="cluster", policy="upsert-only") as s:
+        s.pipeline.apply(namespaceHandover=True)
+        s.teams.apply(WEB)
+        s.time.wait(60)
+        s.teams.move(WEB, "Ingress/team-b/web", balancer="two")
+        s.time.wait(290)
+        assert s.answer("www") == ONE
+        s.time.wait(60)
+        assert s.answer("www") == TWO
+
+
+@pytest.mark.parametrize("pipeline", ["managed", "tenant"])
+def test_a_renamed_pipeline_goes_on_with_its_names(pipeline: str) -> None:
+    with SourcesSimulation("route53", pipeline=pipeline) as s:
+        s.teams.apply(WEB)
+        s.time.wait(60)
+        s.pipeline.rename("second")
+        s.teams.apply(WEB, balancer="two")
+        s.time.wait(120)
+        assert s.answer("www") == TWO
+        s.pipeline.clean_up()
+
+
+def test_a_name_has_its_grace_time_while_a_new_ingress_waits_for_its_address() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply(WEB)
+        s.time.wait(60)
+        s.teams.move(WEB, NEXT, balancer="none")
+        s.time.wait(290)
+        assert s.answer("www") == ONE
+        s.time.wait(30)
+        assert s.answer("www") == []
