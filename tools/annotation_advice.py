@@ -85,8 +85,14 @@ ANNOTATIONS: dict[str, Marking] = {
     ),
     names.RESTORE_ANNOTATION: Marking(
         "ZoneUnit",
-        "`adopt-matching`",
-        "After the ledger's status was lost, adopts the records that match it ([restore](../how-to/restore.md)).",
+        "`adopt-matching`, `review`",
+        "`adopt-matching` adopts the records that match the ledger, once. With `review`, nothing is written at the "
+        "provider ([restore](../how-to/restore.md)).",
+    ),
+    names.RESTORED_ANNOTATION: Marking(
+        "ZoneUnit, ZoneUnitSlice",
+        "any",
+        "The object comes from a backup. Core marks its items as restored, and replaces the value by the object's uid.",
     ),
 }
 LABELS: dict[str, Marking] = {

@@ -26,8 +26,16 @@ WARNINGS: dict[str, Advice] = {
         "To continue, remove the annotation `dns.appthrust.io/paused`.",
     ),
     WarningReason.DELETIONS_HELD: Advice(
-        "Unusually many deletions wait for confirmation.",
+        "Deletions wait for confirmation: they are unusually many, or follow a restore.",
         "To delete the records, run `kubectl dns confirm`. To keep them, run `kubectl dns keep`.",
+    ),
+    WarningReason.RESTORE_UNFINISHED: Advice(
+        "The ledger comes from a backup, and changes wait for the operator.",
+        "Apply today's manifests, then run `kubectl dns restore`.",
+    ),
+    WarningReason.RECORD_SETS_MISSING: Advice(
+        "The ledger reserves names for RecordSets that do not exist. Their records are neither repaired nor deleted.",
+        "Create the RecordSets again, or release the names with `kubectl dns restore`.",
     ),
     WarningReason.ANNOTATION_WITHOUT_EFFECT: Advice(
         "An annotation of dnsapi is unknown, has an invalid value, or is on the wrong kind. Or `Retain` is not "
@@ -94,7 +102,7 @@ ROUTE53: dict[str, Advice] = {
         "Check that no other cluster still manages the hosted zone.",
     ),
     "Route53DeletionsHeld": Advice(
-        "Unusually many deletions wait for confirmation.",
+        "Deletions wait for confirmation: they are unusually many, or follow a restore.",
         "To delete the records, run `kubectl dns confirm`. To keep them, run `kubectl dns keep`.",
     ),
     "Route53StillInUse": Advice(

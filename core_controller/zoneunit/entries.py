@@ -78,7 +78,7 @@ class _SplitObject:
         document: JsonObject = orjson.loads(raw)
         self._ref, self._foreign = ref, foreign
         observed = number_at(object_at(document, "status"), "observedGeneration")
-        self._unobserved = observed < number_at(object_at(document, "metadata"), "generation")
+        self._unobserved = observed != number_at(object_at(document, "metadata"), "generation")
         self._items = {claim_key(entry): entry for entry in entries(document, "spec")}
         self._statuses = {claim_key(entry): entry for entry in entries(document, "status")}
         self._by_name: dict[str, list[ObjectKey]] = defaultdict(list)

@@ -115,6 +115,7 @@ class CoreGatherer:
             claims=tuple([await self._facts(entries, claim, view, contract) for claim in claims]),
             items=items,
             owners={placed.item.key: self._owner(unit, placed) for placed in items if placed.item is not None},
+            unreadable=frozenset(each.item.key for each in items if each.item and self._is_unreadable(each.item.key)),
         )
 
     async def _facts(

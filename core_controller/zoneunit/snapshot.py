@@ -65,9 +65,9 @@ class PlacedItem:
     item: RecordSetItem | None
     status: RecordSetItemStatus | None
     foreign: bool = False
-    """True in a slice of another ZoneUnit with the same name.
+    """True in a slice of another ZoneUnit with the same name, and in an object that was just restored.
 
-    Its status counts only after core has adopted the slice.
+    Its status counts only after core has adopted the object.
     """
     unobserved: bool = False
     """The provider has not seen the newest version of the ledger object."""
@@ -104,6 +104,12 @@ class PlacedItem:
         """Whether the provider has seen this version of the item or a later one."""
         status = None if self.foreign else self.status
         return status is not None and (status.observed_generation or 0) >= self.generation
+
+    @property
+    def has_saved_result(self) -> bool:
+        """Whether the item is restored, and its entry still has the result from the backup."""
+        is_reset = self.item is not None and self.item.restored is not None and not self.generation
+        return is_reset and self.status is not None and bool(self.status.observed_generation)
 
     @property
     def is_clean(self) -> bool:
@@ -183,6 +189,8 @@ class NameGroup:
     claims: tuple[ClaimFacts, ...]
     items: tuple[PlacedItem, ...]
     owners: Mapping[ObjectKey, OwnerState]
+    unreadable: frozenset[ObjectKey] = frozenset()
+    """Claims that count as missing only because they cannot be parsed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -201,6 +209,12 @@ class ObjectUsage:
     deleting: bool = False
     owner_uid: str = ""
     """Of a slice: the uid of the ZoneUnit that owns it."""
+    from_backup: bool = False
+    """True if it was restored, and its items are not marked yet."""
+    orphans: tuple[ObjectKey, ...] = ()
+    """The sorted keys of its items without a claim."""
+    has_unconfirmed: bool = False
+    """True if it has items whose claims or deletions come from a backup."""
 
 
 @dataclass(frozen=True, slots=True)

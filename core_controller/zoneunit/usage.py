@@ -3,9 +3,10 @@
 import orjson
 
 from core_controller.zoneunit.snapshot import ObjectUsage
-from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.ledger._restores import is_from_backup
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.runtime.store import Change
 
@@ -27,11 +28,11 @@ class Rooms:
         return ref in self._units.get(unit, {})
 
     def foreign(self, unit: ObjectKey) -> frozenset[LedgerRef]:
-        """Return the slices that are owned by another ZoneUnit of the same name, which may be gone."""
+        """Return the slices of another ZoneUnit of the same name, which may be gone, and objects from a backup."""
         rooms = self._units.get(unit, {})
         itself = rooms.get(LedgerRef(unit))
         mine = ("", itself.uid if itself is not None else "")
-        return frozenset(ref for ref, room in rooms.items() if ref.is_slice and room.owner_uid not in mine)
+        return frozenset(ref for ref, room in rooms.items() if room.from_backup or room.owner_uid not in mine)
 
     def note_unit(self, change: Change[ZoneUnit]) -> None:
         """Note a changed ZoneUnit."""
@@ -73,7 +74,14 @@ def _room(ref: LedgerRef, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> O
         meta.finalizers,
         meta.deleting,
         ledger.owner_uid if isinstance(ledger, ZoneUnitSlice) else "",
+        from_backup=is_from_backup(ledger),
+        orphans=tuple(sorted(item.key for item in ledger.spec.record_sets if item.orphaned)),
+        has_unconfirmed=any(map(_waits_for_operator, ledger.spec.record_sets)),
     )
+
+
+def _waits_for_operator(item: RecordSetItem) -> bool:
+    return item.is_unconfirmed and (item.is_leaving or bool(item.observed_generation))
 
 
 def _state_bytes(ledger: ZoneUnit | ZoneUnitSlice) -> int:

@@ -143,7 +143,8 @@ ADVICE: dict[Reason, Advice] = {
             "The name is reserved for an object that does not exist: it is not restored yet, or was removed without "
             "its cleanup."
         ),
-        "Restore that object. If it is no longer needed, create it again and delete it.",
+        "Restore that object. If it is no longer needed, create it again and delete it. For a RecordSet, "
+        "`kubectl dns restore` releases the name and keeps the record.",
     ),
     _R.PROVIDER_CHANGE_PENDING: Advice(
         "The provider is publishing the change, or the Zone is paused.",

@@ -242,6 +242,8 @@ class WarningReason(StrEnum):
 
     PAUSED = "Paused"
     DELETIONS_HELD = "DeletionsHeld"
+    RESTORE_UNFINISHED = "RestoreUnfinished"
+    RECORD_SETS_MISSING = "RecordSetsMissing"
     ANNOTATION_WITHOUT_EFFECT = "AnnotationWithoutEffect"
     LIKELY_MISTAKE = "LikelyMistake"
     HIDDEN_BY_DELEGATION = "HiddenByDelegation"

@@ -7,6 +7,7 @@ managedFields, because for a list of a hundred items these are larger than the o
 import hashlib
 from collections.abc import Iterable
 from dataclasses import dataclass
+from datetime import datetime
 
 import orjson
 
@@ -14,7 +15,8 @@ from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItem, ZoneUnitSpec
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ObjectMeta
-from libdnsapi.api.names import ZONE_UNIT_LABEL, ZONEUNIT_FINALIZER
+from libdnsapi.api.names import RESTORED_ANNOTATION, ZONE_UNIT_LABEL, ZONEUNIT_FINALIZER
+from libdnsapi.ledger._restores import as_restored
 from libdnsapi.ledger.documents import claim_key, entries
 
 UNTRACKED: list[JsonObject] = [{}]
@@ -61,6 +63,8 @@ class EditLedger:
     head: UnitHead | None = None
     remaining: tuple[RemainingCopy, ...] = ()
     """Copies in other objects that must exist before the items are removed here."""
+    restored_at: datetime | None = None
+    """If set, all items are marked as restored at this time."""
 
 
 def slice_name(unit: str, index: int) -> str:
@@ -124,6 +128,9 @@ def edited(raw: bytes, edit: EditLedger, unit: ObjectKey, unit_uid: str) -> Json
         _annotate(metadata, edit.head.annotations)
     if edit.upserts or edit.removals:
         spec["recordSets"] = [*_items(entries(body, "spec"), edit)]
+    if edit.restored_at is not None:
+        spec["recordSets"] = [as_restored(item, edit.restored_at) for item in entries(body, "spec")]
+        _annotate(metadata, [(RESTORED_ANNOTATION, str(metadata["uid"]))])
     return body
 
 

@@ -89,7 +89,7 @@ sections:
       says: Object-local rules hold in the CRDs when the webhook is down
       tier: apiserver
     PC-AM-006: Lists and strings are limited where rules look at them
-    PC-AM-007: status.observedGeneration is at most metadata.generation
+    PC-AM-007: status.observedGeneration is at most metadata.generation, unless a ledger writer restores it
     PC-AM-008: Unknown condition types, statuses and reasons are refused in a status
     PC-AM-009: Metadata-only, finalizer-only and deleting updates are always allowed
     PC-AM-010:

@@ -24,6 +24,7 @@ from webhook.validators.policy import zone_refusal
 from webhook.validators.providers import declared_version
 from webhook.validators.references import reference_problems
 from webhook.validators.snapshot import KnownRecordSet, Snapshot
+from webhook.validators.writers import newest_generation
 
 
 def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
@@ -75,7 +76,8 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     record_set = shape.read(RecordSet, review.object, bulky=review.bulky)
     if isinstance(record_set, tuple):
         return AdmissionAnswer(record_set)
-    status, generation, reference = record_set.status, record_set.metadata.generation, record_set.spec.provider
+    status, reference = record_set.status, record_set.spec.provider
+    generation = newest_generation(review, snapshot, record_set.metadata)
     contract = snapshot.contracts.get(reference.name)
     adds = statuses.additional_reasons(contract, Target.RECORD_SET, reference.version)
     return AdmissionAnswer(

@@ -32,9 +32,9 @@ def additional_reasons(contract: Contract | None, target: Target, declared: str)
     return lambda type_, status, reason: any(v.reason_is_known(target, type_, status, reason) for v in known)
 
 
-def generation_problems(path: str, observed: int | None, generation: int) -> Iterator[Problem]:
+def generation_problems(path: str, observed: int | None, generation: int | None) -> Iterator[Problem]:
     """Yield a problem if a status refers to a generation that does not exist yet."""
-    if observed is not None and observed > generation:
+    if observed is not None and generation is not None and observed > generation:
         yield Problem(
             f"{path}.observedGeneration", f"must be at most metadata.generation ({generation}), is {observed}"
         )

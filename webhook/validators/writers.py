@@ -1,5 +1,7 @@
 """Restricts who may write a ledger. With a forged ledger, a user could bypass every policy."""
 
+from libdnsapi.api.meta import ObjectMeta
+from libdnsapi.api.names import RESTORED_ANNOTATION
 from webhook.answer import ALLOWED, AdmissionAnswer, forbidden
 from webhook.review import Review, User
 from webhook.validators.snapshot import Snapshot
@@ -22,6 +24,16 @@ def _may_leave(review: Review, snapshot: Snapshot) -> bool:
 def may_write_ledgers(user: User, snapshot: Snapshot) -> bool:
     """Return True for a controller, and for users and groups that `--ledger-writers` names."""
     return is_controller(user, snapshot) or not snapshot.ledger_writers.isdisjoint({user.name, *user.groups})
+
+
+def newest_generation(review: Review, snapshot: Snapshot, metadata: ObjectMeta) -> int | None:
+    """Return the newest generation that a status may name, or None for any.
+
+    A restored object begins at generation 1 again, and a ledger writer may give it the status that was saved.
+    """
+    may_restore = may_write_ledgers(review.user, snapshot) and not is_controller(review.user, snapshot)
+    may_be_restored = metadata.generation == 1 or RESTORED_ANNOTATION in metadata.annotations
+    return None if may_restore and may_be_restored else metadata.generation
 
 
 def writer_refusal(review: Review, snapshot: Snapshot) -> AdmissionAnswer | None:

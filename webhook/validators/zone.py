@@ -19,6 +19,7 @@ from webhook.validators.providers import declared_version
 from webhook.validators.references import reference_problems
 from webhook.validators.selectors import selector_problems
 from webhook.validators.snapshot import Snapshot
+from webhook.validators.writers import newest_generation
 
 _KNOWN_TYPES = frozenset(t.value for t in RecordType)
 """The core record types. A Provider's supportedTypes can only be a part of them."""
@@ -51,7 +52,8 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     zone = shape.read(Zone, review.object, bulky=review.bulky)
     if isinstance(zone, tuple):
         return AdmissionAnswer(zone)
-    status, generation, reference = zone.status, zone.metadata.generation, zone.spec.provider
+    status, reference = zone.status, zone.spec.provider
+    generation = newest_generation(review, snapshot, zone.metadata)
     contract = snapshot.contracts.get(reference.name)
     adds = statuses.additional_reasons(contract, Target.ZONE, reference.version)
     return AdmissionAnswer(

@@ -17,7 +17,7 @@ from webhook.validators.items import enough, item_problems, item_status_problems
 from webhook.validators.providers import stored_version
 from webhook.validators.references import reference_problems
 from webhook.validators.snapshot import Snapshot
-from webhook.validators.writers import is_controller, ledger_deletion, writer_refusal
+from webhook.validators.writers import is_controller, ledger_deletion, newest_generation, writer_refusal
 
 
 def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
@@ -47,9 +47,10 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         return AdmissionAnswer(unit)
     reference = unit.spec.provider
     contract = snapshot.contracts.get(reference.name)
+    generation = newest_generation(review, snapshot, unit.metadata)
     problems = enough(
-        statuses.generation_problems("status", unit.status.observed_generation, unit.metadata.generation),
-        statuses.condition_problems("status", unit.status.conditions, ZONE_UNIT_REASONS, unit.metadata.generation),
+        statuses.generation_problems("status", unit.status.observed_generation, generation),
+        statuses.condition_problems("status", unit.status.conditions, ZONE_UNIT_REASONS, generation),
         _zone_status_problems(unit.status, contract, reference.version),
         item_status_problems(unit.status.record_sets, contract, reference.version),
     )

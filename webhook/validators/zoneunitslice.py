@@ -8,7 +8,7 @@ from webhook.validators.immutability import immutable_problems
 from webhook.validators.items import enough, item_problems, item_status_problems
 from webhook.validators.references import reference_problems
 from webhook.validators.snapshot import Snapshot
-from webhook.validators.writers import ledger_deletion, writer_refusal
+from webhook.validators.writers import ledger_deletion, newest_generation, writer_refusal
 
 
 def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
@@ -35,7 +35,7 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     slice_ = shape.read(ZoneUnitSlice, review.object, bulky=review.bulky)
     if isinstance(slice_, tuple):
         return AdmissionAnswer(slice_)
-    status, generation = slice_.status, slice_.metadata.generation
+    status, generation = slice_.status, newest_generation(review, snapshot, slice_.metadata)
     reference = None if snapshot.unit is None else snapshot.unit.spec.provider
     contract = None if reference is None else snapshot.contracts.get(reference.name)
     declared = "" if reference is None else reference.version

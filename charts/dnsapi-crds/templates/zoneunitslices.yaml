@@ -307,6 +307,30 @@ spec:
                       type: string
                       description: 'With deletionRequested: the namespace of the claims that take over, which replacedBy
                         then refers to.'
+                    orphaned:
+                      type: boolean
+                      description: 'True: the claim does not exist. The item is then not allowed, either.'
+                    restored:
+                      description: Present from a restore until the record set is programmed again.
+                      properties:
+                        at:
+                          description: When core noticed the restore.
+                          format: date-time
+                          type: string
+                        content:
+                          description: The item's content in the backup. Its mark proves only this, or the content
+                            that is wanted now.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        confirmed:
+                          description: 'True: a RecordSet of today or the operator wants the item. Until then, its
+                            deletion needs a confirmation.'
+                          type: boolean
+                      required:
+                      - at
+                      - content
+                      - confirmed
+                      type: object
                   required:
                   - recordSetNamespace
                   - recordSetName

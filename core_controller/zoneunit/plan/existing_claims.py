@@ -15,6 +15,7 @@ from core_controller.zoneunit.plan.decisions import (
 )
 from core_controller.zoneunit.plan.ownership import ItemOwner, LostName, desired_item, leaving, name_conflict
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict, zone_refuses
+from core_controller.zoneunit.plan.restores import after_restore
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.plan.successors import replaced_by
 from core_controller.zoneunit.plan.withdrawals import decide_withdrawal
@@ -59,6 +60,7 @@ def _decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: Re
     """Update the item if the edited claim is accepted; mark it as not allowed if the Zone's policy refuses it now."""
     snapshot, owner = name.snapshot, None
     wanted, stays = as_permitted(snapshot, facts, desired_item(facts)), as_permitted(snapshot, facts, item)
+    wanted = after_restore(facts.claim, place, wanted)
     verdict = record_verdict(snapshot, name.zone, facts, unchanged=wanted == stays)
     verdict = verdict or adoption_verdict(snapshot, facts, wanted)
     if verdict is None and (lost := _lost_by_preview(name, item, wanted)):
@@ -77,7 +79,8 @@ def _decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: Re
         name.placement.update(place, stays)
     if verdict is None and facts.child is not None and wanted.ns != item.ns:
         place = replace(place, item=wanted, unobserved=True)  # the generation does not tell that the result is old
-    return ClaimDecision(facts, verdict or accepted_claim(facts), place, with_finalizer(facts), owner)
+    finalizers = None if item.is_unconfirmed else with_finalizer(facts)  # with it, the claim would look restored
+    return ClaimDecision(facts, verdict or accepted_claim(facts), place, finalizers, owner)
 
 
 def _lost_by_preview(name: NameState, item: RecordSetItem, wanted: RecordSetItem) -> LostName | None:

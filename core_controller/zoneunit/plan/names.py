@@ -7,6 +7,7 @@ from core_controller.zoneunit.plan.existing_claims import decide_evicted, decide
 from core_controller.zoneunit.plan.kept_items import decide_kept
 from core_controller.zoneunit.plan.members import refused_members
 from core_controller.zoneunit.plan.new_claims import decide_newcomer
+from core_controller.zoneunit.plan.orphans import note_orphans
 from core_controller.zoneunit.plan.ownership import age, displaced_items, leaving, name_owners, newest_places
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
@@ -23,6 +24,8 @@ def decide_name(
     snapshot: UnitSnapshot, zone: ZoneVerdicts, group: NameGroup, placement: ItemPlacement
 ) -> list[ClaimDecision]:
     """Decide about every claim of one owner name, and put the changes of its items into `placement`."""
+    if not snapshot.orphans:  # these end with their ledger
+        note_orphans(group, placement)
     _clean_up(group, placement)
     evicted = _evict(snapshot, group, placement)
     owners = name_owners(snapshot, group, evicted)

@@ -8,8 +8,10 @@ from itertools import chain
 
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.child_zones import child_servers, placed_servers
+from core_controller.zoneunit.plan.orphans import orphan_advice
 from core_controller.zoneunit.plan.projection import zone_result
 from core_controller.zoneunit.plan.provider_warnings import provider_advice
+from core_controller.zoneunit.plan.restores import restore_advice
 from core_controller.zoneunit.plan.retention import policy_warning
 from core_controller.zoneunit.plan.undelegated import undelegated_advice
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
@@ -70,7 +72,8 @@ def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
             "markers": target.markers if target is not None else None,
         }
     )
-    advice = chain(_zone_advice(zone, found), undelegated_advice(zone, found, snapshot.zones_above))
+    about_ledger = (*restore_advice(snapshot), *orphan_advice(snapshot)) if unit is not None else ()
+    advice = chain(about_ledger, _zone_advice(zone, found), undelegated_advice(zone, found, snapshot.zones_above))
     return found.model_copy(update={"warnings": _as_warnings(advice)})
 
 

@@ -190,7 +190,7 @@ def name_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Iterable[
     elif owner.state is OwnerState.MISSING:
         message = (
             f"The name is reserved for RecordSet {owner.key}, which does not exist. Restore that RecordSet, or create "
-            "and delete it to release the name."
+            "and delete it to release the name. An operator can also release it with `kubectl dns restore`."
         )
         return LostName(undecided(Reason.OWNER_STATE_NOT_RESOLVED, message), owner.key)
     else:

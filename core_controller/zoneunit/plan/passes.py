@@ -28,7 +28,8 @@ from core_controller.zoneunit.plan.projection import (
     zone_status,
 )
 from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
-from core_controller.zoneunit.plan.unit import create_unit, deletion_actions, unit_edits, waiting_verdict
+from core_controller.zoneunit.plan.restores import is_restoring, marking_edits, trusts_ledger
+from core_controller.zoneunit.plan.unit import create_unit, deletion_actions, object_edits, unit_edits, waiting_verdict
 from core_controller.zoneunit.plan.zone_acceptance import accept_zone, keeps
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
 from libdnsapi.api.conditions import ConditionType, Verdict, changed_conditions, find_condition
@@ -65,6 +66,8 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
         *(() if edits else deletion_actions(snapshot)),
         *_statuses(snapshot, core, decided),
     )
+    if is_restoring(snapshot):
+        return _restore_first(snapshot, core, actions)
     deletes = any(isinstance(action, DeleteLedger) and not action.ref.is_slice for action in actions)
     children = tuple(child for _, decision in decided if (child := _followed_child(decision)) is not None)
     awaiting = _awaiting(snapshot, decided)
@@ -76,6 +79,14 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
         snapshot.zone if deletes else None,
         namespaces=assumed_namespaces(snapshot.groups),
     )
+
+
+def _restore_first(snapshot: UnitSnapshot, core: Verdict | None, actions: tuple[Action, ...]) -> UnitPlan:
+    """Return the plan that only marks restored items. The names are decided again after that."""
+    marks = marking_edits(snapshot)
+    edits = _merged((*object_edits(snapshot, core), *marks)) if marks else ()
+    others = (action for action in actions if not trusts_ledger(action))
+    return UnitPlan((*edits, *others), awaiting=tuple(group.name for group in snapshot.groups) if marks else ())
 
 
 def _followed_child(decision: ClaimDecision) -> Zone | None:
@@ -150,6 +161,7 @@ def _both(one: EditLedger, other: EditLedger) -> EditLedger:
         adopt=one.adopt or other.adopt,
         head=one.head or other.head,
         remaining=(*one.remaining, *other.remaining),
+        restored_at=one.restored_at or other.restored_at,
     )
 
 
@@ -271,5 +283,7 @@ def _awaits_result(snapshot: UnitSnapshot, decision: ClaimDecision) -> bool:
     place = decision.place
     if place is None or place.foreign or decision.verdict is None:
         return False
+    if place.unobserved and place.item is not None and place.item.restored is not None:
+        return True
     counts = decision.verdict.is_true or decision.facts.child is not None
     return counts and item_result(snapshot, decision.facts, place) is not place.status

@@ -50,14 +50,14 @@ def item_result(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) ->
     A claim whose finalizer was removed by force leaves its item and result behind. The claim that replaces it begins at
     generation 1 again, so the generation does not tell whose result it is.
     """
-    entry, item = place.status, place.item
+    entry, item = None if place.has_saved_result else place.status, place.item
     if entry is not None and _may_be_of_other_servers(facts.claim, place):
         conditions = tuple(c for c in entry.conditions if c.type != ConditionType.PROGRAMMED or not c.is_true)
         entry = entry.model_copy(update={"conditions": conditions})
     if entry is None or item is None or not _is_older(entry.conditions, facts.claim):
         return entry
     wanted = as_permitted(snapshot, facts, desired_item(facts))
-    if not place.unobserved and wanted == item.model_copy(update={"allowed": None}):
+    if not place.unobserved and wanted == item.model_copy(update={"allowed": None, "restored": None}):
         return entry
     return entry.model_copy(update={"conditions": ()})
 
@@ -88,7 +88,7 @@ def zone_result(snapshot: UnitSnapshot, zone: Zone) -> ZoneUnit | None:
     target = unit.status.zone if unit is not None else None
     if unit is None or target is None or not _is_older(target.conditions, zone):
         return unit
-    observed = (unit.status.observed_generation or 0) >= unit.metadata.generation
+    observed = unit.status.observed_generation == unit.metadata.generation
     if observed and unit.spec.zone == zone_target(snapshot, zone):
         return unit
     silent = target.model_copy(update={"conditions": ()})

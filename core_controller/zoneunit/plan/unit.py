@@ -5,8 +5,6 @@ deletion is requested, then the provider cleans up, then core releases the slice
 missing object never proves anything.
 """
 
-from collections import defaultdict
-
 from core_controller.zoneunit.plan.actions import Action, CreateUnit, DeleteLedger, SetFinalizers
 from core_controller.zoneunit.plan.ownership import leaving
 from core_controller.zoneunit.plan.withdrawals import awaited, waiting_message
@@ -16,7 +14,7 @@ from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import canonical
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import ZONES, Zone
-from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit, ZoneUnitSpec
+from libdnsapi.api.dns.zoneunit import ZoneUnit, ZoneUnitSpec
 from libdnsapi.api.meta import ObjectMeta
 from libdnsapi.api.names import COPIED_ANNOTATIONS, ZONE_FINALIZER, ZONEUNIT_FINALIZER
 from libdnsapi.api.verdicts import pending
@@ -45,8 +43,13 @@ def create_unit(snapshot: UnitSnapshot, zone: Zone) -> CreateUnit | None:
 
 def unit_edits(snapshot: UnitSnapshot, core: Verdict | None) -> tuple[EditLedger, ...]:
     """Return the changes of ledger objects that do not concern a single record set."""
+    return (*object_edits(snapshot, core), *_orphan_edits(snapshot))
+
+
+def object_edits(snapshot: UnitSnapshot, core: Verdict | None) -> tuple[EditLedger, ...]:
+    """Return the changes of ledger objects that leave their items alone."""
     head = _head_edit(snapshot, core)
-    return (*((head,) if head is not None else ()), *_orphan_edits(snapshot), *_slice_repairs(snapshot))
+    return (*((head,) if head is not None else ()), *_slice_repairs(snapshot))
 
 
 def _head_edit(snapshot: UnitSnapshot, core: Verdict | None) -> EditLedger | None:
@@ -82,12 +85,17 @@ def _copied(zone: Zone, name: str) -> str | None:
 
 
 def _orphan_edits(snapshot: UnitSnapshot) -> tuple[EditLedger, ...]:
-    """Return the deletion of items without a claim, while the whole ZoneUnit is being deleted."""
-    edits = defaultdict[LedgerRef, list[RecordSetItem]](list)
+    """Return the deletion of items without a claim, while the whole ZoneUnit is being deleted.
+
+    An item that only a backup asks for is dropped instead: its record may have been retained since.
+    """
+    edits = []
     for placed in snapshot.orphans:
-        if placed.item is not None and not placed.item.is_leaving:
-            edits[placed.ref].append(leaving(placed.item))
-    return tuple(EditLedger(ref, tuple(items)) for ref, items in edits.items())
+        if placed.item is not None and placed.item.is_unconfirmed:
+            edits.append(EditLedger(placed.ref, removals=(placed.item.key,)))
+        elif placed.item is not None and not placed.item.is_leaving:
+            edits.append(EditLedger(placed.ref, (leaving(placed.item),)))
+    return tuple(edits)
 
 
 def _slice_repairs(snapshot: UnitSnapshot) -> tuple[EditLedger, ...]:

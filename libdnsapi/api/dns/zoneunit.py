@@ -1,5 +1,6 @@
 """ZoneUnit: the ledger of one zone."""
 
+from datetime import datetime
 from typing import Annotated, Literal
 
 from pydantic import ConfigDict, Field
@@ -36,6 +37,17 @@ class ZoneTarget(WireModel):
     """The adoption payload in the Provider's storage version."""
 
 
+class RestoredItem(WireModel):
+    """What is known about an item from a backup."""
+
+    at: datetime
+    """When core noticed the restore."""
+    content: JsonObject = Field(json_schema_extra=OPEN_OBJECT)
+    """The item's content in the backup. Its mark proves only this, or the content that is wanted now."""
+    confirmed: bool
+    """True: a RecordSet of today or the operator wants the item. Until then, its deletion needs a confirmation."""
+
+
 class RecordSetItem(RecordContent):
     """The accepted desired state of one record set; also its ownership and cleanup entry."""
 
@@ -65,6 +77,10 @@ class RecordSetItem(RecordContent):
     """True: the claim ended with its namespace. The record set stays until another claim replaces it."""
     yields_to: str | None = Field(default=None, min_length=1, max_length=63)
     """With deletionRequested: the namespace of the claims that take over, which replacedBy then refers to."""
+    orphaned: bool | None = None
+    """True: the claim does not exist. The item is then not allowed, either."""
+    restored: RestoredItem | None = None
+    """Present from a restore until the record set is programmed again."""
 
     @property
     def key(self) -> ObjectKey:
@@ -85,6 +101,11 @@ class RecordSetItem(RecordContent):
     def is_leaving(self) -> bool:
         """True if the record set must be deleted."""
         return bool(self.deletion_requested)
+
+    @property
+    def is_unconfirmed(self) -> bool:
+        """True if only a backup asks for this item."""
+        return self.restored is not None and not self.restored.confirmed
 
 
 class ZoneUnitSpec(WireModel):

@@ -21,8 +21,10 @@ from libdnsapi.dns._targets import Target, targets_of
 from libdnsapi.dns.names import APEX, fqdn
 from libdnsapi.engine.adapter import Adoption, Dialect, InvalidPayloadError, RecordSet, UnwritableError
 from libdnsapi.engine.dialect import parsed
+from libdnsapi.engine.zoneunit._restored import read_restored
 from libdnsapi.engine.zoneunit.snapshot import AdjustedTtl, ConditionValue, Item, ItemFacts, LedgerObject, Mark
 from libdnsapi.engine.zoneunit.state import UnitState
+from libdnsapi.ledger._restores import is_from_backup
 
 Seen = Mapping[str, tuple[RecordSet, ...]]
 NOTHING_SEEN: Seen = MappingProxyType({})
@@ -62,6 +64,7 @@ def read_object(
         held=has_finalizer,
         deleting=model.metadata.deleting,
         stale=bool(statuses),
+        from_backup=is_from_backup(model),
     )
 
 
@@ -206,6 +209,7 @@ def _item(
         leaving=item.is_leaving,
         yields_to=item.yields_to or "",
         successor=ObjectKey(item.successor_namespace, item.replaced_by) if item.replaced_by else None,
+        restored=read_restored(item, domain, dialect),
         zones_own=_is_zones_own(item),
         # The zone's own NS records are never ours. A mark on them is a mistake or a forgery.
         facts=replace(facts, mark=None) if _is_zones_own(item) else facts,

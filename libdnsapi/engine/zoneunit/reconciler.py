@@ -134,6 +134,9 @@ class ZoneUnitReconciler:
             return None, False
         if snapshot.foreign and await self._live_checks.renew(snapshot.foreign):
             snapshot = await self._gatherer.gather(unit, memory, self._clock.now())
+        if _waits_for_core(snapshot):
+            del self._memories[unit.key]  # after a restore of etcd, it is about another ledger with this uid
+            return None, False
         service = self._service(snapshot, memory)
         observation = await self._observe(snapshot, memory, service)
         snapshot = await self._newest(snapshot, memory)
@@ -224,6 +227,11 @@ def _identity_is_looked_at_again(snapshot: ZoneSnapshot) -> bool:
     return snapshot.identity is not None and snapshot.identity.is_looked_at_again and not snapshot.unserved
 
 
+def _waits_for_core(snapshot: ZoneSnapshot) -> bool:
+    """Return True while core has not marked a restored ledger. Even a status write could hide the restore from it."""
+    return any(each.from_backup for each in snapshot.objects.values())
+
+
 def _circumstances(snapshot: ZoneSnapshot) -> tuple[object, ...]:
     """Return the data that failed calls depend on. When it changes, they are tried again at once."""
     identity, zone_class = snapshot.identity, snapshot.zone_class
@@ -240,7 +248,7 @@ def _circumstances(snapshot: ZoneSnapshot) -> tuple[object, ...]:
 def _basis(snapshot: ZoneSnapshot) -> tuple[object, ...]:
     """Return the data that decides which zone is observed, and with which identity."""
     metadata = snapshot.unit.metadata
-    scope = in_scope(snapshot), snapshot.allows_adoption
+    scope = in_scope(snapshot), snapshot.allows_adoption, _waits_for_core(snapshot)
     return metadata.uid, metadata.deleting, scope, snapshot.state, _circumstances(snapshot)
 
 

@@ -24,6 +24,7 @@ from libdnsapi.engine._pacing_limits import PENDING_QUIET
 from libdnsapi.engine.adapter import Dialect, Network, ProviderZone, RecordSet, ZonePolicy
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey
+from libdnsapi.engine.zoneunit._restored import Restored
 from libdnsapi.engine.zoneunit.state import UnitState, item_hash
 
 _TRUE = ConditionStatus.TRUE.value
@@ -138,6 +139,8 @@ class Item:
     """For an item that is being deleted: the item in another ledger object that replaces it."""
     yields_to: str = field(default="", kw_only=True)
     """For an item that is deleted only to make room: the namespace of its successors."""
+    restored: Restored | None = field(default=None, kw_only=True)
+    """Set while the item's proofs are those of a backup."""
     zones_own: bool = False
     """True for the zone's own NS records. They are never ours to delete, whatever the ledger says."""
     facts: ItemFacts = ItemFacts()
@@ -153,6 +156,11 @@ class Item:
         """Identifies the record set among those of its name."""
         return RecordSetKey(self.type, self.set_identifier)
 
+    @property
+    def is_unconfirmed(self) -> bool:
+        """True if only a backup asks for this item, or for its deletion."""
+        return self.restored is not None and not self.restored.confirmed
+
     def mark_in(self, zone_id: str) -> Mark:
         """Return the ownership mark that the item gets in this zone when it is programmed."""
         return Mark(zone_id, self.name, self.type, self.set_identifier)
@@ -164,7 +172,7 @@ class Item:
         if facts.mark is None or facts.rejected or facts.deletion_completed or self.leaving or not self.allowed:
             return False
         accepted, programmed = facts.accepted, facts.programmed
-        if accepted is None or programmed is None or len(self.places) != 1:
+        if accepted is None or programmed is None or len(self.places) != 1 or self.restored:
             return False
         return programmed.status == accepted.status == _TRUE
 
@@ -187,6 +195,8 @@ class LedgerObject:
     deleting: bool
     stale: bool
     foreign: bool = False
+    from_backup: bool = field(default=False, kw_only=True)
+    """True if it was restored, and core has not marked its items yet."""
 
     @cached_property
     def by_key(self) -> Mapping[ObjectKey, Item]:

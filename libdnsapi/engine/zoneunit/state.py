@@ -246,6 +246,8 @@ class UnitState(WireModel):
     own_markers: str = ""
     """The hashes of the names where RecordSets have written TXT records that look like ExternalDNS's, in base64."""
     history: HistoryStamp | None = None
+    restored_at: datetime | None = None
+    """The last restore for which the confirmations of deletions were dropped."""
 
     @classmethod
     def parse(cls, stored: JsonObject | None) -> Self:

@@ -179,7 +179,7 @@ async def test_an_orphaned_ledger_is_kept_until_somebody_deletes_it_and_then_goe
     other.provider.external = dict(served.provider.external)
     other.put(*platform(), (ZONE_UNITS, ledger))
     await other.settle()
-    assert items(other) == {"www": "live"}
+    assert items(other) == {"www": "not allowed"}
     await other.delete(ZONE_UNITS, ZONE)
     await other.settle()
     assert left(other) == {}
@@ -199,7 +199,7 @@ async def test_an_orphaned_ledger_that_no_provider_holds_goes_with_its_slices() 
     alone.provided = False
     alone.put(*platform(), (ZONE_UNITS, ledger), piece(0, entry, **meta), piece(1, **meta))
     await alone.settle()
-    assert items(alone) == {"www": "live"}
+    assert items(alone) == {"www": "not allowed"}
     await alone.delete(ZONE_UNITS, ZONE)
     await alone.settle()
     assert left(alone) == {}
@@ -346,7 +346,9 @@ async def test_a_restored_cluster_deletes_nothing_whatever_comes_back_first(orde
     await new.settle()
     assert new.provider.deleted == []
     assert new.provider.external == old.provider.external
-    assert items(new) == items(old)
+    # RecordSets that have their finalizer before their slices come back may be from the backup too.
+    waiting = ("n1", "n2", "n3") if order[-1] is ZONE_UNIT_SLICES else ()
+    assert items(new) == items(old) | dict.fromkeys(waiting, "not allowed")
     for key in old.api.keys(RECORD_SETS):
         assert words(new, key) == words(old, key)
 

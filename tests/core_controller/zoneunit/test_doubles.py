@@ -114,4 +114,4 @@ async def test_a_cname_that_waits_beside_others_stays_while_it_is_not_known_whet
 
 async def test_an_item_whose_claim_is_not_back_is_left_alone_beside_a_cname(served: World) -> None:
     await put_together(served, ["A", "CNAME"], "CNAME")
-    assert items(served) == {"a": "live", "cname": "live"}
+    assert items(served) == {"a": "not allowed", "cname": "live"}

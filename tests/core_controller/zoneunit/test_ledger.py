@@ -66,7 +66,7 @@ async def test_a_ledger_edited_by_another_hand_is_decided_about_anew(served: Wor
     await served.sync(RECORD_SETS)
     await served.edit(ZONE_UNITS, ZONE, {"spec": {"recordSets": [item("www", "stranger")]}})
     await served.settle()
-    assert items(served) == {"stranger": "live"}
+    assert items(served) == {"stranger": "not allowed"}
     assert words(served) == {"Accepted": ("Unknown", "OwnerStateNotResolved")}
 
 

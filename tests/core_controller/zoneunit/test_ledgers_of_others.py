@@ -35,6 +35,17 @@ async def restored(served: World) -> World:
     return world
 
 
+async def test_an_item_is_not_allowed_and_is_listed_until_its_record_set_is_back(restored: World) -> None:
+    restored.put(zone())
+    await restored.settle()
+    (warning,) = restored.zone(ZONE).status.warnings
+    assert (warning.reason, str(WWW) in warning.message) == ("RecordSetsMissing", True)
+    assert items(restored) == {"www": "not allowed"}
+    restored.put(record_set("www"))
+    await restored.settle()
+    assert (items(restored), restored.zone(ZONE).status.warnings) == ({"www": "live"}, None)
+
+
 @pytest.mark.spec("CORE-BY-012")
 @pytest.mark.parametrize("other", OTHERS, ids=IDS)
 @pytest.mark.parametrize("claimed", [False, True])
@@ -42,9 +53,10 @@ async def test_a_mistaken_zone_takes_no_ledger_with_it_when_it_goes(
     restored: World, other: dict[str, JsonValue], claimed: bool
 ) -> None:
     """The typo in a restore: what stands at the provider belongs to the Zone that has still to come back."""
-    before = restored.unit(ZONE)
     if claimed:
         restored.put(record_set("www"))
+        await restored.settle()
+    before = restored.unit(ZONE)
     restored.put(zone(**other))
     await restored.settle()
     assert zone_words(restored) == WAITS
@@ -79,7 +91,7 @@ async def test_a_mistaken_zone_withdraws_no_permission_in_a_ledger_that_is_kept_
     restored.put(namespace("team", dns="yes"), record_set("app", "team"), zone(**other))
     await restored.settle()
     assert zone_words(restored) == WAITS
-    assert items(restored) == {"www": "live", "app": "live"}
+    assert items(restored) == {"www": "not allowed", "app": "live"}
 
 
 @pytest.mark.parametrize("other", OTHERS, ids=IDS)

@@ -82,6 +82,8 @@ async def test_a_claim_recreated_past_its_finalizer_as_it_was_is_programmed_as_i
     await forced(served, RECORD_SETS, WWW)
     served.put(record_set("www"))
     await look(served)
+    assert words(served) == WAITING, "nobody repaired the record while its claim was missing"
+    await served.settle()
     assert words(served) == PROGRAMMED
 
 
@@ -89,7 +91,7 @@ async def test_what_was_confirmed_once_stays_while_the_provider_has_other_work(s
     served.put(record_set("www"))
     await forced(served, RECORD_SETS, WWW)
     served.put(record_set("www"))
-    await look(served)
+    await served.settle()
     served.put(record_set("other"))
     await look(served)
     served.restart()

@@ -205,3 +205,10 @@ def test_an_item_keeps_its_set_identifier(old: str | None, new: str | None, snap
     before, after = (zone_unit(spec__recordSets=[item(setIdentifier=each)]) for each in (old, new))
     answer = zoneunit.validate_spec(update(before, after), snapshot)
     assert message(answer.problems).startswith("spec.recordSets[0].setIdentifier: is immutable")
+
+
+def test_a_ledger_writer_restores_a_status_as_it_was_saved(snapshot: Snapshot) -> None:
+    saved = {"observedGeneration": 7, "conditions": [condition("Programmed", "True", "Programmed", 7)]}
+    assert zoneunit.validate_status(status_update(zone_unit(metadata__generation=1), saved), snapshot).allowed
+    piece = status_update(zone_unit_slice(metadata__generation=1), {"observedGeneration": 7})
+    assert zoneunitslice.validate_status(piece, snapshot).allowed

@@ -9,6 +9,7 @@ There are three proofs:
 - The ids in the item's status, if records have ids. While one of our records exists, all others are somebody else's.
 
 In a shared zone, other content may be another cluster's. There, mark and stored changes cover only what they wrote.
+After a restore, all three cover only the content in the backup and the content that is wanted now.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -19,6 +20,7 @@ from pydantic import JsonValue
 from libdnsapi.engine.adapter import Guard, RecordSet
 from libdnsapi.engine.zoneunit.plan import _fingerprints as fingerprints
 from libdnsapi.engine.zoneunit.plan._aliases import is_emptied_in_deletion
+from libdnsapi.engine.zoneunit.plan._restores import has_known_content
 from libdnsapi.engine.zoneunit.plan.names import NameContext, own_mark
 from libdnsapi.engine.zoneunit.snapshot import Item
 
@@ -43,6 +45,8 @@ def own_part(item: Item, observed: RecordSet, context: NameContext) -> RecordSet
     """Return the item's records within a record set: `observed` itself if all are its own, None if none is."""
     if item.zones_own or context.left.get(item.key) == "" or _is_not_taken_over(item, observed, context):
         return None
+    if item.restored is not None:
+        return observed if _is_proven_again(item, observed, context) else None
     if places := sorted({*as_shown(item, observed, context), *ours_within(item, observed, context)}):
         return observed if len(places) == len(observed.values) else picked(observed, places)
     if is_marked(item, context) and (not context.is_shared or _is_as_marked(item, observed, context)):
@@ -54,6 +58,15 @@ def own_part(item: Item, observed: RecordSet, context: NameContext) -> RecordSet
         is_deleted_again = _is_as_marked(item, observed, context)  # before the tag, it may have been for drift
     is_deleted_again |= is_emptied_in_deletion(item, observed, context)
     return observed if digest in intents or is_deleted_again or _is_altered(item, observed, context) else None
+
+
+def _is_proven_again(item: Item, observed: RecordSet, context: NameContext) -> bool:
+    """Return True if a restored item has a proof, and the record set has content that this proof can be about."""
+    intents = context.intents.get(item.key, ())
+    if context.dialect.digest(observed) in intents or _is_altered(item, observed, context):
+        return True
+    has_proof = bool(intents) or item.facts.mark == own_mark(item, context)
+    return has_proof and has_known_content(item, observed, context)
 
 
 def _is_altered(item: Item, observed: RecordSet, context: NameContext) -> bool:

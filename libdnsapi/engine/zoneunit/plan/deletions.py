@@ -33,7 +33,8 @@ class GuardCase:
     `confirmation` is the value of the annotation. `exempt` is True if the whole zone is being deleted. `leaving` are
     short hashes of the items that are being deleted. Their hold or confirmation lasts until the deletion is complete,
     because it may be pending, queued or without an answer. `doomed` are the items of namespaces that are being deleted.
-    They count at once, although Kubernetes deletes their RecordSets one by one.
+    They count at once, although Kubernetes deletes their RecordSets one by one. `restored` are the items whose
+    deletion only a backup asks for. They are always held.
     """
 
     now: datetime
@@ -43,6 +44,7 @@ class GuardCase:
     exempt: bool
     leaving: frozenset[str] = frozenset()
     doomed: frozenset[str] = frozenset()
+    restored: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +75,8 @@ def judge(
     coming = len(case.doomed - confirmed - _all_hashes(wanted))
     unanswered = maybe_deleted(guard, removals)
     uncounted = _deletions(wanted) + coming + unanswered
-    if case.exempt or not (held_items or (wanted and _too_many(uncounted, guard, case, settings))):
+    is_free = case.exempt or not (held_items or (wanted and _too_many(uncounted, guard, case, settings)))
+    if is_free and case.restored.isdisjoint(_all_hashes(wanted)):
         return GuardVerdict((*free, *wanted), (), guard.model_copy(update=_NOTHING_HELD))
     if guard.held_since is None or not held_items:
         deleted = unanswered + sum(entry.count for entry in guard.removals)

@@ -364,7 +364,8 @@ def programmed_outcome(item: Item, observed: RecordSet, context: NameContext) ->
 def own_mark(item: Item, context: NameContext, observed: RecordSet | None = None) -> Mark:
     """Return the ownership mark that the item gets in this zone when `observed` is its record set."""
     mark = item.mark_in(context.zone_id)
-    return replace(mark, digest=context.dialect.digest(observed)) if observed and context.is_shared else mark
+    needs_content = context.is_shared or item.restored is not None
+    return replace(mark, digest=context.dialect.digest(observed)) if observed and needs_content else mark
 
 
 def same_set(item: Item, seen: Iterable[RecordSet]) -> RecordSet | None:

@@ -64,8 +64,9 @@ def held_message(held: HeldDeletions) -> str:
     """Return the message that tells the Zone's owner about held deletions and how to confirm them."""
     gone = f" {held.already_deleted} others were deleted shortly before." if held.already_deleted else ""
     return (
-        f"{held.count} deletions are held because they are unusually many. To keep the records, run `kubectl dns "
-        f"keep`. To delete them, annotate the Zone with {CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
+        f"{held.count} deletions are held because they are unusually many, or follow a restore. To keep the "
+        "records, run `kubectl dns keep`. To delete them, annotate the Zone with "
+        f"{CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
     )
 
 

@@ -7,6 +7,7 @@ from datetime import datetime
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import Guard, RecordSet
+from libdnsapi.engine.zoneunit.plan import _restores as restores
 from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan._adoptions import decide_foreign
 from libdnsapi.engine.zoneunit.plan._delegations import wait_for_delegation
@@ -137,6 +138,8 @@ def _decide_live(item: Item, leaving: Sequence[Item], draft: NameDraft, context:
         _decide_owned(item, item.desired, observed, others(observed, parts), draft, context)
     elif own := own_part(item, observed, context):
         _delete(item, observed, own, draft)
+    elif item.restored and item.facts.mark == own_mark(item, context) and not restores.may_overwrite(item):
+        draft.say(item, restores.conflict(item, observed, context.dialect), item.facts.mark)
     else:
         decide_foreign(item, item.desired, observed, draft, context)
 
@@ -278,6 +281,9 @@ def _decide_withheld(item: Item, draft: NameDraft, context: NameContext) -> None
     observed = draft.observed(item)
     if observed is not None and is_as_desired(item, observed, context) and owns(item, observed, context):
         draft.outcomes[item.key] = programmed_outcome(item, observed, context)
-        return
-    message = "Policy does not allow this record set now: it is neither created nor changed."
-    draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message), item.facts.mark)
+    elif item.is_unconfirmed:
+        said = restores.unconfirmed(item, observed, context.dialect, is_ours=owns(item, observed, context))
+        draft.say(item, said, item.facts.mark)
+    else:
+        message = "Policy does not allow this record set now: it is neither created nor changed."
+        draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message), item.facts.mark)

@@ -13,6 +13,7 @@ from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import Allowance
 from libdnsapi.engine.zoneunit._marker_survey import is_marker, marker_key
+from libdnsapi.engine.zoneunit.plan import _restores as restores
 from libdnsapi.engine.zoneunit.plan import deletions, outcomes
 from libdnsapi.engine.zoneunit.plan._adoptions import overwrite_notices
 from libdnsapi.engine.zoneunit.plan._fingerprints import with_fingerprints
@@ -28,6 +29,7 @@ from libdnsapi.engine.zoneunit.plan.records import RecordPlan
 from libdnsapi.engine.zoneunit.plan.work import ZoneWork, managed_count, paused
 from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot, earliest
 from libdnsapi.engine.zoneunit.state import NOTHING, STORED_ITEM, DeletionGuard, PendingChange, Stage
+from libdnsapi.ledger._restores import is_in_review
 
 DRIFTED = "ExternalResourceDrifted"
 
@@ -38,6 +40,9 @@ def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, wor
     work.notices.extend(
         Notice("RecordSet", item.key, DRIFTED, outcomes.DRIFT_MESSAGE, "Restore", "Warning") for item in drifted
     )
+    if is_in_review(snapshot.unit):
+        _show_changes(plan.groups, snapshot, work)
+        return
     if paused(snapshot):
         _rest(plan.groups, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.PAUSED_MESSAGE)
         return
@@ -52,6 +57,14 @@ def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, wor
         condition = unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, outcomes.DRIFT_MESSAGE)
         work.items[item.key] = outcome(item, condition, mark=item.facts.mark)
     _choose_batch(groups, snapshot, observation, work)
+
+
+def _show_changes(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: ZoneWork) -> None:
+    for group in groups:
+        for item in _items([group], snapshot):
+            work.items[item.key] = outcome(
+                item, restores.in_review(item, group, snapshot.dialect), mark=item.facts.mark
+            )
 
 
 def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> None:
@@ -137,7 +150,8 @@ def _guarded(snapshot: ZoneSnapshot, plan: RecordPlan, work: ZoneWork, *, exempt
         since = guard.held_since.replace(microsecond=0)
         deleted = {"already_deleted": guard.deleted} if guard.deleted else {}
         work.held = HeldDeletions(count=len(guard.held), since=since, token=verdict.token, **deleted)
-        _rest(verdict.held, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.HELD_MESSAGE)
+        message = outcomes.HELD_MESSAGE if case.restored.isdisjoint(guard.held) else restores.HELD_MESSAGE
+        _rest(verdict.held, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, message)
         _tell_of_held(snapshot, guard, outcomes.held_message(work.held), work)
     held_groups = {group.name: group for group in verdict.held if group not in later}
     rests = (_without(group, held_groups[group.name]) if group.name in held_groups else group for group in plan.groups)
@@ -161,6 +175,7 @@ def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.
         exempt,
         frozenset(leaving),
         _doomed(snapshot, work),
+        frozenset(short_hash(key) for key, item in snapshot.restless.items() if item.is_unconfirmed),
     )
 
 
@@ -196,6 +211,8 @@ def _removal(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup | None:
     if group.removal:
         return group
     keys = {record_set.key.set_key for record_set in group.gone}
+    if any(item.is_unconfirmed and item.set_key not in keys for item in _items([group], snapshot)):
+        return group  # the record may have been retained since the backup, so not even a successor may replace it
     goes = tuple(each for each in group.affected if each.set_key in keys and snapshot.items[each.key].leaving)
     gone = tuple(
         record_set for record_set in group.gone if any(each.set_key == record_set.key.set_key for each in goes)

@@ -15,6 +15,7 @@ from libdnsapi.engine.zoneunit.plan.actions import Action, Notice, ReadAgain, Wa
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, ZoneSight, ZoneSnapshot
 from libdnsapi.engine.zoneunit.state import UnitState
+from libdnsapi.ledger._restores import is_in_review
 
 
 @dataclass(slots=True)
@@ -44,8 +45,9 @@ class ZoneWork:
 
 
 def paused(snapshot: ZoneSnapshot) -> bool:
-    """Return True if the owner has paused the zone, or it is only previewed, so that nothing is written."""
-    return snapshot.unit.metadata.annotations.get(api_names.PAUSED_ANNOTATION) == "true" or previewed(snapshot)
+    """Return True if the owner has paused the zone, or it is previewed or being restored: nothing is written."""
+    is_asked = snapshot.unit.metadata.annotations.get(api_names.PAUSED_ANNOTATION) == "true"
+    return is_asked or previewed(snapshot) or is_in_review(snapshot.unit)
 
 
 def previewed(snapshot: ZoneSnapshot) -> bool:

@@ -16,6 +16,7 @@ from libdnsapi.engine.zoneunit.plan._neighbours import note_neighbours
 from libdnsapi.engine.zoneunit.plan._pacing import unreported
 from libdnsapi.engine.zoneunit.plan._previews import decide_previews, is_decided, without_previews
 from libdnsapi.engine.zoneunit.plan._proofs import in_strangers_set, store_proofs
+from libdnsapi.engine.zoneunit.plan._restores import without_saved_consent
 from libdnsapi.engine.zoneunit.plan.actions import Notice, ReadAgain
 from libdnsapi.engine.zoneunit.plan.names import NameContext, in_place_of, same_set
 from libdnsapi.engine.zoneunit.plan.outcomes import short_hash
@@ -46,6 +47,7 @@ def work_on_records(
         work.items.update(unread(snapshot, observation.reading))
         work.open_removals = any(item.leaving or key in leaving for key, item in snapshot.items.items())
         return
+    work.state = without_saved_consent(snapshot, work.state)
     work.state = _with_restore(snapshot, work)
     work.in_bulk, due = unreported(snapshot, observation)
     names = _open_names(snapshot, observation, leaving, due)

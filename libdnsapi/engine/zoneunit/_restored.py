@@ -1,0 +1,35 @@
+"""What the engine knows about an item from a backup. Pure."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from pydantic import ValidationError
+
+from libdnsapi.api.dns.bodies import CONTENT_FIELDS
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.engine.adapter import Dialect, RecordSet, UnwritableError
+
+
+@dataclass(frozen=True, slots=True)
+class Restored:
+    """The short form of an item's field `restored`."""
+
+    at: datetime
+    confirmed: bool
+    saved: RecordSet | None = None
+    """The record set in the backup. None if the provider cannot have stored it."""
+    overwrote: bool = False
+    """True if its adoption in the backup took over records that differ."""
+
+
+def read_restored(item: RecordSetItem, domain: str, dialect: Dialect) -> Restored | None:
+    """Return None for an ordinary item."""
+    restored = item.restored
+    if restored is None:
+        return None
+    try:
+        saved = RecordSetItem.model_validate(item.to_json() | dict.fromkeys(CONTENT_FIELDS) | restored.content)
+        overwrote = (saved.adoption or {}).get("whenDifferent") == "Overwrite"
+        return Restored(restored.at, restored.confirmed, dialect.desired(saved, domain), overwrote)
+    except (ValidationError, UnwritableError):
+        return Restored(restored.at, restored.confirmed)

@@ -1,0 +1,58 @@
+"""Recognises ledger objects that come from a backup, and marks their items as restored. Pure.
+
+A restored object shows signs that our controllers never leave, whichever release made the backup. Any write can remove
+these signs. So provider controllers leave the ledger alone, and core's first write marks the items.
+"""
+
+from datetime import datetime
+
+from libdnsapi.api.dns.bodies import CONTENT_FIELDS
+from libdnsapi.api.dns.zoneunit import RestoredItem, ZoneUnit
+from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
+from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.names import RESTORE_ANNOTATION, RESTORED_ANNOTATION, ZONE_UNIT_LABEL, ZONEUNIT_FINALIZER
+
+
+def is_from_backup(ledger: ZoneUnit | ZoneUnitSlice) -> bool:
+    """Return True if an object was restored, and core has not marked its items yet."""
+    metadata = ledger.metadata
+    if (noted := metadata.annotations.get(RESTORED_ANNOTATION)) is not None:
+        return noted != metadata.uid
+    is_unedited = metadata.generation == 1 + metadata.deleting  # a deletion raises the generation
+    return _has_foreign_status(ledger) or (is_unedited and _was_created_by_others(ledger))
+
+
+def is_in_review(unit: ZoneUnit) -> bool:
+    """Return True if nothing may be written at the provider until the operator finishes a restore."""
+    return unit.metadata.annotations.get(RESTORE_ANNOTATION) == "review"
+
+
+def _has_foreign_status(ledger: ZoneUnit | ZoneUnitSlice) -> bool:
+    """Return True if the status is not about any generation of this object."""
+    observed = ledger.status.observed_generation
+    if observed is None:
+        return any(entry.observed_generation is None and entry.conditions for entry in ledger.status.record_sets)
+    return observed > ledger.metadata.generation
+
+
+def _was_created_by_others(ledger: ZoneUnit | ZoneUnitSlice) -> bool:
+    """Core creates a slice with its owner, and a ZoneUnit without items and without the provider's finalizer."""
+    if not ledger.spec.record_sets:
+        return False
+    if isinstance(ledger, ZoneUnitSlice):
+        return ZONE_UNIT_LABEL in ledger.metadata.labels and not ledger.owner_uid
+    is_served = bool(ledger.status.record_sets and ledger.status.observed_generation)  # an earlier release took it on
+    return not is_served and any(name != ZONEUNIT_FINALIZER for name in ledger.metadata.finalizers)
+
+
+def content_of(item: JsonObject) -> JsonObject:
+    """Return the fields of an item that say what to publish."""
+    return {field: item[field] for field in CONTENT_FIELDS if item.get(field) is not None}
+
+
+def as_restored(item: JsonObject, now: datetime) -> JsonObject:
+    """Return an item that publishes nothing. No RecordSet has generation 0, so no result of it counts for one."""
+    earlier = item.get("restored")
+    content = RestoredItem.model_validate(earlier).content if earlier else content_of(item)
+    restored = RestoredItem(at=now, content=content, confirmed=False)
+    return {**item, "observedGeneration": 0, "allowed": False, "restored": restored.to_json()}
