@@ -21,6 +21,7 @@ COMMANDS = {
     "pause": "Pause changes of a Zone at the provider.",
     "resume": "Resume changes of a Zone at the provider.",
     "move": "Move a RecordSet to another namespace, without a gap in DNS.",
+    "restore": "Restore the ledger from a backup, and list what would change.",
     "release": "Remove finalizers when no controller runs any more.",
 }
 """Each command is the function `command` in `kubectl_dns.commands.NAME`. A Python keyword gets a trailing _."""

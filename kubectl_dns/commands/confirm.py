@@ -6,12 +6,15 @@ import click
 
 from kubectl_dns import claims, output, typed_names
 from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.keeping import selection, unsaved
 from kubectl_dns.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.options import output as output_option
+from kubectl_dns.restores import ledgers
 from kubectl_dns.zone_actions import annotate
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
+from libdnsapi.api.reasons import WarningReason
 
 SHOWN = 20
 
@@ -50,7 +53,7 @@ def command(  # noqa: PLR0913 — one argument an option
             output.say(f"No deletions are held in Zone {'/'.join(key)}.")
             return ExitCode.DONE
         going = [one for one in selection.listed_in(cluster, key) if one["metadata"].get("deletionTimestamp")]
-        records = claims.records(going, claims.domains([found]))
+        records = claims.records([*going, *_only_in_ledger(cluster, found, going)], claims.domains([found]))
         if zone not in {key[1], "/".join(key)}:
             output.say(f"{zone} is Zone {'/'.join(key)}.")
         _show(deletions, records, "/".join(key), shape, everything=everything)
@@ -67,6 +70,18 @@ def command(  # noqa: PLR0913 — one argument an option
         annotate(cluster, "zones", key, {CONFIRM_DELETIONS_ANNOTATION: deletions["token"]})
     output.say(f"{output.count(deletions['count'], 'deletion')} confirmed.")
     return ExitCode.DONE
+
+
+def _only_in_ledger(cluster: Cluster, zone: claims.Document, going: list[claims.Document]) -> list[claims.Document]:
+    """Return the deletions that a restored ledger asks for. They have no deleted RecordSet."""
+    if all(one["reason"] != WarningReason.RESTORE_UNFINISHED for one in zone["status"].get("warnings") or ()):
+        return []
+    output.say("This Zone was restored. Records may have been retained since; `kubectl dns restore` keeps them.")
+    key, listed = claims.key_of(zone), set(map(claims.key_of, going))
+    found = ((one, item) for one in ledgers.read(cluster, key[0]) if one.key == key for item, _ in one.pairs())
+    return [
+        one.as_claim(item) for one, item in found if item.get("deletionRequested") and ledgers.owner(item) not in listed
+    ]
 
 
 def _show(deletions: dict[str, str], records: list[ClaimedRecord], zone: str, shape: str, *, everything: bool) -> None:

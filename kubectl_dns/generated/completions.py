@@ -417,6 +417,25 @@ move|--as|text|User to impersonate.
 move|--request-timeout|text|How long to wait for one request, such as 30s.
 move|-h||Show this message and exit.
 move|--help||Show this message and exit.
+restore|0|files|
+restore|--in-cluster||Begin with the ledgers that Velero or etcd has brought back.
+restore|--adopt-matching||Let newer RecordSets adopt the records that equal them.
+restore|--dry-run||Only list what would be done.
+restore|--yes||Do not ask for confirmation.
+restore|--timeout|text|How long to wait for the controllers, such as 90s.
+restore|-n|namespace|Only the Zones of this namespace. Default: all.
+restore|--namespace|namespace|Only the Zones of this namespace. Default: all.
+restore|--color|auto,always,never|Colour the output. Default: on terminals, unless NO_COLOR is set.
+restore|--as-group|text|Group to impersonate; can be given several times.
+restore|--kubeconfig|files|Path of the kubeconfig file to use.
+restore|--context|text|The kubeconfig context to use.
+restore|--cluster|text|The kubeconfig cluster to use.
+restore|--user|text|The kubeconfig user to use.
+restore|--token|text|Bearer token for authentication to the API server.
+restore|--as|text|User to impersonate.
+restore|--request-timeout|text|How long to wait for one request, such as 30s.
+restore|-h||Show this message and exit.
+restore|--help||Show this message and exit.
 release|-n|namespace|A namespace to release; can be given several times.
 release|--namespace|namespace|A namespace to release; can be given several times.
 release|-A||Release every namespace.

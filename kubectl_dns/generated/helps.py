@@ -33,6 +33,7 @@ Commands:
   pause      Pause changes of a Zone at the provider.
   resume     Resume changes of a Zone at the provider.
   move       Move a RecordSet to another namespace, without a gap in DNS.
+  restore    Restore the ledger from a backup, and list what would change.
   release    Remove finalizers when no controller runs any more.
   crds       Print the CustomResourceDefinitions as YAML.
   providers  Print the Provider objects as YAML.
@@ -796,6 +797,47 @@ Options:
                                print the steps as kubectl commands.
   -n, --namespace NAMESPACE    The namespace. Default: that of the kubeconfig
                                context.
+  --color [auto|always|never]  Colour the output. Default: on terminals,
+                               unless NO_COLOR is set.
+  --as-group TEXT              Group to impersonate; can be given several
+                               times.
+  --kubeconfig TEXT            Path of the kubeconfig file to use.
+  --context TEXT               The kubeconfig context to use.
+  --cluster TEXT               The kubeconfig cluster to use.
+  --user TEXT                  The kubeconfig user to use.
+  --token TEXT                 Bearer token for authentication to the API
+                               server.
+  --as TEXT                    User to impersonate.
+  --request-timeout TEXT       How long to wait for one request, such as 30s.
+  -h, --help                   Show this message and exit.
+""",
+    "restore": """\
+Usage: kubectl dns restore [OPTIONS] [FILE]
+
+  Restore the ledger, which knows the records that belong to dnsapi. You must
+  be one of webhook.ledgerWriters.
+
+  With FILE or --in-cluster, the restore begins, and nothing is written at the
+  provider. FILE is the output of `kubectl get zoneunits,zoneunitslices -A -o
+  json`. Then apply today's manifests.
+
+  Without them, it lists what would change and asks whether to finish. That
+  also releases the names of RecordSets that do not exist. Their records stay
+  at the provider.
+
+  Exit status: 0 done; 1 a Zone was left out, or the answer was no; 4 timed
+  out.
+
+Options:
+  --in-cluster                 Begin with the ledgers that Velero or etcd has
+                               brought back.
+  --adopt-matching             Let newer RecordSets adopt the records that
+                               equal them.
+  --dry-run                    Only list what would be done.
+  --yes                        Do not ask for confirmation.
+  --timeout TEXT               How long to wait for the controllers, such as
+                               90s.  [default: 5m]
+  -n, --namespace NAMESPACE    Only the Zones of this namespace. Default: all.
   --color [auto|always|never]  Colour the output. Default: on terminals,
                                unless NO_COLOR is set.
   --as-group TEXT              Group to impersonate; can be given several

@@ -13,12 +13,12 @@ PAGES = [ROOT / "README.md", ROOT / "docs" / "providers" / "route53.md", *sorted
 SAID = ("-n", "--namespace", "-A", "--all-namespaces")
 CLUSTER_WIDE = {("kubectl", "auth"), ("kubectl", "delete", "crd")}
 CLUSTER_WIDE |= {("kubectl", "dns", "import"), ("kubectl", "dns", "export")}  # with NAMESPACE/ZONE
-CLUSTER_WIDE |= {("kubectl", "dns", "migrate")}
+CLUSTER_WIDE |= {("kubectl", "dns", "migrate"), ("kubectl", "dns", "restore")}
 CLUSTER_WIDE |= {("kubectl", "dns", verb) for verb in ("history", "undo", "keep")}  # with a full name or NAMESPACE/ZONE
 CLUSTER_WIDE |= {("kubectl", verb, "namespace") for verb in ("create", "label")}
 CLUSTER_WIDE |= {("kubectl", "wait", "--for=delete", "namespace/team-a")}
 CLUSTER_WIDE |= {("kubectl", verb, "clusterdnsprovider") for verb in ("patch", "delete")}
-NAME_THEIR_OWN = {"charts/dnsapi-crds/templates/", "recordsets.yaml", "finished.yaml", "restored.json", "-"}
+NAME_THEIR_OWN = {"charts/dnsapi-crds/templates/", "recordsets.yaml", "finished.yaml", "manifests/", "-"}
 NAME_THEIR_OWN |= {"pipeline.yaml", "leaving.yaml", "undo.yaml", "kept.yaml"}
 """Files whose objects lie in several namespaces, or in none."""
 

@@ -1,0 +1,143 @@
+"""`kubectl dns restore`: bring the ledger back from a backup, and see what would change before anything is written."""
+
+import sys
+import time
+from collections import Counter
+from functools import partial
+
+import click
+
+from kubectl_dns import output
+from kubectl_dns.cluster import Cluster
+from kubectl_dns.errors import CommandError, ExitCode
+from kubectl_dns.options import FILE, ConnectionOptions, connected, seconds
+from kubectl_dns.restores import finishing, ledgers, review
+from kubectl_dns.restores.review import Review
+from libdnsapi.api.states import CONDITIONS, State, summarise
+
+PAUSE_SECONDS = 2.0
+ACTIONS = ("write", "delete", "release", "leave")
+NEXT = "Nothing is written at the provider yet. Apply today's manifests, then run: kubectl dns restore"
+
+
+@click.command
+@click.argument("file", type=FILE, required=False)
+@click.option("--in-cluster", is_flag=True, help="Begin with the ledgers that Velero or etcd has brought back.")
+@click.option("--adopt-matching", is_flag=True, help="Let newer RecordSets adopt the records that equal them.")
+@click.option("--dry-run", is_flag=True, help="Only list what would be done.")
+@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
+@click.option("--timeout", default="5m", show_default=True, help="How long to wait for the controllers, such as 90s.")
+@partial(connected, namespace_help="Only the Zones of this namespace. Default: all.")
+def command(  # noqa: PLR0913 — one argument an option
+    connection: ConnectionOptions,
+    *,
+    file: str | None,
+    in_cluster: bool,
+    adopt_matching: bool,
+    dry_run: bool,
+    yes: bool,
+    timeout: str,
+) -> int:
+    """Restore the ledger, which knows the records that belong to dnsapi. You must be one of webhook.ledgerWriters.
+
+    With FILE or --in-cluster, the restore begins, and nothing is written at the provider. FILE is the output of
+    `kubectl get zoneunits,zoneunitslices -A -o json`. Then apply today's manifests.
+
+    Without them, it lists what would change and asks whether to finish. That also releases the names of RecordSets
+    that do not exist. Their records stay at the provider.
+
+    Exit status: 0 done; 1 a Zone was left out, or the answer was no; 4 timed out.
+    """
+    patience = seconds("--timeout", timeout)
+    if sum((file is not None, in_cluster, adopt_matching)) > 1:
+        raise CommandError("FILE or --in-cluster begins a restore, and --adopt-matching finishes it: use one at a time")
+    if file is not None or in_cluster:
+        return _begin(connection, file, dry_run=dry_run)
+    if not (yes or dry_run or sys.stdin.isatty()):
+        raise CommandError("without a terminal, use --dry-run or --yes")
+    with connection.open() as cluster:
+        found = _compared(cluster, connection.namespace, patience)
+        ready = [one for one in found if not one.lacks_zone and one.is_complete]
+        code = _show(found, adopts=adopt_matching)
+        if dry_run or not ready:
+            return code
+        zones = output.count(len(ready), "Zone")
+        if not (yes or click.confirm(f"Finish the restore of {zones}?", err=True)):
+            output.say("Nothing was changed.")
+            return ExitCode.NO
+        for one in ready:
+            finishing.finish(cluster, one, patience, adopts=adopt_matching)
+    output.say(f"Finished the restore of {zones}. To see what is left to do: kubectl dns records -A --problems")
+    return code
+
+
+def _begin(connection: ConnectionOptions, file: str | None, *, dry_run: bool) -> ExitCode:
+    from kubectl_dns.restores import loading  # noqa: PLC0415 — commands start without pydantic
+
+    saved = None if file is None else loading.parse(_content(file))
+    with connection.open() as cluster:
+        found = saved or ledgers.read(cluster, connection.namespace)
+        chosen, begun = [one for one in found if connection.namespace in ("", one.key[0])], 0
+        if not chosen:
+            raise CommandError("there is no ZoneUnit to restore", "Check --namespace and the context.")
+        for one in chosen:
+            if saved and not loading.can_load(cluster, one):
+                output.say(f"Zone {'/'.join(one.key)} is left out: it has a ledger already, which may be newer.")
+                continue
+            if not dry_run:
+                (loading.load if saved else loading.distrust)(cluster, one)
+            output.line(f"Zone {'/'.join(one.key)}: {output.count(len([*one.pairs()]), 'record set')}")
+            begun += 1
+    output.say(NEXT if begun and not dry_run else "Nothing was changed.")
+    return ExitCode.DONE if begun == len(chosen) else ExitCode.NO
+
+
+def _content(file: str) -> bytes:
+    try:
+        with click.open_file(file, "rb") as stream:
+            return bytes(stream.read())
+    except OSError as error:
+        raise CommandError(f"cannot read {file}: {error.strerror}") from None
+
+
+def _compared(cluster: Cluster, namespace: str, patience: float) -> list[Review]:
+    until, is_first = time.monotonic() + patience, True
+    while True:
+        found = review.read(cluster, namespace)
+        if all(one.lacks_zone or one.is_complete for one in found) or time.monotonic() >= until:
+            return found
+        if is_first:
+            output.say("Waiting until the controllers have compared the ledger with the provider...")
+        is_first = False
+        time.sleep(PAUSE_SECONDS)
+
+
+def _show(found: list[Review], *, adopts: bool) -> ExitCode:
+    """Print what would change in each Zone, or why it is left out."""
+    code = ExitCode.DONE
+    for one in found:
+        called = f"Zone {'/'.join(one.ledger.key)}"
+        state = summarise(one.zone, CONDITIONS["Zone"]) if one.zone else None
+        if one.lacks_zone:
+            output.say(f"{called} is left out: it does not exist. Apply it, or delete its ZoneUnit.")
+            code = max(code, ExitCode.NO)
+        elif not one.is_complete:
+            output.say(f"{called} is left out: it is not compared with the provider yet. {finishing.AGAIN}")
+            code = ExitCode.TIMEOUT
+        else:
+            _show_rows(called, sorted(one.rows(), key=lambda row: (ACTIONS.index(row.action), row.record.name)))
+        if state is not None and state.state is not State.LIVE:
+            output.line(f"{called} is {state.state}: {state.message}")
+    if not found:
+        output.say("No restore waits, and no name is reserved for a missing RecordSet.")
+    elif adopts:
+        output.say("RecordSets that are newer than the backup will adopt the records that equal them.")
+    return code
+
+
+def _show_rows(called: str, rows: list[review.Row]) -> None:
+    counts = Counter(row.action for row in rows)
+    output.line(f"{called}: {', '.join(f'{counts[action]} to {action}' for action in ACTIONS)}")
+    for action, record, note in rows:
+        output.line(f"  {action:<7}  {record.name}  {record.title}  {record.shown}  {'/'.join(record.owner)}")
+        output.line(f"           {note}")

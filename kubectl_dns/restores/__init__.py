@@ -1,0 +1,1 @@
+"""The steps of `kubectl dns restore`: load a backup, list what would change, and finish."""

@@ -1,0 +1,68 @@
+"""Ends a restore: releases what is left over, confirms the other items, and lets the controller write again."""
+
+from collections.abc import Container
+
+from kubectl_dns import claims
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import Cluster
+from kubectl_dns.errors import NOT_FOUND, CommandError, ExitCode, RequestError
+from kubectl_dns.keeping.release import CONFLICT, release
+from kubectl_dns.restores import ledgers
+from kubectl_dns.restores.review import Review
+from libdnsapi.api.names import RESTORE_ANNOTATION
+
+ATTEMPTS = 10
+AGAIN = "Check the controllers (kubectl dns check), then run the command again."
+
+
+def finish(cluster: Cluster, review: Review, patience: float, *, adopts: bool) -> None:
+    """Carry out what the review has shown. The ZoneUnit comes last, because it ends the pause."""
+    ledger, released = review.ledger, left_over(review)
+    if (uids := deleted_uids(review)) and release(cluster, ledger.key, uids, patience):
+        raise CommandError("core has not released the deleted RecordSets", AGAIN, code=ExitCode.TIMEOUT)
+    for one in reversed(ledger.objects):
+        if not any(_write(cluster, one, released, adopts=adopts) for _ in range(ATTEMPTS)):
+            raise CommandError(f"{one['kind']} {'/'.join(claims.key_of(one))} keeps changing", AGAIN)
+
+
+def left_over(review: Review) -> set[ZoneKey]:
+    """Return the keys of the items to release."""
+    return {ledgers.owner(item) for item, _ in review.ledger.pairs() if review.is_released(item)}
+
+
+def deleted_uids(review: Review) -> set[str]:
+    """Return the deleted RecordSets whose records stay."""
+    found = (review.record_sets[key]["metadata"] for key in left_over(review) & review.record_sets.keys())
+    return {metadata["uid"] for metadata in found if "deletionTimestamp" in metadata}
+
+
+def finished(one: Document, released: Container[ZoneKey], *, adopts: bool) -> Document:
+    """Return a ledger object after the restore. An item that was left over only after the review stays as it is."""
+    staying = (
+        item for item in ledgers.items(one) if not (ledgers.is_left_over(item) and ledgers.owner(item) in released)
+    )
+    annotations = dict(ledgers.annotations(one))
+    if adopts and one["kind"] == "ZoneUnit":
+        annotations[RESTORE_ANNOTATION] = "adopt-matching"
+    elif ledgers.is_in_review(one):
+        del annotations[RESTORE_ANNOTATION]
+    spec = one["spec"] | {"recordSets": [*map(_confirmed, staying)]}
+    return one | {"metadata": one["metadata"] | {"annotations": annotations}, "spec": spec}
+
+
+def _confirmed(item: Document) -> Document:
+    if not ledgers.is_unconfirmed(item) or ledgers.is_left_over(item):
+        return item
+    return item | {"restored": item["restored"] | {"confirmed": True}}
+
+
+def _write(cluster: Cluster, one: Document, released: Container[ZoneKey], *, adopts: bool) -> bool:
+    """Return False if a controller wrote the object at the same time."""
+    try:
+        live = cluster.request("GET", ledgers.path(one)).document
+        cluster.request("PUT", ledgers.path(one), finished(live, released, adopts=adopts))
+    except RequestError as error:
+        if error.status not in {CONFLICT, NOT_FOUND}:
+            raise
+        return error.status == NOT_FOUND
+    return True

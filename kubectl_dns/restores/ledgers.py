@@ -1,0 +1,100 @@
+"""Reads the ledgers of Zones, as plain JSON."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+
+from kubectl_dns import claims
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import Cluster, collection
+from libdnsapi.api.names import RESTORE_ANNOTATION
+
+RESOURCES = {"ZoneUnit": "zoneunits", "ZoneUnitSlice": "zoneunitslices"}
+REVIEW = "review"
+
+
+@dataclass(frozen=True, slots=True)
+class Ledger:
+    """A ZoneUnit with its slices."""
+
+    unit: Document
+    slices: Sequence[Document]
+
+    @property
+    def key(self) -> ZoneKey:
+        """The key of the ZoneUnit and of its Zone."""
+        return claims.key_of(self.unit)
+
+    @property
+    def objects(self) -> tuple[Document, ...]:
+        """The ZoneUnit, then the slices."""
+        return self.unit, *self.slices
+
+    @property
+    def domains(self) -> dict[ZoneKey, str]:
+        """The domain, by the Zone's key."""
+        return {self.key: self.unit["spec"]["zone"]["domainName"]}
+
+    def pairs(self) -> Iterator[tuple[Document, Document]]:
+        """Yield each item with its entry, which may be empty."""
+        for one in self.objects:
+            entries = {owner(entry): entry for entry in (one.get("status") or {}).get("recordSets") or ()}
+            yield from ((item, entries.get(owner(item), {})) for item in items(one))
+
+    def as_claim(self, item: Document) -> Document:
+        """Return an item in the form of a RecordSet, to be shown like one."""
+        namespace, name = owner(item)
+        spec = {**item, "zoneRef": self.unit["spec"]["zone"]["ref"]}
+        return {"kind": "RecordSet", "metadata": {"namespace": namespace, "name": name}, "spec": spec}
+
+
+def read(cluster: Cluster, namespace: str) -> list[Ledger]:
+    """Return the ledgers of a namespace, or all if it is ""."""
+    return grouped([one for resource in RESOURCES.values() for one in claims.requested(cluster, resource, namespace)])
+
+
+def grouped(objects: Iterable[Document]) -> list[Ledger]:
+    """Return the ledgers that these objects form. A slice without its ZoneUnit is left out."""
+    units, slices = [], defaultdict[ZoneKey, list[Document]](list)
+    for one in objects:
+        if one["kind"] == "ZoneUnit":
+            units.append(one)
+        else:
+            slices[one["metadata"]["namespace"], one["spec"]["zoneUnitRef"]["name"]].append(one)
+    return [Ledger(unit, slices[claims.key_of(unit)]) for unit in units]
+
+
+def path(one: Document) -> str:
+    """Return the address of a ledger object at the API server."""
+    namespace, name = claims.key_of(one)
+    return f"{collection(RESOURCES[one['kind']], namespace)}/{name}"
+
+
+def annotations(one: Document) -> dict[str, str]:
+    """Return the annotations of an object."""
+    return one["metadata"].get("annotations") or {}
+
+
+def is_in_review(one: Document) -> bool:
+    """Return True for a ZoneUnit that writes nothing until its restore is finished."""
+    return annotations(one).get(RESTORE_ANNOTATION) == REVIEW
+
+
+def items(one: Document) -> list[Document]:
+    """Return the items of a ledger object."""
+    return one["spec"].get("recordSets") or []
+
+
+def owner(item: Document) -> ZoneKey:
+    """Return the key of the RecordSet of an item or entry."""
+    return item["recordSetNamespace"], item["recordSetName"]
+
+
+def is_unconfirmed(item: Document) -> bool:
+    """Return True if only a backup asks for this item."""
+    return "restored" in item and not item["restored"]["confirmed"]
+
+
+def is_left_over(item: Document) -> bool:
+    """Return True for an item without a RecordSet, and for a deletion that only a backup asks for."""
+    return is_unconfirmed(item) if item.get("deletionRequested") else bool(item.get("orphaned"))

@@ -1,0 +1,128 @@
+"""Lists what the end of a restore would change. The provider's controller has compared; this only reads its results."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from kubectl_dns import claims
+from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.cluster import Cluster, conditions
+from kubectl_dns.restores import ledgers
+from kubectl_dns.restores.ledgers import Ledger
+from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api.names import RESTORED_ANNOTATION
+from libdnsapi.api.reasons import Reason
+
+_COMPARED = {
+    Reason.PROGRAMMED,
+    Reason.PROVIDER_CHANGE_DEFERRED,
+    Reason.PROVIDER_CONFLICT,
+    Reason.PROVIDER_INVALID_REQUEST,
+    Reason.EXTERNAL_RESOURCE_MISMATCH,
+    Reason.EXTERNAL_RESOURCE_NOT_FOUND,
+    Reason.EXTERNAL_RESOURCE_NOT_MARKED,
+}
+
+
+class Row(NamedTuple):
+    """One record set. `action` is write, delete, release or leave."""
+
+    action: str
+    record: ClaimedRecord
+    note: str
+
+
+@dataclass(frozen=True, slots=True)
+class Review:
+    """A ledger that needs the operator, with its Zone and RecordSets."""
+
+    ledger: Ledger
+    zone: Document | None
+    record_sets: Mapping[ZoneKey, Document]
+
+    @property
+    def lacks_zone(self) -> bool:
+        """True if the controllers wait for the Zone."""
+        return self.zone is None and "deletionTimestamp" not in self.ledger.unit["metadata"]
+
+    @property
+    def is_complete(self) -> bool:
+        """True if the controllers have seen all objects, and have compared each item with the provider."""
+        seen = all(map(_is_observed, (*self.ledger.objects, *self.record_sets.values())))
+        return seen and all(self._is_compared(item, entry) for item, entry in self.ledger.pairs())
+
+    def rows(self) -> Iterator[Row]:
+        """Yield all record sets that are not simply live."""
+        placed = set()
+        for item, entry in self.ledger.pairs():
+            placed.add(ledgers.owner(item) if not item.get("deletionRequested") else None)
+            if found := self._ending(item) or _change(item, _programmed(entry)):
+                yield Row(found[0], claims.record(self.ledger.as_claim(item), self.ledger.domains), found[1])
+        for key, claim in self.record_sets.items():
+            if key not in placed and "deletionTimestamp" not in claim["metadata"]:
+                yield self._outside(claim)
+
+    def is_released(self, item: Document) -> bool:
+        """Return True if an item leaves the ledger, and its record stays."""
+        return ledgers.is_left_over(item) or (ledgers.is_unconfirmed(item) and self._is_deleted(item))
+
+    def _is_deleted(self, item: Document) -> bool:
+        """Core requests a deletion only once it waits for no successor and no permission."""
+        claim = self.record_sets.get(ledgers.owner(item))
+        return bool(item.get("deletionRequested") or (claim and "deletionTimestamp" in claim["metadata"]))
+
+    def _ending(self, item: Document) -> tuple[str, str] | None:
+        if self.is_released(item):
+            why = "does not exist" if item.get("orphaned") else "was deleted, perhaps with Retain"
+            return "release", f"Its RecordSet {why}. The provider keeps what it has."
+        return ("delete", "Its RecordSet was deleted.") if self._is_deleted(item) else None
+
+    def _outside(self, claim: Document) -> Row:
+        record, said = claims.record(claim, self.ledger.domains), conditions(claim).get(ConditionType.ACCEPTED, {})
+        freed = (item["name"] for item, _ in self.ledger.pairs() if self._ending(item))
+        if said.get("status") != ConditionStatus.FALSE or claim["spec"]["name"] in freed:
+            return Row("write", record, "It waits for its name. It is then published like any new RecordSet.")
+        return Row("leave", record, said.get("message", ""))
+
+    def _is_compared(self, item: Document, entry: Document) -> bool:
+        claim = self.record_sets.get(ledgers.owner(item))
+        if claim is None or self._is_deleted(item):
+            return bool(item.get("kept") or self._ending(item))
+        is_refused = conditions(claim).get(ConditionType.ACCEPTED, {}).get("status") == ConditionStatus.FALSE
+        said = _programmed(entry)
+        is_current = said.get("observedGeneration") == claim["metadata"]["generation"]
+        return is_refused or claims.is_preview(claim) or (is_current and said.get("reason") in _COMPARED)
+
+
+def read(cluster: Cluster, namespace: str) -> list[Review]:
+    """Return the ledgers of a namespace ("" for all) that need the operator."""
+    found = [one for one in ledgers.read(cluster, namespace) if _is_unfinished(one)]
+    record_sets = defaultdict[ZoneKey, dict[ZoneKey, Document]](dict)
+    for claim in cluster.list("recordsets") if found else ():
+        record_sets[claims.zone_of(claim)][claims.key_of(claim)] = claim
+    return [Review(one, cluster.find("zones", one.key), record_sets[one.key]) for one in found]
+
+
+def _is_unfinished(ledger: Ledger) -> bool:
+    waiting = (ledgers.is_left_over(item) or ledgers.is_unconfirmed(item) for item, _ in ledger.pairs())
+    return ledgers.is_in_review(ledger.unit) or any(waiting)
+
+
+def _is_observed(one: Document) -> bool:
+    metadata = one["metadata"]
+    is_marked = ledgers.annotations(one).get(RESTORED_ANNOTATION, metadata["uid"]) == metadata["uid"]
+    return bool(is_marked and (one.get("status") or {}).get("observedGeneration") == metadata["generation"])
+
+
+def _programmed(entry: Document) -> Document:
+    return conditions({"status": entry}).get(ConditionType.PROGRAMMED, {})
+
+
+def _change(item: Document, said: Document) -> tuple[str, str] | None:
+    if item.get("kept") or said.get("status") == ConditionStatus.TRUE:
+        return None
+    may_write = item.get("allowed", True) or (ledgers.is_unconfirmed(item) and item.get("observedGeneration"))
+    is_written = may_write and said.get("reason") == Reason.PROVIDER_CHANGE_DEFERRED
+    return "write" if is_written else "leave", said.get("message", "")
