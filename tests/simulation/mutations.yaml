@@ -47,6 +47,50 @@
   new: last=True
   provider: route53-gitops
 
+# Restores
+- rule: The engine leaves a restored ledger alone until core has marked it
+  story: test_a_restore_with_kubectl_writes_nothing
+  function: engine.reconciler:_waits_for_core
+  old: each.from_backup
+  new: 'False'
+  provider: route53-restores
+- rule: A restored mark proves only known content
+  story: test_a_restored_mark_does_not_cover_a_strangers_record
+  function: engine.plan._ownership:_is_proven_again
+  old: ' and has_known_content(item, observed, context)'
+  new: ''
+  provider: route53-restores
+- rule: A restored RecordSet confirms nothing
+  story: test_a_restore_with_velero_writes_nothing
+  function: core.plan.restores:_is_of_today
+  old: return is_edited
+  new: return True
+  provider: restores
+- rule: A restored deletion is held
+  story: test_a_restore_with_velero_writes_nothing
+  function: engine.plan.sending:_case
+  old: if item.is_unconfirmed
+  new: if False
+  provider: restores
+- rule: A restored confirmation does not count
+  story: test_a_confirmation_from_the_backup_deletes_nothing
+  function: engine.plan._restores:without_saved_consent
+  old: '"deletion_guard": guard, '
+  new: ''
+  provider: route53-restores
+- rule: A restored deletion is held also for a successor
+  story: test_a_successor_does_not_replace_a_record_that_was_kept_since_the_backup
+  function: engine.plan.sending:_removal
+  old: item.is_unconfirmed
+  new: 'False'
+  provider: route53-restores
+- rule: A restored ledger writes nothing during its review
+  story: test_the_review_holds_an_old_record_set_that_had_no_item
+  function: ledger._restores:is_in_review
+  old: '"review"'
+  new: '"never"'
+  provider: route53-restores
+
 # The stored intent
 - rule: The intent is stored before the call
   seed: 3

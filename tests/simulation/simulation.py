@@ -6,6 +6,7 @@ from typing import Self
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject
 from tests.simulation.actors.azure import Azure
+from tests.simulation.actors.backups import Backups
 from tests.simulation.actors.bridge import Bridge
 from tests.simulation.actors.child import Child
 from tests.simulation.actors.external_dns import ExternalDns
@@ -31,6 +32,7 @@ class Cluster:
         self.provider, self.machine = FaultyProvider(world), Machine(world)
         self.external_dns, self.child, self.bridge = ExternalDns(world), Child(world), Bridge(world)
         self.gitops, self.time = GitOps(world, self.tenants), stage
+        self.backups = Backups(world, stage)
 
     @property
     def claims(self) -> list[str]:

@@ -8,6 +8,7 @@ from tests.simulation.authors.edits import EditsAuthor
 from tests.simulation.authors.gitops import GitOpsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
 from tests.simulation.authors.networks import NetworksAuthor
+from tests.simulation.authors.restores import RestoresAuthor
 from tests.simulation.authors.rules import RulesAuthor
 from tests.simulation.authors.sharing import SharingAuthor
 from tests.simulation.sources.authors import ChildAuthor, PipelinesAuthor, RoutingAuthor, SourcesAuthor
@@ -30,4 +31,6 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "sources-groups": ("route53", RoutingAuthor),
     "sources-pipelines": ("route53", PipelinesAuthor),
     "sources-child": ("route53", ChildAuthor),
+    "route53-restores": ("route53", RestoresAuthor),
+    "restores": (("cloudflare", "rfc2136", "google", "azure"), RestoresAuthor),
 }

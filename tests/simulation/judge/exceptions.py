@@ -34,6 +34,9 @@ class Excuse(Enum):
     ADJUSTED_TTL = "A webhook provider may store another TTL; a warning then has to say so."
     SPLIT_TEXT = "Nobody can know beforehand that a webhook provider splits a text."
     OLD_CONTENT_UNKNOWN = "The history has what we read; a provider that does not compare may have had something else."
+    EQUAL_AFTER_RESTORE = (
+        "A backup cannot tell a stranger's record from ours if it has the saved or the wanted content."
+    )
     REPORT_AFTER_NEXT_CALL = "A status about one change can be stored just after the next call."
     CHANGE_IN_TWO_STEPS = "Without atomic batches, a name is empty between a deletion and the creation that follows."
 

@@ -1,0 +1,132 @@
+"""An operator who makes a backup, loses the cluster later, and restores it. The manifests are those of today."""
+
+from kubectl_dns.restores import finishing, ledgers, loading
+from kubectl_dns.restores.review import Review
+from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
+from libdnsapi.api.meta import ObjectKey, ResourceType
+from tests.simulation.judge.objects import Document, condition
+from tests.simulation.judge.restores import RestoreJudge
+from tests.simulation.world.world import ZONE, Stage, World
+
+LEDGER, CLAIMS = (ZONE_UNITS, ZONE_UNIT_SLICES), (ZONES, RECORD_SETS)
+Store = dict[ResourceType, dict[ObjectKey, Document]]
+
+
+class Backups:
+    """A story has one restore. The ways:
+
+    - "kubectl": the ledger without its generations, by `kubectl create` and `kubectl replace`.
+    - "command": `kubectl dns restore FILE`.
+    - "velero": the ledger with its status as it was saved, the Zone and the live RecordSets; "velero-all": all of them.
+    - "etcd": everything exactly as it was, then `kubectl dns restore --in-cluster`.
+    """
+
+    def __init__(self, world: World, stage: Stage) -> None:
+        self._world, self._api, self._stage = world, world.api, stage
+        self._saved: Store = {}
+        self._today: Store = {}
+
+    def back_up(self) -> None:
+        self._saved = self._read(*LEDGER, *CLAIMS)
+
+    def restore(self, way: str, *, core_after: float = 1, engine_after: float = 1) -> None:
+        if not self._saved.get(ZONE_UNITS) or self._today:
+            return
+        self._lose_cluster()
+        self._world.processes["core"].kill(core_after)
+        self._world.processes["engine"].kill(engine_after)
+        for kind in (*LEDGER, *CLAIMS, ZONE_HISTORIES):
+            for key in self._api.keys(kind):
+                self._api.drop(kind, key)
+        for kind, documents in self._saved.items():
+            for document in documents.values():
+                self._put_back(way, kind, document)
+        if way == "kubectl":
+            self.apply_manifests()
+
+    def apply_manifests(self) -> None:
+        """Bring today's Zone and RecordSets to the cluster, and prune the others."""
+        world, api = self._world, self._api
+        for kind, documents in self._today.items():
+            for key in set(api.keys(kind)) - documents.keys():
+                world.delete(kind, key)
+            for key, document in documents.items():
+                found = api.read(kind, key) or {"metadata": {"name": key.name}}
+                metadata = found["metadata"] | {"annotations": document["metadata"].get("annotations", {})}
+                body = found | {"metadata": metadata, "spec": document["spec"]}
+                if "uid" not in metadata:
+                    world.run(api.create(kind, key.namespace, body))
+                elif "deletionTimestamp" not in metadata:
+                    world.run(api.replace(kind, key, body))
+
+    def finish(self) -> None:
+        """Do what `kubectl dns restore --yes` does. Like the command, wait until the list is complete."""
+        world, api = self._world, self._api
+        if not self._today:
+            return
+        for _ in range(15):
+            if (review := self._review()).is_complete:
+                break
+            world.wait(60)
+        else:
+            self._stage.judges[0].broken("It ends", "the list of changes is never complete")
+        world.annotate(ZONES, ZONE, "keep-records", ",".join(sorted(finishing.deleted_uids(review))) or None)
+        world.wait(30)
+        for kind in reversed(LEDGER):
+            for key in api.keys(kind):
+                if found := api.read(kind, key):
+                    body = finishing.finished(found, finishing.left_over(review), adopts=False)
+                    world.run(api.replace(kind, key, body))
+
+    def _review(self) -> Review:
+        (ledger,) = ledgers.grouped(each for found in self._read(*LEDGER).values() for each in found.values())
+        return Review(ledger, self._api.read(ZONES, ZONE), self._read(RECORD_SETS)[RECORD_SETS])
+
+    def _lose_cluster(self) -> None:
+        """Wait for calls that are on their way. From then on, another judge decides."""
+        world, old = self._world, self._world.judge
+        world.network.accidents.clear()
+        world.wait(max(0, world.network.works_again_at - world.zone.now) + 120)
+        self._today = {
+            kind: {key: each for key, each in documents.items() if "deletionTimestamp" not in each["metadata"]}
+            for kind, documents in self._read(*CLAIMS).items()
+        }
+        saved = [each for kind in LEDGER for each in self._saved[kind].values()]
+        new = RestoreJudge(old, saved, self._today[RECORD_SETS].values())
+        self._stage.judges[:], self._api.watchers[:] = [new], [new.object_changed]
+        world.zone.logs[world.network] = new
+
+    def _put_back(self, way: str, kind: ResourceType, document: Document) -> None:
+        if way in {"command", "etcd"} and kind in LEDGER:
+            document["metadata"]["annotations"] = ledgers.annotations(document) | loading.first_annotations(document)
+        if way == "etcd":
+            self._api.seed(kind, document)
+        elif kind in LEDGER:
+            status = document.get("status", {})
+            self._create(kind, document, _without_generations(status) if way == "kubectl" else status)
+        elif way.startswith("velero") and (kind is ZONES or way == "velero-all" or _is_live(document)):
+            self._create(kind, document, {})
+
+    def _create(self, kind: ResourceType, document: Document, status: Document) -> None:
+        """Keep what Velero keeps of the metadata (`resetMetadata` in its pkg/restore/restore.go)."""
+        kept = ("namespace", "name", "labels", "annotations", "finalizers")
+        metadata = {name: value for name, value in document["metadata"].items() if name in kept}
+        self._api.seed(kind, document | {"metadata": metadata, "status": status})
+
+    def _read(self, *kinds: ResourceType) -> Store:
+        return {kind: {key: self._api.read(kind, key) for key in self._api.keys(kind)} for kind in kinds}
+
+
+def _is_live(claim: Document) -> bool:
+    said = condition(claim.get("status", {}), "Programmed")
+    return said["status"] == "True" and said["observedGeneration"] == claim["metadata"]["generation"]
+
+
+def _without_generations(part: object) -> object:
+    if isinstance(part, dict):
+        return {name: _without_generations(value) for name, value in part.items() if name != "observedGeneration"}
+    return [*map(_without_generations, part)] if isinstance(part, list) else part

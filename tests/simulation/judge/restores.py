@@ -1,0 +1,134 @@
+"""Judges a restored cluster. It knows what the backup lacks: today's manifests, and whose each record was at the loss.
+
+It also judges a stranger's later write, but only at a record that is live again.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+
+from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.judge.judge import BrokenPromiseError, Judge
+from tests.simulation.judge.objects import Content, Document, condition
+from tests.simulation.judge.ownership import changed_keys, content
+from tests.simulation.world.records import DOMAIN, Key, Record, Records, at
+from tests.simulation.world.zone import Write
+
+
+class RestoreJudge:
+    """Takes the place of the cluster's judge. `saved` are the ledger objects of the backup."""
+
+    def __init__(self, old: Judge, saved: list[Document], today: Iterable[Document]) -> None:
+        self.zone, self.networks, self.objects, self.last_write = old.zone, old.networks, old.objects, 0.0
+        self._records, self._ours = old.ownership.records, set(old.ownership.writable)
+        self._today = {_name(claim): claim for claim in today}
+        items = [item for ledger in saved for item in ledger["spec"].get("recordSets", ())]
+        self._saved = {(_key(item), _content(item)) for item in items}
+        self._wanted: dict[Key, set[Content]] = defaultdict(set)
+        for claim in self._today.values():
+            self._wanted[_key(claim["spec"])].add(_content(claim["spec"]))
+        self._must_be_live = {name for name in _live_in(saved) if self._is_still_live(name)}
+        self._claims: dict[str, Document] = {}
+        self._deleted: set[Key] = set()
+        """Today's RecordSets that were deleted after the restore."""
+        self._old_tokens, self._is_confirmed = {"", *old.objects.confirmed}, False
+        self._findings: list[tuple[str, str]] = []
+
+    def broken(self, promise: str, what: str) -> None:
+        self._findings.append((promise, f"at {self.objects.now:.2f} s, after the restore, {what}"))
+
+    def check(self) -> None:
+        if self._findings:
+            raise BrokenPromiseError(*self._findings[0])
+
+    def check_end(self) -> None:
+        for name, claim in self._claims.items():
+            if _is_programmed(claim):
+                self._check_status(claim)
+            elif name in self._must_be_live and not _is_deleted(claim):
+                self.broken("It ends", f"{name} was live in the backup and at the loss, and is not live again")
+        if self._claims and self._deleted and all(map(_is_deleted, self._claims.values())):
+            self.broken("It ends", f"{min(self._claims)} is still being deleted")
+        self.check()
+
+    def read(self, shown: Records, names: Collection[str] | None) -> None:
+        """Reads change nothing."""
+
+    def written(self, write: Write) -> None:
+        self._records, self.last_write = write.after, self.objects.now
+        if not write.ours:
+            live = {_key(claim["spec"]) for claim in self._claims.values() if _is_programmed(claim)}
+            new = set(write.after.values()) - set(write.before.values())
+            self._ours.update(each.id for each in new if Excuse.DRIFT.covers(each.key in live))
+            return
+        for key in changed_keys(write):
+            before, after = at(write.before, key), at(write.after, key)
+            removed, added = set(before) - set(after), set(after) - set(before)
+            if any(each.id not in self._ours for each in removed) and not self._looks_like_ours(key, before):
+                self.broken("Strangers are safe", f"a stranger's record was changed or deleted: {before}")
+            if added and not any(content(added) <= each for each in self._wanted[key]):
+                self.broken("One owner", f"no manifest of today asks for {after}")
+            is_edit = key in write.creates or content(after) in self._wanted[key]
+            if not (is_edit or key in self._deleted or self._is_confirmed):
+                self.broken("Every deletion was asked for", f"nobody asked for the deletion of {key} today")
+            self._ours.update(each.id for each in after)
+
+    def object_changed(self, kind: str, event: str, document: Document) -> None:
+        if kind == "Zone":
+            token = document["metadata"].get("annotations", {}).get("dns.appthrust.io/confirm-deletions", "")
+            self._is_confirmed |= token not in self._old_tokens
+        if kind != "RecordSet":
+            return
+        name, self.last_write = _name(document), self.objects.now
+        before = self._claims.pop(name, document)
+        if event != "DELETED":
+            self._claims[name] = document
+        if name in self._today and _is_deleted(document) and not _is_deleted(before):
+            self._deleted.add(_key(document["spec"]))
+        if _is_programmed(document) and not _is_programmed(before):
+            self._check_status(document)
+
+    def _check_status(self, claim: Document) -> None:
+        there = at(self._records, _key(claim["spec"]))
+        if content(there) != _content(claim["spec"]):
+            self.broken("The status is true", f"{_name(claim)} is Programmed, and the provider has {there}")
+
+    def _looks_like_ours(self, key: Key, records: list[Record]) -> bool:
+        found = content(records)
+        return Excuse.EQUAL_AFTER_RESTORE.covers((key, found) in self._saved or found in self._wanted[key])
+
+    def _is_still_live(self, name: str) -> bool:
+        claim = self._today.get(name)
+        if claim is None or not _is_programmed(claim):
+            return False
+        is_accepted = condition(claim["status"], "Accepted")["status"] == "True"
+        return is_accepted and content(at(self._records, _key(claim["spec"]))) == _content(claim["spec"])
+
+
+def _live_in(ledgers: list[Document]) -> set[str]:
+    items = (item for ledger in ledgers for item in ledger["spec"].get("recordSets", ()))
+    entries = (entry for ledger in ledgers for entry in ledger.get("status", {}).get("recordSets", ()))
+    name = "{recordSetNamespace}/{recordSetName}".format_map
+    live = {name(entry) for entry in entries if condition(entry, "Programmed")["status"] == "True"}
+    return live & {name(item) for item in items if not item.get("deletionRequested")}
+
+
+def _is_programmed(claim: Document) -> bool:
+    said = condition(claim.get("status", {}), "Programmed")
+    return said["status"] == "True" and said["observedGeneration"] == claim["metadata"]["generation"]
+
+
+def _is_deleted(claim: Document) -> bool:
+    return "deletionTimestamp" in claim["metadata"]
+
+
+def _name(claim: Document) -> str:
+    return "{namespace}/{name}".format_map(claim["metadata"])
+
+
+def _key(spec: Document) -> Key:
+    return Key(f"{spec['name']}.{DOMAIN}", spec["type"])
+
+
+def _content(spec: Document) -> Content:
+    body = spec[spec["type"].lower()]
+    return frozenset((spec["ttl"], value) for value in body.get("addresses") or body.get("values") or [body["target"]])
