@@ -12,7 +12,7 @@ from datetime import timedelta
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import NEEDS_DELEGATION_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.reasons import Reason, WarningReason
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.waits import Wait
 from sources_controller.pipelines.delegation import delegates, is_above
@@ -47,6 +47,15 @@ def parents_of(name: str, child: ZonePlacement, existing: Sequence[RecordSet], w
         found.zones += [parent] if gets_it else []
         found.findings += [_undelegated(name, parent, child.zone, in_both=gets_it)] if delegated is False else []
     return found
+
+
+def is_taken_above(child: ZonePlacement, existing: Sequence[RecordSet]) -> bool:
+    """Return True if others own a name in a Zone that still answers for it. They must get it in the child too."""
+    pipeline = child.pipeline.key
+    parents = (zone for zone in _above(child) if not delegates(zone, child.zone))
+    own = [one for zone in parents for one in standing_in(pipeline, zone.key, existing)]
+    lost = (any(each.reason == Reason.RECORD_SET_CONFLICT for each in one.status.conditions) for one in own)
+    return bool(own) and all(lost) and not standing_in(pipeline, child.zone.key, existing)
 
 
 def needs_delegation(child: ZonePlacement, existing: Sequence[RecordSet]) -> bool:

@@ -808,6 +808,30 @@
   old: ' or not adapter.watch_seen'
   new: ''
   provider: sources
+- rule: A name stays in the parent until the child is delegated
+  story: test_a_name_that_gets_an_undelegated_zone_answers_all_the_time
+  function: sources.pipelines.delegation:delegates
+  old: report.leads_to(child.name_servers)
+  new: 'True'
+  provider: sources-child
+- rule: A record stays for an object that waits for its address
+  story: test_a_name_has_its_grace_time_while_a_new_ingress_waits_for_its_address
+  function: sources.records.plan:_stays_for_heirs
+  old: wait in snapshot.waited
+  new: 'True'
+  provider: sources
+- rule: A record of a pipeline that never deletes outlives its namespace
+  story: test_a_kept_record_stays_when_its_zone_is_deleted_and_retained
+  function: core.plan.retention:outlives_namespace
+  old: facts.namespace_deleting
+  new: 'False'
+  provider: sources-pipelines
+- rule: The API server is asked whether a namespace ends
+  story: test_a_record_outlives_its_namespace_although_core_hears_late_of_that_and_the_engine_is_down
+  function: core.namespace_checks:confirm_namespaces
+  old: in names
+  new: in ()
+  provider: sources-pipelines
 - rule: Records stay for the grace time
   seed: 7
   function: sources.objects.grace:Grace._end

@@ -132,3 +132,18 @@ async def test_a_name_that_moves_to_the_pipeline_of_an_undelegated_child_keeps_i
 
     delegate(name.world, SERVERS)
     assert await zones_after(name) == [CHILD]
+
+
+async def test_a_namespace_that_has_lost_the_name_in_the_parent_does_not_take_it_in_the_child(name: OneName) -> None:
+    await publish(name)
+    rival = load_balancer("www.shop.example.com", ip="192.0.2.9")
+    rival["metadata"]["namespace"] = "default"
+    name.world.put(SERVICES, rival)
+    await name.run()
+
+    name.world.zone("shop.example.com")
+    await name.run()
+    add_child(name.world)
+    await name.run()
+
+    assert sorted(name.world.records()) == ["apps/www A", "apps/www.shop A", "default/www.shop A"]

@@ -1,0 +1,119 @@
+"""Stories about records that the sources keep: they outlive objects and namespaces, and yield without a gap."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+import pytest
+
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
+from tests.simulation.sources.simulation import SourcesSimulation
+
+WEB, NEXT, MOVED = "Ingress/team-a/web", "Ingress/team-a/next", "Ingress/team-b/web"
+ANSWERS = {"one": ["192.0.2.1"], "two": ["192.0.2.2", "192.0.2.3"], "host": ["lb.example.net"]}
+
+
+@contextmanager
+def published(policy: str = "upsert-only", **spec: object) -> Iterator[SourcesSimulation]:
+    """The judge sees each write. The long end of a story is left to the random ones."""
+    s = SourcesSimulation("route53", pipeline="cluster", policy=policy)
+    try:
+        s.pipeline.apply(**spec)
+        s.teams.apply(WEB)
+        s.time.wait(60)
+        yield s
+    finally:
+        s.time.close()
+
+
+def after(s: SourcesSimulation, seconds: int) -> tuple[list[str], list[str]]:
+    """Return the answer, which must never be empty meanwhile, and the namespaces of the RecordSets."""
+    for _ in range(seconds):
+        s.time.wait(1)
+        assert s.answer("www")
+    return s.answer("www"), [key.namespace for key in s.world.api.keys(RECORD_SETS)]
+
+
+@pytest.mark.parametrize("balancer", ["two", "host"])
+@pytest.mark.parametrize("ends", [False, True])
+def test_a_name_follows_to_another_namespace_after_the_grace_time(balancer: str, *, ends: bool) -> None:
+    with published(namespaceHandover=True) as s:
+        s.teams.apply(MOVED, balancer=balancer)
+        s.time.wait(100)
+        s.teams.delete_namespace("team-a") if ends else s.teams.delete(WEB)
+        assert after(s, 290)[0] == ANSWERS["one"]
+        assert after(s, 100) == (ANSWERS[balancer], ["team-b"])
+
+
+@pytest.mark.parametrize(("policy", "handover"), [("upsert-only", None), ("create-only", True)])
+def test_a_name_does_not_follow_without_the_field_or_under_create_only(policy: str, *, handover: bool | None) -> None:
+    with published(policy, namespaceHandover=handover) as s:
+        s.teams.move(WEB, MOVED, balancer="two")
+        assert after(s, 360) == (ANSWERS["one"], ["team-a", "team-b"])
+        s.teams.delete_namespace("team-a")
+        assert after(s, 360) == (ANSWERS["one"], ["team-b"])
+
+
+def test_a_record_set_without_an_object_yields_at_once_in_its_own_namespace() -> None:
+    with published() as s:
+        s.teams.move(WEB, NEXT, balancer="host")
+        assert after(s, 90) == (ANSWERS["host"], ["team-a"])
+
+
+def test_a_record_whose_successor_is_blocked_stays_and_blocks_the_end_of_no_namespace() -> None:
+    with published(namespaceHandover=True) as s:
+        s.stranger.write("put", "www", "TXT")
+        s.teams.move(WEB, MOVED, balancer="host")
+        after(s, 360)
+        s.teams.delete_namespace("team-a")
+        s.teams.delete_namespace("team-b")
+        assert after(s, 60) == (ANSWERS["one"], [])
+
+
+@pytest.mark.parametrize(
+    ("policy", "balancer", "answer"),
+    [("upsert-only", "two", "two"), ("upsert-only", "host", "host"), ("create-only", "two", "one")],
+)
+def test_a_namespace_that_returns_finds_its_record(policy: str, balancer: str, answer: str) -> None:
+    with published(policy) as s:
+        s.teams.delete_namespace("team-a")
+        assert after(s, 30) == (ANSWERS["one"], [])
+        s.teams.apply(WEB, balancer=balancer)
+        assert after(s, 90) == (ANSWERS[answer], ["team-a"])
+
+
+def test_a_record_outlives_its_namespace_although_core_hears_late_of_that_and_the_engine_is_down() -> None:
+    with published("sync") as s:
+        s.pipeline.apply(policy="create-only")
+        s.time.wait(30)
+        s.machine.delay_watch("core", "Namespace", 100)
+        s.machine.kill("engine", down_for=40)
+        s.teams.delete_namespace("team-a", records_first=True)
+        meanwhile = after(s, 30)
+        assert meanwhile == after(s, 120) == (ANSWERS["one"], [])
+
+
+def test_a_kept_record_stays_when_its_zone_is_deleted_and_retained() -> None:
+    with published() as s:
+        s.teams.delete_namespace("team-a")
+        s.world.delete(ZONES, *s.world.api.keys(ZONES))
+        assert (after(s, 90), s.world.api.keys(ZONES)) == ((ANSWERS["one"], []), [])
+
+
+def test_deleting_the_record_set_by_hand_deletes_the_record() -> None:
+    with published() as s:
+        s.teams.delete(WEB)
+        assert after(s, 30) == (ANSWERS["one"], ["team-a"])
+        s.teams.delete_record_sets("www")
+        s.time.wait(60)
+        assert s.answer("www") == []
+
+
+def test_a_name_that_gets_an_undelegated_zone_answers_all_the_time() -> None:
+    with published("sync") as s:
+        s.teams.apply(NEXT, hosts="www.sub")
+        s.time.wait(60)
+        s.stranger.create_child()
+        s.pipeline.add_zones()
+        s.time.wait(400)
+        assert s.answer("www.sub") == ANSWERS["one"]
