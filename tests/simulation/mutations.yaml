@@ -495,7 +495,6 @@
   new: 'False or '
   provider: route53
 - rule: No member joins a stranger's group
-  seed: 4
   function: engine.plan._groups:refuse_joining
   old: if theirs is None or
   new: if True or

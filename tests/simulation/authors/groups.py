@@ -33,7 +33,7 @@ class GroupsAuthor(Author):
             yield step("tenants.delete", str(self.one(*losers)))
         group = [each for each in objects.claims.values() if self._is_in_group(each) and not each.deleting]
         members = [each for each in group if each.key.member]
-        plan = self.one(None, None, None, None, self._convert, self._edit_all, self._edit_all)
+        plan = self.one(None, None, None, None, self._convert, self._edit_all, self._edit_all, self._shift)
         if plan is None or not group:
             yield from super()._events(objects)
             return
@@ -61,6 +61,21 @@ class GroupsAuthor(Author):
         for place, claim in enumerate(members):
             routing = {} if only_ttl else {policy: SETTINGS[policy][(place ^ shift) % 3]}
             yield step("tenants.route", str(claim), ttl=ttl, **routing)
+
+    def _shift(self, members: list[Claim]) -> Iterator[Step]:
+        """Move the traffic of a group with a standby to a new member or to the standby, which may be refused."""
+        policy, active, idle = self.one(("weight", 100, 0), ("failover", "Primary", "Secondary"))
+        main, standby, new = (f"{self._namespace}/{self._name}-{self._type.lower()}-{each}" for each in MEMBERS)
+        present = set(map(str, members))
+        for claim, setting in ((main, active), (standby, idle)):
+            yield step("tenants.route" if claim in present else "tenants.join", claim, ttl=300, **{policy: setting})
+        others = present - {main, standby} if members else {self._claim}
+        yield from (step("tenants.delete", each) for each in sorted(others))
+        yield step("time.wait", 60)
+        wanted = {policy: active} | self.one({}, *[{"healthCheckID": MISSING_CHECK}] * 2)
+        replacement = step("tenants.join", new, **wanted), step("tenants.delete", main)
+        swap = step("tenants.route", standby, **wanted), step("tenants.route", main, **{policy: idle})
+        yield from self.one(replacement, replacement, swap)
 
     def _routing(self, member: str) -> dict[str, object]:
         policy = self.one(*[self._policy] * 9, self.one(*POLICIES))
