@@ -48,7 +48,7 @@ class DelegationChecks:
             for key in await self._ledgers.delegating(parent.key, name):
                 with suppress(NotFoundError):
                     observe_claim(self._caches.record_sets, key, await self._client.get(RECORD_SETS, key))
-        if awaited(child, parent_claims(self._caches, child)) is not None:
+        if awaited(child, self._caches.units.fitting(child.key), parent_claims(self._caches, child)) is not None:
             raise ConflictError(409, "Conflict", f"Zone {child.key} has a delegation that the cache did not show")
 
 

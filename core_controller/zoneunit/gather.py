@@ -11,6 +11,7 @@ from core_controller.zoneunit.delegations import parent_claims, parent_zones
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import VisibleZone
 from core_controller.zoneunit.plan.child_zones import child_servers, placed_servers
+from core_controller.zoneunit.plan.shared_children import is_shared
 from core_controller.zoneunit.plan.zone_acceptance import keeps
 from core_controller.zoneunit.snapshot import (
     ChildZone,
@@ -144,14 +145,15 @@ class CoreGatherer:
         return ChildZone(domain, zone, ends=zone is not None and is_deleted and self._is_emptied(zone))
 
     def _is_emptied(self, zone: Zone) -> bool:
-        """Return whether a Zone has a ledger in which none of its claims has an item."""
+        """Return whether a Zone has a ledger in which none of its claims has an item, and no other cluster uses it."""
         try:
             require_whole_ledger(self._caches.slices, zone.key)
             unit = self._caches.units.get(zone.key)
         except UndecodableError:
             return False
         entries = LedgerEntries(self._caches, zone.key)
-        return unit is not None and keeps(unit, zone) and not self._holders(zone.key, entries)
+        is_empty = unit is not None and keeps(unit, zone) and not self._holders(zone.key, entries)
+        return is_empty and is_shared(zone, unit) is False
 
     def _other_zones(self, groups: Iterable[NameGroup]) -> dict[ObjectKey, Zone]:
         seen = [facts.visibility for group in groups for facts in group.claims]

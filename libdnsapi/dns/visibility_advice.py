@@ -52,7 +52,8 @@ def abandoned_advice(mine: Published, domain: str) -> Advice:
     """Return the warning about a delegation whose Zone no longer exists."""
     message = (
         f"{fqdn(mine.name, domain)} is still delegated to the name servers of a deleted Zone. Anyone who gets a zone "
-        "on these servers can take over the name. Delete this RecordSet, or enter the new zone's name servers."
+        "on these servers can take over the name. If a zone for this name is still in use, enter its name servers. "
+        "Otherwise delete this RecordSet."
     )
     return Advice(WarningReason.DELEGATION_OUTDATED, message)
 

@@ -577,8 +577,14 @@
 - rule: New VPCs are added first
   story: test_a_vpc_stays_while_its_replacement_is_refused
   function: engine.plan._networks:difference
-  old: '[] if additions else '
+  old: '[] if additions or missing else '
   new: '[] if False else '
+  provider: route53
+- rule: An authorized VPC is not added yet
+  story: test_a_vpc_stays_until_the_other_account_has_associated_its_replacement
+  function: engine.plan._networks:difference
+  old: ' or missing else'
+  new: ' else'
   provider: route53
 - rule: A VPC is stored before it is added
   seed: 1
@@ -633,6 +639,18 @@
   function: core.plan.withdrawals:awaited
   old: if is_true(
   new: if True or is_true(
+  provider: route53
+- rule: A withdrawal waits for the provider's word on sharing
+  story: test_a_child_that_was_just_shared_keeps_its_delegation
+  function: core.plan.shared_children:is_shared
+  old: None if is_served and
+  new: None if False and
+  provider: route53
+- rule: A deleted child's tags are read for the word on sharing
+  story: test_a_child_that_was_just_shared_keeps_its_delegation
+  function: engine._zone_calls:see_sharing
+  old: if is_new and
+  new: if False and
   provider: route53
 - rule: The delegation to a deleted child is withdrawn
   seed: 3

@@ -729,6 +729,10 @@ spec:
                     maxItems: 500
                     type: array
                     description: The delegations of the Zones below a public zone; core copies them to the Zone.
+                  shared:
+                    type: boolean
+                    description: True if other clusters use the zone. Core then keeps its delegation when the Zone
+                      is deleted.
                 type: object
               recordSets:
                 description: Results for the record sets of this object.

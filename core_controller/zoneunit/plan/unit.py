@@ -122,8 +122,8 @@ def waiting_verdict(snapshot: UnitSnapshot) -> Verdict | None:
     if zone.metadata.deleting and snapshot.holders:
         return pending(_remaining(snapshot))
     if zone.metadata.deleting:
-        parent = awaited(zone, snapshot.parents) if unit is not None else None
-        return pending(waiting_message(parent)) if parent is not None else None
+        parent = awaited(zone, unit, snapshot.parents) if unit is not None else None
+        return pending(waiting_message(zone, unit, parent)) if parent is not None else None
     if unit is None or not unit.metadata.deleting:
         return None
     message = f"ZoneUnit {snapshot.key} was deleted while its Zone still exists."
@@ -153,7 +153,7 @@ def deletion_actions(snapshot: UnitSnapshot) -> tuple[Action, ...]:
     if zone is not None and not keeps(unit, zone):
         released = _unit_release(snapshot) if unit.metadata.deleting else ()
         return (*emptied, *_zone_release(zone, unplaced=False), *released)
-    if zone is not None and awaited(zone, snapshot.parents) is not None:
+    if zone is not None and awaited(zone, unit, snapshot.parents) is not None:
         return emptied
     if unit.metadata.deleting:
         return (*emptied, *_unit_release(snapshot))

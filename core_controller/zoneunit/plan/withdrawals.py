@@ -2,7 +2,8 @@
 
 Whoever gets a zone on the name servers of a deleted one can answer for a name that is still delegated to them. The
 order is: the child's RecordSets go, the parent's item is marked as deleted, the provider deletes the NS record, and
-only then the child's ledger is deleted. The delegating RecordSet stays and waits for a new child.
+only then the child's ledger is deleted. The delegating RecordSet stays and waits for a new child. A zone that
+other clusters use is not deleted, and keeps its delegation.
 """
 
 from collections.abc import Iterable
@@ -12,10 +13,12 @@ from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState, wi
 from core_controller.zoneunit.plan.ownership import leaving, newest_places
 from core_controller.zoneunit.plan.projection import removal
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate, fate_in
+from core_controller.zoneunit.plan.shared_children import is_shared
 from core_controller.zoneunit.snapshot import ClaimFacts, ParentClaim, PlacedItem
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
@@ -46,9 +49,9 @@ def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> 
     return ClaimDecision(facts, verdict, marked, finalizers, programmed=removal(reported))
 
 
-def awaited(child: Zone, parents: Iterable[ParentClaim]) -> ParentClaim | None:
+def awaited(child: Zone, unit: ZoneUnit | None, parents: Iterable[ParentClaim]) -> ParentClaim | None:
     """Return the first delegation that the ledger of a deleted Zone waits for, or None."""
-    if is_true(child.metadata.annotations.get(IGNORE_DELEGATIONS_ANNOTATION)):
+    if is_true(child.metadata.annotations.get(IGNORE_DELEGATIONS_ANNOTATION)) or is_shared(child, unit):
         return None
     return next((parent for parent in parents if _delegates(parent, child)), None)
 
@@ -65,10 +68,12 @@ def _delegates(parent: ParentClaim, child: Zone) -> bool:
     return points_at(claim, place.item, child) and not (is_leaving and place.is_clean)
 
 
-def waiting_message(parent: ParentClaim) -> str:
+def waiting_message(child: Zone, unit: ZoneUnit | None, parent: ParentClaim) -> str:
     """Return what a deleted Zone says while it waits for a delegation."""
     zone = parent.zone
-    if zone.status.paused is not None:
+    if is_shared(child, unit) is None:
+        cause = "The controller of this Zone's provider must first report whether other clusters use the zone."
+    elif zone.status.paused is not None:
         cause = f"The parent Zone {zone.key} is paused."
     elif zone.status.held_deletions is not None:
         cause = f"Deletions in the parent Zone {zone.key} wait for a confirmation."

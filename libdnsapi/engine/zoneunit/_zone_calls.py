@@ -2,11 +2,13 @@
 
 from dataclasses import replace
 
+from libdnsapi.api.conditions import ConditionType
 from libdnsapi.engine.adapter import Network, NetworkAction, Service, ZonePolicy
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.zoneunit._network_memory import NetworkMemory
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from libdnsapi.engine.zoneunit.plan.actions import ChangeNetwork
+from libdnsapi.engine.zoneunit.plan.work import zone_condition
 from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot
 from libdnsapi.engine.zoneunit.state import UnitState
 
@@ -20,6 +22,14 @@ async def is_shared_now(zone_id: str, snapshot: ZoneSnapshot, memory: ZoneMemory
             why = f"nothing is removed until the tags show that the {snapshot.dialect.words.zone} is not shared"
             raise replace(error, message=f"{why}: {error.message}") from None
     return memory.sight().is_shared
+
+
+async def see_sharing(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
+    """Read the tags for a new generation of the Zone. It may be the deletion, and core then relies on the status."""
+    said = zone_condition(snapshot, ConditionType.ACCEPTED)
+    is_new = said is not None and said.generation != snapshot.zone_generation
+    if is_new and snapshot.dialect.traits.tags_zones and memory.tags is not None:
+        memory.tags_read(await service.tags(memory.zone_id))
 
 
 async def see_networks(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:

@@ -11,7 +11,7 @@ from collections.abc import Callable
 
 from libdnsapi.engine.adapter import Priority, Service
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.zoneunit._zone_calls import see_networks
+from libdnsapi.engine.zoneunit._zone_calls import see_networks, see_sharing
 from libdnsapi.engine.zoneunit.dirty_names import at_names
 from libdnsapi.engine.zoneunit.ledger import share
 from libdnsapi.engine.zoneunit.listing import RecordListing
@@ -58,6 +58,7 @@ class Observer:
         step = await _see_zone(snapshot, memory, service)
         memory.zone_decided(managed=isinstance(step, Managed) and bool(snapshot.state.zone_id))
         if memory.within:
+            await see_sharing(snapshot, memory, service)
             await self._read_content(snapshot, memory, service)
             await see_networks(snapshot, memory, service)
 

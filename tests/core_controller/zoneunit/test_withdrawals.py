@@ -8,6 +8,7 @@ import pytest
 from core_controller.zoneunit.snapshot import LedgerLimits
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.names import (
@@ -85,6 +86,26 @@ async def test_a_deleted_child_stays_delegated_while_it_has_record_sets() -> Non
     await world.settle()
     assert (servers(world), words(world, NS)) == (FIRST, PROGRAMMED)
     await world.delete(RECORD_SETS, INSIDE)
+    await world.settle()
+    assert (is_gone(world), is_published(world)) == (True, False)
+
+
+async def test_a_deleted_child_stays_delegated_until_its_provider_has_seen_the_deletion() -> None:
+    world = await delegated()
+    world.provider.ignored.add(CHILD)
+    await world.delete(ZONES, CHILD)
+    await world.settle()
+    assert (is_published(world), "whether other clusters use the zone" in waits_for(world)) == (True, True)
+    world.provider.ignored.clear()
+    await world.settle()
+    assert (is_gone(world), is_published(world)) == (True, False)
+
+
+async def test_a_child_that_core_refuses_waits_for_no_new_answer_of_its_provider() -> None:
+    world = await delegated()
+    for key in world.api.keys(ZONE_CLASSES):
+        await world.edit(ZONE_CLASSES, key, {"spec": {"allowedZones": {"domainNames": ["other.test"]}}})
+    await world.delete(ZONES, CHILD)
     await world.settle()
     assert (is_gone(world), is_published(world)) == (True, False)
 

@@ -5,6 +5,7 @@ import re
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import SHARED_TAG
 from tests.simulation.world.records import CHILD_DOMAIN
 from tests.simulation.world.world import CLASS, ZONE, World
 
@@ -27,6 +28,11 @@ class Child:
 
     def delete(self) -> None:
         self._world.delete(ZONES, CHILD)
+
+    def share(self) -> None:
+        """Have another cluster set the tag for shared zones."""
+        if self._zone.id:
+            self._zone.tag(self._zone.tags | {SHARED_TAG: "true"})
 
     def lose_hosted_zone(self) -> None:
         """Have a stranger delete the child's hosted zone."""

@@ -45,7 +45,8 @@ class DelegationJudge:
             self._shown.add(_plain(document.get("status", {}).get("nameServers", ())))
         else:
             return kind == "ZoneUnit" and spec["zone"]["domainName"] == CHILD_DOMAIN
-        self._may_withdraw |= "deletionTimestamp" in document["metadata"]
+        is_needed = kind == "Zone" and self.zone.shared_at < inf
+        self._may_withdraw |= "deletionTimestamp" in document["metadata"] and not is_needed
         return True
 
     def parent_read(self, shown: Records, *, in_doubt: bool) -> None:
@@ -72,9 +73,9 @@ class DelegationJudge:
         if any("deletionTimestamp" in each["metadata"] for each in (child, self._claim) if each):
             self._broken("It ends", f"a deletion waits: {child.get('status')}, {said}")
         elif not (child and self._claim):
-            if self.servers:
+            if self.servers and not (self._claim and self.zone.shared_at < inf):
                 self._broken("No orphan", f"the parent still delegates to {self.servers}")
-            elif said["status"] == "True":
+            elif not self.servers and said["status"] == "True":
                 self._broken("The status is true", "the delegation is Programmed without a record")
         elif self._child.id and (self.servers != self._child.name_servers or said["status"] != "True"):
             self._broken("It ends", f"the parent delegates to {self.servers}, not {self._child.name_servers}: {said}")

@@ -65,7 +65,7 @@ class NetworkJudge:
         elif not lists:
             self._broken("Every deletion was asked for", f"{vpc} was removed, but the class lists it")
         elif not any(
-            each - {FOREIGN_VPC} <= {*self._shown, *self._zone.vpcs, *self._removable - {WRONG_VPC}} for each in lists
+            each <= {*self._shown, *self._zone.vpcs, *self._removable - {WRONG_VPC, FOREIGN_VPC}} for each in lists
         ):
             self._broken("No gap", f"{vpc} was removed before the listed VPCs were added")
         self._note_missing()
@@ -82,7 +82,7 @@ class NetworkJudge:
         if missing := listed - present - {WRONG_VPC, *self._zone.authorized}:
             self._broken("It ends", f"{missing} is listed, but neither associated nor authorized")
         left = self._ours & {*present, *self._zone.authorized} - listed
-        if left and WRONG_VPC not in listed and not self._judge.may_be_shared:
+        if left and not self.has_problem and not self._judge.may_be_shared:
             self._broken("No orphan", f"{left} is no longer listed, but it stays")
 
     def _note_missing(self) -> None:

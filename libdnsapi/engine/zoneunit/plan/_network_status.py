@@ -28,7 +28,7 @@ class Difference(NamedTuple):
     awaited: tuple[Network, ...]
     """Authorized networks that their accounts have not associated yet."""
     kept: tuple[Network, ...]
-    """Our networks that the class no longer lists. They stay until the additions succeed, or if they are the last."""
+    """Our networks that the class no longer lists. They stay until all listed ones are associated."""
 
 
 def network_condition(snapshot: ZoneSnapshot, sight: NetworkSight, found: Difference) -> ConditionValue | None:
@@ -59,8 +59,7 @@ def _problems(snapshot: ZoneSnapshot, sight: NetworkSight, found: Difference) ->
     elif found.changes:
         yield Reason.PROVIDER_CHANGE_PENDING, f"The {word}s of the {snapshot.dialect.words.zone} are being changed."
     if found.kept:
-        why = "the new ones are added" if found.changes else f"the {snapshot.dialect.words.zone} has another one"
-        yield Reason.PROVIDER_CHANGE_PENDING, f"Keeping {named(snapshot, found.kept)} until {why}."
+        yield Reason.PROVIDER_CHANGE_PENDING, f"Keeping {named(snapshot, found.kept)} until the new ones are added."
     if found.awaited:
         yield Reason.PROVIDER_CHANGE_PENDING, _awaited(snapshot, found.awaited)
 

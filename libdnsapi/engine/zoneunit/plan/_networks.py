@@ -1,7 +1,7 @@
 """The networks of a private zone: add those of its class, then remove those that we added earlier.
 
 A network is stored in the state before the call that adds it, and only stored networks are removed. A round makes one
-call, so records never wait for a long list.
+call, so records never wait for a long list. An authorized network counts as added once its account has associated it.
 """
 
 from collections.abc import Iterable
@@ -56,7 +56,7 @@ def difference(policy: ZonePolicy, zone: ProviderZone, authorized: frozenset[Net
     ]
     revoked = [network for network in map(Network.of, state.authorizations) if network not in policy.authorized]
     unlisted = [network for network in map(Network.of, state.networks) if network in present and network not in listed]
-    going = [] if additions else unlisted[: max(len(present) - 1, 0)]
+    going = [] if additions or missing else unlisted[: max(len(present) - 1, 0)]
     steps = (
         *additions,
         *((NetworkAction.REVOKE, network) for network in revoked),

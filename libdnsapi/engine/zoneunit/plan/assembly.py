@@ -13,7 +13,7 @@ from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan.actions import Plan, StatusPlan, ZoneOutcome
 from libdnsapi.engine.zoneunit.plan.aggregate import aggregate
 from libdnsapi.engine.zoneunit.plan.unmanaged import keeps_programmed
-from libdnsapi.engine.zoneunit.plan.work import ZoneWork, zone_condition
+from libdnsapi.engine.zoneunit.plan.work import ZoneWork, is_shared, zone_condition
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Observation, RetryAfter, ZoneSnapshot, earliest
 
 LASTING = 3
@@ -67,7 +67,7 @@ def assemble(
         for key, result in work.items.items()
         if key in snapshot.items and not outcomes.says_nothing_new(snapshot.items[key], result)
     }
-    zone = replace(zone, private=_is_private(snapshot, work))
+    zone = replace(zone, private=_is_private(snapshot, work), shared=_is_shared(snapshot, observation))
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
     total = aggregate(zone, programmed, snapshot.unsteady(news), news, snapshot.unit.metadata.generation, work.in_bulk)
     return Plan(
@@ -87,6 +87,14 @@ def _is_private(snapshot: ZoneSnapshot, work: ZoneWork) -> bool | None:
     if work.state.zone_id:
         return work.state.private
     return snapshot.wants_private if isinstance(snapshot.parameters, ZonePolicy) else None
+
+
+def _is_shared(snapshot: ZoneSnapshot, observation: Observation) -> bool | None:
+    """Return True if other clusters use the unit's zone. None until its tags are read."""
+    sight = observation.zone
+    if sight.missing:
+        return False
+    return is_shared(snapshot, sight) or (None if sight.tags is None else False)
 
 
 def _parameters_at(snapshot: ZoneSnapshot) -> datetime | None:

@@ -31,7 +31,11 @@ def unit_status(unit: ZoneUnit, plan: StatusPlan, generation: int, now: datetime
     state = plan.state.to_state()
     if state:
         status["provider"] = {"state": state}
-    status["zone"] = {**_zone_status(old.zone or ZoneTargetStatus(), plan, now), **_markers(unit, plan)}
+    status["zone"] = {
+        **_zone_status(old.zone or ZoneTargetStatus(), plan, now),
+        **_markers(unit, plan),
+        **_shared(unit, plan),
+    }
     status["recordSets"] = item_statuses(unit.spec.record_sets, old.record_sets, plan.items, now)
     return status
 
@@ -128,6 +132,12 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
 def _children(old: ZoneTargetStatus, plan: StatusPlan) -> JsonObject:
     children = old.child_zones if plan.zone.children is None else plan.zone.children
     return {"childZones": [child.to_json() for child in children]} if children else {}
+
+
+def _shared(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
+    was_shared = unit.status.zone is not None and unit.status.zone.shared
+    stays = was_shared and (plan.zone.shared is None or unit.metadata.deleting)
+    return {"shared": True} if stays or plan.zone.shared else {}
 
 
 def _markers(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:

@@ -56,7 +56,13 @@ def previewed(snapshot: ZoneSnapshot) -> bool:
 
 
 def is_shared(snapshot: ZoneSnapshot, sight: ZoneSight) -> bool:
-    """Return True if the zone has the tag for shared zones, or its class is about to set it."""
+    """Return True if the zone has the tag for shared zones, or its class is about to set it.
+
+    A unit that was deleted as a shared one stays so, because core has left its delegation in place.
+    """
+    unit = snapshot.unit
+    if unit.metadata.deleting and unit.status.zone is not None and unit.status.zone.shared:
+        return True
     policy = snapshot.parameters
     return sight.is_shared or (isinstance(policy, ZonePolicy) and is_true(policy.tags.get(api_names.SHARED_TAG)))
 

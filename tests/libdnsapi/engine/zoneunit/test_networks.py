@@ -52,7 +52,7 @@ async def test_the_last_vpc_stays_until_there_is_another() -> None:
     world.list_vpcs(THEIRS, zoneCreationPolicy="Deny")
     await world.run()
     assert "DisassociateVPCFromHostedZone" not in world.writes()
-    assert "Keeping VPC vpc-1 (eu-central-1) until the hosted zone has another one." in world.said()
+    assert "Keeping VPC vpc-1 (eu-central-1) until the new ones are added." in world.said()
     world.hosted.vpcs.append(THEIRS)
     await world.pass_time(HOUR)
     assert (world.hosted.vpcs, world.condition().is_true) == ([THEIRS], True)

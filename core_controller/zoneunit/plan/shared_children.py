@@ -1,0 +1,26 @@
+"""Whether other clusters still use the zone of a deleted child Zone. If they do, its delegation stays.
+
+Only the provider's controller can know. A deletion gives the Zone a new generation, for which that controller looks
+again.
+"""
+
+from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.names import ZONEUNIT_FINALIZER
+
+
+def is_shared(child: Zone, unit: ZoneUnit | None) -> bool | None:
+    """Return the provider's answer for a deleted Zone, or None while that is still to come."""
+    if unit is None or unit.status.zone is None:
+        return False
+    is_served = any(each != ZONEUNIT_FINALIZER for each in unit.metadata.finalizers) and not unit.metadata.deleting
+    return None if is_served and _is_behind(child, unit) else bool(unit.status.zone.shared)
+
+
+def _is_behind(child: Zone, unit: ZoneUnit) -> bool:
+    """Return True if a newer answer will come. None comes for a refused Zone, which the ledger does not follow."""
+    if unit.spec.zone.observed_generation == child.metadata.generation:
+        return unit.status.observed_generation != unit.metadata.generation
+    accepted = find_condition(child.status.conditions, ConditionType.ACCEPTED)
+    return accepted is not None and accepted.is_true
