@@ -83,7 +83,7 @@ class Bridge:
     def reject_edits(self, seconds: float) -> None:
         """Fail to write the new content of each edit. The next try may come much later."""
         zone = self._world.zone
-        self._server.rejects_edits_until = zone.now + seconds
+        self._server.rejects_edits = zone.now, zone.now + seconds
         zone.clock.loop.call_later(seconds, zone.out_of_order, seconds + 5 * RETRY)
 
     def raise_ttls(self, minimum: int) -> None:

@@ -58,8 +58,8 @@ class SimulatedBridge:
         """Until when successors of another type fail, and whether that happens without an error."""
         self.rejected: list[tuple[float, Key]] = []
         """When a change began whose successor failed."""
-        self.rejects_edits_until = -inf
-        """Until when the new content of an edit fails."""
+        self.rejects_edits = inf, -inf
+        """From when until when the new content of an edit fails."""
         self.failed_edits: list[tuple[float, list[Key]]] = []
         """When a change began, and the record sets that its failed call had emptied for an edit."""
         self.txt: str | None = None
@@ -173,7 +173,7 @@ class SimulatedBridge:
             yield from _delete(key, records)
         for entry in (*changes.get("create", ()), *changes.get("updateNew", ())):
             key = _key(entry)
-            is_refused = self._zone.is_refused(key.name) or (key in edited and began < self.rejects_edits_until)
+            is_refused = self._zone.is_refused(key.name) or self._is_rejected_edit(key, began)
             if (is_refused and (began, key) not in self.returned) or self._zone.obstacle(records, key):
                 self.failed_edits.append((began, [each for each in edited if not at(records, each)]))
                 raise FailedError
@@ -188,6 +188,11 @@ class SimulatedBridge:
             yield from self._put(entry, records)
         for entry in changes.get("delete", ()):
             yield from _delete(_key(entry), records)
+
+    def _is_rejected_edit(self, key: Key, began: float) -> bool:
+        """The new content also fails when it comes again as a creation."""
+        since, until = self.rejects_edits
+        return began < until and any(time >= since and each == key for time, each in self.deletions)
 
     def _put(self, entry: Json, records: Records) -> Iterator[None]:
         key, ttl = _key(entry), entry["recordTTL"]
