@@ -254,11 +254,11 @@
   new: if False and (
   provider: route53
 - rule: A successor that is blocked late keeps all records that it would replace
-  story: test_a_record_that_stays_and_blocks_a_cname_keeps_the_others_that_the_cname_would_replace
+  story: test_a_member_that_stays_and_blocks_a_cname_keeps_the_text_that_the_cname_would_replace
   function: engine.plan._successors:wait_for_successors
   old: 'if len(draft.creates) < created:'
   new: 'if False:'
-  provider: rfc2136
+  provider: route53
 - rule: Core keeps a record for a successor that it refuses
   seed: 9
   function: core.plan.successors:wait_for_refused

@@ -110,6 +110,23 @@ def test_no_weight_changes_while_the_other_half_of_the_shift_is_refused() -> Non
         assert members(s) == {"blue": (300, 90), "green": (300, 10)}
 
 
+def test_a_member_that_stays_and_blocks_a_cname_keeps_the_text_that_the_cname_would_replace() -> None:
+    with Simulation("route53") as s:
+        s.tenants.join(BLUE, weight=1)
+        s.time.wait(90)
+        s.tenants.join(GREEN, weight=1, healthCheckID=MISSING_CHECK)
+        s.tenants.delete(BLUE)
+        s.time.wait(10)
+        s.tenants.create("team-a", "www", "TXT")  # it shares a slice with the CNAME, so it leaves before green does
+        s.time.wait(60)
+        s.tenants.create("team-a", "www", "CNAME")
+        s.tenants.delete(GREEN)
+        s.time.wait(20)
+        s.tenants.delete("team-a/www-txt")
+        s.time.wait(90)
+        assert [each.key.type for each in s.world.zone.records.values()] == ["CNAME"]
+
+
 def test_the_last_member_stays_for_a_simple_record_set_when_a_refused_member_is_retained() -> None:
     with Simulation("route53") as s:
         s.tenants.join(BLUE, weight=1)
