@@ -5,6 +5,8 @@ from typing import Self
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject
+from tests.simulation.actors.account import AccountHolder
+from tests.simulation.actors.admin import Admin
 from tests.simulation.actors.azure import Azure
 from tests.simulation.actors.backups import Backups
 from tests.simulation.actors.bridge import Bridge
@@ -33,6 +35,7 @@ class Cluster:
         self.external_dns, self.child, self.bridge = ExternalDns(world), Child(world), Bridge(world)
         self.gitops, self.time = GitOps(world, self.tenants), stage
         self.backups = Backups(world, stage)
+        self.account, self.admin = AccountHolder(world), Admin(world)
 
     @property
     def claims(self) -> list[str]:

@@ -11,6 +11,7 @@ from tests.simulation.authors.networks import NetworksAuthor
 from tests.simulation.authors.restores import RestoresAuthor
 from tests.simulation.authors.rules import RulesAuthor
 from tests.simulation.authors.sharing import SharingAuthor
+from tests.simulation.authors.sight import BridgeSightAuthor, SightAuthor
 from tests.simulation.sources.authors import ChildAuthor, PipelinesAuthor, RoutingAuthor, SourcesAuthor
 from tests.simulation.world.providers import PROVIDERS
 
@@ -33,4 +34,6 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "sources-child": ("route53", ChildAuthor),
     "route53-restores": ("route53", RestoresAuthor),
     "restores": (("cloudflare", "rfc2136", "google", "azure"), RestoresAuthor),
+    **{f"{each}-unseen": (each, SightAuthor) for each in ("route53", "cloudflare", "rfc2136", "google", "azure")},
+    "bridge-unseen": ("bridge", BridgeSightAuthor),
 }

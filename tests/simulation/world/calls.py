@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from math import inf, nextafter
 from typing import TypeVar
 
+from libdnsapi.engine.errors import Failure, ServiceError
 from tests.simulation.world.network import Network
 from tests.simulation.world.records import Key, Records
 from tests.simulation.world.zone import Log, Write, Zone
@@ -25,11 +26,11 @@ class Calls:
 
     async def ask(self, answer: Callable[[], T]) -> T:
         """Make a call that changes nothing."""
-        return await self.network.send("read", _awaitable(answer))
+        return await self.network.send("read", self._request(answer))
 
     async def tell(self, act: Callable[[], T]) -> T:
         """Make a call that changes something."""
-        return await self.network.send("write", _awaitable(act))
+        return await self.network.send("write", self._request(act))
 
     async def change(
         self,
@@ -65,9 +66,10 @@ class Calls:
 
         return await self.tell(act)
 
+    def _request(self, function: Callable[[], T]) -> Callable[[], Awaitable[T]]:
+        async def call() -> T:
+            if self.zone.is_hidden:
+                raise ServiceError(Failure.NO_SUCH_ZONE, "no such zone")
+            return function()
 
-def _awaitable(function: Callable[[], T]) -> Callable[[], Awaitable[T]]:
-    async def call() -> T:
-        return function()
-
-    return call
+        return call

@@ -13,8 +13,8 @@ from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.settings import EngineSettings
 from libdnsapi.runtime.events import Event
 from libdnsapi.runtime.manager import Manager
-from libdnsapi.testing.interceptor import Interceptor
 from libdnsapi.testing.world import ACCOUNTS, NAMES, PlainParameters
+from tests.simulation.world.accounts import Accounts
 from tests.simulation.world.cluster import ApiServer, Connection
 from tests.simulation.world.network import Network, Route
 
@@ -80,7 +80,7 @@ def assemble_core(manager: Manager) -> None:
 
 def assemble_engine(provider_name: str, dialect: Dialect, connect: Callable[[], Service], manager: Manager) -> None:
     """Add the controller of zones. Classes and identities are accepted from the start."""
-    assemble_instance(CONTROLLER_NAME, provider_name, dialect, Interceptor(connect()), manager)
+    assemble_instance(CONTROLLER_NAME, provider_name, dialect, Accounts(connect()), manager)
 
 
 def assemble_instance(name: str, provider_name: str, dialect: Dialect, adapter: object, manager: Manager) -> None:

@@ -88,6 +88,8 @@ class Zone:
     """Record sets in one page of a list, at Route 53 and Google."""
     empty_until: float = -inf
     """Until when a provider without a guard lists nothing."""
+    hidden_until: float = -inf
+    """Until when the provider denies that the zone exists."""
     last_written: Key = Key(f"www.{DOMAIN}", "A")  # noqa: RUF009 — immutable
     """A record set that our last call tried to change."""
     _lag: tuple[float, Records, int] = (0, {}, 0)
@@ -123,6 +125,10 @@ class Zone:
         if not self.lags:
             self._lag = self.now + seconds, self.records, self.version
             self.out_of_order(seconds)
+
+    @property
+    def is_hidden(self) -> bool:
+        return self.now < self.hidden_until
 
     @property
     def lags(self) -> bool:
