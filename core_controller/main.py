@@ -90,7 +90,7 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     payloads = Payloads(InterpretingEngine(), PatientConversions(conversions, manager.clock))
     gatherer = CoreGatherer(caches, payloads, settings.limits, statuses.newest)
     applier = CoreApplier(manager.client, caches, manager.recorder, statuses, manager.confirm_leadership)
-    reconciler = CoreReconciler(gatherer, applier, dirty, queue, manager.clock)
+    reconciler = CoreReconciler(gatherer, applier, dirty, queue, manager.clock, manager.client)
     manager.controller(CONTROLLER, reconciler, queue, workers=settings.workers)
     manager.controller(STATUS_CONTROLLER, statuses, status_queue, workers=settings.status_workers)
     manager.controller(COLLECTOR, mappers.collector, collector_queue)

@@ -9,9 +9,11 @@ from core_controller.zoneunit.pacing.limits import NAMES_A_PASS
 from core_controller.zoneunit.plan import UnitPlan, plan
 from core_controller.zoneunit.plan.actions import Action, WriteRecordSetStatus, WriteZoneStatus
 from core_controller.zoneunit.refusals import LedgerRefusedError, PartlyFailedError
+from core_controller.zoneunit.removed_kinds import with_removals
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.workqueue import WorkQueue
 
@@ -58,6 +60,7 @@ class CoreReconciler:
         dirty: DirtyNames,
         queue: WorkQueue[ObjectKey],
         clock: Clock,
+        client: Kubernetes,
     ) -> None:
         """Store the components of a pass."""
         self._gatherer = gatherer
@@ -65,12 +68,14 @@ class CoreReconciler:
         self._dirty = dirty
         self._queue = queue
         self._clock = clock
+        self._client = client
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Run one pass. If a write fails, raise its error and mark its names again, after all others."""
         now = self._take(key)
         try:
             snapshot = await self._gatherer.snapshot(key, now, self._clock.now())
+            snapshot = await with_removals(self._client, snapshot)
             decided = plan(snapshot)
             failed = await self._carry_out(key, snapshot, decided)
         except BaseException:

@@ -275,6 +275,12 @@ class UnitSnapshot:
     """True if this pass adds the fields that an earlier release did not write to settled statuses."""
     zone_unwritable: str = ""
     """The same as `unwritable` for the Zone's finalizer; empty if it could be written."""
+    removed: frozenset[str] = frozenset()
+    """The uids of the objects that are deleted because their CRD is."""
+
+    def is_removed(self, found: RecordSet | Zone | ZoneUnit | None) -> bool:
+        """Return whether an object is deleted because its CRD is."""
+        return found is not None and found.metadata.uid in self.removed
 
     @property
     def slices(self) -> tuple[ObjectUsage, ...]:

@@ -18,6 +18,10 @@ EXTERNALDNS, GATEWAY = "externaldns.k8s.io", "gateway.networking.k8s.io"
 EVENTS = ("events.k8s.io", "events", "create patch")
 FOLLOW = "list watch"
 READ_PATCH = "get list patch watch"
+DEFINITIONS = {
+    ("apiextensions.k8s.io", f"customresourcedefinitions/={kind}.{DNS}", "get")
+    for kind in ("recordsets", "zones", "zoneunits")
+}
 
 
 def leases(component: str) -> set[Right]:
@@ -26,6 +30,7 @@ def leases(component: str) -> set[Right]:
 
 EXPECTED: dict[str, set[Right]] = {
     "core": {
+        *DEFINITIONS,
         (DNS, "providers", FOLLOW),
         (DNS, "zoneclasses", FOLLOW),
         ("", "namespaces", FOLLOW),
@@ -41,6 +46,7 @@ EXPECTED: dict[str, set[Right]] = {
     },
     "core in dns-system": leases("core"),
     "route53": {
+        *DEFINITIONS,
         (DNS, "providers", FOLLOW),
         ("", "namespaces", FOLLOW),
         (DNS, "zones", FOLLOW),

@@ -28,6 +28,7 @@ from core_controller.zoneunit.plan.projection import (
     zone_status,
 )
 from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
+from core_controller.zoneunit.plan.removed_kinds import releases, without_removed
 from core_controller.zoneunit.plan.restores import is_restoring, marking_edits, trusts_ledger
 from core_controller.zoneunit.plan.unit import create_unit, deletion_actions, object_edits, unit_edits, waiting_verdict
 from core_controller.zoneunit.plan.zone_acceptance import accept_zone, keeps
@@ -52,6 +53,7 @@ Decided = list[tuple[NameGroup, ClaimDecision]]
 
 def plan(snapshot: UnitSnapshot) -> UnitPlan:
     """Return what this pass does. Equal input gives an equal plan; a settled unit gives an empty one."""
+    released, snapshot = tuple(releases(snapshot)), without_removed(snapshot)
     core = _core_verdict(snapshot)
     verdicts = _zone_verdicts(snapshot, core)
     placement = ItemPlacement(snapshot.key, snapshot.limits, {room.ref: room for room in snapshot.rooms})
@@ -60,6 +62,7 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
     ]
     edits = _merged((*unit_edits(snapshot, core), *placement.actions()))
     actions: tuple[Action, ...] = (
+        *released,
         *_zone_actions(snapshot, core),
         *(d.finalizers for _, d in decided if d.finalizers is not None),
         *edits,

@@ -31,7 +31,7 @@ class DeletionDecision(Enum):
 
 def fate(snapshot: UnitSnapshot, claim: RecordSet) -> DeletionDecision | Verdict:
     """Return whether a deleted claim's record set is deleted or retained, or a verdict if that is undecided."""
-    return fate_in(snapshot.key, snapshot.zone, claim)
+    return DeletionDecision.STAYS if snapshot.is_removed(claim) else fate_in(snapshot.key, snapshot.zone, claim)
 
 
 def fate_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> DeletionDecision | Verdict:

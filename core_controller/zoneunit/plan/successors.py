@@ -109,7 +109,7 @@ def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem, group: Name
     It may not if its namespace, Zone or child Zone is being deleted, or if it has no record.
     """
     snapshot = name.snapshot
-    if facts.namespace_deleting or snapshot.zone is None or snapshot.zone.metadata.deleting:
+    if facts.namespace_deleting or (snapshot.zone is not None and snapshot.zone.metadata.deleting):
         return False
     if place.item is not None and child_ends(facts, place.item):
         return False

@@ -126,6 +126,15 @@ def waiting_verdict(snapshot: UnitSnapshot) -> Verdict | None:
         return pending(waiting_message(zone, unit, parent)) if parent is not None else None
     if unit is None or not unit.metadata.deleting:
         return None
+    return _deleted_ledger(snapshot)
+
+
+def _deleted_ledger(snapshot: UnitSnapshot) -> Verdict:
+    if snapshot.is_removed(snapshot.unit):
+        return pending(
+            "The CRD of ZoneUnits is being deleted. Existing records stay published, new ones wait. To recover, see "
+            "docs/reference/edge-cases.md#a-crd-is-deleted."
+        )
     message = f"ZoneUnit {snapshot.key} was deleted while its Zone still exists."
     if not snapshot.holders:
         return pending(f"{message} A new one is created once it is gone.")
@@ -149,10 +158,10 @@ def deletion_actions(snapshot: UnitSnapshot) -> tuple[Action, ...]:
     zone, unit = snapshot.zone, snapshot.unit
     emptied = _emptied_slices(snapshot)
     if unit is None:
-        return (*emptied, *_ownerless_slices(snapshot), *_zone_release(zone, unplaced=True))
+        return (*emptied, *_ownerless_slices(snapshot), *zone_release(zone, unplaced=True))
     if zone is not None and not keeps(unit, zone):
         released = _unit_release(snapshot) if unit.metadata.deleting else ()
-        return (*emptied, *_zone_release(zone, unplaced=False), *released)
+        return (*emptied, *zone_release(zone, unplaced=False), *released)
     if zone is not None and awaited(zone, unit, snapshot.parents) is not None:
         return emptied
     if unit.metadata.deleting:
@@ -168,7 +177,8 @@ def _provider_holds(finalizers: tuple[str, ...]) -> bool:
     return any(f.endswith(PROVIDER_FINALIZER_SUFFIX) and f != ZONEUNIT_FINALIZER for f in finalizers)
 
 
-def _zone_release(zone: Zone | None, *, unplaced: bool) -> tuple[SetFinalizers, ...]:
+def zone_release(zone: Zone | None, *, unplaced: bool) -> tuple[SetFinalizers, ...]:
+    """Return the removal of core's finalizer from a deleted Zone; `unplaced`: no ledger was seen."""
     if zone is None or not zone.metadata.deleting or ZONE_FINALIZER not in zone.metadata.finalizers:
         return ()
     left = tuple(f for f in zone.metadata.finalizers if f != ZONE_FINALIZER)
@@ -182,6 +192,8 @@ def _unit_release(snapshot: UnitSnapshot) -> tuple[Action, ...]:
         return ()
     if zone is not None and snapshot.holders:
         return ()  # the records of live claims stay published
+    if zone is not None and not zone.metadata.deleting and snapshot.is_removed(unit):
+        return ()  # only the ledger knows which zone is this Zone's
     if snapshot.slices:
         return tuple(action for room in snapshot.slices for action in _slice_release(room))
     if ZONEUNIT_FINALIZER not in unit.metadata.finalizers:

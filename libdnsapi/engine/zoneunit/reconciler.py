@@ -17,6 +17,7 @@ from libdnsapi.engine.names import ControllerNames
 from libdnsapi.engine.parameters import ParametersSource
 from libdnsapi.engine.status import Recorder
 from libdnsapi.engine.zoneunit._dangling import DanglingRecords
+from libdnsapi.engine.zoneunit._removed_kinds import with_removals
 from libdnsapi.engine.zoneunit._two_lists import TwoLists
 from libdnsapi.engine.zoneunit.apply import Applier
 from libdnsapi.engine.zoneunit.gather import Gatherer
@@ -78,6 +79,7 @@ class ZoneUnitReconciler:
 
     def __init__(self, means: Dependencies, settings: ZoneUnitSettings) -> None:
         """Start without memory of any zone."""
+        self._kubernetes = means.kubernetes
         self._stores = means.stores
         self._services = means.services
         self._clock = means.clock
@@ -125,7 +127,7 @@ class ZoneUnitReconciler:
 
     async def _round(self, unit: ZoneUnit) -> tuple[Plan | None, bool]:
         memory = self._memory(unit)
-        snapshot = await self._gatherer.gather(unit, memory, self._clock.now())
+        snapshot = await self._gather(unit, memory, self._clock.now())
         if not in_scope(snapshot):
             self._dangling.note_unserved(snapshot)
             self._metrics.forget(unit.key)
@@ -133,7 +135,7 @@ class ZoneUnitReconciler:
         if _identity_is_looked_at_again(snapshot):
             return None, False
         if snapshot.foreign and await self._live_checks.renew(snapshot.foreign):
-            snapshot = await self._gatherer.gather(unit, memory, self._clock.now())
+            snapshot = await self._gather(unit, memory, self._clock.now())
         if _waits_for_core(snapshot):
             del self._memories[unit.key]  # after a restore of etcd, it is about another ledger with this uid
             return None, False
@@ -154,6 +156,10 @@ class ZoneUnitReconciler:
         self._metrics.note(snapshot, observation, plan)
         return plan, await self._applier.apply(snapshot, plan, memory, service)
 
+    async def _gather(self, unit: ZoneUnit, memory: ZoneMemory, now: datetime) -> ZoneSnapshot:
+        snapshot = await self._gatherer.gather(unit, memory, now)
+        return await with_removals(self._kubernetes, snapshot, self._stores.zones.digest(snapshot.zone_key))
+
     async def _newest(self, snapshot: ZoneSnapshot, memory: ZoneMemory) -> ZoneSnapshot:
         """Return the latest snapshot after the observation, which may have taken a while.
 
@@ -162,7 +168,7 @@ class ZoneUnitReconciler:
         unit, now = self._stores.units.get(snapshot.unit.key), self._clock.now()
         if unit is None or not self._gatherer.is_outdated(snapshot, memory):
             return replace(snapshot, now=now)
-        newest = await self._gatherer.gather(unit, memory, now)
+        newest = await self._gather(unit, memory, now)
         is_read = were_read(newest, snapshot, memory.records or {})
         return newest if is_read and _basis(newest) == _basis(snapshot) else replace(snapshot, now=now)
 

@@ -319,6 +319,10 @@ class ZoneSnapshot:
     """The ownership marks of `holder`."""
     zone_deleting: bool = False
     """True if the Zone is being deleted. Its ledger may still exist normally."""
+    kind_removed: bool = field(default=False, kw_only=True)
+    """True if the unit or its claims go with their CRD. The zone then stays, whatever the class says."""
+    unit_stays: bool = field(default=False, kw_only=True)
+    """True if the unit's CRD is being deleted, and the Zone still needs the unit."""
     live_claims: frozenset[ObjectKey] = frozenset()
     """Items whose RecordSet stays, or leaves its record behind. Set only if the unit is being deleted."""
     arrived_at: datetime | None = None

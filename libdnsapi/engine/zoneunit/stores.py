@@ -2,7 +2,8 @@
 
 import sys
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from datetime import datetime
 from typing import Any
 
 from libdnsapi.api.dns.provider import Provider
@@ -58,6 +59,8 @@ class Claim:
     """True if its record does not simply go with it: core keeps it, or waits for a valid deletion policy."""
     source: str = ""
     """The pipeline that made it, for the history."""
+    life: tuple[datetime | None, datetime | None] | None = field(default=None, compare=False, kw_only=True)
+    """If it is being deleted: when it was created, and when deleted."""
 
 
 def claim_of(key: ObjectKey, found: PartialObject) -> Claim:
@@ -67,7 +70,8 @@ def claim_of(key: ObjectKey, found: PartialObject) -> Claim:
     retains = metadata.annotations.get(DELETION_POLICY_ANNOTATION, "Delete") != "Delete"
     retains |= POLICY_ANNOTATION in metadata.annotations
     source = metadata.annotations.get(PIPELINE_ANNOTATION, "")[:_LONGEST_SOURCE]
-    return Claim(metadata.uid, metadata.deleting, retains, sys.intern(source))
+    life = (metadata.creation_timestamp, metadata.deletion_timestamp) if metadata.deleting else None
+    return Claim(metadata.uid, metadata.deleting, retains, sys.intern(source), life=life)
 
 
 Claims = SummaryStore[PartialObject, Claim]

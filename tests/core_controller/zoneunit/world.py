@@ -143,6 +143,7 @@ class World:
             self.dirty,
             self.queue,  # type: ignore[arg-type] - the queue's one method
             self.clock,
+            self.api,
         )
 
     def stores(self) -> list[tuple[ResourceType, Store]]:  # type: ignore[type-arg] - of every kind

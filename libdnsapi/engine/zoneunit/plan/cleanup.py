@@ -38,14 +38,17 @@ _BY_HAND = (
 
 
 def waits_for_claims(snapshot: ZoneSnapshot) -> bool:
-    """Return True if an item's record must stay for its RecordSet. The unit then works as usual."""
-    return any(key in snapshot.live_claims and not item.leaving for key, item in snapshot.items.items())
+    """Return True if the unit must stay for its Zone, or a record for its RecordSet. It then works as usual."""
+    return snapshot.unit_stays or any(
+        key in snapshot.live_claims and not item.leaving for key, item in snapshot.items.items()
+    )
 
 
 def deletes_zones(snapshot: ZoneSnapshot, sight: ZoneSight | None = None) -> bool:
     """Return True if the class deletes zones together with their Zones, and this zone is not known to be shared."""
     parameters = snapshot.parameters
-    return isinstance(parameters, ZonePolicy) and parameters.deletes and not is_shared(snapshot, sight or ZoneSight())
+    deletes = isinstance(parameters, ZonePolicy) and parameters.deletes and not snapshot.kind_removed
+    return deletes and not is_shared(snapshot, sight or ZoneSight())
 
 
 def clean_up(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork) -> Plan:
@@ -69,7 +72,7 @@ def retains_everything(snapshot: ZoneSnapshot) -> bool:
     """Return True if nothing must change at the provider: the zone stays, and no record set is being deleted."""
     retains = isinstance(snapshot.parameters, ZonePolicy) and not snapshot.parameters.deletes
     leaving = any(item.leaving and not item.facts.deletion_completed for item in snapshot.items.values())
-    return retains and bool(snapshot.state.zone_id) and not leaving
+    return (retains or snapshot.kind_removed) and bool(snapshot.state.zone_id) and not leaving
 
 
 def needs_provider(snapshot: ZoneSnapshot) -> bool:

@@ -14,6 +14,11 @@
 - apiGroups: [dns.appthrust.io]
   resources: [zones/status, recordsets/status]
   verbs: [patch]
+# An object that is deleted with its CRD deletes nothing in DNS.
+- apiGroups: [apiextensions.k8s.io]
+  resources: [customresourcedefinitions]
+  resourceNames: [recordsets.dns.appthrust.io, zones.dns.appthrust.io, zoneunits.dns.appthrust.io]
+  verbs: [get]
 # Ledgers: core writes their specs; their status is the provider's.
 - apiGroups: [dns.appthrust.io]
   resources: [zoneunits, zoneunitslices]

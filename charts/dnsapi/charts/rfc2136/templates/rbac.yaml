@@ -19,6 +19,11 @@
 - apiGroups: [dns.appthrust.io]
   resources: [zoneclasses/status]
   verbs: [update]
+# An object that is deleted with its CRD deletes nothing in DNS.
+- apiGroups: [apiextensions.k8s.io]
+  resources: [customresourcedefinitions]
+  resourceNames: [recordsets.dns.appthrust.io, zones.dns.appthrust.io, zoneunits.dns.appthrust.io]
+  verbs: [get]
 # Ledgers: their status and the provider's finalizer; their specs are core's.
 - apiGroups: [dns.appthrust.io]
   resources: [zoneunits, zoneunitslices]

@@ -1,0 +1,55 @@
+"""A kind that is removed is no wish to delete.
+
+Claims that go with their CRD count as missing, and only lose their finalizer. The ledger stays as it is, so they get
+their records back when they are applied again.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from core_controller.zoneunit.plan.actions import SetFinalizers
+from core_controller.zoneunit.plan.decisions import without_finalizer
+from core_controller.zoneunit.plan.unit import zone_release
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, UnitSnapshot
+
+
+def releases(snapshot: UnitSnapshot) -> Iterator[SetFinalizers]:
+    """Yield the removal of core's finalizer from the claims that count as missing."""
+    if snapshot.is_removed(snapshot.zone):
+        yield from zone_release(snapshot.zone, unplaced=False)
+    for facts in (facts for group in snapshot.groups for facts in group.claims if _is_missing(snapshot, facts)):
+        if (release := without_finalizer(facts, unplaced=False)) is not None:
+            yield release
+
+
+def without_removed(snapshot: UnitSnapshot) -> UnitSnapshot:
+    """Return the snapshot as it will be when these claims are gone."""
+    if not snapshot.removed:
+        return snapshot
+    left = replace(snapshot, groups=tuple(_group(snapshot, group) for group in snapshot.groups))
+    if snapshot.is_removed(snapshot.zone):
+        left = replace(left, zone=None, parents=())
+    return replace(left, orphans=()) if snapshot.is_removed(snapshot.unit) else left
+
+
+def _is_missing(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
+    """In a Zone that somebody did delete, the item would go with the ledger. There the record is retained instead."""
+    return snapshot.is_removed(facts.claim) and not any(
+        each is not None and each.metadata.deleting and not snapshot.is_removed(each)
+        for each in (snapshot.zone, snapshot.unit)
+    )
+
+
+def _group(snapshot: UnitSnapshot, group: NameGroup) -> NameGroup:
+    missing = {facts.claim.key for facts in group.claims if _is_missing(snapshot, facts)}
+    return replace(
+        group,
+        claims=tuple(_without_child(snapshot, facts) for facts in group.claims if facts.claim.key not in missing),
+        owners={key: OwnerState.MISSING if key in missing else state for key, state in group.owners.items()},
+    )
+
+
+def _without_child(snapshot: UnitSnapshot, facts: ClaimFacts) -> ClaimFacts:
+    if facts.child is None or not snapshot.is_removed(facts.child.zone):
+        return facts
+    return replace(facts, child=replace(facts.child, zone=None, ends=False))

@@ -1,0 +1,39 @@
+"""Asks the API server which deleted objects of a snapshot only went with their CRD."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.api.meta import KubernetesObject, ResourceType
+from libdnsapi.runtime._definitions import read_definition
+from libdnsapi.runtime.kubernetes import Kubernetes
+
+
+async def with_removals(client: Kubernetes, snapshot: UnitSnapshot) -> UnitSnapshot:
+    """Return the snapshot with `removed`. A pass without a new deletion needs no request."""
+    deleted = [(kind, each.metadata) for kind, each in _objects(snapshot) if each and each.metadata.deleting]
+    if not deleted:
+        return snapshot
+    definitions = {kind: await read_definition(client, kind) for kind in dict(deleted)}
+    if snapshot.orphans and (await read_definition(client, RECORD_SETS)).is_removed:
+        snapshot = replace(snapshot, orphans=())
+    return replace(snapshot, removed=frozenset(each.uid for kind, each in deleted if definitions[kind].took(each)))
+
+
+def _objects(snapshot: UnitSnapshot) -> Iterator[tuple[ResourceType, KubernetesObject | None]]:
+    yield ZONES, snapshot.zone
+    yield ZONE_UNITS, snapshot.unit
+    for facts in (facts for group in snapshot.groups for facts in group.claims):
+        if not _is_requested(facts):
+            yield RECORD_SETS, facts.claim
+        if facts.child is not None:
+            yield ZONES, facts.child.zone
+
+
+def _is_requested(facts: ClaimFacts) -> bool:
+    """Return whether the ledger asks for the deletion already. That was decided while the CRD was there."""
+    leaving = [place.item.is_leaving for place in facts.placed if place.item is not None]
+    return bool(leaving) and all(leaving)
