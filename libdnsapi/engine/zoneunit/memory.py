@@ -58,6 +58,10 @@ class ZoneMemory:
     """The zone when it was last read. None: it must be read."""
     missing: str = ""
     """The id of a zone that does not exist."""
+    lost: str = field(default="", kw_only=True)
+    """The id of the unit's own zone if that is missing."""
+    adoption: object = field(default=None, kw_only=True)
+    """The Zone's `spec.adoption` at the last observation."""
     same_name: tuple[ProviderZone, ...] | None = None
     """All zones of the unit's domain. None: they must be listed."""
     listed_at: datetime | None = None
@@ -240,7 +244,7 @@ class ZoneMemory:
         """Forget everything about the previous zone if the unit now uses another one."""
         if zone_id == self.zone_id:
             return
-        self.zone_id, self.networks = zone_id, NetworkMemory()
+        self.zone_id, self.networks, self.lost = zone_id, NetworkMemory(), ""
         self.tags, self.records, self.listing, self.refresh_at, self.version = None, None, None, None, ""
         self.list_at, self.ask_at, self.rereads, self.edited_from = None, None, Rereads(), {}
         self.attention.forget()
@@ -303,10 +307,20 @@ class ZoneMemory:
     def zone_read(self, zone: ProviderZone) -> None:
         """Store the zone as the provider shows it."""
         self.zone, self.missing = zone, ""
+        if zone.id == self.lost:
+            self.lost = ""
 
     def zone_not_found(self, zone_id: str) -> None:
-        """Note that this zone does not exist."""
+        """Note that this zone does not exist. If it comes back, it may have other records."""
         self.zone, self.missing = None, zone_id
+        if zone_id == self.zone_id:
+            self.lost, self.records, self.listing, self.version = zone_id, None, None, ""
+
+    def note_adoption(self, adoption: object) -> None:
+        """Read the zone again after an edit of `spec.adoption`: what that means depends on whether it still exists."""
+        if adoption != self.adoption:
+            self.adoption = adoption
+            self.zones_in_doubt()
 
     def zone_in_doubt(self) -> None:
         """Schedule a new read of the zone."""
@@ -318,7 +332,7 @@ class ZoneMemory:
 
     def zones_in_doubt(self) -> None:
         """Schedule a new read of the zone and of the list of the domain's zones."""
-        self.zone, self.missing, self.same_name = None, "", None
+        self.zone, self.missing, self.lost, self.same_name = None, "", "", None
 
     def drop_old_list(self, now: datetime, settings: ZoneUnitSettings) -> None:
         """Forget an old list of the zones of this domain, because a zone may have appeared since.
@@ -543,7 +557,9 @@ class ZoneMemory:
 
     def sight(self) -> ZoneSight:
         """Return what is known about the zone."""
-        return ZoneSight(self.zone, self.missing, self.same_name, dict(self.burned), self.tried_at, self.tags)
+        return ZoneSight(
+            self.zone, self.missing, self.same_name, dict(self.burned), self.tried_at, self.tags, lost=self.lost
+        )
 
     def unasked(self, now: datetime) -> Observation:
         """Return the known facts when the provider cannot or need not be asked. No read is scheduled then."""

@@ -198,6 +198,7 @@ class ZoneUnitReconciler:
             memory.zone_in_doubt()  # it may have been found in another account
         if self._dialect.traits.grants_zones and snapshot.identity is not None:
             memory.note_identity(snapshot.identity.metadata.generation)
+        memory.note_adoption(snapshot.unit.spec.zone.adoption)
         memory.give_new_chance(circumstances)
         memory.note_request(snapshot)
         is_newly_allowed = snapshot.allows_adoption and not memory.allows_adoption
@@ -253,9 +254,9 @@ def _circumstances(snapshot: ZoneSnapshot) -> tuple[object, ...]:
 
 def _basis(snapshot: ZoneSnapshot) -> tuple[object, ...]:
     """Return the data that decides which zone is observed, and with which identity."""
-    metadata = snapshot.unit.metadata
+    metadata, adoption = snapshot.unit.metadata, snapshot.unit.spec.zone.adoption
     scope = in_scope(snapshot), snapshot.allows_adoption, _waits_for_core(snapshot)
-    return metadata.uid, metadata.deleting, scope, snapshot.state, _circumstances(snapshot)
+    return metadata.uid, metadata.deleting, scope, snapshot.state, adoption, _circumstances(snapshot)
 
 
 def _wait(wake_at: datetime | None, now: datetime) -> timedelta | None:

@@ -385,6 +385,8 @@ class ZoneSight:
     tried_at: datetime | None = None
     """The latest time at which a zone may have been created without our knowledge."""
     tags: Mapping[str, str] | None = None
+    lost: str = field(default="", kw_only=True)
+    """The id of the unit's own zone if that is missing. `zone` and `missing` may then be about its replacement."""
 
     @property
     def is_shared(self) -> bool:

@@ -96,7 +96,7 @@ def _towards_end(snapshot: ZoneSnapshot, observation: Observation, acceptance: A
             return _waiting(snapshot, observation, acceptance, work, message)
         case Managed(zone=zone):
             return _clean_zone(snapshot, observation, acceptance, work, zone)
-        case Refused(vanished=False) as refused if snapshot.state.zone_id:
+        case Refused() as refused if snapshot.state.zone_id and (_left_behind(snapshot) or not refused.vanished):
             return _beyond_reach(snapshot, observation, acceptance, work, refused)
         case _:
             return _release(snapshot, observation, acceptance, work)
@@ -114,7 +114,8 @@ def _may_appear_until(snapshot: ZoneSnapshot, observation: Observation) -> datet
 def _left_behind(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:
     """Return the items whose record sets should be deleted but cannot be, because the zone cannot be used."""
     going = deletes_zones(snapshot)
-    return frozenset(key for key in unmanaged.external_keys(snapshot) if going or snapshot.items[key].leaving)
+    items = (snapshot.items[key] for key in unmanaged.external_keys(snapshot))
+    return frozenset(item.key for item in items if (going or item.leaving) and not item.facts.deletion_completed)
 
 
 def _beyond_reach(

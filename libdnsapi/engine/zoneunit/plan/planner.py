@@ -36,7 +36,7 @@ from libdnsapi.engine.zoneunit.plan.provider_zone import (
     zone_step,
 )
 from libdnsapi.engine.zoneunit.plan.tags import work_on_tags
-from libdnsapi.engine.zoneunit.plan.work import ZoneWork, override_live, paused, zone_notice
+from libdnsapi.engine.zoneunit.plan.work import ZoneWork, override_live, paused, zone_condition, zone_notice
 from libdnsapi.engine.zoneunit.plan.zone_records import work_on_records
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Observation, ZoneSnapshot, earliest
 from libdnsapi.engine.zoneunit.state import ZONE_CHANGE, PendingZoneChange, named
@@ -53,7 +53,7 @@ def make_plan(snapshot: ZoneSnapshot, observation: Observation) -> Plan:
     accepted = zone_fact(snapshot, acceptance.accepted)
     if acceptance.service is Extent.NOTHING:
         work.items.update(unmanaged.without_service(snapshot, acceptance))
-        programmed = zone_fact(snapshot, acceptance.programmed) if acceptance.programmed else None
+        programmed = zone_fact(snapshot, acceptance.programmed) if acceptance.programmed else _uncompared(snapshot)
         return assemble(snapshot, observation, ZoneOutcome(accepted, programmed), work)
     if acceptance.service is Extent.CLEANUP and not snapshot.state.zone_id:
         work.items.update(unmanaged.without_zone(snapshot, acceptance.accepted, nothing_there=True))
@@ -80,19 +80,24 @@ def _with_zone(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acc
 def _refused(
     snapshot: ZoneSnapshot, observation: Observation, accepted: ConditionValue, work: ZoneWork, refused: Refused
 ) -> Plan:
-    nothing_there = refused.vanished or not snapshot.state.zone_id
-    work.items.update(unmanaged.without_zone(snapshot, refused.verdict, nothing_there=nothing_there))
+    work.items.update(unmanaged.without_zone(snapshot, refused.verdict, nothing_there=not snapshot.state.zone_id))
     if refused.verdict.type == ConditionType.ACCEPTED:
-        return assemble(snapshot, observation, ZoneOutcome(zone_fact(snapshot, refused.verdict)), work)
+        outcome = ZoneOutcome(zone_fact(snapshot, refused.verdict), _uncompared(snapshot))
+        return assemble(snapshot, observation, outcome, work)
     programmed = zone_fact(snapshot, refused.verdict)
     return assemble(snapshot, observation, ZoneOutcome(accepted, programmed), work)
+
+
+def _uncompared(snapshot: ZoneSnapshot) -> ConditionValue | None:
+    return unmanaged.uncompared(zone_condition(snapshot, ConditionType.PROGRAMMED))
 
 
 def _towards_zone(
     snapshot: ZoneSnapshot, observation: Observation, accepted: ConditionValue, work: ZoneWork, write: Write
 ) -> Plan:
     """Plan the next step to get a zone. Record sets wait until the zone exists."""
-    if observation.writing is not None or (paused(snapshot) and not isinstance(write, TakeZone)):
+    creates = not isinstance(write, TakeZone) and bool(write.reference)
+    if observation.writing is not None or (paused(snapshot) and creates):
         return _held_up(snapshot, observation, accepted, work)
     work.items.update(unmanaged.unread(snapshot, None))
     match write:
@@ -103,6 +108,8 @@ def _towards_zone(
             forgotten = {"zone_id": "", "zone_token": reference, "recreated_from": token, "tag_keys": ()}
             changes = {"pending_record_set_changes": (), "pending_zone_change": None}
             work.state = work.state.model_copy(update={**forgotten, **changes, **_NO_NETWORKS})
+            if not reference:
+                work.items.update(unmanaged.disowned(snapshot))
         case TakeZone(zone=zone, adopted=True):
             work.state = work.state.model_copy(update={"zone_id": zone.id, "private": zone.private, **_NO_NETWORKS})
             work.notices.append(_adopted(snapshot, zone))

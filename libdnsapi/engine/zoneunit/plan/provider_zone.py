@@ -4,7 +4,7 @@ A zone is created at most once. A token (uid of the unit and number of the attem
 crash, a zone with the stored token is therefore recognised as ours.
 
 A zone that disappeared is reported. It is created again only after a confirmation, because a new zone has other name
-servers.
+servers. Another zone takes its place only if `spec.adoption` names that zone's id.
 """
 
 from dataclasses import dataclass, replace
@@ -68,7 +68,10 @@ class CreateZone:
 
 @dataclass(frozen=True, slots=True)
 class ForgetZone:
-    """Forget the missing zone, because its owner confirmed that. The next step creates a new one."""
+    """Forget the missing zone, because its owner confirmed that.
+
+    The next step creates a new one with the token `reference`. Without that, it adopts one.
+    """
 
     token: str
     reference: str
@@ -93,8 +96,11 @@ Step = Read | Write | Managed | Refused
 def zone_step(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
     """Return the next step for the zone."""
     target, recorded = _target(snapshot, sight), snapshot.state.zone_id
-    if recorded and target and target != recorded and not snapshot.unit.metadata.deleting:
-        return Refused(refused(Reason.MANAGED_RESOURCE_MISMATCH, _other_adoption(snapshot, recorded, target)))
+    if recorded and target and target != recorded:
+        if recorded == sight.lost and snapshot.state.account:
+            return _replacement(snapshot, sight, target)
+        if not snapshot.unit.metadata.deleting:
+            return _other_adoption(snapshot, sight, target)
     if recorded or target:
         return _known(snapshot, sight, recorded or target)
     if snapshot.state.zone_token:
@@ -106,11 +112,38 @@ def _target(snapshot: ZoneSnapshot, sight: ZoneSight) -> str:
     """Return the zone to adopt, or "". A name becomes an id when the zone has been read."""
     target = adopted_zone_id(snapshot.unit.spec.zone.adoption, snapshot.dialect)
     zone, recorded = sight.zone, snapshot.state.zone_id
-    if not target or not snapshot.dialect.traits.names_zones:
+    if not target or not snapshot.dialect.traits.names_zones or sight.lost:
         return target
     if zone is None or recorded not in {"", zone.id}:
         return recorded or target  # only the recorded zone itself can tell whether this is its name
     return zone.id if zone.name == target else target
+
+
+def _other_adoption(snapshot: ZoneSnapshot, sight: ZoneSight, target: str) -> Step:
+    """Refuse another zone as long as the unit's own may exist."""
+    recorded, zone = snapshot.state.zone_id, snapshot.dialect.words.zone
+    if sight.zone is None and not sight.lost:
+        return GetZone(recorded)
+    message = f"adoption names {zone} {target}, but {recorded} is managed for this Zone; it stays as it is."
+    return Refused(refused(Reason.MANAGED_RESOURCE_MISMATCH, message), again=True)
+
+
+def _replacement(snapshot: ZoneSnapshot, sight: ZoneSight, target: str) -> Step:
+    """Give up a zone that its own account does not have, once the one in `spec.adoption` is known to fit.
+
+    A name is not enough: it may be the old zone's, and then nobody has asked for the new one.
+    """
+    zone = sight.zone
+    if zone is None and sight.missing != target:
+        return GetZone(target)
+    if zone is None:
+        problem = f"{_named(snapshot, target)} of spec.adoption does not exist."
+    elif zone.id != target:
+        problem = f"To use the new one named {target}, put its id {zone.id} into spec.adoption."
+    elif not (problem := _mismatch(snapshot, zone)):
+        return ForgetZone("", "")
+    message = f"{_named(snapshot, sight.lost)} no longer exists in this account. {problem}"
+    return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True, vanished=True)
 
 
 def _known(snapshot: ZoneSnapshot, sight: ZoneSight, zone_id: str) -> Step:
@@ -163,6 +196,8 @@ def _missing(snapshot: ZoneSnapshot, zone_id: str) -> Step:
             ", because a new one would have other name servers. Recreate the Zone, or annotate it with "
             f"{RECREATE_ZONE_ANNOTATION}={token} and delegate to the new name servers"
         )
+    elif not snapshot.dialect.traits.grants_zones:
+        message += ". If a new one replaces it, put its id into spec.adoption"
     verdict = unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, f"{message}.")
     return Refused(verdict, again=True, vanished=True)
 
@@ -289,11 +324,6 @@ def _creation_denied(snapshot: ZoneSnapshot) -> Refused:
     if isinstance(policy, ZonePolicy) and policy.creates and policy.private and not policy.networks:
         message = f"The ZoneClass names no {words.network} of its own {words.account}. A private {zone} needs one."
     return Refused(refused(Reason.DENIED_BY_POLICY, message))
-
-
-def _other_adoption(snapshot: ZoneSnapshot, recorded: str, target: str) -> str:
-    zone = snapshot.dialect.words.zone
-    return f"adoption names {zone} {target}, but {recorded} is managed for this Zone; it stays as it is."
 
 
 def _named(snapshot: ZoneSnapshot, zone_id: str) -> str:

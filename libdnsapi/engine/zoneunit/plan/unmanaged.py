@@ -2,12 +2,18 @@
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit.plan import outcomes
 from libdnsapi.engine.zoneunit.plan.acceptance import Acceptance
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, unprogrammed
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, RetryAfter, ZoneSnapshot
+
+_GIVE_UP = (
+    f"The deletion waits, because the record may still exist. To give up, set {DELETION_POLICY_ANNOTATION}: Retain."
+)
+_UNCOMPARED = "Nothing is compared with the provider until the Zone is accepted."
 
 
 def without_service(snapshot: ZoneSnapshot, acceptance: Acceptance) -> dict[ObjectKey, RecordOutcome]:
@@ -33,24 +39,46 @@ def not_accepted(item: Item, zone: Verdict) -> RecordOutcome:
         )
     else:
         fact = ConditionValue(ConditionStatus.UNKNOWN, zone.reason, f"The zone: {zone.message}", item.generation)
-    return RecordOutcome(
-        fact, outcomes.while_unaccepted(item), item.facts.mark, item.facts.rejected, item.facts.deletion_completed
-    )
+    programmed = uncompared(outcomes.while_unaccepted(item))
+    if item.leaving and not item.facts.deletion_completed:
+        programmed = _waiting(item, Reason.PROVIDER_CHANGE_DEFERRED, zone)
+    return RecordOutcome(fact, programmed, item.facts.mark, item.facts.rejected, item.facts.deletion_completed)
+
+
+def uncompared(said: ConditionValue | None) -> ConditionValue | None:
+    """Return Programmed while the zone is not read. True would outlive its evidence; anything else stays."""
+    if said is None or said.status != ConditionStatus.TRUE:
+        return said
+    return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, _UNCOMPARED, said.generation)
+
+
+def _waiting(item: Item, reason: str, zone: Verdict) -> ConditionValue:
+    cause = f"The zone: {zone.message}"
+    return unprogrammed(item, reason, f"{_GIVE_UP} {cause}" if item.leaving else cause)
+
+
+def disowned(snapshot: ZoneSnapshot) -> dict[ObjectKey, RecordOutcome]:
+    """Return the results when another zone replaces the unit's own: nothing in it is ours, or ours to delete."""
+    return {
+        key: _completed(item) if item.leaving else outcome(item, outcomes.reconciling(item))
+        for key, item in snapshot.items.items()
+    }
 
 
 def without_zone(snapshot: ZoneSnapshot, refusal: Verdict, *, nothing_there: bool) -> dict[ObjectKey, RecordOutcome]:
     """Return the results while there is no usable zone.
 
-    With `nothing_there`, none of our record sets can exist, so deletions are complete.
+    With `nothing_there`, none of our record sets can exist, so deletions are complete. A zone that cannot be
+    found does not prove that: it may come back with its records.
     """
     results, external = {}, external_keys(snapshot)
     for key, item in snapshot.items.items():
-        if item.leaving and (nothing_there or key not in external):
+        if item.leaving and (nothing_there or item.facts.deletion_completed or key not in external):
             results[key] = _completed(item)
         elif refusal.type == ConditionType.ACCEPTED:
             results[key] = not_accepted(item, refusal)
         else:
-            fact = unprogrammed(item, refusal.reason, f"The zone: {refusal.message}")
+            fact = _waiting(item, refusal.reason, refusal)
             results[key] = outcome(item, fact, mark=item.facts.mark, rejected=item.facts.rejected)
     return results
 

@@ -4,7 +4,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from libdnsapi.api import names as api_names
-from libdnsapi.api.conditions import ConditionType
+from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import ObjectKey
@@ -12,7 +12,7 @@ from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey
 from libdnsapi.engine.zoneunit.ledger import fact
 from libdnsapi.engine.zoneunit.plan.actions import Action, Notice, ReadAgain, Waiting
-from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome
+from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, while_unaccepted
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, ZoneSight, ZoneSnapshot
 from libdnsapi.engine.zoneunit.state import UnitState
 from libdnsapi.ledger._restores import is_in_review
@@ -73,11 +73,17 @@ def managed_count(snapshot: ZoneSnapshot) -> int:
 
 
 def override_live(snapshot: ZoneSnapshot, work: ZoneWork, said: dict[ObjectKey, RecordOutcome]) -> None:
-    """Give the items that stay the status of their zone, which is not accepted. Their ownership marks are kept."""
+    """Give the items that stay the status of their zone, which is not accepted.
+
+    Their ownership marks are kept. The records are still compared, so that result counts, too.
+    """
     for key, other in said.items():
         if not snapshot.items[key].leaving:
             mine = work.items.get(key)
-            work.items[key] = other if mine is None else replace(other, mark=mine.mark)
+            result = other if mine is None else replace(other, mark=mine.mark)
+            if result.accepted.status != ConditionStatus.TRUE:
+                result = replace(result, programmed=(mine and mine.programmed) or while_unaccepted(snapshot.items[key]))
+            work.items[key] = result
 
 
 def zone_condition(snapshot: ZoneSnapshot, type_: ConditionType) -> ConditionValue | None:
