@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
+from e2e.claims import DNS
 from e2e.emulators.route53.edits import RecordDocument, RecordEdits
 from e2e.emulators.route53.faults import Fault
 from e2e.kube import Document
@@ -34,6 +35,7 @@ from e2e.suite.provider import (
     now,
     outcomes,
 )
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 
 NAMESPACE = "e2e-route53-faults"
 PENDING_SECONDS = 240.0
@@ -129,6 +131,8 @@ def bad_day(cluster: Cluster, provider: Provider) -> Iterator[Day]:
         cluster.emulator.delete_zone(day.ids["gone"])
         cluster.apply(record("gone", "first", NEW))
         yield day
+        gives_up = {"metadata": {"annotations": {DELETION_POLICY_ANNOTATION: "Retain"}}}
+        cluster.kube.merge_patch(DNS, "RecordSet", NAMESPACE, "gone-first", gives_up)
 
 
 def fill_pages(day: Day) -> None:

@@ -31,7 +31,8 @@ ADVICE: dict[Reason, Advice] = {
     _R.PROGRAMMED: Advice("The provider matches the object, and no change is pending.", NOTHING),
     _R.READY: Advice("The credentials worked at the last check.", NOTHING),
     _R.RECONCILING: Advice(
-        "The controller has not yet processed the latest version of the object.", "Wait some seconds."
+        "The controller has not yet processed the latest version of the object, or cannot compare it.",
+        "Wait some seconds. If it stays, read the condition Accepted.",
     ),
     _R.RECONCILE_ERROR: Advice(
         "The controller or the API server has a problem. The controller tries again.",
@@ -111,7 +112,8 @@ ADVICE: dict[Reason, Advice] = {
             "`spec.adoption` does not name the record or zone that the object already manages. Nothing is changed at "
             "the provider."
         ),
-        "Restore the old value. Or delete the object (first check `zoneDeletionPolicy`) and create a new one.",
+        "Restore the old value. Or delete the object (first check `zoneDeletionPolicy`) and create a new one. A Zone "
+        "accepts a new id once its old zone is gone.",
     ),
     _R.DENIED_BY_POLICY: Advice(
         "A policy of the class, the provider or the platform forbids this.",

@@ -799,6 +799,47 @@
   new: ''
   provider: bridge
 
+# What cannot be seen
+- rule: A missing zone completes no deletion
+  function: engine.plan.planner:_refused
+  old: nothing_there=not snapshot.state.zone_id
+  new: nothing_there=refused.vanished or not snapshot.state.zone_id
+  provider: rfc2136-unseen
+- rule: A missing zone keeps a ledger with deletions
+  story: test_the_deletion_of_a_ledger_waits_for_records_in_a_hidden_zone
+  function: engine.plan.cleanup:_towards_end
+  old: _awaits_deletions(snapshot)
+  new: 'False'
+  provider: cloudflare
+- rule: Another account is noticed
+  function: engine.plan.acceptance:_account_is_the_same
+  old: snapshot.state.account == own_account(snapshot)
+  new: 'True'
+  provider: route53-unseen
+- rule: Another account ends Programmed
+  function: engine.plan.unmanaged:uncompared
+  old: said.status != ConditionStatus.TRUE
+  new: 'True'
+  provider: route53-unseen
+- rule: A removed CRD deletes no record
+  story: test_records_outlive_the_crd_of_record_sets
+  function: core.removed_kinds:with_removals
+  old: definitions[kind].took(each)
+  new: 'False'
+  provider: cloudflare
+- rule: A removed CRD deletes no zone
+  story: test_an_empty_zone_outlives_the_crd_of_its_ledger
+  function: engine._removed_kinds:with_removals
+  old: units.took(snapshot.unit.metadata)
+  new: 'False'
+  provider: cloudflare
+- rule: A removed CRD confirms no held deletion
+  story: test_the_end_of_the_crd_of_zones_confirms_no_held_deletion
+  function: engine._removed_kinds:with_removals
+  old: took_zone = zones
+  new: took_zone = False and zones
+  provider: cloudflare
+
 # The history
 - rule: A batch that a crash has lost is a gap
   story: test_a_crash_after_a_call_leaves_one_gap

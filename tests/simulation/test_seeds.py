@@ -14,6 +14,7 @@ SOURCES = {kind: 3 for kind in KINDS if kind.startswith("sources")}
 """Their stories have little in common, so each kind begins at seed 0."""
 ADDED = {"google": 5, "azure": 5, "bridge": 5} | SOURCES | {"route53-restores": 4, "restores": 4}
 """These kinds get their seeds after the others, which so keep theirs."""
+ADDED |= {kind: 3 for kind in KINDS if kind.endswith("-unseen")}
 SHARES |= ADDED
 
 

@@ -102,5 +102,5 @@ sections:
     PC-AN-002: reconcile-request alone changes no condition and stays on the Zone
     PC-AN-003: A changed reconcile-request makes the provider observe now, without a no-op change
     PC-AN-004: description is free text that nobody acts on
-    PC-AN-005: An edited adoption that points elsewhere is ManagedResourceMismatch without a provider call
+    PC-AN-005: An edited adoption that points elsewhere is ManagedResourceMismatch without a write at the provider
     PC-AN-006: Without adoption an existing external resource is ProviderConflict and never taken over

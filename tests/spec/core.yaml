@@ -38,7 +38,7 @@ sections:
     CORE-ZN-007: provider.name and provider.version are required
     CORE-ZN-008: adoption is optional and may be edited
     CORE-ZN-009: adoption is opaque and checked against zone.schemas.adoption of the named version
-    CORE-ZN-010: Once something is managed, an adoption that points elsewhere stops the provider without a call
+    CORE-ZN-010: Once something is managed, an adoption that points elsewhere stops the provider without a write
     CORE-ZN-011: Without allowedRecordSets only RecordSets of the Zone's namespace may attach
     CORE-ZN-012: 'Zone and class may be applied in any order: a missing class is no reason to refuse a Zone'
     CORE-ZN-013: A provider that differs from the class's is not refused at admission but a condition

@@ -86,7 +86,7 @@ sections:
     R53-HZ-016: A hosted zone that vanished is ExternalResourceNotFound and never created again by itself
     R53-HZ-017: A one-time token in recreate-zone lets it be created again
     R53-HZ-018: A zone counts as vanished only in the identity's own account
-    R53-HZ-019: A claim whose zone has vanished is released
+    R53-HZ-019: A deleted claim whose zone has vanished waits, and says how to give up
     R53-HZ-020: Of two units that name one hosted zone only one holds it; the other is ProviderConflict
     R53-HZ-023: 'sameNameZonePolicy Deny holds for Zones of one name that come at once, too: one of them makes the zone'
     R53-HZ-022: 'An identity of another account than the zone''s: Accepted=False InvalidIdentityRef, nothing given up'
@@ -101,7 +101,7 @@ sections:
     R53-HA-003: 'An adopted zone must be of the type of its class and of the domain: else ExternalResourceMismatch'
     R53-HA-004: What fits is managed, its id stored, its records left alone
     R53-HA-005: An adoption that comes true later needs no edit
-    R53-HA-006: Once something is managed, an adoption that points elsewhere is ManagedResourceMismatch without a call
+    R53-HA-006: While the managed zone exists, an adoption that points elsewhere is ManagedResourceMismatch without a write
 - title: 'Hosted zones: tags'
   source: Route 53 provider specification, ownership tags
   rows:

@@ -133,7 +133,7 @@ def _deleted_ledger(snapshot: UnitSnapshot) -> Verdict:
     if snapshot.is_removed(snapshot.unit):
         return pending(
             "The CRD of ZoneUnits is being deleted. Existing records stay published, new ones wait. To recover, see "
-            "docs/reference/edge-cases.md#a-crd-is-deleted."
+            "docs/reference/missing.md#a-crd-is-deleted."
         )
     message = f"ZoneUnit {snapshot.key} was deleted while its Zone still exists."
     if not snapshot.holders:

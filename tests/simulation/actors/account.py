@@ -43,7 +43,10 @@ class AccountHolder:
         return ("Programmed", "True") in said and bool(self._zone.id) and not self._zone.is_hidden
 
     def _hide(self, seconds: float) -> None:
+        """A webhook provider has no error for that. It lists nothing."""
         self._zone.hidden_until = self._zone.now + seconds
+        if self._world.provider.dialect.traits.best_effort:
+            self._zone.empty_until = self._zone.hidden_until
         self._zone.out_of_order(seconds + LONGEST_WAIT)
         self._zone.counts["missing zones"] += 1
 

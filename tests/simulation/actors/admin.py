@@ -82,6 +82,9 @@ class Admin:
         for each in found:
             kept = each["metadata"].keys() & {"namespace", "name", "annotations", "generation"}
             api.seed(resource, {"metadata": {name: each["metadata"][name] for name in kept}, "spec": each["spec"]})
+        # No controller can learn of a deletion that comes before its finalizer.
+        while not world.network.worked(world.zone.now - NOTICE, world.zone.now):
+            world.wait(NOTICE)
 
     def _await_end(self, kind: str) -> None:
         world, idle = self._world, 0

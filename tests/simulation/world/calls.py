@@ -26,7 +26,7 @@ class Calls:
 
     async def ask(self, answer: Callable[[], T]) -> T:
         """Make a call that changes nothing."""
-        return await self.network.send("read", self._request(answer))
+        return await self.network.send("read", self._request(answer, is_read=True))
 
     async def tell(self, act: Callable[[], T]) -> T:
         """Make a call that changes something."""
@@ -66,9 +66,9 @@ class Calls:
 
         return await self.tell(act)
 
-    def _request(self, function: Callable[[], T]) -> Callable[[], Awaitable[T]]:
+    def _request(self, function: Callable[[], T], *, is_read: bool = False) -> Callable[[], Awaitable[T]]:
         async def call() -> T:
-            if self.zone.is_hidden:
+            if self.zone.is_hidden and not (is_read and self.zone.empty_until == self.zone.hidden_until):
                 raise ServiceError(Failure.NO_SUCH_ZONE, "no such zone")
             return function()
 

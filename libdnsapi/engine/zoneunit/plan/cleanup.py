@@ -96,7 +96,7 @@ def _towards_end(snapshot: ZoneSnapshot, observation: Observation, acceptance: A
             return _waiting(snapshot, observation, acceptance, work, message)
         case Managed(zone=zone):
             return _clean_zone(snapshot, observation, acceptance, work, zone)
-        case Refused() as refused if snapshot.state.zone_id and (_left_behind(snapshot) or not refused.vanished):
+        case Refused() as refused if snapshot.state.zone_id and (not refused.vanished or _awaits_deletions(snapshot)):
             return _beyond_reach(snapshot, observation, acceptance, work, refused)
         case _:
             return _release(snapshot, observation, acceptance, work)
@@ -116,6 +116,11 @@ def _left_behind(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:
     going = deletes_zones(snapshot)
     items = (snapshot.items[key] for key in unmanaged.external_keys(snapshot))
     return frozenset(item.key for item in items if (going or item.leaving) and not item.facts.deletion_completed)
+
+
+def _awaits_deletions(snapshot: ZoneSnapshot) -> bool:
+    """Return True if a deleted RecordSet's record would come back with a missing zone."""
+    return any(snapshot.items[key].leaving for key in _left_behind(snapshot))
 
 
 def _beyond_reach(

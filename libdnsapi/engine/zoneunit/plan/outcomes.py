@@ -6,7 +6,7 @@ from hashlib import sha256
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns.notices import HeldDeletions, StatusWarning
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence, failure_message
@@ -37,6 +37,9 @@ HELD_MESSAGE = (
     "`kubectl dns confirm` to delete it or `kubectl dns keep` to keep it."
 )
 """The message contains no count. Otherwise each further held deletion would cause a write of all the others."""
+GIVE_UP_MESSAGE = (
+    f"The deletion waits, because the record may still exist. To give up, set {DELETION_POLICY_ANNOTATION}: Retain."
+)
 UNREAD_MESSAGE = "Waiting for the record sets to be read from the provider."
 
 
@@ -82,7 +85,10 @@ def unprogrammed(item: Item, reason: Reason | str, message: str) -> ConditionVal
 
 def failed(item: Item, error: ServiceError) -> ConditionValue:
     """Return Programmed=False after a failed call."""
-    return unprogrammed(item, consequence(error).reason, failure_message(error))
+    reason, message = consequence(error).reason, failure_message(error)
+    if item.leaving and error.advice and reason != Reason.PROVIDER_CHANGE_PENDING:  # it lasts until a person acts
+        message = f"{message.removesuffix('.')}. {GIVE_UP_MESSAGE}"
+    return unprogrammed(item, reason, message)
 
 
 def pending(item: Item) -> ConditionValue:

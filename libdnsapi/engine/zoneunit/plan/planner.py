@@ -104,12 +104,8 @@ def _towards_zone(
         case StoreReference(reference=reference):
             stored = {"zone_token": reference, "account": own_account(snapshot), "private": snapshot.wants_private}
             work.state = work.state.model_copy(update=stored)
-        case ForgetZone(token=token, reference=reference):
-            forgotten = {"zone_id": "", "zone_token": reference, "recreated_from": token, "tag_keys": ()}
-            changes = {"pending_record_set_changes": (), "pending_zone_change": None}
-            work.state = work.state.model_copy(update={**forgotten, **changes, **_NO_NETWORKS})
-            if not reference:
-                work.items.update(unmanaged.disowned(snapshot))
+        case ForgetZone():
+            _forget(snapshot, work, write)
         case TakeZone(zone=zone, adopted=True):
             work.state = work.state.model_copy(update={"zone_id": zone.id, "private": zone.private, **_NO_NETWORKS})
             work.notices.append(_adopted(snapshot, zone))
@@ -123,6 +119,15 @@ def _towards_zone(
             work.actions.append(CreateProviderZone(domain, reference, network))
     outcome = ZoneOutcome(accepted, _known_or_unknown(snapshot))
     return assemble(snapshot, observation, outcome, work, again=not work.actions)
+
+
+def _forget(snapshot: ZoneSnapshot, work: ZoneWork, write: ForgetZone) -> None:
+    """Forget the missing zone. A zone that we adopt next has records, and no old mark may cover them."""
+    forgotten = {"zone_id": "", "zone_token": write.reference, "recreated_from": write.token, "tag_keys": ()}
+    changes = {"pending_record_set_changes": (), "pending_zone_change": None}
+    work.state = work.state.model_copy(update={**forgotten, **changes, **_NO_NETWORKS})
+    if not write.reference:
+        work.items.update(unmanaged.disowned(snapshot))
 
 
 def _held_up(snapshot: ZoneSnapshot, observation: Observation, accepted: ConditionValue, work: ZoneWork) -> Plan:

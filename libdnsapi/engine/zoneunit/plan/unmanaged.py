@@ -2,7 +2,6 @@
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zoneunit.plan import outcomes
@@ -10,9 +9,6 @@ from libdnsapi.engine.zoneunit.plan.acceptance import Acceptance
 from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, unprogrammed
 from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Item, RetryAfter, ZoneSnapshot
 
-_GIVE_UP = (
-    f"The deletion waits, because the record may still exist. To give up, set {DELETION_POLICY_ANNOTATION}: Retain."
-)
 _UNCOMPARED = "Nothing is compared with the provider until the Zone is accepted."
 
 
@@ -54,7 +50,7 @@ def uncompared(said: ConditionValue | None) -> ConditionValue | None:
 
 def _waiting(item: Item, reason: str, zone: Verdict) -> ConditionValue:
     cause = f"The zone: {zone.message}"
-    return unprogrammed(item, reason, f"{_GIVE_UP} {cause}" if item.leaving else cause)
+    return unprogrammed(item, reason, f"{outcomes.GIVE_UP_MESSAGE} {cause}" if item.leaving else cause)
 
 
 def disowned(snapshot: ZoneSnapshot) -> dict[ObjectKey, RecordOutcome]:
@@ -104,6 +100,7 @@ def unread(snapshot: ZoneSnapshot, hold: RetryAfter | None) -> dict[ObjectKey, R
             condition is not None
             and condition.generation == item.generation
             and not outcomes.may_follow_child(item, snapshot)
+            and not (item.leaving and hold and condition.status == ConditionStatus.TRUE)
         ):
             results[key] = outcome(item, None, mark=item.facts.mark, rejected=item.facts.rejected)
         else:

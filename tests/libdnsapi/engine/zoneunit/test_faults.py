@@ -243,7 +243,7 @@ async def test_a_vanished_hosted_zone_is_recreated_with_the_token_of_the_message
 
 
 @pytest.mark.spec("R53-HZ-019")
-async def test_a_claim_whose_zone_has_vanished_is_released() -> None:
+async def test_a_claim_whose_zone_has_vanished_waits_and_says_how_to_give_up() -> None:
     world = World()
     await world.set_items(a("www"))
     await world.run()
@@ -253,7 +253,8 @@ async def test_a_claim_whose_zone_has_vanished_is_released() -> None:
     await world.run()
     status = world.item_status("www")
     assert status is not None
-    assert status.deletion_completed
+    assert not status.deletion_completed
+    assert "To give up, set dns.appthrust.io/deletion-policy: Retain" in str(status.conditions)
 
 
 @pytest.mark.spec("R53-HZ-018", "R53-UI-004")

@@ -62,7 +62,7 @@ async def test_an_adoption_that_comes_true_later_needs_no_edit() -> None:
 
 
 @pytest.mark.spec("CORE-ZN-010", "PC-AN-005", "R53-HA-006")
-async def test_an_adoption_that_points_elsewhere_is_refused_without_a_call() -> None:
+async def test_an_adoption_that_points_elsewhere_is_refused_without_a_write() -> None:
     world = World()
     await world.set_items(a("www"))
     await world.run()
@@ -72,7 +72,7 @@ async def test_an_adoption_that_points_elsewhere_is_refused_without_a_call() -> 
     await world.run()
     assert world.zone_condition("Accepted") == "False ManagedResourceMismatch"
     assert world.accepted("www") == "False ZoneNotAccepted"
-    assert not world.route53.calls
+    assert set(world.route53.calls) == {"GetHostedZone"}
 
 
 @pytest.mark.spec("R53-HA-001")
@@ -243,8 +243,8 @@ async def test_what_is_no_longer_allowed_stays_but_can_leave() -> None:
 @pytest.mark.parametrize(
     ("accepted", "ready", "zone_accepted", "zone_programmed", "item"),
     [
-        ("", "", "Unknown IdentityNotResolved", "True Programmed", "Unknown IdentityNotResolved"),
-        ("False", "", "False InvalidIdentityRef", "True Programmed", "False ZoneNotAccepted"),
+        ("", "", "Unknown IdentityNotResolved", "Unknown Reconciling", "Unknown IdentityNotResolved"),
+        ("False", "", "False InvalidIdentityRef", "Unknown Reconciling", "False ZoneNotAccepted"),
         ("True", "False", "True Accepted", "False ProviderIdentityNotReady", "True Accepted"),
     ],
 )
