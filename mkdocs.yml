@@ -68,6 +68,7 @@ nav:
       - Dangling records: reference/dangling-records.md
       - Routing groups: reference/groups.md
       - Edge cases: reference/edge-cases.md
+      - Missing zones and CRDs: reference/missing.md
       - Simulation: reference/simulation.md
       - Measurements: reference/measurements.md
       - Support: reference/support.md

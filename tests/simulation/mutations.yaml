@@ -821,6 +821,12 @@
   old: said.status != ConditionStatus.TRUE
   new: 'True'
   provider: route53-unseen
+- rule: Another account refuses no successor
+  story: test_a_record_waits_for_its_successor_while_the_class_names_another_account
+  function: core.plan.record_acceptance:zone_admits
+  old: ZoneVerdicts(zone.core, zone.core)
+  new: zone
+  provider: cloudflare
 - rule: A removed CRD deletes no record
   story: test_records_outlive_the_crd_of_record_sets
   function: core.removed_kinds:with_removals

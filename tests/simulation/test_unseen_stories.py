@@ -56,6 +56,12 @@ def test_a_waiting_deletion_spares_the_copy_in_a_new_zone() -> None:
     assert s.world.zone.records
 
 
+def test_a_record_waits_for_its_successor_while_the_class_names_another_account() -> None:
+    with published() as s:
+        s.admin.point_at_other_account(100)
+        s.tenants.replace("team-a/www-a", "CNAME", pause=1)
+
+
 def test_records_outlive_the_crd_of_record_sets() -> None:
     with published() as s:
         s.admin.reinstall_crd("RecordSet", 60)

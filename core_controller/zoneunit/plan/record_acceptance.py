@@ -100,7 +100,12 @@ def zone_refuses(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
 
 
 def zone_admits(snapshot: UnitSnapshot, zone: ZoneVerdicts, facts: ClaimFacts) -> bool:
-    """Return whether the Zone admits a claim, or may do so once more is known. Its content does not matter."""
+    """Return whether the Zone admits a claim, or may do so once more is known. Its content does not matter.
+
+    A Zone that only cannot reach its zone at the provider refuses nobody for good.
+    """
+    if zone.composed.reason in (Reason.INVALID_IDENTITY_REF, Reason.MANAGED_RESOURCE_MISMATCH):
+        zone = ZoneVerdicts(zone.core, zone.core)
     check = RecordCheck(snapshot, zone, facts)
     findings = (step(check) for step in (_zone_is_accepted, _provider_matches, _zone_allows))
     return all(finding is None or finding.status is not ConditionStatus.FALSE for finding in findings)

@@ -72,7 +72,7 @@ class Admin:
         world, api, resource = self._world, self._api, KINDS[kind]
         objects = world.judge.objects
         ending = (api.read(each, key)["metadata"] for each in (ZONES, resource) for key in api.keys(each))
-        if objects.terminating or any("deletionTimestamp" in each for each in ending):
+        if objects.terminating or not world.zone.id or any("deletionTimestamp" in each for each in ending):
             return
         found = self.remove_crd(kind)
         self._await_end(kind)

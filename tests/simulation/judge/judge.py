@@ -106,6 +106,8 @@ class Judge:
     def written(self, write: Write) -> None:
         """A call of ours counts as a stranger's if it is applied too late, or after its record was retained."""
         self.history.written(write)
+        if write.deletes_zone and not write.ours:
+            self._propagation.zone_gone()
         in_time = write.ours and not self.objects.is_late(write.sent_at)
         if any(key.name == delegation.KEY.name for key in changed_keys(write)):
             self.delegation.parent_written(write)

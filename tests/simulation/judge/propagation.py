@@ -21,6 +21,9 @@ class Propagation:
     def written(self, part: KeyWrite) -> None:
         self._newest[part.key] = part
 
+    def zone_gone(self) -> None:
+        self._newest.clear()
+
     def stored(self, changes: list[Document]) -> None:
         self._stored.update(each["id"] for each in changes)
 
