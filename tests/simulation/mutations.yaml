@@ -812,11 +812,13 @@
   new: 'False'
   provider: cloudflare
 - rule: Another account is noticed
+  seed: 4
   function: engine.plan.acceptance:_account_is_the_same
   old: snapshot.state.account == own_account(snapshot)
   new: 'True'
   provider: route53-unseen
 - rule: Another account ends Programmed
+  seed: 2
   function: engine.plan.unmanaged:uncompared
   old: said.status != ConditionStatus.TRUE
   new: 'True'
