@@ -54,6 +54,7 @@ class AccountHolder:
         world, zone = self._world, self._zone
         await asyncio.sleep(after)
         zone.create()
+        world.judge.zone.is_strangers = not same_id
         zone.id, copies = same_id or zone.id, {}
         for each in records.values():
             zone.add(copies, each.key, each.ttl, [each.value], each.routing)

@@ -16,6 +16,8 @@ class ZoneJudge:
         self._zone, self._objects, self._broken, self.deletes = zone, objects, broken, deletes
         self.exists = self._was_asked_for = self._came_too_late = False
         self.shared_at = self._shown_shared_at = inf
+        self.is_strangers = False
+        """True for a zone that somebody else has created, until the Zone's status shows its id."""
 
     def is_shared(self, time: float) -> bool:
         """Return True if the cluster has seen the tag by then, or must have."""
@@ -57,7 +59,13 @@ class ZoneJudge:
     def object_changed(self, document: Document, *, gone: bool) -> None:
         self._objects.zone_changed(document, gone=gone)
         self._came_too_late &= condition(document.get("status", {}), "Programmed")["status"] != "True"
-        if gone and self.deletes and self.exists and not (self.may_be_shared or self._came_too_late):
+        self.is_strangers &= self._zone.id not in str(document.get("status", {}).get("provider"))
+        if (
+            gone
+            and self.deletes
+            and self.exists
+            and not (self.is_strangers or self.may_be_shared or self._came_too_late)
+        ):
             self._broken("No orphan", "the Zone is gone, and its zone at the provider is not")
 
     def tagged(self) -> None:
