@@ -25,7 +25,7 @@ ROOT = Path(__file__).parents[2]
 HOW_TO = ROOT / "docs" / "how-to"
 CLAIMS = [*manifests(HOW_TO / "zones.md"), *manifests(HOW_TO / "records.md")]
 SHOWN = ("kubectl", "jq")
-NOT_HERE = re.compile(r"\b(NAME|TOKEN|dns.restore|manifests/?$|port-forward|pods|events)\b")
+NOT_HERE = re.compile(r"\b(NAME|TOKEN|dns.restore|filename.manifests|port-forward|pods|events)\b")
 """Placeholders, objects of a cluster that was lost, and what needs a node or a controller."""
 ON_THE_STACK = frozenset([*commands(HOW_TO / "migrate.md", "From ExternalDNS"), *commands(HOW_TO / "history.md")])
 """The end-to-end suite types these."""

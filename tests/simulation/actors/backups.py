@@ -107,7 +107,7 @@ class Backups:
             self._api.seed(kind, document)
         elif kind in LEDGER:
             status = document.get("status", {})
-            self._create(kind, document, _without_generations(status) if way == "kubectl" else status)
+            self._create(kind, document, without_generations(status) if way == "kubectl" else status)
         elif way.startswith("velero") and (kind is ZONES or way == "velero-all" or _is_live(document)):
             self._create(kind, document, {})
 
@@ -126,7 +126,7 @@ def _is_live(claim: Document) -> bool:
     return said["status"] == "True" and said["observedGeneration"] == claim["metadata"]["generation"]
 
 
-def _without_generations(part: object) -> object:
+def without_generations(part: object) -> object:
     if isinstance(part, dict):
-        return {name: _without_generations(value) for name, value in part.items() if name != "observedGeneration"}
-    return [*map(_without_generations, part)] if isinstance(part, list) else part
+        return {name: without_generations(value) for name, value in part.items() if name != "observedGeneration"}
+    return [*map(without_generations, part)] if isinstance(part, list) else part
