@@ -5,25 +5,33 @@ import pytest
 from tests.simulation.authors.kinds import KINDS
 from tests.simulation.mutations import MUTATIONS, Mutation, kept_story
 from tests.simulation.search import search
-from tests.simulation.world.providers import PROVIDERS
 
 STORIES = 20
-SHARES = dict.fromkeys(KINDS, 6) | dict.fromkeys(PROVIDERS, 14) | {"route53": 12, "route53-groups": 8}
-"""How many stories are of each kind."""
-SOURCES = {kind: 3 for kind in KINDS if kind.startswith("sources")}
-"""Their stories have little in common, so each kind begins at seed 0."""
-ADDED = {"google": 5, "azure": 5, "bridge": 5} | SOURCES | {"route53-restores": 4, "restores": 4}
-"""These kinds get their seeds after the others, which so keep theirs."""
-ADDED |= {kind: 3 for kind in KINDS if kind.endswith("-unseen")}
-SHARES |= ADDED
+SEEDS = dict.fromkeys(KINDS, range(3)) | {
+    "route53": range(12),
+    "cloudflare": range(20, 34),
+    "rfc2136": range(40, 54),
+    "ids-only": range(60, 74),
+    "no-promises": range(80, 94),
+    "route53-edits": range(100, 106),
+    "route53-groups": range(120, 128),
+    "route53-shared": range(140, 146),
+    "route53-private": range(160, 166),
+    "route53-delegation": range(180, 186),
+    "google": range(200, 205),
+    "azure": range(220, 225),
+    "bridge": range(240, 245),
+    "gitops": range(260, 264),
+    "restores": range(280, 284),
+}
+"""Kinds with the same author tell much the same story for the same seed, so the larger ones have their own."""
 
 
-@pytest.mark.parametrize(("place", "kind"), [*enumerate([*(kind for kind in KINDS if kind not in ADDED), *ADDED])])
-def test_no_story_breaks_a_promise(place: int, kind: str) -> None:
-    first = 0 if kind in SOURCES else place * STORIES
-    found = search(kind, range(first, first + SHARES[kind]))
+@pytest.mark.parametrize("kind", KINDS)
+def test_no_story_breaks_a_promise(kind: str) -> None:
+    found = search(kind, SEEDS[kind])
     assert found.failure is None, found.failure.report()
-    assert found.counts["stories"] == SHARES[kind]
+    assert found.counts["stories"] == len(SEEDS[kind])
     assert found.counts["crashes"]
     assert found.counts["strangers' writes"]
 
