@@ -159,7 +159,7 @@ simulation-others: $(VENV)
 	$(call say,simulation: all other stories)
 	@$(BIN)/pytest -q tests/simulation -k 'not ($(SEEDS))'
 
-simulate: $(VENV) ## the simulation with new seeds: MINUTES=30; SEED=n and PROVIDER=name play a run again
+simulate: $(VENV) ## the simulation with new seeds: MINUTES=30; MINUTES=0 SEED=n PROVIDER=kind plays one story again
 	$(call say,simulation for $(MINUTES) minutes)
 	@$(PY) -u -m tests.simulation.hunt --minutes $(MINUTES) $(if $(SEED),--seed $(SEED)) $(if $(PROVIDER),--provider $(PROVIDER))
 
