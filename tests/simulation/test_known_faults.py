@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
 
 
@@ -35,3 +36,11 @@ def test_a_name_stays_for_a_route_that_replaces_an_ingress_while_its_watch_is_be
         s.teams.move("Ingress/team-a/web", "HTTPRoute/team-a/web")
         s.time.wait(10)
         assert s.answer("www") == ["192.0.2.1"]
+
+
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="the deletion of a zone has no stored intent")
+def test_a_hidden_zone_goes_with_its_zone_object() -> None:
+    with Simulation("cloudflare", deletes_zones=True) as s:
+        s.time.wait(90)
+        s.account.hide_zone(100)
+        s.owner.delete_zone()

@@ -5,8 +5,10 @@ from contextlib import closing
 import pytest
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
-from tests.simulation.judge.judge import BrokenPromiseError
+from libdnsapi.testing.faults import Fault, refused
+from tests.simulation.actors.admin import KINDS, Admin
 from tests.simulation.simulation import Simulation
+from tests.simulation.sources.simulation import SourcesSimulation
 
 BUILT_IN = ("route53", "cloudflare", "rfc2136", "google", "azure", "bridge")
 
@@ -105,8 +107,13 @@ def test_a_deleted_zone_that_waits_for_its_record_sets_is_not_emptied_by_their_c
         assert (len(s.world.zone.records), s.claims) == (1, [])
 
 
-@pytest.mark.xfail(raises=BrokenPromiseError, strict=True, reason="the deletion of a zone has no stored intent")
-def test_a_hidden_zone_goes_with_its_zone_object() -> None:
-    with published(names=()) as s:
-        s.account.hide_zone(100)
-        s.owner.delete_zone()
+@pytest.mark.parametrize("kind", ["RecordSet", "Zone", "ClusterDNSProvider"])
+def test_the_sources_withdraw_nothing_when_one_of_our_crds_goes(kind: str) -> None:
+    with closing((s := SourcesSimulation("route53", pipeline="managed")).time):
+        s.teams.apply("Ingress/team-a/web")
+        s.time.wait(60)
+        for verb in ("create", "apply"):
+            s.world.api.fail(Fault(refused(403, "Forbidden"), verb, KINDS[kind], times=10**6))
+        assert Admin(s.world).remove_crd(kind)
+        s.time.wait(700)
+        assert s.answer("www") == ["192.0.2.1"]

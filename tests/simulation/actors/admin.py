@@ -7,14 +7,15 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
-from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
+from libdnsapi.api.meta import JsonObject, ResourceType
 from libdnsapi.runtime._definitions import DEFINITIONS, definition_key
 from libdnsapi.testing.world import ACCOUNTS
 from tests.simulation.judge.sight import blind_to_removal, check_other_account
 from tests.simulation.world.accounts import OTHER_ACCOUNT
 from tests.simulation.world.world import CLASS, World
 
-KINDS = {each.kind: each for each in (RECORD_SETS, ZONES, ZONE_UNITS, ZONE_UNIT_SLICES)}
+KINDS = {each.kind: each for each in (RECORD_SETS, ZONES, ZONE_UNITS, ZONE_UNIT_SLICES, CLUSTER_DNS_PROVIDERS)}
 NOTICE = 15
 """Seconds until the statuses must show a change of the class."""
 PATIENCE = 120
@@ -57,7 +58,7 @@ class Admin:
         found = [api.read(resource, key) for key in api.keys(resource)]
         uids = {each["metadata"]["uid"] for each in found}
         api.watchers[:] = [blind_to_removal(each, uids) for each in api.watchers]
-        api.seed(DEFINITIONS, {"metadata": {"name": definition_key(resource).name, "finalizers": ["cleanup"]}})
+        api.seed(DEFINITIONS, _definition(resource))
         world.delete(DEFINITIONS, definition_key(resource))
         for key in api.keys(resource):
             world.delete(resource, key)
@@ -76,7 +77,7 @@ class Admin:
             return
         found = self.remove_crd(kind)
         self._await_end(kind)
-        api.seed(DEFINITIONS, {"metadata": {"name": definition_key(resource).name}})
+        api.seed(DEFINITIONS, _definition(resource))
         world.network.out_of_order(seconds)
         world.wait(seconds)
         for each in found:
@@ -94,3 +95,9 @@ class Admin:
                 world.judge.broken("It ends", f"the CRD of {kind} still waits for its objects")
             world.network.out_of_order()
             world.wait(2)
+
+
+def _definition(resource: ResourceType) -> JsonObject:
+    names, versions = {"kind": resource.kind, "plural": resource.plural}, [{"name": resource.version, "served": True}]
+    spec = {"group": resource.group, "names": names, "scope": "Namespaced", "versions": versions}
+    return {"metadata": {"name": definition_key(resource).name, "finalizers": ["cleanup"]}, "spec": spec}
