@@ -6,6 +6,7 @@ from hashlib import sha256
 from tests.simulation.judge.objects import LONGEST_CALL, Document, Objects
 from tests.simulation.judge.writes import KeyWrite
 from tests.simulation.world.process import MOST_DELETIONS
+from tests.simulation.world.records import Key
 
 WINDOW = 600 - LONGEST_CALL
 """Seconds in which deletions surely count together: ten minutes from the decision, which comes before the call."""
@@ -16,11 +17,11 @@ class GuardJudge:
 
     def __init__(self, objects: Objects, broken: Callable[[str, str], None]) -> None:
         self._objects, self._broken = objects, broken
-        self._deleted_at: dict[object, float] = {}
-        """By the RecordSets that asked for it, because a deletion can take several calls."""
+        self._deleted_at: dict[Key, float] = {}
+        """A record set counts once, also if its deletion takes several calls, or if it came back and went again."""
 
     def written(self, parts: Iterable[KeyWrite]) -> None:
-        new = {tuple(part.owners): part.write.sent_at for part in parts if part.is_unconfirmed_deletion}
+        new = {part.key: part.write.sent_at for part in parts if part.is_unconfirmed_deletion}
         self._deleted_at |= new
         if new and sum(time > self._objects.now - WINDOW for time in self._deleted_at.values()) > MOST_DELETIONS:
             self._broken("Every deletion was asked for", "too many record sets went without a confirmation")
