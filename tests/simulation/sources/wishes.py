@@ -112,7 +112,8 @@ class Wishes:
     def _has_grace(self, gone: Wish, asking: list[Wish]) -> bool:
         """Return True if a new object waits for its address, or the kind is back and its objects are not."""
         if not asking:
-            return not self.moments[-1].at(gone.namespace, gone.host)
+            is_back = (gone.namespace, gone.name) in self._objects[gone.kind]
+            return not (is_back or self.moments[-1].at(gone.namespace, gone.host))
         are_new = not any(each.targets or self._is_published(each) for each in asking)
         return are_new and any(each.selected for each in asking)
 
