@@ -86,3 +86,15 @@ def test_a_name_has_its_grace_time_while_a_new_ingress_waits_for_its_address() -
         assert s.answer("www") == ONE
         s.time.wait(30)
         assert s.answer("www") == []
+
+
+def test_an_orphan_of_another_type_keeps_its_name_until_it_is_cleaned_up() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply(WEB)
+        s.time.wait(60)
+        s.pipeline.delete()
+        s.time.wait(60)
+        s.teams.apply(WEB, balancer="host")
+        s.pipeline.rename("second")
+        s.time.wait(120)
+        assert s.answer("www") == ONE

@@ -1,6 +1,7 @@
 """Promise 8, for the names that RecordSets ask for: no write of ours gives their clients less than they had."""
 
 from collections.abc import Iterator, Sequence
+from math import inf
 
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import Claim
@@ -27,7 +28,8 @@ class NameJudge:
         """`parts` are those of one write."""
         for part in parts:
             for claim in part.objects.at(part.key.name):
-                if not claim.deleting and claim in self._wishes:
+                competes = claim.key.group == part.key.group or part.provider.excludes(claim.key, part.key)
+                if competes and not claim.deleting and claim in self._wishes:
                     yield from self._losses(part, claim)
 
     def _losses(self, part: KeyWrite, claim: Claim) -> Iterator[Finding]:
@@ -48,7 +50,9 @@ def _counts(part: KeyWrite, claim: Claim) -> bool:
     """Return True if a claim is admitted, and was known when the write was decided."""
     sent_at, olds = part.write.sent_at, [old for old in part.owners if old is not claim]
     is_known = all(old.deleting for old in olds) or part.objects.noticed(claim.placed_at, sent_at)
-    return is_known and all(part._waits_for(old, claim, sent_at) for old in olds)
+    staying = (each for each in part.objects.at(claim.key.name) if each.placed_at < inf and not each.deleting)
+    is_refused = claim.placed_at == inf and any(part.provider.excludes(each.key, claim.key) for each in staying)
+    return is_known and not is_refused and all(part._waits_for(old, claim, sent_at) for old in olds)
 
 
 def _is_excused(part: KeyWrite, claim: Claim) -> bool:

@@ -63,7 +63,8 @@ class SourcesJudge:
             raise BrokenPromiseError(*self._findings[0])
 
     def check_end(self) -> None:
-        results = Results(self.zones, self.objects.moments[-1], self.published, self._strangers, self._outlived)
+        moment, refused = self.objects.moments[-1], self._zones[0].refuses
+        results = Results(self.zones, moment, self.published, self._strangers, self._outlived, refused)
         self._found(results.findings())
         self.check()
 

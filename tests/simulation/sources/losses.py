@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from math import inf
 
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.names import PROMISE
@@ -40,7 +41,9 @@ class Loss:
             yield "Every deletion was asked for", f"{what}, although no pipeline with the policy sync covers it"
 
     def _wishes(self, moment: Moment) -> list[Wish]:
-        kept = (each for each, until in moment.kept.items() if until > self.sent_at)
+        """An object with a mistake keeps only its own records."""
+        running = ((each, until) for each, until in moment.kept.items() if until > self.sent_at)
+        kept = (each for each, until in running if until < inf or self.owner.comes_from(each.source))
         place = self.owner.namespace, self.owner.key.name
         return [each for each in (*moment.wishes, *kept) if each.targets and (each.namespace, each.host) == place]
 

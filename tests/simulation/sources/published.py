@@ -32,6 +32,10 @@ class Made:
     def is_orphan(self) -> bool:
         return ORPHANED in self.document["metadata"]["labels"]
 
+    @property
+    def is_refused(self) -> bool:
+        return condition(self.document.get("status", {}), "Programmed")["reason"] == "ProviderInvalidRequest"
+
     def comes_from(self, source: str) -> bool:
         listed = self.document["metadata"]["annotations"].get("sources.dns.appthrust.io/contributors", "")
         return source.lower() in listed.lower().split(",")

@@ -1,6 +1,6 @@
 """Promises 4 and 7 for the sources: at rest, a name has the answer that its objects ask for, and no other."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 from dataclasses import dataclass
 from math import inf
 
@@ -28,6 +28,8 @@ class Results:
     strangers: set[Record]
     outlived: set[Record]
     """The records that were left when their namespace ended."""
+    refused: Container[str]
+    """The names at which the provider has refused new content. A refusal is final until the next edit."""
 
     def findings(self) -> Iterator[Finding]:
         for namespace in self.published.terminating:
@@ -80,6 +82,7 @@ class Results:
         if (
             (has_rival and any(each.namespace != namespace for each in made))
             or not agree(wishes)
+            or (host in self.refused and any(each.is_refused for each in made))
             or any(each.mistyped and one.comes_from(each.source) for each in self.moment.wishes for one in made)
             or any(("healthCheckID", MISSING_CHECK) in each.routing for each in wishes)
             or any(
