@@ -19,6 +19,7 @@ from sources_controller.pipelines.delegation import delegates, is_above
 from sources_controller.pipelines.model import TargetZone
 from sources_controller.pipelines.routing import ZonePlacement
 from sources_controller.pipelines.visibility import Visibility
+from sources_controller.records.object_names import has_own_name
 from sources_controller.records.published import is_live, standing_in
 
 
@@ -36,7 +37,8 @@ def parents_of(name: str, child: ZonePlacement, existing: Sequence[RecordSet], w
     pipeline, found = child.pipeline, Parents()
     above = [one for one in _above(child) if one.visibility is child.zone.visibility is Visibility.PUBLIC]
     for parent in above:
-        own, below = (standing_in(pipeline.key, zone.key, existing) for zone in (parent, child.zone))
+        made = [one for one in existing if has_own_name(one)]  # a user's copy never goes
+        own, below = (standing_in(pipeline.key, zone.key, made) for zone in (parent, child.zone))
         delegated = delegates(parent, child.zone, above)
         is_clear = sum(one.domain == parent.domain for one in above) == 1
         gets_it = bool(own) or (delegated is False and is_clear and needs_delegation(child, existing))

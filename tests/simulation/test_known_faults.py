@@ -13,20 +13,6 @@ def test_a_failover_member_can_be_an_alias_to_cloudfront() -> None:
         s.teams.apply("Ingress/team-a/standby", member="standby", role="secondary", balancer="cdn")
 
 
-@pytest.mark.xfail(strict=True, raises=AssertionError, reason="each Zone decides alone who owns a name")
-def test_a_name_keeps_its_namespace_when_it_moves_into_a_child_zone() -> None:
-    with SourcesSimulation("route53", pipeline="cluster") as s:
-        s.teams.apply("Ingress/team-b/owner", hosts="www.sub")
-        s.time.wait(60)
-        s.teams.apply("Ingress/team-a/refused", hosts="www.sub", balancer="two")
-        s.time.wait(60)
-        s.stranger.create_child()
-        s.pipeline.add_zones()
-        s.time.wait(120)
-        s.stranger.delegate_child()
-        assert s.answer("www.sub") == ["192.0.2.1"]
-
-
 @pytest.mark.xfail(strict=True, raises=AssertionError, reason="a deletion does not wait for the other kinds' watches")
 def test_a_name_stays_for_a_route_that_replaces_an_ingress_while_its_watch_is_behind() -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:
@@ -44,3 +30,18 @@ def test_a_hidden_zone_goes_with_its_zone_object() -> None:
         s.time.wait(90)
         s.account.hide_zone(100)
         s.owner.delete_zone()
+
+
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="each Zone decides alone who owns a name")
+def test_a_name_keeps_its_namespace_in_a_child_zone_that_is_delegated_already() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply("Ingress/team-b/owner", hosts="www.sub")
+        s.time.wait(60)
+        s.teams.apply("Ingress/team-a/refused", hosts="www.sub", balancer="two")
+        s.stranger.create_child()
+        s.stranger.delegate_child()
+        s.time.wait(800)
+        s.machine.kill("sources", down_for=120)
+        s.pipeline.add_zones()
+        s.time.wait(240)
+        assert s.answer("www.sub") == ["192.0.2.1"]

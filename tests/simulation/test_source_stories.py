@@ -88,13 +88,35 @@ def test_a_name_has_its_grace_time_while_a_new_ingress_waits_for_its_address() -
         assert s.answer("www") == []
 
 
-def test_an_orphan_of_another_type_keeps_its_name_until_it_is_cleaned_up() -> None:
+def test_an_orphan_keeps_its_name_from_another_namespace() -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:
         s.teams.apply(WEB)
         s.time.wait(60)
         s.pipeline.delete()
         s.time.wait(60)
-        s.teams.apply(WEB, balancer="host")
+        s.teams.move(WEB, "Ingress/team-b/web", balancer="two")
         s.pipeline.rename("second")
         s.time.wait(120)
         assert s.answer("www") == ONE
+
+
+def test_a_name_keeps_its_namespace_when_it_moves_into_a_child_zone() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply("Ingress/team-b/owner", hosts="www.sub")
+        s.time.wait(60)
+        s.teams.apply("Ingress/team-a/refused", hosts="www.sub", balancer="two")
+        s.time.wait(60)
+        s.stranger.create_child()
+        s.pipeline.add_zones()
+        s.time.wait(120)
+        s.stranger.delegate_child()
+        assert s.answer("www.sub") == ONE
+
+
+def test_a_copy_of_a_record_set_does_not_bring_its_name_back_into_the_parent() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply(WEB, hosts="www.sub")
+        s.time.wait(60)
+        s.teams.copy_record_set()
+        s.stranger.create_child()
+        s.stranger.delegate_child()
