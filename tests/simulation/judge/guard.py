@@ -17,7 +17,7 @@ class GuardJudge:
 
     def __init__(self, objects: Objects, broken: Callable[[str, str], None]) -> None:
         self._objects, self._broken = objects, broken
-        self._deleted_at: dict[Key, float] = {}
+        self._deleted_at = dict[Key, float]()
         """A record set counts once, also if its deletion takes several calls, or if it came back and went again."""
 
     def written(self, parts: Iterable[KeyWrite]) -> None:
