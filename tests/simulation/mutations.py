@@ -16,6 +16,7 @@ import yaml
 
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.search import search
+from tests.simulation.story import RUNS
 
 STORIES = 1000
 PACKAGES = {
@@ -71,7 +72,7 @@ def try_out(mutation: Mutation) -> tuple[bool, str]:
         failure = search(mutation.provider, (mutation.seed, *range(STORIES))).failure
     if failure is None:
         return False, f"not noticed in {STORIES} stories"
-    if "reconcile failed" in str(failure.error) or failure.story.play() is not None:
+    if failure.error.promise == RUNS or "reconcile failed" in str(failure.error) or failure.story.play() is not None:
         return False, f"seed {failure.seed} fails for another reason: {failure.error}"
     advice = "" if failure.seed == mutation.seed else " (record this seed in mutations.yaml)"
     return True, f"seed {failure.seed} breaks: {failure.error.promise}{advice}"

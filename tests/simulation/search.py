@@ -9,7 +9,7 @@ from math import inf
 from tests.simulation.authors.kinds import KINDS
 from tests.simulation.judge.exceptions import USES
 from tests.simulation.judge.judge import BrokenPromiseError
-from tests.simulation.story import Story
+from tests.simulation.story import Story, errors_as_findings
 
 _WORD = re.compile(r"[A-Za-z][a-z][A-Za-z]*")
 
@@ -57,16 +57,13 @@ def search(kind: str, seeds: Iterable[int]) -> Search:
         story = Story(provider if isinstance(provider, str) else provider[seed % len(provider)], author.options)
         simulation = story.begin()
         try:
-            with simulation:
+            with errors_as_findings(), simulation:
                 for step in author.steps(*(judge.objects for judge in simulation.time.judges)):
                     story.steps.append(step)
                     step.play(simulation)
         except BrokenPromiseError as error:
             found.failure = Failure(kind, seed, story, error)
             break
-        except Exception as error:
-            error.add_note(f"SEED={seed} PROVIDER={kind}")
-            raise
         finally:
             found.counts.update(simulation.world.network.counts, stories=1)
             found.excuses.update(USES.keys())

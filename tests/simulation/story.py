@@ -1,14 +1,31 @@
 """A story as data: it can be played again, made shorter, and printed as a test."""
 
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from math import inf
 from operator import attrgetter
+from traceback import extract_tb
 from typing import Any
 
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
+
+RUNS = "The simulation itself works"
+
+
+@contextmanager
+def errors_as_findings() -> Iterator[None]:
+    """Report an error in an actor or the judge like a broken promise, so that a long run goes on."""
+    try:
+        yield
+    except BrokenPromiseError:
+        raise
+    except Exception as error:
+        frame = extract_tb(error.__traceback__)[-1]
+        raise BrokenPromiseError(RUNS, f"{error!r} in {frame.filename}:{frame.lineno}") from error
 
 
 @dataclass(frozen=True)
@@ -50,7 +67,7 @@ class Story:
 
     def play(self) -> BrokenPromiseError | None:
         try:
-            with self.begin() as simulation:
+            with errors_as_findings(), self.begin() as simulation:
                 for each in self.steps:
                     each.play(simulation)
         except BrokenPromiseError as error:

@@ -251,15 +251,3 @@ def test_refused_edits_keep_their_records_at_a_provider_that_deletes_first() -> 
         s.owner.resume()
         s.time.wait(100)
         assert answers(s, "www", "A") == answers(s, "api", "A") == ["192.0.1.1"]
-
-
-@pytest.mark.xfail(strict=True, raises=AssertionError, reason="the intent does not store the old content")
-def test_a_refused_edit_keeps_its_record_although_the_controller_crashes() -> None:
-    with Simulation("bridge") as s:
-        s.bridge.delete_first()
-        publish(s)
-        s.provider.refuse("www", 200)
-        s.machine.kill_at("write", after=True)
-        s.tenants.edit(WWW, series=2)
-        s.time.wait(100)
-        assert answers(s, "www", "A") == ["192.0.1.1"]

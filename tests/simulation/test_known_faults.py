@@ -2,8 +2,12 @@
 
 import pytest
 
+from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
+from tests.simulation.test_bridge_stories import WWW, publish
+from tests.simulation.test_restore_stories import restore_a_record_set_that_core_had_not_seen
+from tests.simulation.test_stories import answers
 
 
 @pytest.mark.xfail(strict=True, raises=AssertionError, reason="admission wants a check of the target's health")
@@ -45,3 +49,31 @@ def test_a_name_keeps_its_namespace_in_a_child_zone_that_is_delegated_already() 
         s.pipeline.add_zones()
         s.time.wait(240)
         assert s.answer("www.sub") == ["192.0.2.1"]
+
+
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="the intent does not store the old content")
+def test_a_refused_edit_keeps_its_record_although_the_controller_crashes() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.delete_first()
+        publish(s)
+        s.provider.refuse("www", 200)
+        s.machine.kill_at("write", after=True)
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(100)
+        assert answers(s, "www", "A") == ["192.0.1.1"]
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="nothing shows that this RecordSet is from a backup")
+def test_an_old_record_set_that_had_no_item_publishes_nothing_without_a_review() -> None:
+    restore_a_record_set_that_core_had_not_seen("velero-all")
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="an intent does not have its RecordSet's uid")
+def test_a_failed_repair_proves_nothing_for_a_new_record_set_of_the_same_name() -> None:
+    with Simulation("bridge") as s:
+        publish(s)
+        s.provider.refuse("www", 200)
+        s.stranger.write("put", "www", "A")
+        s.owner.ask_for_comparison()
+        s.time.wait(40)
+        s.tenants.recreate(WWW, "www", retain=True)

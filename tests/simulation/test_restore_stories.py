@@ -3,7 +3,6 @@
 import pytest
 
 from libdnsapi.api.dns.zone import ZONES
-from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.world import ZONE
 
@@ -129,11 +128,6 @@ def test_a_successor_does_not_replace_a_record_that_was_kept_since_the_backup() 
 
 def test_the_review_holds_an_old_record_set_that_had_no_item() -> None:
     restore_a_record_set_that_core_had_not_seen("etcd")
-
-
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="nothing shows that this RecordSet is from a backup")
-def test_an_old_record_set_that_had_no_item_publishes_nothing_without_a_review() -> None:
-    restore_a_record_set_that_core_had_not_seen("velero-all")
 
 
 def restore_a_record_set_that_core_had_not_seen(way: str) -> None:

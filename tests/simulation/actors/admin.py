@@ -8,9 +8,9 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
-from libdnsapi.api.meta import JsonObject, ResourceType
-from libdnsapi.runtime._definitions import DEFINITIONS, definition_key
+from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.testing.world import ACCOUNTS
+from sources_controller.objects.installed import CUSTOM_RESOURCE_DEFINITIONS as DEFINITIONS
 from tests.simulation.judge.sight import blind_to_removal, check_other_account
 from tests.simulation.world.accounts import OTHER_ACCOUNT
 from tests.simulation.world.world import CLASS, World
@@ -59,7 +59,7 @@ class Admin:
         uids = {each["metadata"]["uid"] for each in found}
         api.watchers[:] = [blind_to_removal(each, uids) for each in api.watchers]
         api.seed(DEFINITIONS, _definition(resource))
-        world.delete(DEFINITIONS, definition_key(resource))
+        world.delete(DEFINITIONS, _definition_key(resource))
         for key in api.keys(resource):
             world.delete(resource, key)
         world.network.counts["removed CRDs"] += 1
@@ -100,4 +100,8 @@ class Admin:
 def _definition(resource: ResourceType) -> JsonObject:
     names, versions = {"kind": resource.kind, "plural": resource.plural}, [{"name": resource.version, "served": True}]
     spec = {"group": resource.group, "names": names, "scope": "Namespaced", "versions": versions}
-    return {"metadata": {"name": definition_key(resource).name, "finalizers": ["cleanup"]}, "spec": spec}
+    return {"metadata": {"name": _definition_key(resource).name, "finalizers": ["cleanup"]}, "spec": spec}
+
+
+def _definition_key(resource: ResourceType) -> ObjectKey:
+    return ObjectKey("", f"{resource.plural}.{resource.group}")

@@ -1,7 +1,7 @@
 """An operator who makes a backup, loses the cluster later, and restores it. The manifests are those of today."""
 
-from kubectl_dns.restores import finishing, ledgers, loading
-from kubectl_dns.restores.review import Review
+from contextlib import suppress
+
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -11,6 +11,10 @@ from libdnsapi.api.meta import ObjectKey, ResourceType
 from tests.simulation.judge.objects import Document, condition
 from tests.simulation.judge.restores import RestoreJudge
 from tests.simulation.world.world import ZONE, Stage, World
+
+with suppress(ModuleNotFoundError):  # 0.3.0 has no such command, and the other steps can still be played on its code
+    from kubectl_dns.restores import finishing, ledgers, loading
+    from kubectl_dns.restores.review import Review
 
 LEDGER, CLAIMS = (ZONE_UNITS, ZONE_UNIT_SLICES), (ZONES, RECORD_SETS)
 Store = dict[ResourceType, dict[ObjectKey, Document]]
@@ -82,7 +86,7 @@ class Backups:
                     body = finishing.finished(found, finishing.left_over(review), adopts=False)
                     world.run(api.replace(kind, key, body))
 
-    def _review(self) -> Review:
+    def _review(self) -> "Review":
         (ledger,) = ledgers.grouped(each for found in self._read(*LEDGER).values() for each in found.values())
         return Review(ledger, self._api.read(ZONES, ZONE), self._read(RECORD_SETS)[RECORD_SETS])
 
