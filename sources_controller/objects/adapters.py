@@ -121,6 +121,11 @@ class Adapter(Generic[T]):
         """When the last CRD of this kind and the kinds that it needs was created. None if they have none."""
         return max(filter(None, (watch.installed_at for watch in (self._watch, *self._needs))), default=None)
 
+    async def confirm_installed(self) -> None:
+        """Raise ConflictError if the CRD of this kind, or of one that it needs, was deleted unnoticed."""
+        for watch in (self._watch, *self._needs):
+            await watch.confirm_installed()
+
     def _is_ready(self) -> bool:
         return all(watch.seen for watch in self._needs)
 

@@ -12,10 +12,9 @@ from datetime import datetime
 from pydantic import Field
 
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ResourceType, WireModel
+from libdnsapi.runtime._definitions import DEFINITIONS
 
-CUSTOM_RESOURCE_DEFINITIONS = ResourceType(
-    "apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", namespaced=False
-)
+CUSTOM_RESOURCE_DEFINITIONS = DEFINITIONS
 BUILT_IN = (
     ResourceType("", "v1", "Service", "services"),
     ResourceType("", "v1", "ConfigMap", "configmaps"),

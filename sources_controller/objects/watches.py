@@ -16,6 +16,7 @@ from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.store import Change, Store
 from sources_controller.objects.installed import KindTable
+from sources_controller.objects.removals import RemovalCheck
 
 T = TypeVar("T", bound=KubernetesObject)
 Listener = Callable[[Change[T]], None]
@@ -72,7 +73,8 @@ class Watch(Generic[T]):
         self._informer: Informer[T] | None = None
         self._task: asyncio.Task[None] | None = None
         self._had_definition = False
-        self._listeners: list[Listener[T]] = []
+        self._removals = RemovalCheck(manager.client)
+        self._listeners: list[Listener[T]] = [self._removals.note]
         self._seen_listeners: list[Callable[[], None]] = []
 
     @property
@@ -108,6 +110,11 @@ class Watch(Generic[T]):
     @property
     def _tried_in_vain(self) -> bool:
         return self._is_aggregated and self._informer is not None and not self._informer.installed
+
+    async def confirm_installed(self) -> None:
+        """Raise ConflictError if objects may be missing only because the kind's CRD was deleted."""
+        if self._had_definition:
+            await self._removals.confirm(f"{self.kind.plural}.{self.kind.group}", self.installed_at)
 
     def get(self, key: ObjectKey) -> T | None:
         """Return an object from the cache."""

@@ -78,6 +78,8 @@ class HostReconciler:
         self._frozen.pop(key, None)
         if plan.frozen:
             self._frozen[key] = plan.frozen
+        if plan.actions:
+            await self._confirm_absences(snapshot)
         refused = await self._publication.carry_out(plan)
         self._tell(key, plan, refused)
         if refused:
@@ -86,6 +88,13 @@ class HostReconciler:
             self._wait(key)
         left = (end.left for end in ends if not end.is_over)
         return Result(requeue_after=min(left, default=None))
+
+    async def _confirm_absences(self, snapshot: HostSnapshot) -> None:
+        """Raise ConflictError if an object may have stopped asking for the name only because a CRD was deleted."""
+        known = {one for record_set in snapshot.existing for one in contributors_of(record_set)} - snapshot.unseen
+        absent = set(map(SourceKey.parse, known)) - {each.source for each in snapshot.endpoints}
+        for kind in sorted({source.kind for source in absent}):
+            await self._adapters[kind].confirm_installed()
 
     def _plan(self, snapshot: HostSnapshot) -> tuple[HostPlan, list[End]]:
         """Return the plan for the times that are over, and the ends of all times that it depends on."""

@@ -869,6 +869,12 @@
   provider: route53
 
 # The sources
+- rule: A CRD is read before its objects count as deleted
+  story: test_routes_that_go_with_their_crd_keep_their_names_while_the_watch_of_crds_is_behind
+  function: sources.records.reconciler:HostReconciler.reconcile
+  old: 'if plan.actions:'
+  new: 'if False:'
+  provider: sources
 - rule: A kind that is not served does not count as empty
   function: sources.records.reconciler:HostReconciler._is_unseen
   old: ' or not adapter.watch_seen'

@@ -120,3 +120,13 @@ def test_a_copy_of_a_record_set_does_not_bring_its_name_back_into_the_parent() -
         s.teams.copy_record_set()
         s.stranger.create_child()
         s.stranger.delegate_child()
+
+
+def test_routes_that_go_with_their_crd_keep_their_names_while_the_watch_of_crds_is_behind() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply("HTTPRoute/team-a/web")
+        s.time.wait(60)
+        s.machine.delay_watch("sources", "CustomResourceDefinition", 100)
+        s.platform.remove_kind("HTTPRoute")
+        s.time.wait(200)
+        assert s.answer("www") == ["192.0.2.1"]

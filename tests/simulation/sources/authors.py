@@ -37,6 +37,19 @@ class SourcesAuthor(Author):
                 yield self.pick(*self._choices(wishes))
                 yield step("time.wait", self.one(*PAUSES))
             yield step("time.wait", self.one(0, 30, 30, 30, 120, 280, 400))
+        used = {wish.source.partition("/")[0] for wish in wishes.moments[-1].wishes}
+        if kinds := sorted(used & {"HTTPRoute", "DNSEndpoint"}):
+            yield from self._reinstallation(self.one(*kinds))
+
+    def _reinstallation(self, kind: str) -> Iterator[Step]:
+        """A process that starts while a CRD is missing has never seen that kind."""
+        yield step("machine.delay_watch", "sources", "CustomResourceDefinition", self.one(0, 10))
+        yield step("platform.remove_kind", kind)
+        yield step("time.wait", 15)
+        yield step("machine.kill", "sources")
+        yield step("time.wait", self.one(30, 400))
+        yield step("platform.install_kinds")
+        yield step("teams.apply_all")
 
     def _opening(self) -> Iterator[Step]:
         yield from (self._new_app() for _ in range(self.one(3, 4, 5)))

@@ -1,0 +1,38 @@
+"""Asks the API server whether objects only went with their CRD. The watch of CRDs can be behind that of the objects."""
+
+import asyncio
+from datetime import datetime
+from typing import Any
+
+from libdnsapi.api.meta import PartialObject
+from libdnsapi.runtime._definitions import DEFINITIONS
+from libdnsapi.runtime.errors import ConflictError
+from libdnsapi.runtime.kubernetes import Kubernetes
+from libdnsapi.runtime.store import Change
+
+
+class RemovalCheck:
+    """For one kind. A CRD is large, so one read serves all deletions that were seen before it."""
+
+    def __init__(self, client: Kubernetes) -> None:
+        """Count the first list as a deletion, because it can lack objects too."""
+        self._client = client
+        self._seen, self._confirmed = 1, 0
+        self._reading = asyncio.Lock()
+
+    def note(self, change: Change[Any]) -> None:
+        """Count an object that is gone or being deleted."""
+        self._seen += change.new is None or change.new.metadata.deleting
+
+    async def confirm(self, name: str, installed_at: datetime | None) -> None:
+        """Raise ConflictError unless the CRD that was created at this time is still in place."""
+        needed = self._seen
+        async with self._reading:
+            if self._confirmed >= needed:
+                return
+            seen = self._seen
+            found = await self._client.named(DEFINITIONS, name)
+            live = (PartialObject.model_validate_json(each.raw).metadata for each in found)
+            if not any(each.creation_timestamp == installed_at and not each.deleting for each in live):
+                raise ConflictError(409, "Conflict", f"the CRD {name} was deleted, which the cache did not show")
+            self._confirmed = seen
