@@ -52,7 +52,8 @@ WARNINGS: dict[str, Advice] = {
         "Create the record in the other zone, or remove the delegation or DNAME.",
     ),
     WarningReason.BELONGS_TO_OTHER_ZONE: Advice(
-        "Another Zone exists for the subdomain that contains this name.", "Create the RecordSet in that Zone."
+        "Another Zone exists for the subdomain that contains this name. A public one needs a delegation.",
+        "Create the RecordSet in that Zone, too. Keep this one until resolvers reach that Zone.",
     ),
     WarningReason.DELEGATION_OUTDATED: Advice(
         "A delegation has none of the name servers of the Zone for this domain, or that zone is gone.",

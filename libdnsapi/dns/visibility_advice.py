@@ -34,9 +34,9 @@ def lasting_advice(mine: Published, seen: Visibility, domain: str, reader: Reade
         other = seen.belongs_to
         there = f" {other.key}" if reader.may_know_zone(other, mine) else ""
         message = (
-            f"{full} belongs to the Zone{there} of {other.domain}: create it there. Once {other.domain} is delegated, "
+            f"{full} belongs to the Zone{there} of {other.domain} once resolvers reach that Zone. Keep this record "
+            "until then. They reach a public Zone only after it is delegated, so the name must be live there first."
         )
-        message += "resolvers do not see it here."
         yield Advice(WarningReason.BELONGS_TO_OTHER_ZONE, message)
     if seen.delegates_past is not None:
         other = seen.delegates_past

@@ -100,6 +100,7 @@ async def test_a_name_of_a_child_zone_says_where_it_belongs_until_that_zone_goes
     teams.put(zone(child, domainName="eu.example.com"))
     await teams.settle()
     assert "belongs to the Zone of eu.example.com" in warnings(teams, WEB)["BelongsToOtherZone"]
+    assert "Keep this record until then" in warnings(teams, WEB)["BelongsToOtherZone"]
     await teams.delete(ZONES, child)
     await teams.settle()
     assert not warnings(teams, WEB)
