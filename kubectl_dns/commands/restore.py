@@ -11,13 +11,13 @@ from kubectl_dns import output
 from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.options import FILE, ConnectionOptions, connected, seconds
-from kubectl_dns.restores import finishing, ledgers, review
+from kubectl_dns.restores import finishing, ledgers, next_steps, review
 from kubectl_dns.restores.review import Review
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
 PAUSE_SECONDS = 2.0
-ACTIONS = ("write", "delete", "release", "leave")
-NEXT = "Nothing is written at the provider yet. Apply today's manifests, then run: kubectl dns restore"
+ACTIONS = ("write", "delete", "release", "compare", "leave")
+NEXT = f"Nothing is written at the provider yet. {next_steps.FINISH}"
 
 
 @click.command
@@ -59,6 +59,8 @@ def command(  # noqa: PLR0913 — one argument an option
         found = _compared(cluster, connection.namespace, patience)
         ready = [one for one in found if not one.lacks_zone and one.is_complete]
         code = _show(found, adopts=adopt_matching)
+        for text in next_steps.for_conflicts(cluster, connection.namespace) if adopt_matching or not found else ():
+            output.say(text)
         if dry_run or not ready:
             return code
         zones = output.count(len(ready), "Zone")
@@ -83,6 +85,8 @@ def _begin(connection: ConnectionOptions, file: str | None, *, dry_run: bool) ->
         for one in chosen:
             if saved and not loading.can_load(cluster, one):
                 output.say(f"Zone {'/'.join(one.key)} is left out: it has a ledger already, which may be newer.")
+                for text in next_steps.with_ledger(cluster.get("zoneunits", one.key[1], one.key[0])):
+                    output.say(text)
                 continue
             if not dry_run:
                 (loading.load if saved else loading.distrust)(cluster, one)
@@ -125,7 +129,8 @@ def _show(found: list[Review], *, adopts: bool) -> ExitCode:
             output.say(f"{called} is left out: it is not compared with the provider yet. {finishing.AGAIN}")
             code = ExitCode.TIMEOUT
         else:
-            _show_rows(called, sorted(one.rows(), key=lambda row: (ACTIONS.index(row.action), row.record.name)))
+            rows = one.rows(adopts=adopts)
+            _show_rows(called, sorted(rows, key=lambda row: (ACTIONS.index(row.action), row.record.name)))
         if state is not None and state.state is not State.LIVE:
             output.line(f"{called} is {state.state}: {state.message}")
     if not found:
@@ -137,7 +142,8 @@ def _show(found: list[Review], *, adopts: bool) -> ExitCode:
 
 def _show_rows(called: str, rows: list[review.Row]) -> None:
     counts = Counter(row.action for row in rows)
-    output.line(f"{called}: {', '.join(f'{counts[action]} to {action}' for action in ACTIONS)}")
+    shown = (action for action in ACTIONS if counts[action] or action != "compare")
+    output.line(f"{called}: {', '.join(f'{counts[action]} to {action}' for action in shown)}")
     for action, record, note in rows:
         output.line(f"  {action:<7}  {record.name}  {record.title}  {record.shown}  {'/'.join(record.owner)}")
         output.line(f"           {note}")

@@ -6,7 +6,8 @@ from dataclasses import dataclass
 
 from kubectl_dns import claims
 from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster, collection
+from kubectl_dns.cluster import Cluster, collection, conditions
+from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.names import RESTORE_ANNOTATION
 
 RESOURCES = {"ZoneUnit": "zoneunits", "ZoneUnitSlice": "zoneunitslices"}
@@ -34,6 +35,11 @@ class Ledger:
     def domains(self) -> dict[ZoneKey, str]:
         """The domain, by the Zone's key."""
         return {self.key: self.unit["spec"]["zone"]["domainName"]}
+
+    @property
+    def is_unfinished(self) -> bool:
+        """True if it waits for the operator to finish a restore."""
+        return is_in_review(self.unit) or any(is_left_over(item) or is_unconfirmed(item) for item, _ in self.pairs())
 
     def pairs(self) -> Iterator[tuple[Document, Document]]:
         """Yield each item with its entry, which may be empty."""
@@ -88,6 +94,11 @@ def items(one: Document) -> list[Document]:
 def owner(item: Document) -> ZoneKey:
     """Return the key of the RecordSet of an item or entry."""
     return item["recordSetNamespace"], item["recordSetName"]
+
+
+def programmed(entry: Document) -> Document:
+    """Return the provider's result in an entry, which may be empty."""
+    return conditions({"status": entry}).get(ConditionType.PROGRAMMED, {})
 
 
 def is_unconfirmed(item: Document) -> bool:

@@ -27,7 +27,7 @@ _COMPARED = {
 
 
 class Row(NamedTuple):
-    """One record set. `action` is write, delete, release or leave."""
+    """One record set. `action` is write, delete, release, compare or leave."""
 
     action: str
     record: ClaimedRecord
@@ -53,12 +53,12 @@ class Review:
         seen = all(map(_is_observed, (*self.ledger.objects, *self.record_sets.values())))
         return seen and all(self._is_compared(item, entry) for item, entry in self.ledger.pairs())
 
-    def rows(self) -> Iterator[Row]:
+    def rows(self, *, adopts: bool) -> Iterator[Row]:
         """Yield all record sets that are not simply live."""
         placed = set()
         for item, entry in self.ledger.pairs():
             placed.add(ledgers.owner(item) if not item.get("deletionRequested") else None)
-            if found := self._ending(item) or _change(item, _programmed(entry)):
+            if found := self._ending(item) or _change(item, entry, adopts=adopts):
                 yield Row(found[0], claims.record(self.ledger.as_claim(item), self.ledger.domains), found[1])
         for key, claim in self.record_sets.items():
             if key not in placed and "deletionTimestamp" not in claim["metadata"]:
@@ -91,23 +91,18 @@ class Review:
         if claim is None or self._is_deleted(item):
             return bool(item.get("kept") or self._ending(item))
         is_refused = conditions(claim).get(ConditionType.ACCEPTED, {}).get("status") == ConditionStatus.FALSE
-        said = _programmed(entry)
+        said = ledgers.programmed(entry)
         is_current = said.get("observedGeneration") == claim["metadata"]["generation"]
         return is_refused or claims.is_preview(claim) or (is_current and said.get("reason") in _COMPARED)
 
 
 def read(cluster: Cluster, namespace: str) -> list[Review]:
     """Return the ledgers of a namespace ("" for all) that need the operator."""
-    found = [one for one in ledgers.read(cluster, namespace) if _is_unfinished(one)]
+    found = [one for one in ledgers.read(cluster, namespace) if one.is_unfinished]
     record_sets = defaultdict[ZoneKey, dict[ZoneKey, Document]](dict)
     for claim in cluster.list("recordsets") if found else ():
         record_sets[claims.zone_of(claim)][claims.key_of(claim)] = claim
     return [Review(one, cluster.find("zones", one.key), record_sets[one.key]) for one in found]
-
-
-def _is_unfinished(ledger: Ledger) -> bool:
-    waiting = (ledgers.is_left_over(item) or ledgers.is_unconfirmed(item) for item, _ in ledger.pairs())
-    return ledgers.is_in_review(ledger.unit) or any(waiting)
 
 
 def _is_observed(one: Document) -> bool:
@@ -116,13 +111,15 @@ def _is_observed(one: Document) -> bool:
     return bool(is_marked and (one.get("status") or {}).get("observedGeneration") == metadata["generation"])
 
 
-def _programmed(entry: Document) -> Document:
-    return conditions({"status": entry}).get(ConditionType.PROGRAMMED, {})
-
-
-def _change(item: Document, said: Document) -> tuple[str, str] | None:
+def _change(item: Document, entry: Document, *, adopts: bool) -> tuple[str, str] | None:
+    said = ledgers.programmed(entry)
     if item.get("kept") or said.get("status") == ConditionStatus.TRUE:
         return None
     may_write = item.get("allowed", True) or (ledgers.is_unconfirmed(item) and item.get("observedGeneration"))
+    is_marked = bool((entry.get("provider") or {}).get("state"))
+    if adopts and may_write and not is_marked and said.get("reason") == Reason.PROVIDER_CONFLICT:
+        # The entry does not say whether the records are equal. Its advice is for those who do not adopt.
+        facts = said.get("message", "").removesuffix(" Remove the other one, or adopt it.")
+        return "compare", f"It adopts the record if that is equal, and leaves it otherwise. {facts}"
     is_written = may_write and said.get("reason") == Reason.PROVIDER_CHANGE_DEFERRED
     return "write" if is_written else "leave", said.get("message", "")

@@ -100,3 +100,45 @@ def test_confirm_lists_a_restored_deletion_that_has_no_record_set(monkeypatch: p
     zone = changed(PUBLIC, status__heldDeletions=held, status__warnings=[{"reason": "RestoreUnfinished"}])
     MemoryCluster(monkeypatch, zone, unit(deletionRequested=True, **OLD))
     assert "www.example.com  A  192.0.2.1  team-a/www" in called("confirm", "dns/public", "--dry-run").out
+
+
+ANNOTATE = "kubectl annotate zoneunit public --namespace dns dns.appthrust.io/restore=adopt-matching"
+FINISH = "kubectl dns restore --adopt-matching"
+IN_CONFLICT = changed(unit("ProviderConflict"), metadata__annotations={})
+
+
+@pytest.mark.parametrize(
+    ("ledger", "arguments", "steps"),
+    [
+        (IN_CONFLICT, ["ledger.json"], [ANNOTATE]),
+        (IN_CONFLICT, ["--adopt-matching", "--yes"], [ANNOTATE]),
+        (changed(IN_CONFLICT, metadata__annotations={RESTORE_ANNOTATION: "adopt-matching"}), ["--yes"], []),
+        (changed(unit("Programmed"), metadata__annotations={}), ["--adopt-matching", "--yes"], []),
+        (unit(), ["ledger.json"], [FINISH]),
+        (IN_CONFLICT, ["--in-cluster"], [FINISH]),
+    ],
+)
+def test_the_next_step_is_the_one_of_the_manual(
+    ledger: dict, arguments: list, steps: list, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    MemoryCluster(monkeypatch, PUBLIC, ledger, WWW)
+    (tmp_path / "ledger.json").write_text(BACKUP)
+    monkeypatch.chdir(tmp_path)
+    said = called("restore", *arguments).err
+    assert [step for step in (ANNOTATE, FINISH) if step in said] == steps
+
+
+@pytest.mark.parametrize(
+    ("fields", "flags", "action"),
+    [({}, ["--adopt-matching"], "compare"), ({}, [], "leave"), ({"allowed": False}, ["--adopt-matching"], "leave")],
+)
+def test_a_record_that_may_be_adopted_is_not_listed_as_left(
+    fields: dict, flags: list, action: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    ledger = unit("ProviderConflict", **fields)
+    ledger["status"]["recordSets"][0]["conditions"][0]["message"] = "It has X. Remove the other one, or adopt it."
+    MemoryCluster(monkeypatch, PUBLIC, ledger, WWW)
+    counts, row, note = called("restore", "--dry-run", "--timeout=0", *flags).out.splitlines()
+
+    assert (f"1 to {action}" in counts, row.split()[0]) == (True, action)
+    assert ("It has X." in note, "Remove" in note) == (True, action == "leave")

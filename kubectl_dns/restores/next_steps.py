@@ -1,0 +1,33 @@
+"""Names the command with which a restore goes on."""
+
+from collections.abc import Iterator
+
+from kubectl_dns import claims
+from kubectl_dns.claims import Document
+from kubectl_dns.cluster import Cluster
+from kubectl_dns.restores import ledgers
+from libdnsapi.api.names import RESTORE_ANNOTATION
+from libdnsapi.api.reasons import Reason
+
+FINISH = "Apply today's manifests, then run (for shared zones without the option): kubectl dns restore --adopt-matching"
+
+
+def with_ledger(unit: Document) -> Iterator[str]:
+    """Yield the advice for a Zone whose ledger is in use. The annotation applies only once."""
+    namespace, name = claims.key_of(unit)
+    if ledgers.is_in_review(unit):
+        yield f"  Its restore has begun. {FINISH}"
+    elif RESTORE_ANNOTATION in ledgers.annotations(unit):
+        yield f"  It was told to adopt equal records. See the rest: kubectl dns records -A --zone {namespace}/{name}"
+    else:
+        yield "  If it was applied before its ledger, and nobody else owns its records, adopt the equal ones:"
+        yield f"    kubectl annotate zoneunit {name} --namespace {namespace} {RESTORE_ANNOTATION}=adopt-matching"
+
+
+def for_conflicts(cluster: Cluster, namespace: str) -> Iterator[str]:
+    """Yield the advice for Zones that have conflicts at the provider, and no restore to finish."""
+    for one in ledgers.read(cluster, namespace):
+        reasons = (ledgers.programmed(entry).get("reason") for _, entry in one.pairs())
+        if not one.is_unfinished and Reason.PROVIDER_CONFLICT in reasons:
+            yield f"Zone {'/'.join(one.key)} has records in conflict, but no restore to finish."
+            yield from with_ledger(one.unit)
