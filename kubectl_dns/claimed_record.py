@@ -9,6 +9,9 @@ from libdnsapi.api.states import Summary
 
 FROM_ZONE = "ZONE "
 """The prefix of the value shown for `ns.fromZone` while the child Zone's name servers are unknown."""
+UNCLAIMED = "unclaimed"
+"""The key that marks a ledger item in the form of a RecordSet. Its value is the item's field that says why."""
+KEPT, ORPHANED = "kept", "orphaned"
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,6 +34,8 @@ class ClaimedRecord:
     problem: str = ""
     """The reason why it needs a person, if it does."""
     deleted: bool = False
+    unclaimed: str = ""
+    """KEPT or ORPHANED if only the ledger has it. `owner` is then the RecordSet that it had."""
 
     @property
     def title(self) -> str:
@@ -75,6 +80,7 @@ class ClaimedRecord:
             "reason": self.summary.reason,
             "message": self.summary.message,
             "problem": self.problem or None,
+            "unclaimed": self.unclaimed or None,
         }
 
 

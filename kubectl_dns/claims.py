@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 from kubectl_dns import members, problems
-from kubectl_dns.claimed_record import FROM_ZONE, ClaimedRecord, as_reference
+from kubectl_dns.claimed_record import FROM_ZONE, UNCLAIMED, ClaimedRecord, as_reference
 from kubectl_dns.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api._resource_aliases import shown_alias
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
@@ -32,12 +32,13 @@ def records(
 def record(
     claim: Document, domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Document] | None = None
 ) -> ClaimedRecord:
-    """Return a RecordSet as a record. `zones` tell which deletions are held."""
+    """Return a RecordSet as a record. `zones` tell which deletions are held, and what resolvers reach."""
     spec, metadata, zone = claim["spec"], claim["metadata"], zone_of(claim)
     status, child = claim.get("status") or {}, child_of(spec, metadata["namespace"])
     name = status.get("fqdn") or _full(spec.get("name", ""), domains.get(zone), zone)
     resolved = tuple(status.get("nameServers") or ()) if child else ()
-    summary = problems.summary_of(claim, zones.get(zone) if zones else None)
+    known = zones or {}
+    summary = problems.summary_of(claim, known.get(zone))
     return ClaimedRecord(
         name=name,
         type=spec.get("type", ""),
@@ -49,8 +50,9 @@ def record(
         set_identifier=members.identifier(spec),
         routing=members.routing(spec),
         from_zone=child,
-        problem=problems.problem(claim, summary),
+        problem=problems.problem(claim, summary, known.get(zone), known.values()),
         deleted=bool(metadata.get("deletionTimestamp")),
+        unclaimed=claim.get(UNCLAIMED, ""),
     )
 
 

@@ -1,9 +1,10 @@
 """Finds RecordSets that need attention. The state is not enough: a misspelt `zoneRef` stays Pending forever."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from kubectl_dns import zone_facts
+from kubectl_dns.claimed_record import ORPHANED, UNCLAIMED
 from libdnsapi.api.advice import ACTORS, NOBODY
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.names import RECORDSET_FINALIZER
@@ -11,8 +12,8 @@ from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import State, Summary, summarise
 
 Claim = Mapping[str, Any]
-HIDING = {WarningReason.HIDDEN_BY_DELEGATION, WarningReason.BELONGS_TO_OTHER_ZONE}
-"""Warnings of record sets that resolvers never see."""
+MISLEADING = {WarningReason.DANGLING_TARGET, WarningReason.DELEGATION_OUTDATED, WarningReason.ONLY_STANDBYS}
+"""Warnings of record sets that resolvers get, but that may send clients to the wrong place."""
 NO_ACCESS = {Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER_ACCESS_DENIED}
 """Reasons that mean broken credentials or missing rights at the provider."""
 _NEED_SOMEBODY = {reason for reason, actor in ACTORS.items() if actor != NOBODY}
@@ -23,12 +24,27 @@ def needs_somebody(reason: str) -> bool:
     return reason in _NEED_SOMEBODY
 
 
-def problem(claim: Claim, summary: Summary) -> str:
+def hides(reason: str, zone: zone_facts.Zone | None) -> bool:
+    """Return True if a warning means that resolvers do not see a record set. Only private Zones need no delegation."""
+    is_covered = reason == WarningReason.BELONGS_TO_OTHER_ZONE and zone_facts.is_private(zone)
+    return is_covered or reason == WarningReason.HIDDEN_BY_DELEGATION
+
+
+def problem(
+    claim: Claim, summary: Summary, zone: zone_facts.Zone | None = None, zones: Iterable[zone_facts.Zone] = ()
+) -> str:
     """Return the reason why a RecordSet needs a person, or ""."""
+    if claim.get(UNCLAIMED) == ORPHANED:
+        return WarningReason.RECORD_SETS_MISSING.value
     if summary.state is not State.LIVE and (not summary.state.passes or needs_somebody(summary.reason)):
         return summary.reason or summary.state.value
-    warnings = (claim.get("status") or {}).get("warnings") or ()
-    return next((one["reason"] for one in warnings if one["reason"] in HIDING), "")
+    if zone is not None and summary.state is State.LIVE:
+        if zone_facts.is_gone(zone):
+            return Reason.EXTERNAL_RESOURCE_NOT_FOUND.value
+        if zone_facts.is_undelegated(zone, zones):
+            return WarningReason.NOT_DELEGATED.value
+    reasons = (one["reason"] for one in (claim.get("status") or {}).get("warnings") or ())
+    return next((reason for reason in reasons if hides(reason, zone) or reason in MISLEADING), "")
 
 
 def summary_of(claim: Claim, zone: zone_facts.Zone | None) -> Summary:

@@ -1,10 +1,11 @@
-"""Reads a Zone's permissions, and its visibility, name servers, pause and held deletions."""
+"""Reads a Zone's permissions, and its visibility, name servers, warnings, pause and held deletions."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, PAUSED_ANNOTATION
+from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
 PUBLIC, PRIVATE = "Public", "Private"
@@ -39,6 +40,26 @@ def name_servers(zone: Zone | None) -> tuple[str, ...]:
 def hides_name_servers(zone: Zone | None) -> bool:
     """Return True if a public Zone is ready, and its provider does not report name servers."""
     return zone is not None and visibility(zone) == PUBLIC and not name_servers(zone)
+
+
+def warnings(zone: Zone) -> dict[str, str]:
+    """Return the messages of a Zone's warnings, by reason."""
+    return {one["reason"]: one.get("message", "") for one in (zone.get("status") or {}).get("warnings") or ()}
+
+
+def is_gone(zone: Zone) -> bool:
+    """Return True if the provider does not find a Zone's hosted zone."""
+    said = (zone.get("status") or {}).get("conditions") or ()
+    return any(one.get("reason") == Reason.EXTERNAL_RESOURCE_NOT_FOUND for one in said)
+
+
+def is_undelegated(zone: Zone, others: Iterable[Zone]) -> bool:
+    """Return True if the Zone above sends no resolver to a Zone. The warning is also given if it sends only some."""
+    if WarningReason.NOT_DELEGATED not in warnings(zone):
+        return False
+    own, domain = {server.lower().removesuffix(".") for server in name_servers(zone)}, zone["spec"]["domainName"]
+    reports = (report for one in others for report in (one.get("status") or {}).get("childZones") or ())
+    return all(own.isdisjoint(one.get("nameServers") or ()) for one in reports if one.get("delegatedAt") == domain)
 
 
 def is_paused(zone: Zone) -> bool:

@@ -1,9 +1,9 @@
 """What `kubectl dns check` finds in an installation. A finding names the page that helps."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
-from kubectl_dns import claims, output, problems, zone_facts
+from kubectl_dns import claims, output, problems, unclaimed, zone_facts
 from kubectl_dns.check import leaders, providers
 from kubectl_dns.check.finding import Finding, some
 from kubectl_dns.claims import Document
@@ -11,6 +11,7 @@ from kubectl_dns.cluster import Cluster
 from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, RequestError
 from kubectl_dns.explain.explanation import ExplanationResult
 from libdnsapi.api.names import API_VERSION
+from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
 KINDS = {"providers", "recordsets", "zoneclasses", "zones", "zoneunits", "zoneunitslices"}
@@ -95,8 +96,8 @@ def zones(cluster: Cluster) -> Finding:
 
 
 def _held(found: Sequence[Document]) -> Finding | None:
-    """Return a warning about Zones whose changes wait for a person."""
-    said = []
+    """Return a warning about Zones whose changes or delegation wait for a person."""
+    said = _warned(found, WarningReason.NOT_DELEGATED)
     for zone in found:
         name = "/".join(claims.key_of(zone))
         if count := zone_facts.held_deletions(zone):
@@ -106,16 +107,33 @@ def _held(found: Sequence[Document]) -> Finding | None:
     return Finding("zones", ExplanationResult.WAIT, some(said), hint=ALL_ZONES) if said else None
 
 
+def _warned(found: Iterable[Document], *reasons: WarningReason) -> list[str]:
+    pairs = ((zone, reason) for zone in found for reason in zone_facts.warnings(zone) if reason in reasons)
+    return [f"{'/'.join(claims.key_of(zone))} has the warning {reason}" for zone, reason in pairs]
+
+
 def records(cluster: Cluster, namespace: str) -> Finding:
+    """Return the finding for all records, also those that wait for a restore."""
+    found = _record_sets(cluster, namespace)
+    known, _ = claims.widest(cluster, "zones", namespace)
+    if said := _warned(known, WarningReason.RESTORE_UNFINISHED, WarningReason.RECORD_SETS_MISSING):
+        message, hint = f"{some(said)}; {found.message}", "kubectl dns restore --dry-run"
+        return Finding("records", ExplanationResult.WAIT, message, "how-to/restore.md", hint)
+    return found
+
+
+def _record_sets(cluster: Cluster, namespace: str) -> Finding:
     """Return the finding for all RecordSets. It counts the same problems as `records --problems`."""
     found, whole = claims.widest(cluster, "recordsets", namespace)
-    listed = claims.records(found, {}, claims.zones_of(cluster, found))
+    left = [one for one in unclaimed.widest(cluster, namespace)[0] if whole or claims.key_of(one)[0] == namespace]
+    listed = claims.records(found + left, {}, claims.zones_of(cluster, found + left))
     states, needing = Counter(one.summary.state for one in listed), sum(bool(one.problem) for one in listed)
     where = "" if whole else f" of {namespace}"
     wrong = [f"{states[state]} {state}" for state in State if states[state] and state is not State.LIVE]
     if not wrong and not needing:
         return Finding("records", ExplanationResult.OK, f"{len(found)} RecordSets{where} are live")
     person = f"{output.count(needing, 'needs', 'need')} attention" if needing else "none needs attention"
+    where += f" and {output.count(len(left), 'record set')} without one" if left else ""
     message = f"of {len(found)} RecordSets{where}: {'; '.join(filter(None, (', '.join(wrong), person)))}"
     hint = f"kubectl dns records --problems {'--all-namespaces' if whole else f'--namespace {namespace}'}"
     return Finding("records", ExplanationResult.WAIT, message, "how-to/kubectl-dns.md", hint if needing else "")

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from kubectl_dns import claims, output, typed_names, zone_facts
+from kubectl_dns import claims, output, typed_names, unclaimed, zone_facts
 from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.cluster import Cluster
@@ -56,8 +56,9 @@ def command(  # noqa: PLR0913 — one argument an option
         chosen = typed_names.find_zone(cluster, zone, namespace, listed=listed) if zone else None
         zones = _zones(cluster, namespace, chosen)
         domains = claims.domains(zones.values(), listed)
-        records = [claims.record(one, domains, zones) for one in listed]
-        pairs = [pair for pair in zip(listed, records, strict=True) if chosen in (None, pair[1].zone)]
+        left, has_ledgers = unclaimed.widest(cluster, chosen[0] if chosen else namespace)
+        records = [claims.record(one, domains, zones) for one in listed + left]
+        pairs = [pair for pair in zip(listed + left, records, strict=True) if chosen in (None, pair[1].zone)]
         (wanted, own), kind = _wanted(name, namespace, pairs), (type_ or "").upper()
         found = [
             (c, one) for c, one in pairs if _is(one, wanted) and kind in ("", one.type) and own in (None, one.zone)
@@ -72,6 +73,8 @@ def command(  # noqa: PLR0913 — one argument an option
         return ExitCode.NO if any(one.stopped for one, _ in explained) else ExitCode.DONE
     where = "in all namespaces" if whole else f"in {namespace}; you may not read the others"
     output.say(availability.nobody(wanted, [one for _, one in pairs], where, [one for one in known if one.private]))
+    if not has_ledgers:
+        output.say(unclaimed.UNSEEN)
     for text in offers or [availability.nowhere(known)]:
         output.say(text)
     return ExitCode.NO if whole and offers else ExitCode.UNKNOWN
@@ -119,8 +122,9 @@ def _explain(
 ) -> Iterator[Explained]:
     """Explain each owner. DNS is asked once for all of them, and not at all if `servers` is None."""
     zone, owners = zones.get(group.first.zone), [record for _, record in group.owners.values()]
+    above = [*relations.parent(zone, zones)]
     own = [
-        [*steps(claim, record, zone), *relations.routing(record, owners), *relations.child(record, zones)]
+        [*steps(claim, record, zone), *relations.routing(record, owners), *relations.child(record, zones), *above]
         for claim, record in group.owners.values()
     ]
     asked, heard = list[Step](), list["DnsAnswer"]()

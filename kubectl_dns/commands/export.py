@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 import click
 
-from kubectl_dns import claims, output, sharing, typed_names, zone_facts
+from kubectl_dns import claims, output, sharing, typed_names, unclaimed, zone_facts
 from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.claims import Document
 from kubectl_dns.exports import files, manifests, selection
@@ -38,7 +38,12 @@ def command(connection: ConnectionOptions, zone: str, shape: str) -> None:
         found = cluster.get("zones", key[1], key[0])
         listed, whole = claims.widest(cluster, "recordsets", key[0])
         is_shared = sharing.is_shared(cluster, found)
+        left, has_ledger = unclaimed.read(cluster, key[0])
     export(found, [one for one in listed if claims.zone_of(one) == key], shape)
+    for one in claims.records((one for one in left if claims.zone_of(one) == key), {}):
+        _remark(LEFT_OUT, one, f"only the ledger has it ({one.unclaimed}): {one.shown}")
+    if not has_ledger:
+        output.say(f"  {unclaimed.UNSEEN}")
     if is_shared:
         output.say("  The zone is shared: the records of other clusters are not in this backup.")
         output.say(f"  A restore needs {sharing.PERMISSION}.")
@@ -64,10 +69,14 @@ def export(zone: Document, record_sets: Sequence[Document], shape: str) -> None:
     exported = [one.record for one in taken if one.record.owner not in left]
     output.say(f"{output.count(len(exported), 'RecordSet' if shape == 'manifests' else 'record set')} of {domain}.")
     for what, one, why in remarks:
-        output.say(f"  {what}  {one.record.name}  {one.record.title}  ({'/'.join(one.record.owner)})  {why}")
+        _remark(what, one.record, why)
     _not_live([one for one in exported if one.summary.state is not State.LIVE])
     for advice in _advice(zone, shape):
         output.say(f"  {advice}")
+
+
+def _remark(what: str, record: ClaimedRecord, why: str) -> None:
+    output.say(f"  {what}  {record.name}  {record.title}  ({'/'.join(record.owner)})  {why}")
 
 
 def _advice(zone: Document, shape: str) -> Iterator[str]:
@@ -84,7 +93,7 @@ def _not_live(records: Sequence[ClaimedRecord]) -> None:
         output.say(f"  {number} {state}: DNS may have other values than this backup, or none")
     for one in records[:SHOWN]:
         why = ": ".join(filter(None, [one.summary.state, one.summary.reason]))
-        output.say(f"  not live  {one.name}  {one.title}  ({'/'.join(one.owner)})  {why}")
+        _remark("not live", one, why)
     if len(records) > SHOWN:
         output.say(f"  not live  and {len(records) - SHOWN} more: kubectl dns records --all-namespaces --problems")
 

@@ -4,7 +4,7 @@ from itertools import compress
 
 import click
 
-from kubectl_dns import claims, members, output, record_filters, typed_names
+from kubectl_dns import claims, members, output, record_filters, typed_names, unclaimed
 from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.claims import Document
 from kubectl_dns.options import FULL_NAME, RECORD_SET, ZONE, ConnectionOptions, all_namespaces, connected, namespace_of
@@ -50,26 +50,32 @@ def command(
     tests = record_filters.tests_of(None if is_object else pattern, filters)
     with connection.open() as cluster:
         found = claims.requested(cluster, "recordsets", namespace, selector, exact=False)
+        left, whole = ([], True) if selector else unclaimed.widest(cluster, namespace)
+        found += [one for one in left if namespace in ("", one["metadata"]["namespace"])]
         if filters["zone"]:
             zone = record_filters.zone(cluster, str(filters["zone"]), namespace, found)
             tests.append(lambda one: record_filters.matches(one.zone, zone))
-        zones = claims.zones_of(cluster, filter(_needs_zone, found))
+        zones = claims.zones_of(cluster, found)
     records = claims.records(
-        found, claims.domains(zones.values(), found) if any(map(_needs_zone, found)) else {}, zones
+        found, claims.domains(zones.values(), found) if any(map(_lacks_name, found)) else {}, zones
     )
     owners = filter(None, (filters["owner"], is_object and pattern))
     tests += [record_filters.owned_by(str(owner), namespace, records) for owner in owners]
     shown = [one for one in records if all(test(one) for test in tests)]
     _print(shown, shape, namespace, problems=bool(filters["problems"]))
+    if not whole and filters["points_to"]:
+        output.say(unclaimed.UNSEEN)
     if shape != "json":
         output.say(f"{output.count(len(shown), 'record set')} of {len(found)} in {namespace or 'all namespaces'}.")
+        if number := sum(bool(one.unclaimed) for one in shown):
+            output.say(f"{output.count(number, 'has', 'have')} no RecordSet. To see why: kubectl dns explain NAME")
         if not shown and not all_namespaces and not connection.namespace:
             output.say("For the other namespaces, add --all-namespaces.")
 
 
-def _needs_zone(claim: Document) -> bool:
-    """Return True if the Zone is needed to find a RecordSet's full name, or whether its deletion is held."""
-    return "fqdn" not in (claim.get("status") or {}) or "deletionTimestamp" in claim["metadata"]
+def _lacks_name(claim: Document) -> bool:
+    """Return True if a RecordSet's status does not have its full name."""
+    return "fqdn" not in (claim.get("status") or {})
 
 
 def _print(shown: list[ClaimedRecord], shape: str, namespace: str, *, problems: bool) -> None:
@@ -104,7 +110,7 @@ def _row(one: ClaimedRecord, *, wide: bool) -> tuple[str, ...]:
         "" if one.ttl is None else str(one.ttl),
         value,
         f"[{one.set_identifier}] {members.described(one.routing)}" if one.set_identifier else "",
-        "/".join(one.owner),
+        "/".join(one.owner) + (f" ({one.unclaimed})" if one.unclaimed else ""),
         "/".join(one.zone),
         output.Sign(one.summary.state.value),
         one.problem,

@@ -6,7 +6,7 @@ from enum import StrEnum
 from typing import Any
 
 from kubectl_dns import problems, zone_facts
-from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.claimed_record import KEPT, ORPHANED, ClaimedRecord
 from kubectl_dns.claims import Document
 from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, ZONE_OWNER
 from libdnsapi.api.condition_types import ConditionType
@@ -21,6 +21,8 @@ class ExplanationResult(StrEnum):
     WAIT = "wait"
     """Pending, or held until a person acts."""
     FAIL = "fail"
+    WARN = "warn"
+    """Resolvers get the record, but it needs a person."""
     INFO = "info"
     UNKNOWN = "unknown"
     """The user may not read the object that decides this step."""
@@ -79,6 +81,8 @@ class Explanation:
     def actions(self) -> list[Action]:
         """Who can fix the first step that failed, and how. Faults of the RecordSet itself follow: they outlast it."""
         stopped = self.stopped
+        if self.record.unclaimed:
+            return [_UNCLAIMED[self.record.unclaimed][1]]
         if stopped is not None and stopped.id == "answer":
             return [Action(ZONE_OWNER, self._after_an_edit)]
         if stopped is None or stopped.reason not in set(Reason):
@@ -102,11 +106,25 @@ class Explanation:
         )
 
 
+_UNCLAIMED = {
+    KEPT: (
+        Step("ledger", ExplanationResult.INFO, "the RecordSet ended with its namespace, and the record was kept"),
+        Action(ZONE_OWNER, "To change the record, create a RecordSet. To remove it, delete that once it is live."),
+    ),
+    ORPHANED: (
+        Step("ledger", ExplanationResult.WARN, "the RecordSet does not exist, and the name is reserved for it"),
+        Action(ZONE_OWNER, "Create the RecordSet again, or have the name released with: kubectl dns restore"),
+    ),
+}
+
+
 def steps(claim: Document, record: ClaimedRecord, zone: Document | None) -> Iterator[Step]:
     """Yield the steps that the API knows about a RecordSet. `zone` is None if you may not read it."""
     yield _zone(record, zone)
     value = record.shown + ("" if record.ttl is None else f", TTL {record.ttl}")
     yield Step("claim", ExplanationResult.OK, f"RecordSet {'/'.join(record.owner)}: {value}")
+    if record.unclaimed:
+        yield _UNCLAIMED[record.unclaimed][0]
     generation = claim["metadata"].get("generation", 0)
     status = claim.get("status") or {}
     found = {one["type"]: one for one in status.get("conditions") or ()}
@@ -117,12 +135,15 @@ def steps(claim: Document, record: ClaimedRecord, zone: Document | None) -> Iter
         if type_ in found or not claim["metadata"].get("deletionTimestamp"):
             yield _condition(name, type_, found.get(type_), generation)
     for warning in status.get("warnings") or ():
-        hidden = warning["reason"] in problems.HIDING
-        yield Step(
-            "hidden" if hidden else "warning",
-            ExplanationResult.FAIL if hidden else ExplanationResult.INFO,
-            warning["message"],
-        )
+        yield _warning(warning["reason"], warning["message"], zone)
+
+
+def _warning(reason: str, message: str, zone: Document | None) -> Step:
+    if problems.hides(reason, zone):
+        return Step("hidden", ExplanationResult.FAIL, message)
+    if reason in problems.MISLEADING:
+        return Step("warning", ExplanationResult.WARN, message, reason)
+    return Step("warning", ExplanationResult.INFO, message)
 
 
 def _deletion(record: ClaimedRecord, zone: Document | None) -> Step:
@@ -140,7 +161,7 @@ def _zone(record: ClaimedRecord, zone: Document | None) -> Step:
         return Step("zone", ExplanationResult.UNKNOWN, f"{name}, which you may not read")
     paused = (zone.get("status") or {}).get("paused")
     summary = summarise(zone, CONDITIONS["Zone"])
-    if paused:
+    if paused and not zone_facts.is_gone(zone):
         return Step(
             "zone",
             ExplanationResult.INFO,

@@ -1,4 +1,4 @@
-"""Steps about other objects: the members of a group, the child of a delegation, and private Zones above a name."""
+"""Steps about other objects: the members of a group, both sides of a delegation, and private Zones above a name."""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -8,6 +8,7 @@ from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.explain.availability import instead, is_in
 from kubectl_dns.explain.explanation import ExplanationResult, Step
 from kubectl_dns.output import count
+from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import CONDITIONS, summarise
 
 
@@ -35,6 +36,13 @@ def child(record: ClaimedRecord, zones: Mapping[ZoneKey, Document]) -> Iterator[
     state, servers = summarise(zone, CONDITIONS["Zone"]).state, ", ".join(zone_facts.name_servers(zone))
     message = f"it follows {zone_facts.title(zone)} ({zone['spec']['domainName']}, {state})"
     yield Step("child", ExplanationResult.INFO, f"{message}, which has {servers or 'no name servers'}")
+
+
+def parent(zone: Document | None, zones: Mapping[ZoneKey, Document]) -> Iterator[Step]:
+    """Yield a step if the Zone above does not send all resolvers to this Zone."""
+    if zone is not None and (message := zone_facts.warnings(zone).get(WarningReason.NOT_DELEGATED)):
+        result = ExplanationResult.FAIL if zone_facts.is_undelegated(zone, zones.values()) else ExplanationResult.INFO
+        yield Step("parent", result, message, WarningReason.NOT_DELEGATED)
 
 
 def covering(

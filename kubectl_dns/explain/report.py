@@ -12,7 +12,7 @@ from libdnsapi.api.states import State
 if TYPE_CHECKING:
     from kubectl_dns.dns_queries import DnsAnswer
 
-SIGNS = {"ok": "ok", "wait": "wait", "fail": "FAIL", "info": "info", "unknown": "?"}
+SIGNS = {"ok": "ok", "wait": "wait", "fail": "FAIL", "warn": "warn", "info": "info", "unknown": "?"}
 
 
 def as_json(one: Explanation, heard: Sequence["DnsAnswer"]) -> Document:
@@ -37,12 +37,16 @@ def show(one: Explanation, *, with_zone: bool) -> None:
     record, stopped = one.record, one.stopped
     word = "" if record.summary.state is State.LIVE else f" ({record.summary.state})"
     state = "is live" if stopped is None else f"is not live{word}"
+    if stopped is None and record.problem:
+        state = "is published, but needs attention"
     if one.blocked:
         state = f"{'answers' if one.answered else 'may still answer'}, but changes are blocked"
     if record.deleted:
         state = "is being deleted, and may still answer"
     where = " ".join(filter(None, [" in", one.visibility.lower(), "Zone", "/".join(record.zone)])) if with_zone else ""
-    output.line(f"{record.name} {record.title}{where} {state}. RecordSet {'/'.join(record.owner)} asks for it.")
+    owner = f"RecordSet {'/'.join(record.owner)}"
+    origin = f"It is left over from {owner}" if record.unclaimed else f"{owner} asks for it"
+    output.line(f"{record.name} {record.title}{where} {state}. {origin}.")
     output.line()
     for step in one.steps:
         reason = f"{step.reason}: " if step.reason else ""

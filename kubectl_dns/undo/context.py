@@ -32,7 +32,8 @@ def changes(reversal: Reversal, now: datetime) -> Iterator[Note]:
 def doubts(reversal: Reversal) -> Iterator[Note]:
     """Yield the signs that a name's last change is not the cause of the trouble."""
     holder = reversal.record.holder
-    if holder and reversal.undone and (problem := problems.problem(holder, summarise(holder))):
+    problem = problems.problem(holder, summarise(holder)) if holder else ""
+    if holder and reversal.undone and problem and problem not in problems.MISLEADING:
         yield Note(Remark.NOT_LIVE, f"{title(reversal)}: {'/'.join(claims.key_of(holder))}, {problem}")
     if _is_a_return(reversal):
         yield Note(Remark.REPEATED, title(reversal))

@@ -11,11 +11,12 @@ import pytest
 from kubectl_dns.cluster import Cluster, ClusterAnswer, Document
 from kubectl_dns.errors import RequestError
 from kubectl_dns.options import ConnectionOptions
+from kubectl_dns.restores import ledgers
 from tests.apiserver.manifests import RECORD_SET, ZONE, ZONE_CLASS, changed
 from tests.kubectl_dns.exported import LIVE
 
 _PATH = re.compile(r"/apis/[^/]+/[^/]+(?:/namespaces/([^/]+))?/(\w+)(?:/([^/?]+))?(\?.*)?")
-_RESOURCES = {"Zone": "zones", "RecordSet": "recordsets", "ZoneClass": "zoneclasses", "ZoneUnit": "zoneunits"}
+_RESOURCES = {"Zone": "zones", "RecordSet": "recordsets", "ZoneClass": "zoneclasses", **ledgers.RESOURCES}
 
 
 def zone(name: str, domain: str = "example.com", **status: object) -> Document:
