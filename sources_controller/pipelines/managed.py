@@ -4,7 +4,7 @@ Nothing is ever deleted here, at the provider or in the cluster: a zone that is 
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from pydantic import JsonValue
 
@@ -42,6 +42,8 @@ class ManagedObject:
     """The annotations that the pipeline controls. None means absent."""
     first_annotations: JsonObject = field(default_factory=dict)
     """The annotations that are set only at creation."""
+    first_spec: JsonObject = field(default_factory=dict)
+    """The fields that are set only at creation."""
 
     def body(self) -> JsonObject:
         """Return the object to create."""
@@ -49,7 +51,7 @@ class ManagedObject:
         metadata: JsonObject = {"name": self.key.name, "namespace": self.key.namespace, "labels": labels}
         if annotations := _present({**self.annotations, **self.first_annotations}):
             metadata["annotations"] = annotations
-        return {"metadata": metadata, "spec": _present(self.spec)}
+        return {"metadata": metadata, "spec": _present(self.spec | self.first_spec)}
 
 
 def _present(members: JsonObject) -> JsonObject:
@@ -119,7 +121,8 @@ def managed_objects(
         key = ObjectKey(home, zone_name(pipeline, zone))
         first: JsonObject = {PREVIEW_ANNOTATION: "true"} if pipeline.preview else {}
         spec, annotations = _zone(source, classes[zone.visibility][0], zone), _zone_annotations(source)
-        made.append(ManagedObject(ZONES, key, labels, spec, annotations=annotations, first_annotations=first))
+        one = ManagedObject(ZONES, key, labels, spec, annotations=annotations, first_annotations=first)
+        made.append(replace(one, first_spec={"adoption": zone.adoption}))
     return made + _kept(source, labels, set(zones) - {one.key for one in made})
 
 
@@ -176,7 +179,6 @@ def _zone(source: PipelineObject, class_name: str, found: FoundZone) -> JsonObje
         "domainName": found.domain,
         "zoneClassRef": {"name": class_name},
         "provider": {"name": PROVIDERS[source.spec.type], "version": VERSION},
-        "adoption": found.adoption,
     }
     if isinstance(source, ClusterDNSProvider):
         spec["allowedRecordSets"] = _admission(source)

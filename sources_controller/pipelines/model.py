@@ -107,6 +107,8 @@ class Pipeline:
     namespace_handover: bool = False
     duplicates: frozenset[ObjectKey] = frozenset()
     """Its Zones that can publish nothing, because another of its Zones has their zone at the provider."""
+    replaced: tuple[tuple[ObjectKey, str], ...] = ()
+    """Its former Zones whose zone was created anew, each with the new id."""
 
     @property
     def kind(self) -> str:
@@ -122,6 +124,11 @@ class Pipeline:
     def label(self) -> str:
         """Its name in labels: a hash of its full name."""
         return hashed(self.full_name)
+
+    @property
+    def hands_over(self) -> bool:
+        """Whether a name that it keeps without an object can pass to another namespace."""
+        return self.namespace_handover and self.policy == "upsert-only"
 
     def covers(self, name: str) -> bool:
         """Whether the domain filter includes a name; without `include` the domains of its Zones count."""

@@ -26,6 +26,7 @@ from sources_controller.pipelines.managed import (
     zone_name,
 )
 from sources_controller.pipelines.model import Pipeline, PipelineObject
+from sources_controller.pipelines.new_ids import corrections, stands_for
 from sources_controller.pipelines.status import PipelineState, status_of
 from sources_controller.pipelines.tables import PipelineStores, PipelineTables
 from sources_controller.pipelines.zone_filter import private_zones
@@ -135,13 +136,14 @@ class PipelineReconciler:
         """Return the objects of a managed pipeline, and a Zone of another pipeline that has one of its zones."""
         home, wanted = source.metadata.namespace or self._home, self._tables.wanted_zones(source)
         zones = [zone for zone in self._tables.zones() if zone.metadata.namespace == home]
-        served = [(zone, found) for zone in zones if (found := wanted.served_by(zone)) is not None]
+        served = [(zone, found) for zone in zones if (found := stands_for(zone, pipeline, wanted)) is not None]
         own = [(zone, found) for zone, found in served if label_of(zone) == pipeline.label]
         owned = {found.id for _, found in own}
         elsewhere = {found.id: zone.key for zone, found in served if zone.key.name != zone_name(pipeline, found)}
         free = [found for some in wanted.by_domain.values() for found in some if found.id not in elsewhere]
         labelled = [zone.key for zone in zones if zone.metadata.labels.get(PIPELINE_LABEL) == pipeline.label]
         objects = inherited_objects(source, pipeline, (zone for zone, _ in own))
+        objects += [one for zone, found in own for one in corrections(zone, pipeline, found)]
         objects += managed_objects(source, pipeline, home, free, labelled)
         return objects, next((key for id_, key in elsewhere.items() if id_ not in owned), None)
 

@@ -125,7 +125,7 @@ def _identity_verdict(state: PipelineState) -> Verdict | None:
 
 def _zone_verdict(state: PipelineState) -> Verdict:
     zones = state.pipeline.zones
-    broken = next((found for zone in state.zones if (found := _zone_problem(zone)) is not None), None)
+    broken = next((found for zone in state.zones if (found := _zone_problem(zone, state.source)) is not None), None)
     if broken is not None:
         return broken
     if state.taken is not None:
@@ -151,13 +151,19 @@ def _zone_verdict(state: PipelineState) -> Verdict:
     return _ready(ConditionStatus.FALSE, ZONE_NOT_FOUND, hint)
 
 
-def _zone_problem(zone: Zone) -> Verdict | None:
+def _zone_problem(zone: Zone, source: PipelineObject) -> Verdict | None:
     """Return the problem that a Zone causes for its pipelines: it is not accepted, or could not be created."""
     for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED):
         condition = find_condition(zone.status.conditions, type_)
         if condition is not None and condition.is_false and condition.reason not in PASSING:
             reason = AUTH_FAILED if condition.reason in _AUTHENTICATION else ZONE_NOT_FOUND
-            return _ready(ConditionStatus.FALSE, reason, f"Zone {zone.key}: {condition.reason}: {condition.message}")
+            message = f"Zone {zone.key}: {condition.reason}: {condition.message}"
+            if source.spec.is_managed and condition.reason == Reason.PROVIDER_CONFLICT:
+                message += (
+                    " Only one Zone can manage a zone. To publish through the other Zone, name it in spec.zones, then"
+                    f" delete the RecordSets of Zone {zone.key} and that Zone"
+                )
+            return _ready(ConditionStatus.FALSE, reason, message)
     return None
 
 

@@ -17,6 +17,8 @@ def refused(pipeline: Pipeline, count: int) -> Iterator[str]:
         yield f"{counted} refused: see those with the label {PIPELINE_LABEL}={pipeline.label}"
     for key in sorted(pipeline.duplicates)[:ZONES_SHOWN]:
         yield f"delete Zone {key}, which is an unused copy of another"
+    for key, new_id in pipeline.replaced[:ZONES_SHOWN]:
+        yield f"a zone was created anew: put {new_id} into spec.adoption of Zone {key}, so that its RecordSets can go"
 
 
 def left_out(pipeline: Pipeline, private: Sequence[FoundZone]) -> Iterator[str]:

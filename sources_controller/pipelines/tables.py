@@ -15,6 +15,7 @@ from libdnsapi.runtime.store import Store
 from sources_controller.pipelines.inheritance import WantedZones, duplicates, label_of
 from sources_controller.pipelines.managed import found_zones, managed_name, spec_problem, without_lost
 from sources_controller.pipelines.model import Labels, Pipeline, PipelineObject, PipelineTable, pipeline_of
+from sources_controller.pipelines.new_ids import replacements
 from sources_controller.pipelines.object_filter import RunningSources
 from sources_controller.pipelines.status import owner_conflicts, owner_problem
 from sources_controller.pipelines.zone_filter import admits_domain, is_listing, matching_zones
@@ -139,13 +140,15 @@ class PipelineTables:
         own = {zone.key for zone in made.zones if admits_domain(source, made, zone.domain)}
         left = {zone.key for zone in without_lost((zone for zone in zones if zone.key in own), found)}
         spare = duplicates(zone for zone in zones if zone.key in left)
-        lacking = {(zone.domain, zone.visibility) for zone in matching_zones(source, made, found)}
+        matching, lost = matching_zones(source, made, found), own - left
+        lacking = {(zone.domain, zone.visibility) for zone in matching}
         lacking -= {(zone.domain, zone.visibility) for zone in made.zones}
         can_start = made.problem is None and spec_problem(source) is None and source.key not in self.refused
         return replace(
             made,
             zones=tuple(zone for zone in made.zones if zone.key in left and zone.key not in spare),
             duplicates=spare,
+            replaced=tuple(replacements((zone for zone in zones if zone.key in lost), matching)),
             is_starting=can_start and (is_listing(identity) or bool(lacking)),
         )
 

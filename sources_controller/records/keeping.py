@@ -75,7 +75,7 @@ def _takes_kept(plan: HostPlan, new: RecordSet, pipeline: Pipeline, snapshot: Ho
 
 
 def _has_waited(plan: HostPlan, record_set: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot) -> bool:
-    if not pipeline.namespace_handover or pipeline.policy != "upsert-only":
+    if not pipeline.hands_over:
         return False
     wait = Wait("handover", record_set.key)
     plan.waits.add(wait)

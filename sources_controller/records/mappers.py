@@ -9,6 +9,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
+from libdnsapi.dns._child_zones import is_gone
 from libdnsapi.runtime.events import EventRecorder
 from libdnsapi.runtime.store import Change, Store
 from libdnsapi.runtime.workqueue import WorkQueue
@@ -97,7 +98,9 @@ class PublicationMappers:
                 self._pipelines.add_after(key, STATUS_DELAY)
 
     def _tell_outcome(self, old: RecordSet, new: RecordSet, events: SourceEvents) -> None:
-        for finding in outcome_findings(old, new) if is_ours(new) else ():
+        pipeline = self._tables.current.get(key) if (key := pipeline_key(new)) is not None else None
+        hands_over = pipeline is not None and pipeline.hands_over
+        for finding in outcome_findings(old, new, hands_over=hands_over) if is_ours(new) else ():
             stands = partial(self._still_stands, finding, new.key)
             for contributor in contributors_of(new):
                 events.emit(SourceKey.parse(contributor), finding, "Program", stands)
@@ -167,6 +170,7 @@ def _facts(zone: Zone) -> tuple[object, ...]:
         zone.status.name_servers,
         zone.status.child_zones,
         has_conflict(zone),
+        is_gone(zone),
     )
 
 

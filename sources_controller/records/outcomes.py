@@ -8,9 +8,13 @@ from sources_controller.records.published import set_key
 
 PASSING = frozenset({Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED, Reason.RECONCILING})
 """Reasons of Programmed=False that need nobody's help."""
+_HANDOVER = (
+    "If this pipeline made that RecordSet and its objects are gone, the name moves here by itself after the grace time"
+    " (5m by default)"
+)
 
 
-def outcome_findings(old: RecordSet, new: RecordSet) -> list[SourceFinding]:
+def outcome_findings(old: RecordSet, new: RecordSet, *, hands_over: bool = False) -> list[SourceFinding]:
     """Return the findings to report after a change of status: refused, failed at the provider, or live."""
     findings = []
     for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED):
@@ -24,6 +28,8 @@ def outcome_findings(old: RecordSet, new: RecordSet) -> list[SourceFinding]:
             note = f"{shown} is not {type_}: {now.message}"
             if now.reason == Reason.RECORD_SET_CONFLICT and new.spec.set_identifier:
                 note = f"{note.removesuffix('.')}. All members of a name must come from objects of one namespace"
+            if now.reason == Reason.RECORD_SET_CONFLICT and hands_over:
+                note = f"{note.removesuffix('.')}. {_HANDOVER}"
             findings.append(SourceFinding(now.reason, note, warning=warning, patient=patient))
         elif now.is_true and type_ is ConditionType.PROGRAMMED:
             findings.append(SourceFinding("RecordSetProgrammed", f"{shown} is live", warning=False))

@@ -102,6 +102,10 @@ class Succession:
             f"RecordSet {old.key.name} stays published in Zone {old.zone_key} and gets no more updates, because the"
             " pipeline no longer uses that Zone. Delete the RecordSet to remove the record"
         )
+        if any(old.zone_key in dict(one.pipeline.replaced) for one in self.wanted):
+            note = (
+                f"RecordSet {old.key.name} stays in Zone {old.zone_key}, whose zone is gone. See the pipeline's status"
+            )
         return [(source, SourceFinding("LeftInFormerZone", note, patient=True)) for source in sorted(sources, key=str)]
 
     def _in_its_zone(self, old: RecordSet) -> list[DesiredRecordSet]:

@@ -198,3 +198,23 @@ async def test_a_conflict_is_told_only_if_it_lasts(world: World, lasts: bool, to
     await world.settle(20)
 
     assert (("HTTPRoute/web", "RecordSetConflict") in world.events()) is told
+
+
+@pytest.mark.parametrize(
+    ("policy", "handover", "told"), [("upsert-only", True, True), ("upsert-only", None, False), ("sync", True, False)]
+)
+async def test_a_conflict_says_that_a_handover_can_end_it(
+    world: World, policy: str, handover: bool | None, told: bool
+) -> None:
+    spec = {"policy": policy, "namespaceHandover": handover}
+    await world.api.merge_patch(CLUSTER_DNS_PROVIDERS, ObjectKey("", "main"), {"spec": spec})
+    world.put(GATEWAYS, gateway())
+    world.put(HTTP_ROUTES, http_route(hosts=("www.example.com",)))
+    await world.start()
+    conflict = {"type": "Accepted", "status": "False", "reason": "RecordSetConflict", "message": "It is taken."}
+    status = {"conditions": [conflict | {"lastTransitionTime": "2026-01-01T00:00:00Z"}]}
+    await world.api.merge_patch(RECORD_SETS, *world.api.keys(RECORD_SETS), {"status": status}, subresource="status")
+    await world.settle(60)
+
+    assert "It is taken" in world.notes()
+    assert ("by itself after the grace time" in world.notes()) is told
