@@ -22,6 +22,8 @@ from sources_controller.pipelines.visibility import Visibility
 from sources_controller.records.object_names import has_own_name
 from sources_controller.records.published import is_live, standing_in
 
+_HEAD_START = timedelta(seconds=30)
+
 
 @dataclass(slots=True)
 class Parents:
@@ -53,8 +55,16 @@ def parents_of(name: str, child: ZonePlacement, existing: Sequence[RecordSet], w
 
 def is_taken_above(child: ZonePlacement, existing: Sequence[RecordSet]) -> bool:
     """Return True if others own a name in a Zone that still answers for it. They must get it in the child too."""
+    return _has_lost_in([zone for zone in _above(child) if not delegates(zone, child.zone)], child, existing)
+
+
+def head_start(child: ZonePlacement, existing: Sequence[RecordSet]) -> set[Wait]:
+    """Return the wait that lets a name's owner in a parent be first in the child. It ends: the owner may never come."""
+    return {Wait("owner", child.zone.key, _HEAD_START)} if _has_lost_in(_above(child), child, existing) else set()
+
+
+def _has_lost_in(parents: Sequence[TargetZone], child: ZonePlacement, existing: Sequence[RecordSet]) -> bool:
     pipeline = child.pipeline.key
-    parents = (zone for zone in _above(child) if not delegates(zone, child.zone))
     own = [one for zone in parents for one in standing_in(pipeline, zone.key, existing)]
     lost = (any(each.reason == Reason.RECORD_SET_CONFLICT for each in one.status.conditions) for one in own)
     return bool(own) and all(lost) and not standing_in(pipeline, child.zone.key, existing)

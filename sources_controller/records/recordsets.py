@@ -38,7 +38,7 @@ from sources_controller.records.families import even_out
 from sources_controller.records.kept_ttls import with_kept_ttl
 from sources_controller.records.members import merge_members
 from sources_controller.records.object_names import RecordIdentity, object_name
-from sources_controller.records.parents import is_taken_above, needs_delegation, parents_of
+from sources_controller.records.parents import head_start, is_taken_above, needs_delegation, parents_of
 from sources_controller.records.precedence import rejoined
 from sources_controller.records.published import SetKey, settings_annotation, standing_in
 
@@ -171,10 +171,11 @@ def _with_parents(
 ) -> Iterator[ZonePlacement]:
     """Yield the placements of an endpoint, each followed by the Zones above it that resolvers may still ask."""
     for placement in found.placements:
-        if not is_taken_above(placement, existing):
+        waits = head_start(placement, existing)
+        if waits <= waited and not is_taken_above(placement, existing):
             yield placement
         parents = parents_of(endpoint.name, placement, existing, waited)
-        result.waits |= parents.waits
+        result.waits |= waits | parents.waits
         result.findings += [(endpoint.source, finding) for finding in parents.findings]
         for zone in parents.zones:
             if refusal := policy_refusal(endpoint, placement.pipeline, zone):

@@ -36,21 +36,6 @@ def test_a_hidden_zone_goes_with_its_zone_object() -> None:
         s.owner.delete_zone()
 
 
-@pytest.mark.xfail(strict=True, raises=AssertionError, reason="each Zone decides alone who owns a name")
-def test_a_name_keeps_its_namespace_in_a_child_zone_that_is_delegated_already() -> None:
-    with SourcesSimulation("route53", pipeline="cluster") as s:
-        s.teams.apply("Ingress/team-b/owner", hosts="www.sub")
-        s.time.wait(60)
-        s.teams.apply("Ingress/team-a/refused", hosts="www.sub", balancer="two")
-        s.stranger.create_child()
-        s.stranger.delegate_child()
-        s.time.wait(800)
-        s.machine.kill("sources", down_for=120)
-        s.pipeline.add_zones()
-        s.time.wait(240)
-        assert s.answer("www.sub") == ["192.0.2.1"]
-
-
 @pytest.mark.xfail(strict=True, raises=AssertionError, reason="the intent does not store the old content")
 def test_a_refused_edit_keeps_its_record_although_the_controller_crashes() -> None:
     with Simulation("bridge") as s:

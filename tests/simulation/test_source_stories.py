@@ -23,6 +23,20 @@ def test_a_name_stays_in_the_parent_until_a_strangers_child_zone_is_delegated(pi
         assert [each.key.type for each in s.world.zone.records.values()] == ["NS"]
 
 
+def test_a_name_keeps_its_namespace_in_a_child_zone_that_is_delegated_already() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply("Ingress/team-b/owner", hosts="www.sub")
+        s.time.wait(60)
+        s.teams.apply("Ingress/team-a/refused", hosts="www.sub", balancer="two")
+        s.stranger.create_child()
+        s.stranger.delegate_child()
+        s.time.wait(800)
+        s.machine.kill("sources", down_for=120)
+        s.pipeline.add_zones()
+        s.time.wait(240)
+        assert s.answer("www.sub") == ONE
+
+
 @pytest.mark.parametrize(("serving", "reserve"), [("primary", "secondary"), ("heavy", "idle"), ("default", "local")])
 def test_a_serving_member_stays_while_its_replacement_is_refused(serving: str, reserve: str) -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:
