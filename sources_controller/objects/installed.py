@@ -12,9 +12,10 @@ from datetime import datetime
 from pydantic import Field
 
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ResourceType, WireModel
-from libdnsapi.runtime._definitions import DEFINITIONS
 
-CUSTOM_RESOURCE_DEFINITIONS = DEFINITIONS
+CUSTOM_RESOURCE_DEFINITIONS = ResourceType(
+    "apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", namespaced=False
+)
 BUILT_IN = (
     ResourceType("", "v1", "Service", "services"),
     ResourceType("", "v1", "ConfigMap", "configmaps"),
