@@ -6,7 +6,7 @@ from libdnsapi.api.cloudflare._advice import proxy_advice
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import RecordContent
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
-from libdnsapi.api.names import CLOUDFLARE_PROVIDER
+from libdnsapi.api.names import CLOUDFLARE_PROVIDER, RECORDSET_FINALIZER
 from libdnsapi.api.reasons import RECORD_SET_REASONS
 from libdnsapi.contract.record_sets import own_problems
 from libdnsapi.contract.targets import Target
@@ -77,7 +77,7 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     if isinstance(record_set, tuple):
         return AdmissionAnswer(record_set)
     status, reference = record_set.status, record_set.spec.provider
-    generation = newest_generation(review, snapshot, record_set.metadata)
+    generation = newest_generation(review, snapshot, record_set.metadata, RECORDSET_FINALIZER)
     contract = snapshot.contracts.get(reference.name)
     adds = statuses.additional_reasons(contract, Target.RECORD_SET, reference.version)
     return AdmissionAnswer(

@@ -26,14 +26,16 @@ def may_write_ledgers(user: User, snapshot: Snapshot) -> bool:
     return is_controller(user, snapshot) or not snapshot.ledger_writers.isdisjoint({user.name, *user.groups})
 
 
-def newest_generation(review: Review, snapshot: Snapshot, metadata: ObjectMeta) -> int | None:
+def newest_generation(review: Review, snapshot: Snapshot, metadata: ObjectMeta, finalizer: str = "") -> int | None:
     """Return the newest generation that a status may name, or None for any.
 
-    A restored object begins at generation 1 again, and a ledger writer may give it the status that was saved.
+    A restored object begins at generation 1 again, and a ledger writer may give it the status that was saved. A
+    restored claim also has core's `finalizer`, which a new one lacks.
     """
     may_restore = may_write_ledgers(review.user, snapshot) and not is_controller(review.user, snapshot)
     may_be_restored = metadata.generation == 1 or RESTORED_ANNOTATION in metadata.annotations
-    return None if may_restore and may_be_restored else metadata.generation
+    is_new = bool(finalizer) and finalizer not in metadata.finalizers
+    return None if may_restore and may_be_restored and not is_new else metadata.generation
 
 
 def writer_refusal(review: Review, snapshot: Snapshot) -> AdmissionAnswer | None:

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Zone
+from libdnsapi.api.names import ZONE_FINALIZER
 from libdnsapi.api.reasons import ZONE_REASONS
 from libdnsapi.contract.cel.engine import Deadline
 from libdnsapi.contract.targets import Target
@@ -53,7 +54,7 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     if isinstance(zone, tuple):
         return AdmissionAnswer(zone)
     status, reference = zone.status, zone.spec.provider
-    generation = newest_generation(review, snapshot, zone.metadata)
+    generation = newest_generation(review, snapshot, zone.metadata, ZONE_FINALIZER)
     contract = snapshot.contracts.get(reference.name)
     adds = statuses.additional_reasons(contract, Target.ZONE, reference.version)
     return AdmissionAnswer(
