@@ -184,3 +184,19 @@ def test_members_that_exclude_each_other_are_told_so_during_a_pause() -> None:
             s.tenants.join(f"team-a/www-a-{member}", latencyRegion="us-east-1")
         s.time.wait(60)
         assert status(s, "team-a/www-a-red").startswith("ProviderConflict: Another RecordSet asks for")
+
+
+def test_a_primary_that_waits_for_a_refused_one_comes_back_under_a_new_object_name() -> None:
+    with Simulation("route53") as s:
+        s.tenants.join("team-a/www-a-main", failover="Primary")
+        s.tenants.join("team-a/www-a-standby", series=2, failover="Secondary")
+        s.time.wait(60)
+        published = s.world.zone.records
+        s.tenants.join("team-a/www-a-next", series=3, failover="Primary", healthCheckID=MISSING_CHECK)
+        s.tenants.delete("team-a/www-a-main")
+        s.time.wait(60)
+        s.tenants.join("team-a/www-a-main-b", failover="Primary")
+        s.tenants.delete("team-a/www-a-next")
+        s.time.wait(60)
+        assert s.claims == ["team-a/www-a-main-b", "team-a/www-a-standby"]
+        assert (len(published), s.world.zone.records) == (2, published)

@@ -62,3 +62,18 @@ def test_a_failed_repair_proves_nothing_for_a_new_record_set_of_the_same_name() 
         s.owner.ask_for_comparison()
         s.time.wait(40)
         s.tenants.recreate(WWW, "www", retain=True)
+
+
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="applying to a terminating object revives nothing")
+def test_the_revert_of_a_blocked_change_keeps_the_record() -> None:
+    with Simulation("route53") as s:
+        s.gitops.commit({WWW: ("www", "A", 1)})
+        s.gitops.sync(pause=60)
+        s.stranger.write("put", "www", "TXT")
+        s.gitops.commit({WWW: None, "team-a/www-cname": ("www", "CNAME", 1)})
+        s.gitops.sync()
+        s.time.wait(60)
+        s.gitops.revert()
+        s.gitops.sync()
+        s.time.wait(60)
+        assert answers(s, "www", "A") == ["192.0.1.1"]

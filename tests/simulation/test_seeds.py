@@ -3,6 +3,7 @@
 import pytest
 
 from tests.simulation.authors.kinds import KINDS
+from tests.simulation.hunt import SHORTENING
 from tests.simulation.mutations import MUTATIONS, Mutation, kept_story
 from tests.simulation.search import search
 
@@ -30,7 +31,7 @@ SEEDS = dict.fromkeys(KINDS, range(3)) | {
 @pytest.mark.parametrize("kind", KINDS)
 def test_no_story_breaks_a_promise(kind: str) -> None:
     found = search(kind, SEEDS[kind])
-    assert found.failure is None, found.failure.report()
+    assert found.failure is None, found.failure.report(SHORTENING)
     assert found.counts["stories"] == len(SEEDS[kind])
     assert found.counts["crashes"]
     assert found.counts["strangers' writes"]
