@@ -33,8 +33,8 @@ SIMULATION := simulation-others simulation-seeds
 SEEDS := no_story_breaks_a_promise and not route53
 # The parts of `make test`, longest first; its end prints their times. Some mostly wait for servers, and the others use
 # the processor meanwhile.
-WAITING := e2e apiserver upgrade-later dns-servers faults kubernetes-versions upgrade-first
-COMPUTING := $(SIMULATION) unit-others alerts unit-route53 charts-others unit-plugin long types drift contracts
+WAITING := e2e apiserver dns-servers faults upgrade-later kubernetes-versions upgrade-first
+COMPUTING := unit-others $(SIMULATION) unit-route53 alerts long charts-others unit-plugin types drift contracts
 PARTS = $(PY) -m tools.parts --make "$(MAKE)"
 GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*.py 2>/dev/null | grep -v -e __init__ -e generated))
 
