@@ -46,7 +46,7 @@ class DanglingRecords:
         names = None if fresh is None or edited is None else edited | unit.due
         items = at_names(names, snapshot.objects, snapshot.items)
         for item in (item for there in items.values() for item in there if item.leaving and item.facts.mark):
-            memory.losses.add(item.name, [item.type])  # an earlier process may have deleted it
+            memory.note_loss(item.name, item.type)  # an earlier process may have deleted it
         checked = {*items, *self._referrers.names(unit.zone.key)} if names is None else names
         news = [name for name in checked if self._check(unit, name, items.get(name, ()))]
         unit.due.clear()

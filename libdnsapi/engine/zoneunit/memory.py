@@ -316,6 +316,10 @@ class ZoneMemory:
         if zone_id == self.zone_id:
             self.lost, self.records, self.listing, self.version = zone_id, None, None, ""
 
+    def note_loss(self, name: str, type_: str) -> None:
+        """Note that a name had this type, although no read of this process may have shown it."""
+        self.losses.add(name, [type_])
+
     def note_adoption(self, adoption: object) -> None:
         """Read the zone again after an edit of `spec.adoption`: what that means depends on whether it still exists."""
         if adoption != self.adoption:
