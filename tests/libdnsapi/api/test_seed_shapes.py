@@ -83,12 +83,27 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
     },
     (RecordSet, "spec.ns"): {"fromZone"},
     (RecordSet, "status"): {"fqdn", "delegation", "nameServers", "warnings"},
-    (ZoneUnit, "status.zone"): {"heldDeletions", "handledReconcileRequest", "markers", "childZones", "visibility"},
+    (ZoneUnit, "status.zone"): {
+        "heldDeletions",
+        "handledReconcileRequest",
+        "markers",
+        "childZones",
+        "visibility",
+        "shared",
+    },
     (ZoneUnit, "status.recordSets[]"): {"warnings"},
-    (ZoneUnit, "spec.recordSets[]"): {"replacedBy", "kept", "yieldsTo", "rdata", "setIdentifier"},
+    (ZoneUnit, "spec.recordSets[]"): {
+        "replacedBy",
+        "kept",
+        "yieldsTo",
+        "orphaned",
+        "restored",
+        "rdata",
+        "setIdentifier",
+    },
     (RecordSet, "spec"): {"rdata", "setIdentifier"},
 }
-"""Optional fields of ours: for people who look at a healthy object, for handovers, for more types and routing."""
+"""Optional fields of ours: for people who look at a healthy object, for handovers, restores, more types and routing."""
 
 
 def schema_at(model: type[KubernetesObject], path: str) -> JsonObject:
