@@ -73,10 +73,10 @@ def command(  # noqa: PLR0913 — one argument an option
         return ExitCode.NO if any(one.stopped for one, _ in explained) else ExitCode.DONE
     where = "in all namespaces" if whole else f"in {namespace}; you may not read the others"
     output.say(availability.nobody(wanted, [one for _, one in pairs], where, [one for one in known if one.private]))
-    if not has_ledgers:
-        output.say(unclaimed.UNSEEN)
     for text in offers or [availability.nowhere(known)]:
         output.say(text)
+    if not has_ledgers:
+        output.say(unclaimed.UNSEEN)
     return ExitCode.NO if whole and offers else ExitCode.UNKNOWN
 
 
