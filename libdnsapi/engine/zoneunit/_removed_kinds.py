@@ -2,8 +2,6 @@
 
 from dataclasses import replace
 
-import structlog
-
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
@@ -11,21 +9,14 @@ from libdnsapi.api.meta import ObjectMeta
 from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot
 from libdnsapi.engine.zoneunit.stores import Claim
 from libdnsapi.runtime._definitions import read_definition
-from libdnsapi.runtime.errors import ForbiddenError
 from libdnsapi.runtime.kubernetes import Kubernetes
-
-log = structlog.get_logger(__name__)
 
 
 async def with_removals(client: Kubernetes, snapshot: ZoneSnapshot, zone: Claim | None) -> ZoneSnapshot:
     """Return the snapshot with what the CRDs say. This needs requests only while the Zone or the unit is deleted."""
     if not (snapshot.zone_deleting or snapshot.unit.metadata.deleting):
         return snapshot
-    try:
-        zones, units, record_sets = [await read_definition(client, kind) for kind in (ZONES, ZONE_UNITS, RECORD_SETS)]
-    except ForbiddenError:  # the role of an outside provider may be older than this library
-        log.warning("cannot tell whether a CRD is being removed: allow this controller to get it")
-        return snapshot
+    zones, units, record_sets = [await read_definition(client, kind) for kind in (ZONES, ZONE_UNITS, RECORD_SETS)]
     created, deleted = (zone and zone.life) or (None, None)
     took_zone = zones.took(ObjectMeta(creation_timestamp=created, deletion_timestamp=deleted))
     took_unit = units.took(snapshot.unit.metadata)
