@@ -124,6 +124,8 @@ class Succession:
         found = self.existing.get(one.key)
         if found is not None and is_live(found):
             return True
+        if (refusal := _obstacle(old)) is not None and refusal.reason == Reason.PROVIDER_INVALID_REQUEST:
+            return _is_admitted(found)  # the new member may wait for the refused one
         cause = _obstacle(found)
         return cause is not None and cause.reason == Reason.PROVIDER_CONFLICT and needs_place_of(one.spec, old)
 

@@ -144,3 +144,16 @@ def test_routes_that_go_with_their_crd_keep_their_names_while_the_watch_of_crds_
         s.platform.remove_kind("HTTPRoute")
         s.time.wait(200)
         assert s.answer("www") == ["192.0.2.1"]
+
+
+def test_a_refused_member_that_nobody_wants_any_more_does_not_hold_up_its_replacement() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply("Ingress/team-a/web", member="blue", role="heavy")
+        s.teams.apply("Ingress/team-a/standby", member="green", role="idle", balancer="two")
+        s.time.wait(60)
+        s.teams.apply("Ingress/team-a/web", member="gold", refused=True)
+        s.time.wait(60)
+        s.teams.delete("Ingress/team-a/standby")
+        s.teams.apply("Ingress/team-a/web", member="gray", refused=False)
+        s.time.wait(200)
+        assert {each.key.member for each in s.world.zone.records.values()} == {"gray"}
