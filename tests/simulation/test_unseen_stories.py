@@ -130,3 +130,14 @@ def test_roles_of_earlier_releases_still_delete_records_and_zones() -> None:
         s.owner.delete_zone()
         s.time.wait(200)
         assert (s.claims, s.world.zone.id) == ([], "")
+
+
+def test_a_record_waits_for_its_successor_while_no_zone_says_which_types_exclude_each_other() -> None:
+    with Simulation("cloudflare") as s:
+        s.tenants.create("dns", "www", "SRV")
+        s.tenants.create("team-b", "www", "CNAME")
+        s.time.wait(60)
+        s.tenants.replace("dns/www-srv", "NS", pause=1)
+        s.time.wait(30)
+        s.admin.reinstall_crd("Zone", 100)
+        assert {each.key.type for each in s.world.zone.records.values()} == {"SRV", "CNAME"}

@@ -131,6 +131,8 @@ def _successors(name: NameState, old: RecordSetItem, group: NameGroup) -> Iterat
     for new in candidates:
         if _is_sibling(new.claim, old):
             succeeds = not any(each.is_marked for each in new.placed)
+        elif name.snapshot.zone is None and not new.placed:
+            succeeds = True  # only the Zone's Provider knows all types that exclude each other
         else:
             succeeds = name_conflict(name.snapshot, desired_item(new), [owner]) is not None
         if succeeds and zone_admits(name.snapshot, name.zone, new):
