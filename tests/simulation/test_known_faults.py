@@ -77,3 +77,16 @@ def test_the_revert_of_a_blocked_change_keeps_the_record() -> None:
         s.gitops.sync()
         s.time.wait(60)
         assert answers(s, "www", "A") == ["192.0.1.1"]
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the delegation is not read again before a deletion")
+def test_a_name_stays_in_the_parent_if_a_stranger_has_just_removed_the_delegation() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply("Ingress/team-a/web", hosts="www.sub")
+        s.time.wait(60)
+        s.stranger.create_child()
+        s.stranger.delegate_child()
+        s.machine.kill("engine")
+        s.pipeline.add_zones()
+        s.time.wait(280)
+        s.stranger.write("delete", "sub", "NS")
