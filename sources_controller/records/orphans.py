@@ -62,7 +62,8 @@ def _is_spare(old: RecordSet, pipeline: Pipeline, standing: list[RecordSet]) -> 
     if old.zone_key in pipeline.duplicates:
         return not is_live(old) and is_as_made(old)
     inherited = (one for one in standing if FIRST_OWNER_ANNOTATION in one.metadata.annotations and has_record(one))
-    return not has_record(old) and identity_of(old) in map(identity_of, inherited) and is_as_made(old)
+    twins = (one for one in inherited if identity_of(one) == identity_of(old))
+    return not has_record(old) and any(map(is_as_made, twins)) and is_as_made(old)
 
 
 def _passed_to(heir: Pipeline, old: RecordSet) -> JsonObject:

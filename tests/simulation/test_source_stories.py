@@ -157,3 +157,18 @@ def test_a_refused_member_that_nobody_wants_any_more_does_not_hold_up_its_replac
         s.teams.apply("Ingress/team-a/web", member="gray", refused=False)
         s.time.wait(200)
         assert {each.key.member for each in s.world.zone.records.values()} == {"gray"}
+
+
+def test_a_users_copy_of_an_inherited_record_set_does_not_make_the_original_a_spare() -> None:
+    with SourcesSimulation("route53", pipeline="cluster", policy="create-only") as s:
+        s.teams.apply("Ingress/team-a/web")
+        s.time.wait(60)
+        s.teams.apply("Ingress/team-b/web", balancer="two")
+        s.teams.delete_namespace("team-a")
+        s.time.wait(60)
+        s.teams.delete("Ingress/team-b/web")
+        s.pipeline.rename("second")
+        s.time.wait(60)
+        s.teams.copy_record_set()
+        s.time.wait(60)
+        s.machine.kill("sources")
