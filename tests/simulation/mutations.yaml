@@ -10,6 +10,7 @@
   new: asked != RETAIN
   provider: rules
 - rule: Retain needs the Zone's permission
+  seed: 1
   function: core.plan.retention:_permission
   old: get(ALLOW_RETAIN_ANNOTATION)
   new: get(ALLOW_RETAIN_ANNOTATION, PERMITTED)
@@ -561,7 +562,7 @@
   new: 'if False:'
   provider: route53-shared
 - rule: The tags are read before a zone is deleted
-  story: test_a_zone_stays_that_got_its_tag_after_the_last_comparison
+  story: test_a_zone_stays_that_got_its_tag_while_its_deletion_waited
   function: engine.apply:_delete
   old: if await is_shared_now(
   new: if False and await is_shared_now(
@@ -587,7 +588,7 @@
   new: ' else'
   provider: route53
 - rule: A VPC is stored before it is added
-  seed: 1
+  seed: 4
   function: engine.plan._networks:with_intent
   old: if action in (
   new: if False and action in (
@@ -758,9 +759,9 @@
   provider: bridge
 - rule: An edit in a refused Zone is not Programmed
   story: test_another_instance_publishes_nothing_and_reports_no_edit_as_programmed
-  function: engine.plan.outcomes:while_unaccepted
-  old: said.generation == item.generation
-  new: 'True'
+  function: engine.plan.unmanaged:not_accepted
+  old: uncompared(outcomes.while_unaccepted(item))
+  new: item.facts.programmed
   provider: bridge
 - rule: The refusal of another instance is no result
   story: test_an_adoption_reads_its_name_although_another_instance_has_refused_it_first

@@ -82,10 +82,10 @@ def test_a_successor_that_writes_the_old_content_again_owns_it() -> None:
         publish(s)
         s.tenants.edit(WWW, ttl=400)
         s.time.wait(60)
-        for after in (1, 1000):
+        for after in (1, *[0] * 6, 1000):  # each try to put the old record back fails too
             s.bridge.break_write(after=after)
         s.tenants.replace(WWW, "A", series=1, pause=1)
-        s.time.wait(60)
+        s.time.wait(120)
         s.tenants.delete(f"{WWW}-b")
         s.time.wait(60)
         assert not answers(s, "www", "A")

@@ -89,3 +89,16 @@ def test_a_read_that_no_process_receives_does_not_show_the_tag() -> None:
         s.owner.edit_class(tags={"appthrust.io/shared": "true"})
         s.time.wait(800)
         assert s.world.zone.tags["appthrust.io/shared"] == "true"
+
+
+def test_a_zone_stays_that_got_its_tag_while_its_deletion_waited() -> None:
+    with Simulation("route53", deletes_zones=True) as s:
+        s.time.wait(90)
+        s.owner.pause()
+        s.owner.delete_zone()
+        s.time.wait(20)
+        s.owner.share()
+        s.time.wait(10)
+        s.owner.resume()
+        s.time.wait(90)
+        assert s.world.zone.id
