@@ -3,7 +3,7 @@
 import os
 import sys
 
-from kubectl_dns.program import COMMANDS, PRINTING, called
+from kubectl_dns.start.program import COMMANDS, PRINTING, called
 
 
 def run() -> int:
@@ -30,9 +30,9 @@ def run() -> int:
         return main(arguments, called())
     with imports(extra="cli"):
         if for_shell:
-            from kubectl_dns.shell_completion import run as run_command  # noqa: PLC0415 — the extra may be missing
+            from kubectl_dns.start.shell_completion import run as run_command  # noqa: PLC0415 — the extra may be missing
         else:
-            from kubectl_dns.main import run as run_command  # noqa: PLC0415 — the extra may be missing
+            from kubectl_dns.start.main import run as run_command  # noqa: PLC0415 — the extra may be missing
     gc.disable()  # a command is over before garbage matters, and looking for it in long lists takes a third of the time
     return run_command()
 
@@ -41,7 +41,7 @@ def _help(arguments: list[str]) -> str:
     """Return the generated help that the arguments ask for, or "". This avoids the slow imports of the commands."""
     if "-h" not in arguments and "--help" not in arguments:
         return ""
-    from kubectl_dns.help_requests import subject  # noqa: PLC0415 — only help needs it
+    from kubectl_dns.start.help_requests import subject  # noqa: PLC0415 — only help needs it
 
     command = subject(arguments)
     if command is None:
@@ -58,7 +58,7 @@ def _help(arguments: list[str]) -> str:
 
 def complete() -> int:
     """Answer kubectl's completion of `kubectl dns`."""
-    from kubectl_dns.completion import main  # noqa: PLC0415 — no command needs it
+    from kubectl_dns.start.completion import main  # noqa: PLC0415 — no command needs it
 
     return main()
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from dnsapi import manifests
-from kubectl_dns.program import COMMANDS
+from kubectl_dns.start.program import COMMANDS
 from libdnsapi import __version__
 from libdnsapi.api._providers import BUILT_IN
 

@@ -8,8 +8,8 @@ from collections.abc import Iterator
 
 import click
 
-from kubectl_dns.main import program
-from kubectl_dns.options import Named
+from kubectl_dns.inputs.options import Named
+from kubectl_dns.start.main import program
 from tools.generated import ROOT, run
 
 FOLDER = ROOT / "kubectl_dns" / "generated"
@@ -75,7 +75,7 @@ def _lines(name: str, command: click.Command, context: click.Context) -> Iterato
 
 
 def _values(kind: object) -> str:
-    """Return what completion does for a value: see `kubectl_dns.completion`."""
+    """Return what completion does for a value: see `kubectl_dns.start.completion`."""
     if isinstance(kind, click.Choice):
         return ",".join(map(str, kind.choices))
     if isinstance(kind, Named):

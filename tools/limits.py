@@ -4,7 +4,7 @@ import sys
 from dataclasses import dataclass
 
 from core_controller.settings import CoreSettings
-from kubectl_dns import limits as files
+from kubectl_dns.inputs import limits as files
 from libdnsapi.api.dns.provider import EXPRESSION_MAX_LENGTH
 from libdnsapi.api.dns.zoneunit import MAX_ITEMS
 from libdnsapi.contract import nesting

@@ -3,13 +3,14 @@
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 
-from kubectl_dns import output, zone_facts
 from kubectl_dns.check.finding import Finding
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.dns_queries import delegation
-from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, RequestError
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.explain.dns_queries import delegation
 from kubectl_dns.explain.explanation import ExplanationResult, Step
+from kubectl_dns.objects import zone_facts
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 
 AT_ONCE = 32
 SECONDS = 5.0

@@ -3,13 +3,14 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
-from kubectl_dns import claims, output, problems, unclaimed, zone_facts
 from kubectl_dns.check import leaders, providers
 from kubectl_dns.check.finding import Finding, some
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, RequestError
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
+from kubectl_dns.objects import claims, problems, unclaimed, zone_facts
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, RequestError
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise

@@ -3,13 +3,13 @@
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 
-from kubectl_dns import claims
 from kubectl_dns.check.finding import Finding
 from kubectl_dns.check.providers import InstalledProvider
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import FORBIDDEN, RequestError
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api._providers import BUILT_IN
 
 CORE = "dnsapi-core"

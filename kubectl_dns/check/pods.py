@@ -7,10 +7,10 @@ import time
 from collections.abc import Iterator, Sequence
 
 from kubectl_dns.check.finding import Finding
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import FORBIDDEN, RequestError
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi import __version__
 from libdnsapi.api.names import GROUP
 

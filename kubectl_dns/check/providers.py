@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from urllib.parse import quote
 
 from kubectl_dns.check.finding import Finding, some
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import Cluster, conditions
-from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, RequestError
+from kubectl_dns.client.cluster import Cluster, conditions
 from kubectl_dns.explain.explanation import ExplanationResult
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from libdnsapi.api._providers import BUILT_IN, ProviderRow
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.states import State, Summary, summarise

@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterator
 
 from kubectl_dns.check.finding import Finding
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import FORBIDDEN, RequestError
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
 from kubectl_dns.generated.built_in import SHORT_NAMES
+from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 
 OLDEST = (1, 31)
 """The oldest Kubernetes version that the charts support."""

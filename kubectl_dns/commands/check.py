@@ -6,13 +6,13 @@ from dataclasses import asdict
 
 import click
 
-from kubectl_dns import manual, output
 from kubectl_dns.check import findings, pods, requirements
 from kubectl_dns.check.finding import Finding
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import ExitCode
-from kubectl_dns.options import ConnectionOptions, connected, namespace_of, seconds
-from kubectl_dns.options import output as output_option
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.inputs.options import ConnectionOptions, connected, namespace_of, seconds
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.terminal import manual, output
+from kubectl_dns.terminal.errors import ExitCode
 
 PAUSE_SECONDS = 2.0
 SIGNS = {"ok": "ok", "wait": "warn", "fail": "FAIL", "info": "info", "unknown": "?"}

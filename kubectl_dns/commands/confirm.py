@@ -4,15 +4,17 @@ import sys
 
 import click
 
-from kubectl_dns import claims, output, typed_names
-from kubectl_dns.claimed_record import ClaimedRecord
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import CommandError, ExitCode
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected
+from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.keeping import selection, unsaved
-from kubectl_dns.options import ZONE, ConnectionOptions, connected
-from kubectl_dns.options import output as output_option
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.restores import ledgers
-from kubectl_dns.zone_actions import annotate
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 from libdnsapi.api.reasons import WarningReason
 

@@ -5,11 +5,12 @@ from contextlib import ExitStack
 
 import click
 
-from kubectl_dns import claims, output, yaml_output
-from kubectl_dns.claims import Document
 from kubectl_dns.creation import placement, submission, values
-from kubectl_dns.errors import CommandError, ExitCode
-from kubectl_dns.options import ZONE, ConnectionOptions, connected, namespace_of, seconds
+from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of, seconds
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal import output, yaml_output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.names import GROUP
 from libdnsapi.api.states import State, summarise

@@ -7,19 +7,21 @@ from typing import TYPE_CHECKING
 
 import click
 
-from kubectl_dns import claims, output, typed_names, unclaimed, zone_facts
-from kubectl_dns.claimed_record import ClaimedRecord
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import FORBIDDEN, CommandError, ExitCode, RequestError
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain import availability, relations, report
 from kubectl_dns.explain.explanation import Explanation, Step, steps
 from kubectl_dns.explain.groups import Group, Pair, groups
-from kubectl_dns.options import FULL_NAME, ZONE, ConnectionOptions, connected, namespace_of
-from kubectl_dns.options import output as output_option
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects import claims, unclaimed, zone_facts
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, ExitCode, RequestError
 
 if TYPE_CHECKING:
-    from kubectl_dns.dns_queries import DnsAnswer
+    from kubectl_dns.explain.dns_queries import DnsAnswer
 
 Explained = tuple[Explanation, Sequence["DnsAnswer"]]
 
@@ -129,7 +131,7 @@ def _explain(
     ]
     asked, heard = list[Step](), list["DnsAnswer"]()
     if servers is not None:
-        from kubectl_dns import dns_queries  # noqa: PLC0415 — slow imports that --no-dns does not need
+        from kubectl_dns.explain import dns_queries  # noqa: PLC0415 — slow imports that --no-dns does not need
 
         live = any(not any(step.stops for step in one) for one in own)
         asked, heard = dns_queries.follow(group.first, zone, servers, live=live, siblings=owners[1:])

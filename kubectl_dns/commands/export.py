@@ -5,13 +5,15 @@ from collections.abc import Iterator, Sequence
 
 import click
 
-from kubectl_dns import claims, output, sharing, typed_names, unclaimed, zone_facts
-from kubectl_dns.claimed_record import ClaimedRecord
-from kubectl_dns.claims import Document
 from kubectl_dns.exports import files, manifests, selection
 from kubectl_dns.exports.files import Entry, ExportedZone
-from kubectl_dns.options import ZONE, ConnectionOptions, connected
-from kubectl_dns.options import output as output_option
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects import claims, sharing, unclaimed, zone_facts
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal import output
 from libdnsapi.api.states import State
 
 Remark = tuple[str, Entry, str]
@@ -99,7 +101,7 @@ def _not_live(records: Sequence[ClaimedRecord]) -> None:
 
 
 def _manifests(zone: Document, record_sets: Sequence[Document]) -> None:
-    from kubectl_dns.yaml_output import write  # noqa: PLC0415 — a slow import that JSON does not need
+    from kubectl_dns.terminal.yaml_output import write  # noqa: PLC0415 — a slow import that JSON does not need
 
     if zone_facts.is_private(zone):
         click.echo(f"# {manifests.PRIVATE}")

@@ -5,14 +5,15 @@ from datetime import UTC, datetime
 
 import click
 
-from kubectl_dns import claims, members, output
-from kubectl_dns.claimed_record import as_reference
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.errors import ExitCode
 from kubectl_dns.history import events, reading
 from kubectl_dns.history.writes import Subject, Write, key_of, shown_content, shown_gap, shown_time, start_of
-from kubectl_dns.options import FULL_NAME, ZONE, ConnectionOptions, all_namespaces, connected, namespace_of
-from kubectl_dns.options import output as output_option
+from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, all_namespaces, connected, namespace_of
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects import claims, members
+from kubectl_dns.objects.claimed_record import as_reference
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import ExitCode
 
 HEAD = ("TIME", "NAME", "TYPE", "CAUSE", "OLD", "NEW", "RECORDSET", "GENERATION", "ZONE")
 Writes = Sequence[tuple[ZoneKey, Write]]

@@ -5,13 +5,14 @@ from typing import Any
 
 import click
 
-from kubectl_dns import claims, typed_names
-from kubectl_dns.claims import Document
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import FORMATS
 from kubectl_dns.imports.run import run
-from kubectl_dns.options import ZONE, ConnectionOptions, connected, namespace_of
-from kubectl_dns.options import output as output_option
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._providers import BUILT_IN
 
 

@@ -4,12 +4,14 @@ import sys
 
 import click
 
-from kubectl_dns import claims, output, sharing, typed_names, zone_facts
-from kubectl_dns.errors import CommandError, ExitCode
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, seconds
 from kubectl_dns.keeping import manifests, selection
 from kubectl_dns.keeping.release import release
 from kubectl_dns.keeping.selection import Hold
-from kubectl_dns.options import ZONE, ConnectionOptions, connected, seconds
+from kubectl_dns.objects import claims, sharing, zone_facts
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
 
 SHOWN = 20
 

@@ -4,7 +4,7 @@ import importlib
 
 import click
 
-from kubectl_dns.program import GROUPS
+from kubectl_dns.start.program import GROUPS
 
 STEPS = GROUPS["migrate"]
 

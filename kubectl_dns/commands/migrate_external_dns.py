@@ -4,9 +4,9 @@ from typing import Any
 
 import click
 
+from kubectl_dns.inputs.options import FILE, NAMESPACE, ZONE, ConnectionOptions, connected
 from kubectl_dns.migration.request import CHARTS, Request
 from kubectl_dns.migration.run import run
-from kubectl_dns.options import FILE, NAMESPACE, ZONE, ConnectionOptions, connected
 
 
 def _pairs(ctx: click.Context, param: click.Parameter, given: tuple[str, ...]) -> dict[str, list[str]]:

@@ -6,17 +6,17 @@ from collections.abc import Iterable, Sequence
 
 import click
 
-from kubectl_dns import output
-from kubectl_dns.claims import Document
-from kubectl_dns.errors import CommandError, ExitCode
-from kubectl_dns.options import ConnectionOptions, connected, seconds
-from kubectl_dns.options import output as output_option
-from kubectl_dns.program import called
+from kubectl_dns.inputs.options import ConnectionOptions, connected, seconds
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.start.program import called
 from kubectl_dns.takeover import pipelines, report
 from kubectl_dns.takeover.comparison import Comparison, compare
 from kubectl_dns.takeover.pipelines import PipelineRef, annotations, status
 from kubectl_dns.takeover.removal import ZoneRemoval, remove
 from kubectl_dns.takeover.results import Result
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import REMOVE_MARKERS_ANNOTATION
 
 NOT_A_MARKER = "WrittenByRecordSet"

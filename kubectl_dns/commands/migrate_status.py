@@ -4,11 +4,11 @@ import time
 
 import click
 
-from kubectl_dns import output
-from kubectl_dns.options import ConnectionOptions, connected, seconds
-from kubectl_dns.options import output as output_option
+from kubectl_dns.inputs.options import ConnectionOptions, connected, seconds
+from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.takeover import pipelines, report
 from kubectl_dns.takeover.comparison import compare
+from kubectl_dns.terminal import output
 
 
 @click.command("status")

@@ -5,15 +5,17 @@ from collections.abc import Sequence
 
 import click
 
-from kubectl_dns import claims, output, sharing, typed_names
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster, collection
-from kubectl_dns.errors import CommandError, ExitCode
+from kubectl_dns.client.cluster import Cluster, collection
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.inputs.options import NAMESPACE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.moves import permission
 from kubectl_dns.moves.selection import Move, with_siblings
-from kubectl_dns.options import NAMESPACE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
-from kubectl_dns.zone_actions import annotate, patch
-from kubectl_dns.zone_facts import allows
+from kubectl_dns.objects import claims, sharing
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.zone_actions import annotate, patch
+from kubectl_dns.objects.zone_facts import allows
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, DELETION_POLICY_ANNOTATION
 from libdnsapi.api.states import State, summarise
 

@@ -2,9 +2,10 @@
 
 import click
 
-from kubectl_dns import output, typed_names
-from kubectl_dns.options import ZONE, ConnectionOptions, connected
-from kubectl_dns.zone_actions import annotate
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected
+from kubectl_dns.objects.zone_actions import annotate
+from kubectl_dns.terminal import output
 from libdnsapi.api.names import PAUSED_ANNOTATION
 
 

@@ -4,11 +4,10 @@ from collections.abc import Sequence
 
 import click
 
-from kubectl_dns import claims, output, zone_facts
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.errors import CommandError, ExitCode
-from kubectl_dns.options import FILE, ConnectionOptions, connected, namespace_of
-from kubectl_dns.options import output as output_option
+from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import (
     changes,
     children,
@@ -28,6 +27,8 @@ from kubectl_dns.plans.offline import compared, rechecked
 from kubectl_dns.plans.pairs import PairRules
 from kubectl_dns.plans.providers import ProviderContracts
 from kubectl_dns.plans.surroundings import Surroundings
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
 
 LIMIT = 65000
 """The maximum length of a GitHub comment, minus a margin."""

@@ -6,12 +6,14 @@ from datetime import UTC, datetime
 
 import click
 
-from kubectl_dns import claims, drift, output, sharing, typed_names, zone_facts
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster, conditions
-from kubectl_dns.errors import ExitCode
-from kubectl_dns.options import ZONE, ConnectionOptions, connected, seconds
-from kubectl_dns.zone_actions import annotate
+from kubectl_dns.client.cluster import Cluster, conditions
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, seconds
+from kubectl_dns.objects import claims, drift, sharing, zone_facts
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.zone_actions import annotate
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.api.reasons import Reason

@@ -4,11 +4,21 @@ from itertools import compress
 
 import click
 
-from kubectl_dns import claims, members, output, record_filters, typed_names, unclaimed
-from kubectl_dns.claimed_record import ClaimedRecord
-from kubectl_dns.claims import Document
-from kubectl_dns.options import FULL_NAME, RECORD_SET, ZONE, ConnectionOptions, all_namespaces, connected, namespace_of
-from kubectl_dns.options import output as output_option
+from kubectl_dns.inputs import record_filters, typed_names
+from kubectl_dns.inputs.options import (
+    FULL_NAME,
+    RECORD_SET,
+    ZONE,
+    ConnectionOptions,
+    all_namespaces,
+    connected,
+    namespace_of,
+)
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects import claims, members, unclaimed
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal import output
 from libdnsapi.api.states import State
 
 HEAD = ("NAME", "TYPE", "TTL", "VALUE", "ROUTING", "OWNER", "ZONE", "STATE", "PROBLEM")

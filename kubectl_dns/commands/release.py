@@ -8,11 +8,11 @@ from collections.abc import Sequence
 
 import click
 
-from kubectl_dns import output
-from kubectl_dns.cluster import connect
-from kubectl_dns.errors import CommandError
-from kubectl_dns.options import FILE, NAMESPACE
-from kubectl_dns.program import KUBECTL
+from kubectl_dns.client.cluster import connect
+from kubectl_dns.inputs.options import FILE, NAMESPACE
+from kubectl_dns.start.program import KUBECTL
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError
 
 
 @click.command

@@ -7,12 +7,12 @@ from functools import partial
 
 import click
 
-from kubectl_dns import output
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import CommandError, ExitCode
-from kubectl_dns.options import FILE, ConnectionOptions, connected, seconds
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, seconds
 from kubectl_dns.restores import finishing, ledgers, next_steps, review
 from kubectl_dns.restores.review import Review
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
 PAUSE_SECONDS = 2.0

@@ -4,11 +4,13 @@ import sys
 
 import click
 
-from kubectl_dns import claims, output, typed_names, zone_facts
-from kubectl_dns.errors import ExitCode
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.keeping import selection, unsaved
-from kubectl_dns.options import ZONE, ConnectionOptions, connected
-from kubectl_dns.zone_actions import annotate
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.zone_actions import annotate
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.names import PAUSED_ANNOTATION
 
 

@@ -5,12 +5,13 @@ from datetime import UTC, datetime
 
 import click
 
-from kubectl_dns import claims, output, yaml_output, zone_facts
-from kubectl_dns.cluster import Cluster, Document
-from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
+from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.history import reading
 from kubectl_dns.history.writes import History, Subject, key_of, start_of
-from kubectl_dns.options import FULL_NAME, NAMESPACE, ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.inputs.options import FULL_NAME, NAMESPACE, ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.terminal import output, yaml_output
+from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from kubectl_dns.undo.notes import Remark, Step
 from kubectl_dns.undo.plan import Question, Surroundings, UndoPlan, plan
 

@@ -5,13 +5,15 @@ from collections.abc import Sequence
 
 import click
 
-from kubectl_dns import awaited, claims, output, zone_facts
-from kubectl_dns.claimed_record import ClaimedRecord
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import CommandError, ExitCode
-from kubectl_dns.options import FILE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
-from kubectl_dns.options import output as output_option
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.inputs import awaited
+from kubectl_dns.inputs.options import FILE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State
 
@@ -133,7 +135,7 @@ def _state(one: Document | None, goal: str, cluster: Cluster, servers: tuple[str
 
 
 def _resolvable(record: ClaimedRecord, cluster: Cluster, servers: tuple[str, ...]) -> tuple[State, str]:
-    from kubectl_dns import dns_queries  # noqa: PLC0415 — slow imports that the other goals do not need
+    from kubectl_dns.explain import dns_queries  # noqa: PLC0415 — slow imports that the other goals do not need
     from kubectl_dns.explain.explanation import ExplanationResult  # noqa: PLC0415 — only this goal needs it
 
     zone = claims.readable_zone(cluster, record.zone) if servers else cluster.get("zones", *record.zone[::-1])

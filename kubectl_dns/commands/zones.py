@@ -5,11 +5,12 @@ from collections.abc import Sequence
 
 import click
 
-from kubectl_dns import claims, grants, output, zone_facts
-from kubectl_dns.claimed_record import ClaimedRecord
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.options import ConnectionOptions, all_namespaces, connected, namespace_of
-from kubectl_dns.options import output as output_option
+from kubectl_dns.inputs.options import ConnectionOptions, all_namespaces, connected, namespace_of
+from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.objects import claims, grants, zone_facts
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal import output
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise
 

@@ -3,12 +3,12 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from kubectl_dns import claims, grants, zone_facts
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import FORBIDDEN, CommandError, RequestError
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.availability import SHOWN, Place, is_in, places, places_of
 from kubectl_dns.imports.target import given_provider
+from kubectl_dns.objects import claims, grants, zone_facts
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api.dns.references import is_object_name
 
 _ASK = "Ask the Zone's owner, then add: --zone NAMESPACE/ZONE --domain DOMAIN --provider PROVIDER"

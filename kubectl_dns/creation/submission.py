@@ -5,14 +5,15 @@ import time
 from collections.abc import Sequence
 from http import HTTPStatus
 
-from kubectl_dns import claims, members, output
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import Cluster, ClusterAnswer, collection
-from kubectl_dns.errors import CommandError, ExitCode, RequestError
+from kubectl_dns.client.cluster import Cluster, ClusterAnswer, collection
 from kubectl_dns.explain.availability import Place
 from kubectl_dns.imports.found import Found
 from kubectl_dns.imports.object_names import object_names
-from kubectl_dns.validation import checked, new_value_problem
+from kubectl_dns.inputs.validation import checked, new_value_problem
+from kubectl_dns.objects import claims, members
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError, ExitCode, RequestError
 from libdnsapi.api.admission_warnings import ZONE_MISSING, refusal
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.api.states import State, summarise

@@ -9,9 +9,9 @@ import dns.name
 import dns.rdata
 from dns.rdataclass import IN
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import values, zone_lines, zone_records
 from kubectl_dns.imports.found import Found, canonical
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns import _quoting, _rdata
 
 _EXAMPLES = {

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from kubectl_dns.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claimed_record import ClaimedRecord
 from libdnsapi.dns import _rdata, presentation
 
 

@@ -6,12 +6,12 @@ A dry run asks the API server; nothing is written.
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from kubectl_dns import claims, zone_facts
-from kubectl_dns.admission import answers
-from kubectl_dns.claimed_record import ClaimedRecord
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import SERVER_FAULT, RequestError
+from kubectl_dns.client.admission import answers
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal.errors import SERVER_FAULT, RequestError
 from libdnsapi.api.admission_warnings import refusal
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.dns import _rdata

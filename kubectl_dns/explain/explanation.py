@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
-from kubectl_dns import problems, zone_facts
-from kubectl_dns.claimed_record import KEPT, ORPHANED, ClaimedRecord
-from kubectl_dns.claims import Document
+from kubectl_dns.objects import problems, zone_facts
+from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, ClaimedRecord
+from kubectl_dns.objects.claims import Document
 from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, ZONE_OWNER
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.reasons import Reason

@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from kubectl_dns import claims, members, zone_facts
-from kubectl_dns.claimed_record import ClaimedRecord
-from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.explain.availability import instead, is_in
 from kubectl_dns.explain.explanation import ExplanationResult, Step
-from kubectl_dns.output import count
+from kubectl_dns.objects import claims, members, zone_facts
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal.output import count
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import CONDITIONS, summarise
 

@@ -4,13 +4,13 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from typing import TYPE_CHECKING
 
-from kubectl_dns import output
-from kubectl_dns.claims import Document
 from kubectl_dns.explain.explanation import Explanation
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal import output
 from libdnsapi.api.states import State
 
 if TYPE_CHECKING:
-    from kubectl_dns.dns_queries import DnsAnswer
+    from kubectl_dns.explain.dns_queries import DnsAnswer
 
 SIGNS = {"ok": "ok", "wait": "wait", "fail": "FAIL", "warn": "warn", "info": "info", "unknown": "?"}
 

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from kubectl_dns.claimed_record import ClaimedRecord
 from kubectl_dns.exports import substitutions
+from kubectl_dns.objects.claimed_record import ClaimedRecord
 from libdnsapi.dns import _generic
 
 MOST_VALUES = 100

@@ -5,10 +5,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from kubectl_dns import claims, zone_facts
-from kubectl_dns.claimed_record import ClaimedRecord
-from kubectl_dns.claims import Document
 from kubectl_dns.exports.manifests import zone_id
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.api.printable import printable
 from libdnsapi.dns._rdata import body_field

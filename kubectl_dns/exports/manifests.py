@@ -2,8 +2,8 @@
 
 from typing import Any
 
-from kubectl_dns.claims import Document
 from kubectl_dns.exports.selection import unpublished
+from kubectl_dns.objects.claims import Document
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.names import (
     CLOUDFLARE_PROVIDER,

@@ -8,10 +8,10 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Any
 
-from kubectl_dns import yaml_output
-from kubectl_dns.claims import Document
 from kubectl_dns.exports import octodns_values, values
 from kubectl_dns.exports.files import Entry, ExportedZone, Written
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal import yaml_output
 from libdnsapi.dns.names import is_subdomain
 
 AUTO_SECONDS = 300

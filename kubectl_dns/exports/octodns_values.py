@@ -6,8 +6,8 @@ from typing import Any
 
 import dns.rdtypes.svcbbase
 
-from kubectl_dns.claims import Document
 from kubectl_dns.exports import values
+from kubectl_dns.objects.claims import Document
 from libdnsapi.dns import _generic, _rdata
 
 _FIELDS = {

@@ -1,8 +1,8 @@
 """Which RecordSets belong in a backup."""
 
-from kubectl_dns import claims
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import conditions
+from kubectl_dns.client.cluster import conditions
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import summarise

@@ -5,7 +5,7 @@ import ipaddress
 import dns.exception
 import dns.name
 
-from kubectl_dns.claims import ALIAS
+from kubectl_dns.objects.claims import ALIAS
 from libdnsapi.api._resource_aliases import ALIAS_TO
 from libdnsapi.dns import _generic, _quoting, _rdata
 

@@ -4,12 +4,12 @@ import re
 from collections.abc import Callable, Iterable
 from datetime import datetime
 
-from kubectl_dns import claims
-from kubectl_dns.claimed_record import as_reference
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster, collection
+from kubectl_dns.client.cluster import Cluster, collection
 from kubectl_dns.history.reading import full_name
 from kubectl_dns.history.writes import Subject, key_of
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claimed_record import as_reference
+from kubectl_dns.objects.claims import Document, ZoneKey
 
 
 def read(cluster: Cluster, namespace: str) -> list[Document]:

@@ -4,11 +4,12 @@ from contextlib import suppress
 from dataclasses import dataclass
 from difflib import get_close_matches
 
-from kubectl_dns import claims, typed_names
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.history.writes import History, Subject
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 from libdnsapi.api.dns._history_pages import history_selector
 
 

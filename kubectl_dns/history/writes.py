@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from kubectl_dns import claims, members
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.errors import CommandError
+from kubectl_dns.objects import claims, members
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.dns._history_pages import entries_of, gaps_of
 
 RecordKey = tuple[str, str, str]

@@ -5,11 +5,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.clouds import CloudFormats, Entry, ZoneFacts
 from kubectl_dns.imports.found import ONE_ZONE, FieldError, Found, Read, ReadOptions, canonical, each, flag, listed
 from kubectl_dns.imports.structured import single, written
 from kubectl_dns.imports.values import record_set
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.azure._resources import AZURE_GROUP, DnsResource, dns_resource
 from libdnsapi.dns._quoting import zone_string
 

@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.exports import manifests
 from kubectl_dns.exports.files import RECORD_MARK, ZONE_MARK
 from kubectl_dns.imports.found import ONE_ZONE, Found, Read, canonical, each, own_identifier, seconds
 from kubectl_dns.imports.recordsets import provider_of
-from kubectl_dns.zone_facts import PRIVATE
+from kubectl_dns.objects.zone_facts import PRIVATE
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns._rdata import body_field
 
 KIND = "RecordList"

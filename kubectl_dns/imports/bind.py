@@ -6,7 +6,6 @@ from itertools import groupby
 
 import dns.name
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import backups, cloudflare
 from kubectl_dns.imports.found import Found, Read, ReadOptions
 from kubectl_dns.imports.includes import Includes
@@ -14,7 +13,8 @@ from kubectl_dns.imports.values import merged
 from kubectl_dns.imports.zone_lines import LineError, entries
 from kubectl_dns.imports.zone_reader import ZoneReader
 from kubectl_dns.imports.zone_records import name_of
-from kubectl_dns.output import count
+from kubectl_dns.terminal.errors import CommandError
+from kubectl_dns.terminal.output import count
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 
 _FAILED = re.compile(r"^;;? (?:Transfer failed|communications error).*", re.MULTILINE)

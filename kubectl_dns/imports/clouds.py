@@ -6,8 +6,8 @@ from functools import cache
 from importlib import import_module
 from typing import Any
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.found import Found, Read, ReadOptions
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._providers import BUILT_IN
 
 Entry = Mapping[str, Any]

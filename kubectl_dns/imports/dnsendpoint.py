@@ -10,7 +10,7 @@ from kubectl_dns.imports.found import ALIAS, FieldError, Found, Read, ReadOption
 from kubectl_dns.imports.structured import single
 from kubectl_dns.imports.values import Spelling, merged, record_set
 from kubectl_dns.imports.zone_lines import ttl_of
-from kubectl_dns.output import count
+from kubectl_dns.terminal.output import count
 from libdnsapi.dns import _quoting
 from libdnsapi.dns._alias_zones import alias_zone
 

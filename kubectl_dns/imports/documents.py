@@ -5,11 +5,11 @@ from typing import Any
 
 import orjson
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.clouds import clouds
 from kubectl_dns.imports.expansion import TOO_DEEP, Expansion
 from kubectl_dns.imports.includes import Includes
-from kubectl_dns.limits import DEPTH
+from kubectl_dns.inputs.limits import DEPTH
+from kubectl_dns.terminal.errors import CommandError
 
 JSON = ("{", "[")
 """Matches the start of a JSON file."""

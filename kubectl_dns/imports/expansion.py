@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from kubectl_dns import limits
+from kubectl_dns.inputs import limits
 
 TOO_DEEP = f"lists and objects are nested deeper than the limit of {limits.DEPTH} levels"
 

@@ -5,7 +5,7 @@ import contextlib
 import re
 from collections.abc import Iterator
 
-from kubectl_dns.errors import CommandError
+from kubectl_dns.terminal.errors import CommandError
 
 _MARKS = (
     (codecs.BOM_UTF8, "utf-8"),

@@ -6,13 +6,13 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import FORMATS, backups, bind, dnsendpoint, octodns, recordsets, route53, terraform
 from kubectl_dns.imports.clouds import clouds
 from kubectl_dns.imports.documents import JSON, documents
 from kubectl_dns.imports.files import decoded, hints, named
 from kubectl_dns.imports.found import Read, ReadOptions, canonical
 from kubectl_dns.imports.includes import Includes
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns._rdata import TYPES
 
 Documents = Sequence[Mapping[str, Any]]

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 import dns.exception
 import dns.grange
 
-from kubectl_dns import limits
 from kubectl_dns.imports.zone_lines import Entry, LineError, bare
+from kubectl_dns.inputs import limits
 
 DIRECTIVE = "$GENERATE"
 _EXAMPLE = "Example: $GENERATE 1-9 host$ 300 IN A 192.0.2.$"

@@ -3,10 +3,10 @@
 import re
 from collections.abc import Sequence
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.clouds import CloudFormats, Entry, ZoneFacts
 from kubectl_dns.imports.found import ONE_ZONE, Found, Read, ReadOptions, each, listed
 from kubectl_dns.imports.values import record_set
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.names import GROUP
 from libdnsapi.dns._rdata import is_text
 

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from kubectl_dns import limits
 from kubectl_dns.imports.files import decoded
+from kubectl_dns.inputs import limits
 
 
 class IncludeError(Exception):

@@ -4,14 +4,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.fitting import fitted
 from kubectl_dns.imports.found import Found
 from kubectl_dns.imports.object_names import object_names
 from kubectl_dns.imports.recordsets import provider_of
 from kubectl_dns.imports.rules import ImportRules, Spec
 from kubectl_dns.imports.target import ImportTarget
-from kubectl_dns.output import count
+from kubectl_dns.terminal.errors import CommandError
+from kubectl_dns.terminal.output import count
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.names import API_VERSION

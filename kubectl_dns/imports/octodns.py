@@ -6,13 +6,13 @@ from functools import partial
 from pathlib import PurePath
 from typing import Any, cast
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import cloudflare
 from kubectl_dns.imports.found import ALIAS, Found, Read, ReadOptions, canonical, each, flag
 from kubectl_dns.imports.octodns_values import value_text
 from kubectl_dns.imports.structured import single
 from kubectl_dns.imports.values import aliased, record_set
-from kubectl_dns.output import count
+from kubectl_dns.terminal.errors import CommandError
+from kubectl_dns.terminal.output import count
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 from libdnsapi.dns._rdata import TYPES
 from libdnsapi.dns.names import domain_name_problem

@@ -4,8 +4,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from kubectl_dns import zone_facts
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import dnsendpoint
 from kubectl_dns.imports.found import (
     FieldError,
@@ -18,7 +16,9 @@ from kubectl_dns.imports.found import (
     own_identifier,
     seconds,
 )
-from kubectl_dns.output import count
+from kubectl_dns.objects import zone_facts
+from kubectl_dns.terminal.errors import CommandError
+from kubectl_dns.terminal.output import count
 from libdnsapi.api.names import GROUP
 from libdnsapi.dns._rdata import body_field
 

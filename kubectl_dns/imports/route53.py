@@ -4,10 +4,10 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import routing
 from kubectl_dns.imports.found import ONE_ZONE, Found, Read, canonical, each, flag, listed
 from kubectl_dns.imports.values import Spelling, aliased, record_set
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns import _quoting
 
 _OCTAL = re.compile(r"\\(?!056)([0-3][0-7]{2})")

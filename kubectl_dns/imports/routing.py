@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from kubectl_dns.imports.found import FieldError, Found, flag
-from kubectl_dns.members import HEALTH_CHECK, POLICIES
+from kubectl_dns.objects.members import HEALTH_CHECK, POLICIES
 from libdnsapi.dns._rdata import Body
 
 GEOPROXIMITY, CIDR = "geoproximity routing is not supported", "IP-based (CIDR) routing is not supported"

@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 from typing import Any
 
-from kubectl_dns import members
 from kubectl_dns.imports.target import ImportTarget
+from kubectl_dns.inputs.validation import checked, misread, modelled, new_value_problem
+from kubectl_dns.objects import members
 from kubectl_dns.plans.pairs import PairRules
 from kubectl_dns.plans.pairs import RecordSet as Admitted
 from kubectl_dns.plans.providers import ProviderContracts
-from kubectl_dns.validation import checked, misread, modelled, new_value_problem
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.meta import ObjectMeta
 from libdnsapi.contract.record_sets import claim_content_problems, type_problem

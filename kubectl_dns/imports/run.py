@@ -4,12 +4,12 @@ import sys
 from dataclasses import replace
 from pathlib import Path
 
-from kubectl_dns import output, yaml_output
-from kubectl_dns.errors import CommandError, ExitCode
 from kubectl_dns.imports import files, formats, summary, terraform
 from kubectl_dns.imports.found import Found, Read, ReadOptions
 from kubectl_dns.imports.manifests import MANAGED, ImportResult, make
 from kubectl_dns.imports.target import ImportOwner, ImportTarget, chosen_provider, given_provider
+from kubectl_dns.terminal import output, yaml_output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.dns.names import domain_name_problem
 

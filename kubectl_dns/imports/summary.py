@@ -3,9 +3,10 @@
 from collections import Counter
 from collections.abc import Sequence
 
-from kubectl_dns import members, output
 from kubectl_dns.imports.found import Found, Read
 from kubectl_dns.imports.manifests import ImportResult
+from kubectl_dns.objects import members
+from kubectl_dns.terminal import output
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ROUTE53_PROVIDER
 
 SHOWN = 20

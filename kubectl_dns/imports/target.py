@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from typing import Any
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.generated.built_in import PROVIDERS
 from kubectl_dns.imports.found import Provider, Read
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, VERSION
 from libdnsapi.dns.names import APEX

@@ -6,14 +6,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports import routing, terraform_cloudflare
 from kubectl_dns.imports.clouds import clouds, of_resource
 from kubectl_dns.imports.found import FieldError, Found, Read, ReadOptions, each, flag, listed
 from kubectl_dns.imports.route53 import SPELLING, octal
 from kubectl_dns.imports.terraform_zones import Resource, StateZone, chosen, zones_of
 from kubectl_dns.imports.values import aliased, merged, record_set
-from kubectl_dns.output import count
+from kubectl_dns.terminal.errors import CommandError
+from kubectl_dns.terminal.output import count
 from libdnsapi.dns._rdata import is_text
 
 _KEY = re.compile(r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]')

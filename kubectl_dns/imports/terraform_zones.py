@@ -4,10 +4,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.clouds import ZoneFacts, of_resource
 from kubectl_dns.imports.found import ReadOptions, canonical
-from kubectl_dns.output import count
+from kubectl_dns.terminal.errors import CommandError
+from kubectl_dns.terminal.output import count
 from libdnsapi.dns.names import is_subdomain
 
 Resource = Mapping[str, Any]

@@ -7,11 +7,11 @@ from typing import Any
 
 import yaml
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.anchors import distinct
 from kubectl_dns.imports.expansion import TOO_DEEP, Expansion, LimitError
 from kubectl_dns.imports.includes import IncludeError, Includes
 from kubectl_dns.imports.yaml_values import INCLUDE, LOADER, MERGE, PLAIN, error_at
+from kubectl_dns.terminal.errors import CommandError
 
 Included = Mapping[str, yaml.Node]
 """The content of each file that a file includes, by the name that it gives."""

@@ -3,13 +3,14 @@
 import sys
 from collections.abc import Iterator
 
-from kubectl_dns import claims, output, sharing, yaml_output, zone_facts
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import conditions
+from kubectl_dns.client.cluster import conditions
 from kubectl_dns.exports import manifests
 from kubectl_dns.keeping.selection import Hold
 from kubectl_dns.moves.selection import is_made_by_source, without_source
-from kubectl_dns.zone_facts import allows
+from kubectl_dns.objects import claims, sharing, zone_facts
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.zone_facts import allows
+from kubectl_dns.terminal import output, yaml_output
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 

@@ -6,11 +6,11 @@ The annotation lists uids. If the command is interrupted, it therefore has no ef
 import time
 from collections.abc import Collection
 
-from kubectl_dns import claims
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import NOT_FOUND, RequestError
-from kubectl_dns.zone_actions import patch
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.zone_actions import patch
+from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
 from libdnsapi.api.dns.annotations import listed_uids
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION
 

@@ -4,10 +4,11 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from kubectl_dns import claims, output, zone_facts
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster, conditions
-from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
+from kubectl_dns.client.cluster import Cluster, conditions
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
 from libdnsapi.api.reasons import Reason

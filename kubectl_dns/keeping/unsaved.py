@@ -2,9 +2,10 @@
 
 from collections.abc import Sequence
 
-from kubectl_dns import claims, output
-from kubectl_dns.claims import Document
 from kubectl_dns.keeping import selection
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal import output
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from functools import reduce
 
-from kubectl_dns.cluster import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.reading.shapes import at, mapping, merged, nested, text, texts

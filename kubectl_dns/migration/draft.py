@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from kubectl_dns.cluster import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.flags import Given
 from kubectl_dns.migration.installation import Installation
 from kubectl_dns.migration.notes import Fate, Note

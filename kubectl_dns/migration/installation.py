@@ -3,7 +3,7 @@
 import re
 from dataclasses import dataclass, field
 
-from kubectl_dns.cluster import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.notes import Note
 
 OF_POD = ("dnsConfig", "dnsPolicy", "hostAliases", "hostNetwork", "imagePullSecrets", "nodeSelector")

@@ -4,10 +4,10 @@ import shlex
 import textwrap
 from collections.abc import Iterable, Iterator, Sequence
 
-from kubectl_dns import manual, yaml_output
-from kubectl_dns.cluster import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.draft import Draft, Step
 from kubectl_dns.migration.notes import Fate
+from kubectl_dns.terminal import manual, yaml_output
 
 WIDTH = 118
 PAGE = "docs/reference/external-dns.md"

@@ -7,9 +7,8 @@ from collections.abc import Sequence
 from contextlib import ExitStack
 from pathlib import Path
 
-from kubectl_dns import output, yaml_output
-from kubectl_dns.cluster import Cluster, Document, collection
-from kubectl_dns.errors import CommandError, ExitCode, RequestError
+from kubectl_dns.client.cluster import Cluster, Document, collection
+from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
 from kubectl_dns.migration import chart_values, report, sharing, target, zones
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.installation import Installation
@@ -18,7 +17,8 @@ from kubectl_dns.migration.reading import search, surroundings
 from kubectl_dns.migration.request import Request
 from kubectl_dns.migration.target import Target
 from kubectl_dns.migration.translation import API_VERSION, manifest, translate
-from kubectl_dns.options import ConnectionOptions, namespace_of
+from kubectl_dns.terminal import output, yaml_output
+from kubectl_dns.terminal.errors import CommandError, ExitCode, RequestError
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 
 _VALUES = "# Values for the chart dnsapi, written by kubectl dns migrate external-dns.\n"

@@ -5,14 +5,14 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
-from kubectl_dns import manual
 from kubectl_dns.check.leaders import CORE, leader
 from kubectl_dns.check.pods import COMPONENT, SELECTOR, VERSION
-from kubectl_dns.cluster import DNS, Cluster, Document
-from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
+from kubectl_dns.client.cluster import DNS, Cluster, Document
 from kubectl_dns.explain.explanation import ExplanationResult
 from kubectl_dns.migration.reading.shapes import at, mapping, objects, text, texts
 from kubectl_dns.migration.translation import API_VERSION
+from kubectl_dns.terminal import manual
+from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from libdnsapi import __version__
 from libdnsapi.api._leader_version import version_of
 from libdnsapi.api._providers import BUILT_IN

@@ -5,7 +5,7 @@ from importlib import import_module
 
 from pydantic import ValidationError
 
-from kubectl_dns.cluster import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration import domains, selection, sorting
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import Given

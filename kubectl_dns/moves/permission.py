@@ -2,13 +2,13 @@
 
 from collections.abc import Sequence
 
-from kubectl_dns import claims, sharing
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import CommandError
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.inputs.validation import new_value_problem
 from kubectl_dns.moves.selection import Move, is_made_by_source, wanted
-from kubectl_dns.validation import new_value_problem
-from kubectl_dns.zone_facts import allows
+from kubectl_dns.objects import claims, sharing
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.zone_facts import allows
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import ZoneSpec
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION

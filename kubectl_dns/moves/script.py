@@ -3,8 +3,8 @@
 import shlex
 from collections.abc import Iterator, Sequence
 
-from kubectl_dns import yaml_output
 from kubectl_dns.moves.selection import Move
+from kubectl_dns.terminal import yaml_output
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 
 WITHOUT_ADOPTION = '[{"op": "remove", "path": "/spec/adoption"}]'

@@ -2,10 +2,10 @@
 
 from dataclasses import dataclass
 
-from kubectl_dns import claims, members
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.exports.manifests import written_metadata
+from kubectl_dns.objects import claims, members
+from kubectl_dns.objects.claims import Document, ZoneKey
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, ORPHANED_LABEL, SOURCES_GROUP
 from libdnsapi.api.names import API_VERSION
 

@@ -6,10 +6,10 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
-from kubectl_dns import claims, members
-from kubectl_dns.claimed_record import ClaimedRecord
-from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.imports.found import seconds
+from kubectl_dns.objects import claims, members
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans.manifests import Key
 
 DELETIONS_AT_ONCE = 100

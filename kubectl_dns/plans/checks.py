@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator
 
-from kubectl_dns.claims import Document
+from kubectl_dns.inputs.validation import new_value_problem
+from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans import forms
 from kubectl_dns.plans.providers import ProviderContracts
 from kubectl_dns.plans.spelling import closest
-from kubectl_dns.validation import new_value_problem
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec

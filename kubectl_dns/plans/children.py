@@ -3,8 +3,8 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from kubectl_dns import claims, zone_facts
-from kubectl_dns.claims import ZoneKey
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, record
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.surroundings import Absent, Surroundings

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import cast
 
-from kubectl_dns import members
-from kubectl_dns.claims import ZoneKey
+from kubectl_dns.objects import members
+from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.pairs import PairRules, RecordSet

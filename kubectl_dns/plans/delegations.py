@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from kubectl_dns import claims
-from kubectl_dns.claims import ZoneKey
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, values_of
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.owners import RETAINED

@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from kubectl_dns.claims import Document
+from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans.changes import PlannedAction, values_of
 from libdnsapi.dns._rdata import body_field
 from libdnsapi.dns.presentation import meaning

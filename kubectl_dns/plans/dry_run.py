@@ -9,14 +9,14 @@ from urllib.parse import quote
 
 import orjson
 
-from kubectl_dns import manual
-from kubectl_dns.admission import answers
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import Cluster, ClusterAnswer, collection
-from kubectl_dns.errors import NOT_FOUND, SERVER_FAULT, CommandError, RequestError
+from kubectl_dns.client.admission import answers
+from kubectl_dns.client.cluster import Cluster, ClusterAnswer, collection
+from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans import differences, forms, replies
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests, spec_of
+from kubectl_dns.terminal import manual
+from kubectl_dns.terminal.errors import NOT_FOUND, SERVER_FAULT, CommandError, RequestError
 
 AT_ONCE = 8
 """The number of dry runs that run in parallel."""

@@ -4,8 +4,9 @@ from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
-from kubectl_dns import claims, dns_queries
-from kubectl_dns.claims import ZoneKey
+from kubectl_dns.explain import dns_queries
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict, record
 from kubectl_dns.plans.surroundings import Surroundings
 

@@ -5,9 +5,9 @@ from collections.abc import Collection, Iterator, Mapping
 from functools import cache
 from typing import Any, get_args
 
-from kubectl_dns.claims import Document
+from kubectl_dns.inputs.validation import misread, modelled
+from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans.spelling import closest
-from kubectl_dns.validation import misread, modelled
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.references import is_namespace_name, is_object_name

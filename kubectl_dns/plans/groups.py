@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from kubectl_dns import claims, members
-from kubectl_dns.claims import Document
+from kubectl_dns.objects import claims, members
+from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans.changes import Place, PlannedAction, PlannedChange
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.surroundings import Surroundings

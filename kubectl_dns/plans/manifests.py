@@ -5,12 +5,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from kubectl_dns.claims import Document
-from kubectl_dns.errors import CommandError
 from kubectl_dns.imports.documents import documents
 from kubectl_dns.imports.expansion import Expansion
 from kubectl_dns.imports.files import decoded, hints
+from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans.spelling import meant_kind
+from kubectl_dns.terminal.errors import CommandError
 
 RESOURCES = {"RecordSet": "recordsets", "Zone": "zones", "ZoneClass": "zoneclasses"}
 ENDINGS = {".yaml", ".yml", ".json"}

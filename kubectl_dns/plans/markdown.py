@@ -7,9 +7,9 @@ links after they have resolved them.
 import re
 from collections.abc import Iterator, Sequence
 
-from kubectl_dns.output import count
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.plans.texts import TITLES, Domains, described, summary, told
+from kubectl_dns.terminal.output import count
 from libdnsapi.api.printable import printable
 
 FOLDED = 20

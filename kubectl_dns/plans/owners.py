@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
-from kubectl_dns import claims
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import conditions
+from kubectl_dns.client.cluster import conditions
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, place_of
 from kubectl_dns.plans.contests import Contest, decide
 from kubectl_dns.plans.manifests import Key

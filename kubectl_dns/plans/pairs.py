@@ -5,8 +5,8 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
-from kubectl_dns import members
-from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.objects import members
+from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.providers import ProviderContracts
 from libdnsapi.api.dns.recordset import RecordSetSpec

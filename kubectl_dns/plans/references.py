@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cache
 
-from kubectl_dns.claims import Document
+from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.spelling import closest

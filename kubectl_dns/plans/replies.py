@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from kubectl_dns.cluster import conditions
+from kubectl_dns.client.cluster import conditions
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, Preview
 from libdnsapi.api.admission_warnings import BELONGS_TO, refusal
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType

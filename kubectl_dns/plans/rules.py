@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
-from kubectl_dns.claims import Document
+from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.plans.references import References
 from kubectl_dns.plans.surroundings import NamespaceLabels, Surroundings

@@ -3,7 +3,7 @@
 import difflib
 from collections.abc import Collection
 
-from kubectl_dns.claims import Document
+from kubectl_dns.objects.claims import Document
 from libdnsapi.api.names import GROUP
 
 _LONGEST = 100

@@ -4,11 +4,11 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
 
-from kubectl_dns import claims
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import DNS, Cluster
-from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, RequestError
+from kubectl_dns.client.cluster import DNS, Cluster
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests
+from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 
 NAME_LABEL = "kubernetes.io/metadata.name"
 """Kubernetes gives every namespace this label."""

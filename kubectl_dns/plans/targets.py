@@ -5,8 +5,8 @@ Only the RecordSets in the files and those that the user may list count.
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from kubectl_dns import claims, zone_facts
-from kubectl_dns.claims import ALIAS, Document, ZoneKey
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.claims import ALIAS, Document, ZoneKey
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, place_of, values_of
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.owners import RETAINED

@@ -3,11 +3,11 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
-from kubectl_dns.claimed_record import ClaimedRecord
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.output import count
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import differences
 from kubectl_dns.plans.changes import PlannedAction, PlannedChange, PlanVerdict, record
+from kubectl_dns.terminal.output import count
 
 SIGNS = {PlannedAction.CREATE: "+", PlannedAction.CHANGE: "~", PlannedAction.DELETE: "-", PlannedAction.NONE: " "}
 TITLES = {PlannedAction.CREATE: "Created", PlannedAction.CHANGE: "Changed", PlannedAction.DELETE: "Deleted"}

@@ -2,13 +2,13 @@
 
 from collections.abc import Container
 
-from kubectl_dns import claims
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import NOT_FOUND, CommandError, ExitCode, RequestError
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.keeping.release import CONFLICT, release
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.restores import ledgers
 from kubectl_dns.restores.review import Review
+from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, ExitCode, RequestError
 from libdnsapi.api.names import RESTORE_ANNOTATION
 
 ATTEMPTS = 10

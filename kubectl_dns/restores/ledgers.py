@@ -4,9 +4,9 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
-from kubectl_dns import claims
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster, collection, conditions
+from kubectl_dns.client.cluster import Cluster, collection, conditions
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document, ZoneKey
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.names import RESTORE_ANNOTATION
 

@@ -3,14 +3,15 @@
 import orjson
 from pydantic import ValidationError
 
-from kubectl_dns import claims, output
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import Cluster, collection
-from kubectl_dns.errors import NOT_FOUND, CommandError, RequestError
+from kubectl_dns.client.cluster import Cluster, collection
 from kubectl_dns.imports.files import decoded
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.zone_actions import MERGE, annotate
 from kubectl_dns.restores import ledgers
 from kubectl_dns.restores.ledgers import RESOURCES, Ledger
-from kubectl_dns.zone_actions import MERGE, annotate
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, RequestError
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import unfit_fields

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
-from kubectl_dns import claims
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import Cluster
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document
 from kubectl_dns.restores import ledgers
 from libdnsapi.api.names import RESTORE_ANNOTATION
 from libdnsapi.api.reasons import Reason

@@ -5,10 +5,10 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from kubectl_dns import claims
-from kubectl_dns.claimed_record import ClaimedRecord
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster, conditions
+from kubectl_dns.client.cluster import Cluster, conditions
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.restores import ledgers
 from kubectl_dns.restores.ledgers import Ledger
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType

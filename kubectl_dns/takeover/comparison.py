@@ -4,14 +4,14 @@ import time
 from collections import Counter
 from dataclasses import dataclass, replace
 
-from kubectl_dns import output
-from kubectl_dns.claims import Document, ZoneKey, is_preview
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import ExitCode
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects.claims import Document, ZoneKey, is_preview
 from kubectl_dns.takeover import pipelines, results
 from kubectl_dns.takeover.pipelines import PipelineRef
 from kubectl_dns.takeover.results import CHANGING, Result, Row
 from kubectl_dns.takeover.zone_requests import ZoneRequests, taken_back
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.names import LIST_MARKERS_ANNOTATION
 from libdnsapi.api.states import CONDITIONS, State, summarise
 

@@ -5,10 +5,10 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from urllib.parse import quote
 
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
-from kubectl_dns.options import ConnectionOptions, namespace_of
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 from libdnsapi.api.externaldns.names import (
     EXTERNALDNS_GROUP,
     EXTERNALDNS_VERSION,

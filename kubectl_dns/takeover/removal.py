@@ -4,13 +4,13 @@ import time
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from kubectl_dns import output
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.takeover import comparison
 from kubectl_dns.takeover.pipelines import annotations, status
 from kubectl_dns.takeover.zone_requests import taken_back
-from kubectl_dns.zone_actions import annotate
+from kubectl_dns.terminal import output
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, REMOVE_MARKERS_ANNOTATION
 
 

@@ -3,14 +3,14 @@
 import shlex
 from collections.abc import Callable, Iterator, Sequence
 
-from kubectl_dns import output
-from kubectl_dns.claims import Document
-from kubectl_dns.cluster import conditions
-from kubectl_dns.errors import ExitCode
-from kubectl_dns.program import called
+from kubectl_dns.client.cluster import conditions
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.start.program import called
 from kubectl_dns.takeover.comparison import Comparison
 from kubectl_dns.takeover.pipelines import status
 from kubectl_dns.takeover.results import CHANGING, WORDS, Result, Row
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 
 VERDICTS = {

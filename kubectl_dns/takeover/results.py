@@ -4,8 +4,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
-from kubectl_dns import claims
-from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.takeover.pipelines import annotations
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION

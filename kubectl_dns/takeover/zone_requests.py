@@ -4,12 +4,12 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime
 
-from kubectl_dns import output
-from kubectl_dns.claims import Document, ZoneKey
-from kubectl_dns.cluster import Cluster
-from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.takeover.pipelines import annotations, status
-from kubectl_dns.zone_actions import annotate
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 from libdnsapi.api.names import LIST_MARKERS_ANNOTATION, RECONCILE_REQUEST_ANNOTATION, REMOVE_MARKERS_ANNOTATION
 
 

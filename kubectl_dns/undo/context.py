@@ -3,8 +3,9 @@
 from collections.abc import Iterator
 from datetime import datetime
 
-from kubectl_dns import claims, output, problems
 from kubectl_dns.history.writes import shown_time
+from kubectl_dns.objects import claims, problems
+from kubectl_dns.terminal import output
 from kubectl_dns.undo.decision import title
 from kubectl_dns.undo.manifests import content_of, looks_like
 from kubectl_dns.undo.notes import Note, Remark

@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from kubectl_dns import claims, members, zone_facts
-from kubectl_dns.claims import Document
 from kubectl_dns.history.writes import History, Write, key_of, shown_content
+from kubectl_dns.objects import claims, members, zone_facts
+from kubectl_dns.objects.claims import Document
 from kubectl_dns.undo import manifests
 from kubectl_dns.undo.notes import Note, Remark, Step
 from kubectl_dns.undo.records import Reversal

@@ -6,11 +6,11 @@ from collections.abc import Container, Mapping
 from itertools import count
 from typing import Any
 
-from kubectl_dns import claims
-from kubectl_dns.claimed_record import as_reference
-from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.exports.manifests import written_metadata
 from kubectl_dns.history.writes import Write, key_of
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claimed_record import as_reference
+from kubectl_dns.objects.claims import Document, ZoneKey
 from libdnsapi.api.names import API_VERSION, DELETION_POLICY_ANNOTATION, GROUP
 
 RESOURCE = f"recordsets.{GROUP}"

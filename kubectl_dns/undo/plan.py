@@ -5,9 +5,9 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from itertools import groupby
 
-from kubectl_dns import claims
-from kubectl_dns.claims import Document, ZoneKey
 from kubectl_dns.history.writes import History, Subject, key_of, shown_gap
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.undo import context, manifests, selection, spelling
 from kubectl_dns.undo.decision import decide, title
 from kubectl_dns.undo.notes import Note, Remark, Step

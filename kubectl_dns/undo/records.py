@@ -4,9 +4,9 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
-from kubectl_dns import claims, members
-from kubectl_dns.claims import Document
 from kubectl_dns.history.writes import History, RecordKey, Write, key_of
+from kubectl_dns.objects import claims, members
+from kubectl_dns.objects.claims import Document
 from kubectl_dns.undo.manifests import content_of, looks_like
 
 

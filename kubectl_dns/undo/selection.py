@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from kubectl_dns import claims
 from kubectl_dns.history.writes import Subject, Write, key_of
+from kubectl_dns.objects import claims
 from kubectl_dns.undo.records import Record, Reversal, excludes
 
 

@@ -7,8 +7,8 @@ and the API server refuses a change from one to the other. So a wrong guess woul
 from collections import Counter
 from collections.abc import Sequence
 
-from kubectl_dns import claims
-from kubectl_dns.claims import Document, ZoneKey
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.undo.notes import Note, Remark
 
 

@@ -73,7 +73,7 @@ def test_records_can_be_found_by_what_they_point_to_and_by_their_problems(dns: P
 
 CONNECTED = """
 import sys, time
-from kubectl_dns.proxy import proxy
+from kubectl_dns.client.proxy import proxy
 with proxy(sys.argv[1:]) as socket:
     print(socket, flush=True)
     time.sleep(600)

@@ -15,7 +15,7 @@ from dnsapi import manifests
 from e2e.controlplane import ControlPlane
 from e2e.kube import Document, Kube, KubeError
 from e2e.polling import eventually
-from kubectl_dns.cluster import conditions
+from kubectl_dns.client.cluster import conditions
 from tests.apiserver import ledger_provider
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import API

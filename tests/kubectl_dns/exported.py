@@ -6,9 +6,9 @@ from collections.abc import Sequence
 
 from hypothesis import strategies as st
 
-from kubectl_dns.claims import Document
 from kubectl_dns.commands.export import export
 from kubectl_dns.generated.built_in import PROVIDERS as PROVIDER_OBJECTS
+from kubectl_dns.objects.claims import Document
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.dns import _generic, _rdata
 from tests.apiserver.manifests import API

@@ -6,8 +6,8 @@ from urllib.parse import unquote
 
 import pytest
 
-from kubectl_dns.cluster import ClusterAnswer, Document
-from kubectl_dns.errors import RequestError
+from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.dns._history_pages import history_selector
 from libdnsapi.api.dns._zonehistory import ZoneHistorySpec
 from tests.apiserver.manifests import changed

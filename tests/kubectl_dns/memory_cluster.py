@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from kubectl_dns.cluster import Cluster, ClusterAnswer, Document
-from kubectl_dns.errors import RequestError
-from kubectl_dns.options import ConnectionOptions
+from kubectl_dns.client.cluster import Cluster, ClusterAnswer, Document
+from kubectl_dns.inputs.options import ConnectionOptions
 from kubectl_dns.restores import ledgers
+from kubectl_dns.terminal.errors import RequestError
 from tests.apiserver.manifests import RECORD_SET, ZONE, ZONE_CLASS, changed
 from tests.kubectl_dns.exported import LIVE
 

@@ -9,7 +9,7 @@ import shlex
 from dataclasses import dataclass, field
 from itertools import pairwise
 
-from kubectl_dns.cluster import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.draft import Draft, Step
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.reading.shapes import text, texts

@@ -4,7 +4,7 @@ import json
 import re
 from collections.abc import Iterator
 
-from kubectl_dns.cluster import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.bridge import settings, volumes
 from kubectl_dns.migration.bridge.copies import Copies
 from kubectl_dns.migration.bridge.sidecar import PORT

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Mapping
 
-from kubectl_dns.cluster import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration import flags
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import Given

@@ -7,7 +7,7 @@ command copies the others from the running workload into a Secret.
 import re
 from collections.abc import Iterator
 
-from kubectl_dns.cluster import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.bridge.copies import Copies
 from kubectl_dns.migration.installation import unresolved
 from kubectl_dns.migration.reading.shapes import at, mapping, objects, text, texts

@@ -2,7 +2,7 @@
 
 import re
 
-from kubectl_dns.cluster import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.reading.shapes import objects, text, texts

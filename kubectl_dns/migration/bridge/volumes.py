@@ -1,6 +1,6 @@
 """The volumes that the provider's container mounts. Pure."""
 
-from kubectl_dns.cluster import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.bridge.copies import Copies
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.notes import Fate

@@ -1,9 +1,9 @@
 """The zones of a bridged pipeline. Only the user knows them and their witnesses. Pure."""
 
-from kubectl_dns.errors import CommandError
 from kubectl_dns.migration import domains
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.notes import Fate
+from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.bridge._pipeline import ZONE_WORDS, ZONES, entries, zone_of, zone_problems
 from libdnsapi.dns.names import is_subdomain
 

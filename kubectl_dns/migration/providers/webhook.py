@@ -3,12 +3,12 @@
 from collections.abc import Mapping
 from typing import get_args
 
-from kubectl_dns import manual
 from kubectl_dns.migration.bridge import instance, server, sidecar, zones
 from kubectl_dns.migration.draft import Draft
 from kubectl_dns.migration.flags import Given
 from kubectl_dns.migration.notes import Fate
 from kubectl_dns.migration.providers.ttls import seconds
+from kubectl_dns.terminal import manual
 from libdnsapi.api.bridge._pipeline import INSTANCE, RECORD_TYPES, TYPE
 from libdnsapi.api.bridge.identity import DEFAULT_TYPES, BridgeType
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from kubectl_dns.cluster import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.reading.charts import CHARTS
 from kubectl_dns.migration.reading.shapes import at, mapping, objects, text, texts
 from kubectl_dns.migration.request import BITNAMI

@@ -5,16 +5,16 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from kubectl_dns.cluster import Document
-from kubectl_dns.errors import CommandError
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.imports.expansion import Expansion
-from kubectl_dns.limits import SUBSTITUTED_CHARACTERS
+from kubectl_dns.inputs.limits import SUBSTITUTED_CHARACTERS
 from kubectl_dns.migration.installation import Installation
 from kubectl_dns.migration.notes import Fate, Note
 from kubectl_dns.migration.reading.helm_values import NAME, detected, from_values
 from kubectl_dns.migration.reading.shapes import as_text, at, mapping, merged, nested, objects, text
 from kubectl_dns.migration.reading.surroundings import Surroundings, parsed
 from kubectl_dns.migration.request import BITNAMI, OFFICIAL, Request
+from kubectl_dns.terminal.errors import CommandError
 
 _VARIABLE = re.compile(r"\$\{([A-Za-z_]\w*)(?::?[-=][^{}]{0,200})?\}")
 """Matches a variable. Its default is not used, because a Kustomization outside these files may set it."""

@@ -3,8 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from kubectl_dns.cluster import Document
-from kubectl_dns.errors import CommandError
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.installation import OF_POD, Installation
 from kubectl_dns.migration.notes import Fate, Note
 from kubectl_dns.migration.reading import bitnami, official
@@ -13,6 +12,7 @@ from kubectl_dns.migration.reading.shapes import as_text, at, mapping, objects, 
 from kubectl_dns.migration.reading.surroundings import Surroundings
 from kubectl_dns.migration.reading.workloads import installation_of
 from kubectl_dns.migration.request import BITNAMI, OFFICIAL, Request
+from kubectl_dns.terminal.errors import CommandError
 
 NAME = "external-dns"
 _SCIENTIFIC = 1_000_000

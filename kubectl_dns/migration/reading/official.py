@@ -1,6 +1,6 @@
 """The containers and volumes that the official chart gives the pod of ExternalDNS."""
 
-from kubectl_dns.cluster import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.migration.reading.shapes import at, mapping, merged, objects, text
 
 WEBHOOK = "webhook"

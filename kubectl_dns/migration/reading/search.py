@@ -3,8 +3,7 @@
 from collections.abc import Iterator, Sequence
 from functools import reduce
 
-from kubectl_dns.cluster import Cluster, Document
-from kubectl_dns.errors import CommandError
+from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.migration.installation import Installation
 from kubectl_dns.migration.notes import Fate, Note
 from kubectl_dns.migration.reading import flux
@@ -13,6 +12,7 @@ from kubectl_dns.migration.reading.shapes import merged
 from kubectl_dns.migration.reading.surroundings import EXPECTED, Surroundings
 from kubectl_dns.migration.reading.workloads import container_of, installation_of
 from kubectl_dns.migration.request import Request
+from kubectl_dns.terminal.errors import CommandError
 
 APPS = "apps/v1"
 _ARGO = "An Application of Argo CD is not read: pass its values, or leave out --filename to read the Deployment."

@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 from typing import Any
 
-from kubectl_dns.cluster import Document
-from kubectl_dns.errors import CommandError
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.terminal.errors import CommandError
 
 
 def at(document: object, path: str) -> Any:  # noqa: ANN401 — whatever a file has

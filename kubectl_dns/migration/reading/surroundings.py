@@ -6,13 +6,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from kubectl_dns.cluster import Cluster, Document
-from kubectl_dns.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
+from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.imports import yaml_input
 from kubectl_dns.imports.documents import JSON, documents
 from kubectl_dns.imports.expansion import Expansion
 from kubectl_dns.imports.files import decoded, hints
 from kubectl_dns.migration.reading.shapes import as_text, mapping, objects, text
+from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 
 EXPECTED = "Pass a manifest with a Deployment, the values of its Helm chart, or a HelmRelease."
 

@@ -3,14 +3,14 @@
 import re
 import shlex
 
-from kubectl_dns.cluster import Document
-from kubectl_dns.errors import CommandError
-from kubectl_dns.limits import SUBSTITUTED_CHARACTERS
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.inputs.limits import SUBSTITUTED_CHARACTERS
 from kubectl_dns.migration.installation import Installation, SecretKey
 from kubectl_dns.migration.notes import Fate, Note
 from kubectl_dns.migration.reading.shapes import as_text, at, mapping, objects, text, texts
 from kubectl_dns.migration.reading.surroundings import Surroundings
 from kubectl_dns.migration.request import Request
+from kubectl_dns.terminal.errors import CommandError
 
 TEMPLATES = {
     **dict.fromkeys(("Deployment", "DaemonSet", "StatefulSet"), "spec.template"),

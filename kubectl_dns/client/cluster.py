@@ -1,0 +1,164 @@
+"""A small client for the API server. It sends plain JSON and returns plain JSON with warnings."""
+
+import contextlib
+import re
+import socket
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from http.client import HTTPConnection, HTTPException, HTTPResponse
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote, urlencode
+
+import orjson
+
+from kubectl_dns.client.proxy import proxy
+from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, RequestError
+
+Document = dict[str, Any]
+DNS = "dns.appthrust.io/v1alpha1"
+PAGE = 1000
+ANSWER_SECONDS = 60
+SIGN_IN_SECONDS = 600
+"""The time for a command's first request. kubectl signs in during it, which may need a person."""
+_WARNING = re.compile(r'299 \S+ "((?:[^"\\]|\\.)*)"')
+
+
+@dataclass(frozen=True, slots=True)
+class ClusterAnswer:
+    """The API server's response, with its admission warnings."""
+
+    document: Document
+    warnings: tuple[str, ...] = ()
+
+
+class Cluster:
+    """One connection to the API server; not to be shared between threads."""
+
+    def __init__(self, path: Path, first_timeout: float = ANSWER_SECONDS) -> None:
+        """Connect at the first request, which may take `first_timeout` seconds."""
+        self.path = path
+        self._connection = _UnixConnection(path, first_timeout)
+
+    def get(self, resource: str, name: str, namespace: str = "", group: str = DNS) -> Document:
+        """Return one object; raises RequestError, with status 404 if it does not exist."""
+        return self.request("GET", f"{collection(resource, namespace, group)}/{quote(name)}").document
+
+    def find(self, resource: str, key: tuple[str, str]) -> Document | None:
+        """Return the object of a namespace and name, None if it does not exist."""
+        try:
+            return self.get(resource, key[1], key[0])
+        except RequestError as error:
+            if error.status == NOT_FOUND:
+                return None
+            raise
+
+    def list(
+        self, resource: str, namespace: str = "", group: str = DNS, selector: str = "", *, exact: bool = True
+    ) -> list[Document]:
+        """Return all objects of a kind in a namespace, or in all namespaces if it is "".
+
+        Without `exact` the server answers from its cache, which can be a moment behind. For long lists that takes a
+        third of the time.
+        """
+        found: list[Document] = []
+        query = {"limit": str(PAGE)} if exact else {"resourceVersion": "0"}
+        query |= {"labelSelector": selector} if selector else {}
+        while True:
+            answer = self._page(resource, f"{collection(resource, namespace, group)}?{urlencode(query)}")
+            found += answer["items"]
+            token = answer["metadata"].get("continue")
+            if not token:
+                return found
+            query["continue"] = token
+
+    def _page(self, resource: str, path: str) -> Document:
+        try:
+            return self.request("GET", path).document
+        except RequestError as error:
+            if error.status != NOT_FOUND:
+                raise
+            message = f"this cluster serves no {resource}: dnsapi is not installed there"
+            raise RequestError(message, NOT_FOUND, error.reason) from error
+
+    def request(
+        self, method: str, path: str, body: object = None, content_type: str = "application/json"
+    ) -> ClusterAnswer:
+        """Send one request; raises RequestError with the server's own message if it refuses."""
+        return _answer(*self._exchange(method, path, body, content_type))
+
+    def text(self, path: str) -> str:
+        """Return a response that is not JSON, such as metrics, or "" if the server refuses."""
+        response, content = self._exchange("GET", path, None, "application/json")
+        return content.decode(errors="replace") if response.status < 400 else ""  # noqa: PLR2004 — HTTP: errors
+
+    def _exchange(self, method: str, path: str, body: object, content_type: str) -> tuple[HTTPResponse, bytes]:
+        headers = {"Host": "localhost", "Accept": "application/json", "Content-Type": content_type}
+        try:
+            self._connection.request(method, path, None if body is None else orjson.dumps(body), headers)
+            response = self._connection.getresponse()
+            self._connection.limit(ANSWER_SECONDS)
+            return response, response.read()
+        except (OSError, HTTPException) as error:
+            self._connection.close()
+            raise CommandError("the connection to the cluster was lost", str(error)) from error
+
+    def close(self) -> None:
+        """Close the connection."""
+        self._connection.close()
+
+
+@contextlib.contextmanager
+def connect(flags: Sequence[str]) -> Iterator[Cluster]:
+    """Connect as kubectl does with these flags."""
+    with proxy(flags) as path:
+        cluster = Cluster(path, SIGN_IN_SECONDS)
+        try:
+            yield cluster
+        finally:
+            cluster.close()
+
+
+def collection(resource: str, namespace: str, group: str = DNS) -> str:
+    """Return the path of all objects of a kind; `group` is an apiVersion such as "v1" or "apps/v1"."""
+    root = f"/apis/{group}" if "/" in group else f"/api/{group}"
+    return f"{root}/namespaces/{quote(namespace)}/{resource}" if namespace else f"{root}/{resource}"
+
+
+class _UnixConnection(HTTPConnection):
+    def __init__(self, path: Path, timeout: float) -> None:
+        super().__init__("localhost", timeout=timeout)
+        self._path = path
+
+    def limit(self, seconds: float) -> None:
+        self.timeout = seconds
+        if self.sock is not None:
+            self.sock.settimeout(seconds)
+
+    def connect(self) -> None:
+        self.sock = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
+        self.sock.settimeout(self.timeout)
+        self.sock.connect(str(self._path))
+
+
+def _answer(response: HTTPResponse, content: bytes) -> ClusterAnswer:
+    if 300 <= response.status < 400:  # noqa: PLR2004 — HTTP: redirects
+        hint = "Your credentials are sent only to the server in your kubeconfig. Check its URL, or sign in again."
+        raise CommandError("the server answered with a redirect", hint)
+    warnings = tuple(
+        re.sub(r"\\(.)", r"\1", text) for text in _WARNING.findall(", ".join(response.headers.get_all("Warning", [])))
+    )
+    try:
+        document: Document = orjson.loads(content)
+    except orjson.JSONDecodeError as error:
+        if response.status < 400:  # noqa: PLR2004 — HTTP: from here on errors
+            raise CommandError("cannot read the API server's response", str(error), "Try a namespace.") from None
+        document = {"message": content.decode(errors="replace").strip()}
+    if response.status < 400:  # noqa: PLR2004 — HTTP: from here on errors
+        return ClusterAnswer(document, warnings)
+    raise RequestError(str(document.get("message", response.reason)), response.status, str(document.get("reason", "")))
+
+
+def conditions(obj: Mapping[str, Any]) -> Mapping[str, Document]:
+    """Return an object's conditions by type."""
+    return {one["type"]: one for one in (obj.get("status") or {}).get("conditions") or ()}

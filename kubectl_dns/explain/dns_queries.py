@@ -1,0 +1,188 @@
+"""Asks the name servers of a Zone, then the resolver of this machine."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+import dns.exception
+import dns.flags
+import dns.message
+import dns.query
+import dns.rcode
+import dns.rdatatype
+import dns.resolver
+import dns.ttl
+from dns.rdata import Rdata
+from dns.rdtypes.txtbase import TXTBase
+
+from kubectl_dns.explain.answers import excuse, is_right
+from kubectl_dns.explain.explanation import ExplanationResult, Step
+from kubectl_dns.objects import zone_facts
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import Document
+from libdnsapi.dns import _generic, _quoting, _rdata
+
+SECONDS = 2.0
+"""How long one server has to answer."""
+PORT = 53
+
+
+@dataclass(frozen=True, slots=True)
+class DnsAnswer:
+    """The answer of one server. If there is none, `problem` says why."""
+
+    server: str
+    values: tuple[str, ...] = ()
+    ttl: int | None = None
+    problem: str = ""
+    error: str = ""
+    """The response code if the server reports an error, such as REFUSED or SERVFAIL."""
+
+
+def follow(
+    record: ClaimedRecord,
+    zone: Document | None,
+    servers: Sequence[str],
+    *,
+    live: bool,
+    siblings: Sequence[ClaimedRecord] = (),
+) -> tuple[list[Step], list[DnsAnswer]]:
+    """Query a record set at the parent zone, the Zone's name servers and the local resolver, or only at `servers`.
+
+    The resolver is queried last, and only if all else is right and the record is `live`. Otherwise it would cache a
+    negative answer. `siblings` are the other members of the group.
+    """
+    named, private = servers or zone_facts.name_servers(zone), zone_facts.is_private(zone)
+    heard = [ask(server, record, recursive=private) for server in named]
+    steps = [delegation(zone["spec"]["domainName"], named)] if zone is not None and named and not servers else []
+    steps += [step(record, heard, siblings)] if heard else []
+    if not servers and zone_facts.hides_name_servers(zone):
+        words = "the Zone's provider reports no name servers; name one with --name-server"
+        steps.append(Step("answer", ExplanationResult.INFO, words))
+    if live and not servers and record.has_full_name and not any(one.stops for one in steps):
+        steps.append(caches(record, siblings=siblings, private=private))
+    return steps, heard
+
+
+def ask(server: str, record: ClaimedRecord, *, recursive: bool = False) -> DnsAnswer:
+    """Ask a name server, given as a host or address with an optional port, for a record set.
+
+    Only resolvers answer for a private zone, and they need `recursive`.
+    """
+    host, port = _split(server)
+    query = dns.message.make_query(record.name, record.type)
+    if not recursive:
+        query.flags &= ~dns.flags.RD
+    try:
+        reply, _ = dns.query.udp_with_fallback(query, _address(host), SECONDS, port)
+    except (OSError, dns.exception.DNSException) as error:
+        return DnsAnswer(server, problem=f"no answer ({type(error).__name__})")
+    if reply.rcode() not in {dns.rcode.NOERROR, dns.rcode.NXDOMAIN}:
+        return DnsAnswer(server, error=dns.rcode.to_text(reply.rcode()))
+    wanted = dns.rdatatype.from_text(record.type)
+    # A parent zone answers for a delegation with a referral (RFC 1034, 4.3.2).
+    referral = (one for one in reply.authority if one.name == query.question[0].name and record.type == "NS")
+    found = next((one for one in (*reply.answer, *referral) if one.rdtype == wanted), None)
+    if found is None:
+        return DnsAnswer(server)
+    return DnsAnswer(server, tuple(sorted(map(_text, found))), found.ttl)
+
+
+def step(record: ClaimedRecord, answers: Sequence[DnsAnswer], siblings: Sequence[ClaimedRecord] = ()) -> Step:
+    """Return whether all servers that answered have the values of the record set, or of a member of its group."""
+    heard = [answer for answer in answers if not answer.problem]
+    if not heard:
+        return Step("answer", ExplanationResult.UNKNOWN, "no name server answered: is DNS blocked here?")
+    others = [answer for answer in heard if not is_right([record, *siblings], answer.values)]
+    if not others:
+        how = "for one of the members" if record.set_identifier else "as asked"
+        return Step("answer", ExplanationResult.OK, f"{len(heard)} of {len(answers)} name servers answer {how}")
+    shown = min(others, key=lambda answer: bool(_excuse(record, answer)))
+    why, values = _excuse(record, shown), ", ".join(shown.values) or shown.error or "nothing"
+    result = ExplanationResult.INFO if why else ExplanationResult.WAIT
+    return Step("answer", result, f"{shown.server} answers {values}{why}")
+
+
+def _excuse(record: ClaimedRecord, answer: DnsAnswer) -> str:
+    return "" if answer.error else excuse(record, answer.values)
+
+
+def delegation(domain: str, servers: Sequence[str], resolver: dns.resolver.Resolver | None = None) -> Step:
+    """Return whether the parent zone delegates to a Zone's name servers."""
+    wanted = {server.rstrip(".").lower() for server in servers}
+    remedy = f"enter these name servers in the parent zone or at the registrar: {', '.join(sorted(wanted))}"
+    try:
+        answer = (resolver or dns.resolver.get_default_resolver()).resolve(f"{domain}.", "NS", lifetime=SECONDS)
+    except (dns.resolver.NXDOMAIN, dns.resolver.NoAnswer):
+        return Step("delegation", ExplanationResult.FAIL, f"{domain} is not delegated yet: {remedy}")
+    except (OSError, dns.exception.DNSException):
+        return Step("delegation", ExplanationResult.UNKNOWN, "no resolver answered")
+    found = {_text(one) for one in answer}
+    if found & wanted:
+        return Step("delegation", ExplanationResult.OK, f"{domain} is delegated to the Zone's name servers")
+    return Step("delegation", ExplanationResult.FAIL, f"{domain} is delegated to {', '.join(sorted(found))}: {remedy}")
+
+
+def caches(
+    record: ClaimedRecord,
+    resolver: dns.resolver.Resolver | None = None,
+    *,
+    siblings: Sequence[ClaimedRecord] = (),
+    private: bool = False,
+) -> Step:
+    """Return the local resolver's answer, and for how many seconds it may stay cached."""
+    try:
+        cached = _resolved(resolver or dns.resolver.get_default_resolver(), record)
+    except (OSError, dns.exception.DNSException):
+        return Step("caches", ExplanationResult.UNKNOWN, "no resolver answered: is DNS blocked here?")
+    most = "" if cached.ttl is None else f", for up to {cached.ttl} s"
+    values = ", ".join(cached.values) or "nothing"
+    if private:
+        message = f"{cached.server} answers {values}{most}; only resolvers in the Zone's networks see its records"
+    elif is_right([record, *siblings], cached.values):
+        return Step("caches", ExplanationResult.OK, f"{cached.server} answers as asked{most}")
+    elif why := _excuse(record, cached):
+        message = f"{cached.server} answers {values}{why}"
+    else:
+        message = f"{cached.server} still answers {values}{most}"
+    return Step("caches", ExplanationResult.INFO, message)
+
+
+def _resolved(resolver: dns.resolver.Resolver, record: ClaimedRecord) -> DnsAnswer:
+    """Query a resolver. The TTL of a negative answer comes from the SOA record, and is None without one."""
+    try:
+        resolved = resolver.resolve(f"{record.name}.", record.type, raise_on_no_answer=False, lifetime=SECONDS)
+        values, chain = tuple(sorted(map(_text, resolved.rrset or ()))), resolved.chaining_result
+    except dns.resolver.NXDOMAIN as error:
+        (response,) = error.kwargs["responses"].values()
+        values, chain = (), response.resolve_chaining()
+    ttl = None if chain.minimum_ttl == dns.ttl.MAX_TTL else chain.minimum_ttl
+    return DnsAnswer("this machine's resolver", values, ttl)
+
+
+def _split(server: str) -> tuple[str, int]:
+    """Return host and port. An IPv6 address with a port must be in brackets."""
+    host, _, port = server.rpartition(":")
+    if port.isdigit() and (host.startswith("[") or (host and ":" not in host)):
+        return host.strip("[]"), int(port)
+    return server.strip("[]"), PORT
+
+
+def _address(host: str) -> str:
+    return host if _is_address(host) else str(next(iter(dns.resolver.resolve(host, "A", lifetime=SECONDS))))
+
+
+def _is_address(host: str) -> bool:
+    return ":" in host or host.replace(".", "").isdigit()
+
+
+def _text(rdata: Rdata) -> str:
+    """Return a value as `kubectl dns records` shows it."""
+    return _generic.text_of(rdata) if _rdata.is_generic(rdata.rdtype.name) else " ".join(_words(rdata))
+
+
+def _words(rdata: Rdata) -> Iterator[str]:
+    if isinstance(rdata, TXTBase):
+        yield _quoting.display(b"".join(rdata.strings).decode("latin-1"))
+        return
+    for word in rdata.to_text().split(" "):
+        yield word if word.startswith('"') or word == "." else word.rstrip(".").lower()

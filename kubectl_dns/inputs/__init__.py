@@ -1,0 +1,1 @@
+"""Interprets and checks a user's input: options, names, filters and manifests."""

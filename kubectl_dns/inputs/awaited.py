@@ -1,0 +1,40 @@
+"""Resolves the arguments of `kubectl dns wait` to RecordSets, which may not exist yet or any more."""
+
+import functools
+from collections.abc import Sequence
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claims import ZoneKey
+from kubectl_dns.terminal import output
+
+
+def of_names(
+    cluster: Cluster, names: Sequence[str], namespace: str, goal: str, meant: dict[str, list[ZoneKey]]
+) -> list[ZoneKey]:
+    """Return the RecordSets to wait for. `meant` caches resolved names, so each keeps its RecordSets."""
+    listing = functools.cache(functools.partial(typed_names.records_in, cluster))
+    absent = {}
+    for name in (name for name in names if name not in meant):
+        key, fitting = typed_names.record_sets(cluster, name, namespace, listing)
+        if goal == "gone" and key[1] == typed_names.dns_name(key[1]):
+            fitting = _leaving(name, fitting)
+        if fitting:
+            meant[name] = [one.owner for one in fitting]
+            output.say(f"{name} is the DNS name of {', '.join('/'.join(one) for one in meant[name])}.")
+        elif goal == "gone" or cluster.find("recordsets", key):
+            meant[name] = [key]
+        else:
+            absent[name] = [key]
+    return [key for name in names for key in meant.get(name) or absent[name]]
+
+
+def _leaving(name: str, fitting: Sequence[ClaimedRecord]) -> list[ClaimedRecord]:
+    """Return the RecordSets that are being deleted. Others with the same DNS name may stay, and are not waited for."""
+    if staying := ["/".join(one.owner) for one in fitting if not one.deleted]:
+        output.say(
+            f"Skipped, because they are not being deleted: {', '.join(staying)}. To wait for all, write {name}. with "
+            "a dot."
+        )
+    return [one for one in fitting if one.deleted]

@@ -1,0 +1,144 @@
+"""Options that several commands have: kubectl's own for the connection, namespaces, and the output format."""
+
+import functools
+import os
+import re
+import subprocess
+from collections.abc import Callable
+from contextlib import AbstractContextManager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, TypeVar
+
+import click
+
+from kubectl_dns.client.cluster import Cluster, connect
+from kubectl_dns.start.program import KUBECTL
+from kubectl_dns.terminal.errors import CommandError
+from kubectl_dns.terminal.output import YAML
+
+F = TypeVar("F", bound=Callable[..., Any])
+
+COLOURS = {"auto": None, "always": True, "never": False}
+POD_NAMESPACE = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
+
+
+class Named(click.ParamType):  # type: ignore[type-arg]  # generic in new releases of click only
+    """The type of an argument that names a cluster object, for completion. `kind` is one of `completion.LISTS`."""
+
+    def __init__(self, kind: str) -> None:
+        """Store the kind. Help shows it as the default placeholder."""
+        self.kind = self.name = kind
+
+
+ZONE, RECORD_SET, FULL_NAME, NAMESPACE = map(Named, ("zone", "recordset", "name", "namespace"))
+FILE = click.Path(allow_dash=True)
+"""A file, a folder or - for standard input. Each command reports its own errors about it."""
+
+
+@dataclass(frozen=True, slots=True)
+class ConnectionOptions:
+    """kubectl's connection flags, and the requested namespace ("" for that of the context)."""
+
+    flags: tuple[str, ...]
+    namespace: str = ""
+
+    def open(self) -> AbstractContextManager[Cluster]:
+        """Connect to the cluster."""
+        return connect(self.flags)
+
+
+def connected(command: F, namespace_help: str = "The namespace. Default: that of the kubeconfig context.") -> F:
+    """Add kubectl's connection options to a command, which takes them as one argument `connection`."""
+
+    @functools.wraps(command)
+    def wrapper(*args: Any, namespace: str | None, as_group: tuple[str, ...], **options: Any) -> Any:  # noqa: ANN401 — whatever the command takes and returns
+        named = {name: options.pop(_parameter(name)) for name, _ in KUBECTL}
+        flags = [f"{name}={value}" for name, value in named.items() if value]
+        flags += [f"--as-group={group}" for group in as_group]
+        return command(*args, connection=ConnectionOptions(tuple(flags), namespace or ""), **options)
+
+    for name, text in reversed(KUBECTL):
+        type_ = FILE if name == "--kubeconfig" else str
+        wrapper = click.option(name, _parameter(name), help=text, metavar="TEXT", type=type_)(wrapper)
+    wrapper = click.option("--as-group", multiple=True, help="Group to impersonate; can be given several times.")(
+        wrapper
+    )
+    wrapper = click.option(
+        "--color",
+        type=click.Choice(COLOURS),
+        default="auto",
+        is_flag=False,
+        flag_value="always",
+        expose_value=False,
+        callback=_coloured,
+        help="Colour the output. Default: on terminals, unless NO_COLOR is set.",
+    )(wrapper)
+    return click.option(  # type: ignore[return-value]  # click's options keep what they decorate
+        "-n", "--namespace", type=NAMESPACE, help=namespace_help
+    )(wrapper)
+
+
+def _coloured(ctx: click.Context, param: click.Parameter, chosen: str) -> None:
+    """Set whether this command's output has colours. With None, click uses them only on terminals."""
+    del param
+    plain = os.environ.get("NO_COLOR") or os.environ.get("TERM") == "dumb"
+    ctx.color = COLOURS[chosen] if chosen != "auto" else False if plain else None
+
+
+def _parameter(option: str) -> str:
+    return "kubectl_" + option.removeprefix("--").replace("-", "_")
+
+
+all_namespaces = click.option("-A", "--all-namespaces", is_flag=True, help="Look at all namespaces.")
+
+
+def output(*formats: str) -> Callable[[F], F]:
+    """Add `-o` with these formats. The first is the default. YAML output has the same content as JSON."""
+    return click.option(
+        "-o",
+        "--output",
+        "shape",
+        type=click.Choice(formats),
+        default=formats[0],
+        show_default=True,
+        callback=_as_json if {"json", "yaml"} <= {*formats[1:]} else None,
+        help="Output format.",
+    )
+
+
+def _as_json(ctx: click.Context, param: click.Parameter, shape: str) -> str:
+    """Make a command produce its JSON object, which `output` then writes as YAML."""
+    del param
+    ctx.meta[YAML] = shape == "yaml"
+    return "json" if shape == "yaml" else shape
+
+
+def namespace_of(connection: ConnectionOptions, *, everywhere: bool = False) -> str:
+    """Return the requested namespace, or else that of the kubeconfig context. "" means all namespaces."""
+    if everywhere:
+        return ""
+    if connection.namespace:
+        return connection.namespace
+
+    command = ["kubectl", "config", "view", "--minify", "-o=jsonpath={.contexts[].context.namespace}"]
+    command += connection.flags
+    try:
+        found = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603 — the user's kubectl
+    except OSError as error:
+        raise CommandError("kubectl is needed to reach the cluster, and it is not on the PATH") from error
+    if found.returncode and Path(POD_NAMESPACE).exists():  # there is no kubeconfig: kubectl acts as the pod
+        return Path(POD_NAMESPACE).read_text().strip()
+    return found.stdout.strip() or "default"
+
+
+_UNITS = {"s": 1, "m": 60, "h": 3600}
+
+
+def seconds(option: str, text: str) -> float:
+    """Read a duration as kubectl writes it; a bare number is seconds."""
+    if text.isdigit():
+        return float(text)
+    if not re.fullmatch(r"(\d+[hms])+", text):
+        raise CommandError(f"{option} {text}: write a duration such as 90s or 3m")
+    return float(sum(int(number) * _UNITS[unit] for number, unit in re.findall(r"(\d+)([hms])", text)))

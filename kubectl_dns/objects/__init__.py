@@ -1,0 +1,1 @@
+"""Reads and annotates Zones, RecordSets and related objects, as plain JSON."""

@@ -1,0 +1,89 @@
+"""A RecordSet as people see it."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from kubectl_dns.objects import members
+from libdnsapi.api.states import Summary
+
+FROM_ZONE = "ZONE "
+"""The prefix of the value shown for `ns.fromZone` while the child Zone's name servers are unknown."""
+UNCLAIMED = "unclaimed"
+"""The key that marks a ledger item in the form of a RecordSet. Its value is the item's field that says why."""
+KEPT, ORPHANED = "kept", "orphaned"
+
+
+@dataclass(frozen=True, slots=True)
+class ClaimedRecord:
+    """One RecordSet."""
+
+    name: str
+    """The full name. If the domain is unknown, the relative name followed by the Zone in brackets."""
+    type: str
+    ttl: int | None
+    values: tuple[str, ...]
+    zone: tuple[str, str]
+    owner: tuple[str, str]
+    summary: Summary
+    set_identifier: str = ""
+    routing: Mapping[str, Any] = field(default_factory=dict)
+    """The options with a member's policy and health check."""
+    from_zone: tuple[str, str] | None = None
+    """The child Zone whose name servers it publishes."""
+    problem: str = ""
+    """The reason why it needs a person, if it does."""
+    deleted: bool = False
+    unclaimed: str = ""
+    """KEPT or ORPHANED if only the ledger has it. `owner` is then the RecordSet that it had."""
+
+    @property
+    def title(self) -> str:
+        """Its type, and its set identifier if it has one."""
+        return members.titled(self.type, self.set_identifier)
+
+    @property
+    def is_unresolved(self) -> bool:
+        """True if it follows a Zone whose name servers are not known."""
+        return self.from_zone is not None and self.values[0].startswith(FROM_ZONE)
+
+    @property
+    def shown(self) -> str:
+        """Its values in one line."""
+        child = f"{FROM_ZONE}{'/'.join(self.from_zone)}: " if self.from_zone and not self.is_unresolved else ""
+        return child + ", ".join(self.values)
+
+    @property
+    def alias(self) -> bool:
+        """True for an alias, which has no TTL of its own."""
+        return self.ttl is None
+
+    @property
+    def has_full_name(self) -> bool:
+        """Whether its domain is known."""
+        return not self.name.endswith("]")
+
+    def as_json(self) -> dict[str, Any]:
+        """Return the fields that scripts read."""
+        return {
+            "name": self.name,
+            "type": self.type,
+            "setIdentifier": self.set_identifier or None,
+            "routing": self.routing or None,
+            "fromZone": self.from_zone and as_reference(self.from_zone),
+            "ttl": self.ttl,
+            "values": self.values,
+            "alias": self.alias,
+            "zone": as_reference(self.zone),
+            "owner": as_reference(self.owner),
+            "state": self.summary.state.value,
+            "reason": self.summary.reason,
+            "message": self.summary.message,
+            "problem": self.problem or None,
+            "unclaimed": self.unclaimed or None,
+        }
+
+
+def as_reference(key: tuple[str, str]) -> dict[str, Any]:
+    """Return namespace and name as manifests and scripts have them."""
+    return {"namespace": key[0], "name": key[1]}

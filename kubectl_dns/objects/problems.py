@@ -1,0 +1,64 @@
+"""Finds RecordSets that need attention. The state is not enough: a misspelt `zoneRef` stays Pending forever."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from kubectl_dns.objects import zone_facts
+from kubectl_dns.objects.claimed_record import ORPHANED, UNCLAIMED
+from libdnsapi.api.advice import ACTORS, NOBODY
+from libdnsapi.api.condition_types import ConditionType
+from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.states import State, Summary, summarise
+
+Claim = Mapping[str, Any]
+MISLEADING = {WarningReason.DANGLING_TARGET, WarningReason.DELEGATION_OUTDATED, WarningReason.ONLY_STANDBYS}
+"""Warnings of record sets that resolvers get, but that may send clients to the wrong place."""
+NO_ACCESS = {Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER_ACCESS_DENIED}
+"""Reasons that mean broken credentials or missing rights at the provider."""
+_NEED_SOMEBODY = {reason for reason, actor in ACTORS.items() if actor != NOBODY}
+
+
+def needs_somebody(reason: str) -> bool:
+    """Return True if the advice for a reason names somebody who can act."""
+    return reason in _NEED_SOMEBODY
+
+
+def hides(reason: str, zone: zone_facts.Zone | None) -> bool:
+    """Return True if a warning means that resolvers do not see a record set. Only private Zones need no delegation."""
+    is_covered = reason == WarningReason.BELONGS_TO_OTHER_ZONE and zone_facts.is_private(zone)
+    return is_covered or reason == WarningReason.HIDDEN_BY_DELEGATION
+
+
+def problem(
+    claim: Claim, summary: Summary, zone: zone_facts.Zone | None = None, zones: Iterable[zone_facts.Zone] = ()
+) -> str:
+    """Return the reason why a RecordSet needs a person, or ""."""
+    if claim.get(UNCLAIMED) == ORPHANED:
+        return WarningReason.RECORD_SETS_MISSING.value
+    if summary.state is not State.LIVE and (not summary.state.passes or needs_somebody(summary.reason)):
+        return summary.reason or summary.state.value
+    if zone is not None and summary.state is State.LIVE:
+        if zone_facts.is_gone(zone):
+            return Reason.EXTERNAL_RESOURCE_NOT_FOUND.value
+        if zone_facts.is_undelegated(zone, zones):
+            return WarningReason.NOT_DELEGATED.value
+    reasons = (one["reason"] for one in (claim.get("status") or {}).get("warnings") or ())
+    return next((reason for reason in reasons if hides(reason, zone) or reason in MISLEADING), "")
+
+
+def summary_of(claim: Claim, zone: zone_facts.Zone | None) -> Summary:
+    """Return the state of a RecordSet. A Zone reports a hold before the status of each deleted RecordSet does."""
+    summary = summarise(claim)
+    if summary.state is not State.LEAVING or needs_somebody(summary.reason):
+        return summary
+    if (programmed := summarise(claim, [ConditionType.PROGRAMMED])).state is State.HELD:
+        return programmed
+    if zone is None or RECORDSET_FINALIZER not in (claim["metadata"].get("finalizers") or ()):
+        return summary
+    if zone_facts.is_paused(zone):
+        return Summary(State.HELD, Reason.PROVIDER_CHANGE_DEFERRED, "The deletion waits, because the Zone is paused.")
+    if zone_facts.held_deletions(zone):
+        message = "The deletion waits until the Zone's owner confirms it."
+        return Summary(State.HELD, Reason.PROVIDER_CHANGE_DEFERRED, message)
+    return summary

@@ -1,0 +1,24 @@
+"""Zones that several clusters share. There, taking over a record needs the permission of the Zone's owner."""
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, SHARED_TAG
+
+PERMISSION = f"the annotation {ALLOW_ADOPTION_ANNOTATION}=true on the Zone, in one cluster at a time"
+
+
+def is_shared(cluster: Cluster, zone: Document) -> bool:
+    """Return True if the Zone's class marks it as shared. A tag that another tool has set cannot be seen from here."""
+    reference = zone["spec"]["zoneClassRef"]
+    try:
+        found = cluster.find(
+            "zoneclasses", (reference.get("namespace") or zone["metadata"]["namespace"], reference["name"])
+        )
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+        return False
+    tags = (found["spec"].get("parameters") or {}).get("tags") if found else None
+    return isinstance(tags, dict) and is_true(str(tags.get(SHARED_TAG)))

@@ -1,0 +1,99 @@
+"""The commands of `kubectl dns`. Each is imported when it is called, so that none loads the libraries of another."""
+
+import importlib
+import io
+import keyword
+import os
+import re
+import sys
+from collections.abc import Sequence
+
+import click
+
+from kubectl_dns.start.program import COMMANDS, HANDED_OVER, PRINTING, called, command_in
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi import __version__
+
+
+class Commands(click.Group):
+    """The group of all commands. It lists them from a table, so that `--help` imports none of them."""
+
+    def list_commands(self, ctx: click.Context) -> list[str]:
+        """Return the names in the order of the table."""
+        return [*COMMANDS, *PRINTING]
+
+    def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
+        """Import the module of a command."""
+        if cmd_name not in COMMANDS:
+            return None
+        module = f"{cmd_name}_" if keyword.iskeyword(cmd_name) else cmd_name
+        found: click.Command = importlib.import_module(f"kubectl_dns.commands.{module}").command
+        return found
+
+    def invoke(self, ctx: click.Context) -> object:
+        """Run a command. A closed pipe, as with `head`, is not an error."""
+        try:
+            result: object = super().invoke(ctx)
+            sys.stdout.flush()
+        except BrokenPipeError:
+            os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+            return ExitCode.DONE
+        return result
+
+    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        """Write the list of commands."""
+        with formatter.section("Commands"):
+            formatter.write_dl([*COMMANDS.items(), *PRINTING.items()])
+
+
+@click.group(cls=Commands, context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 120})
+@click.version_option(__version__, message="dnsapi %(version)s")
+def program() -> None:
+    """Find out why a name is not live, preview changes to DNS, and import existing records."""
+
+
+def ordered(arguments: Sequence[str]) -> list[str]:
+    """Move connection options from before the command to after it, as in `dnsapi --context prod records`."""
+    before, left = list[str](), list(arguments)
+    while left and left[0].startswith("-") and left[0] not in {"-h", "--help", "--version"}:
+        before.append(left.pop(0))
+        if left and before[-1] in HANDED_OVER:
+            before.append(left.pop(0))
+    length = len(command_in(left).split())
+    return [*left[:length], *before, *left[length:]]
+
+
+def run() -> int:
+    """Run a command and return its exit code. All exit codes are decided here."""
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        sys.stdout.reconfigure(errors="backslashreplace")  # a locale may lack characters that users wrote
+    given = [re.sub(r"^(-[a-zA-Z])=", r"\1", one) for one in sys.argv[1:]]  # kubectl takes -o=json, click -ojson
+    arguments = ordered([one for one in given if one != "--debug"])
+    try:
+        result = program.main(arguments, prog_name=called(), standalone_mode=False)
+    except CommandError as error:
+        return _failed(arguments, error)
+    except click.ClickException as error:
+        if not arguments:  # click raises the help text
+            error.show()
+            return ExitCode.UNKNOWN
+        context = getattr(error, "ctx", None)
+        hints = [f"See: {context.command_path} --help"] if context else []
+        return _failed(arguments, CommandError(error.format_message(), *hints))
+    except (click.Abort, KeyboardInterrupt):
+        return 130
+    except Exception as error:
+        if "--debug" in given:
+            raise
+        return _failed(arguments, CommandError(f"unexpected {type(error).__name__}: {error}", "--debug shows where."))
+    return int(result or 0)
+
+
+def _failed(arguments: Sequence[str], error: CommandError) -> int:
+    """Print an error. With JSON output, also print it as an object."""
+    if any(re.fullmatch(r"(-o|--output=?)?json", one) for one in arguments):
+        output.document("Error", {"code": int(error.code), "message": error.message})
+    for line in (f"error: {error.message}", *error.hints):
+        output.say(line)
+    return error.code

@@ -1,0 +1,67 @@
+"""The program's name and commands. Imports nothing, so that help and completion are quick."""
+
+import sys
+
+COMMANDS = {
+    "explain": "Say why a name is live or not, and who can act.",
+    "records": "List record sets with their full names, owners and states.",
+    "zones": "List Zones with their domains, and what needs attention.",
+    "create": "Create a RecordSet from a name, a type and values.",
+    "wait": "Wait until RecordSets are live.",
+    "plan": "Show what manifests would change in DNS.",
+    "history": "Show what dnsapi wrote at the provider, with old and new content.",
+    "undo": "Print the manifests that bring back an earlier state.",
+    "import": "Write manifests for the records of an existing zone.",
+    "export": "Write the records of a Zone, for a backup or another tool.",
+    "migrate": "Move in from ExternalDNS.",
+    "check": "Check the installation.",
+    "confirm": "Confirm held deletions.",
+    "keep": "Keep the records of held deletions.",
+    "reconcile": "Compare a Zone with its provider now.",
+    "pause": "Pause changes of a Zone at the provider.",
+    "resume": "Resume changes of a Zone at the provider.",
+    "move": "Move a RecordSet to another namespace, without a gap in DNS.",
+    "restore": "Restore the ledger from a backup, and list what would change.",
+    "release": "Remove finalizers when no controller runs any more.",
+}
+"""Each command is the function `command` in `kubectl_dns.commands.NAME`. A Python keyword gets a trailing _."""
+
+GROUPS = {
+    "migrate": {
+        "external-dns": "Translate an installation into a pipeline.",
+        "status": "Show what a pipeline takes over, and whether an answer would change.",
+        "remove-markers": "Remove the TXT markers of ExternalDNS after the switch.",
+    },
+}
+"""Commands with commands below them. `migrate external-dns` is in `kubectl_dns.commands.migrate_external_dns`."""
+
+PRINTING = {
+    "crds": "Print the CustomResourceDefinitions as YAML.",
+    "providers": "Print the Provider objects as YAML.",
+}
+"""Commands of the package `dnsapi`: they need no extra."""
+
+
+KUBECTL = (
+    ("--kubeconfig", "Path of the kubeconfig file to use."),
+    ("--context", "The kubeconfig context to use."),
+    ("--cluster", "The kubeconfig cluster to use."),
+    ("--user", "The kubeconfig user to use."),
+    ("--token", "Bearer token for authentication to the API server."),
+    ("--as", "User to impersonate."),
+    ("--request-timeout", "How long to wait for one request, such as 30s."),
+)
+"""kubectl's connection options, which are passed on to it."""
+HANDED_OVER = {"-n", "--namespace", "--as-group", *(name for name, _ in KUBECTL)}
+
+
+def command_in(words: list[str]) -> str:
+    """Return the command that these arguments begin with, such as "plan" or "migrate status"."""
+    is_below = len(words) > 1 and words[1] in GROUPS.get(words[0], ())
+    return " ".join(words[: 2 if is_below else 1])
+
+
+def called() -> str:
+    """Return the name by which the program was called, for help texts."""
+    name = sys.argv[0].rpartition("/")[2]
+    return "kubectl dns" if name == "kubectl-dns" else "dnsapi"

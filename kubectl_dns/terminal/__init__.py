@@ -1,0 +1,1 @@
+"""Output of all commands: tables, JSON, YAML, errors and exit codes."""

@@ -1,0 +1,108 @@
+"""Prints results on standard output, as a table or one JSON object, and everything else on standard error."""
+
+import json
+import shutil
+import sys
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+import click
+import orjson
+
+from libdnsapi.api.printable import printable
+
+API_VERSION = "cli.dns.appthrust.io/v1"
+GAP = 3
+YAML = "kubectl_dns.yaml"
+"""The key in a command's context that says whether its result is written as YAML."""
+COLOURS = {
+    **dict.fromkeys(("Live", "ok", "+"), "green"),
+    **dict.fromkeys(("Pending", "Held", "Leaving", "wait", "warn", "~", "?"), "yellow"),
+    **dict.fromkeys(("Refused", "Conflict", "Failed", "FAIL", "-", "!"), "red"),
+}
+
+
+class Sign(str):
+    """A word that has a colour on terminals, with any blanks around it."""
+
+    __slots__ = ()
+
+
+def table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> None:
+    """Print columns as kubectl does; no trailing blanks. Columns that a terminal has no room for go below their row."""
+    lines = [tuple(head), *(tuple(map(_shown, row)) for row in rows)]
+    widths = {column: max(len(line[column]) for line in lines) for column in range(len(head))}
+    below = _too_wide(lines[-1], widths, shutil.get_terminal_size().columns) if sys.stdout.isatty() else []
+    kept = {column: width for column, width in widths.items() if column not in below}
+    coloured, text = _in_colour(), list[str]()
+    for number, line in enumerate(lines):
+        cells = (_cell(line[column], width, coloured=coloured) for column, width in kept.items())
+        text.append((" " * GAP).join(cells).rstrip())
+        text += [f"  {head[column].lower()}: {line[column]}" for column in below if number and line[column]]
+    click.echo("\n".join(text))
+
+
+def _too_wide(row: Sequence[str], widths: Mapping[int, int], room: int) -> list[int]:
+    """Return the widest columns that must move below their row. The first column and the state never move."""
+    movable = sorted((one for one in widths if one and not isinstance(row[one], Sign)), key=widths.__getitem__)
+    needed, moved = sum(widths.values()) + GAP * (len(widths) - 1), list[int]()
+    while needed > room and movable:
+        moved.append(movable.pop())
+        needed -= widths[moved[-1]] + GAP
+    return sorted(moved)
+
+
+def document(kind: str, fields: Mapping[str, Any]) -> None:
+    """Print the answer as one JSON object with its version."""
+    content = {"apiVersion": API_VERSION, "kind": kind, **fields}
+    text = _json(content)
+    context = click.get_current_context(silent=True)
+    if context is not None and context.meta.get(YAML):
+        from kubectl_dns.terminal import yaml_output  # noqa: PLC0415 — a slow import that JSON does not need
+
+        text = yaml_output.text(json.loads(text))
+    sys.stdout.buffer.write(text.encode())
+
+
+def _json(content: Mapping[str, Any]) -> str:
+    """Return JSON in which all terminal control characters are escaped. Plain JSON escapes only some of them."""
+    with suppress(orjson.JSONEncodeError):  # it refuses long numbers, and file names that are not Unicode
+        text = orjson.dumps(content, option=orjson.OPT_INDENT_2 | orjson.OPT_APPEND_NEWLINE).decode()
+        if text.replace("\n", "").isprintable():
+            return text
+    return json.dumps(content, indent=2) + "\n"
+
+
+def line(*parts: str) -> None:
+    """Print one line of the result. Control characters in it are escaped."""
+    coloured = _in_colour()
+    click.echo("".join(_cell(_shown(part), 0, coloured=coloured) for part in parts))
+
+
+def _in_colour() -> bool:
+    """Return whether the answer goes to a terminal that wants colours, or `--color` asks for them."""
+    context = click.get_current_context(silent=True)
+    chosen = None if context is None else context.color
+    return sys.stdout.isatty() if chosen is None else chosen
+
+
+def _shown(text: str) -> str:
+    """Return a text with its control characters escaped. A Sign is returned unchanged."""
+    return text if isinstance(text, Sign) else printable(text)
+
+
+def _cell(text: str, width: int, *, coloured: bool) -> str:
+    filled = text.ljust(width)
+    colour = COLOURS.get(text.strip()) if coloured and isinstance(text, Sign) else None
+    return click.style(filled, fg=colour) if colour else filled
+
+
+def say(text: str) -> None:
+    """Print one line for the user on standard error."""
+    click.echo(printable(text), err=True)
+
+
+def count(number: int, one: str, many: str = "") -> str:
+    """Return a number with its noun: `1 record`, `2 records`."""
+    return f"{number} {one if number == 1 else many or f'{one}s'}"

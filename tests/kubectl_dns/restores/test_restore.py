@@ -1,0 +1,144 @@
+"""`kubectl dns restore`: which files it reads, what it lists, and what it writes."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from kubectl_dns.objects.claims import Document
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import RESTORE_ANNOTATION
+from libdnsapi.testing.items import a, unit_document
+from tests.apiserver.manifests import changed
+from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
+
+NOW = "2026-01-01T00:00:00Z"
+OLD = {"restored": {"at": NOW, "content": {}, "confirmed": False}, "allowed": False}
+WWW = claim("www", status__observedGeneration=1)
+DELETED = changed(WWW, metadata__deletionTimestamp=NOW)
+DEFERRED = "ProviderChangeDeferred"
+
+
+def unit(reason: str = DEFERRED, **fields: object) -> Document:
+    said = {"type": "Programmed", "status": str(reason == "Programmed"), "reason": reason, "observedGeneration": 1}
+    key = {"recordSetNamespace": "team-a", "recordSetName": "www"}
+    entry = key | {"conditions": [said | {"message": "", "lastTransitionTime": NOW}]}
+    return changed(
+        unit_document("example", key=ObjectKey("dns", "public"), uid="unit"),
+        kind="ZoneUnit",
+        metadata__annotations={RESTORE_ANNOTATION: "review"},
+        spec__recordSets=[a("www") | key | fields],
+        status={"observedGeneration": 1, "recordSets": [entry]},
+    )
+
+
+BACKUP = json.dumps({"items": [unit()]})
+
+
+@pytest.mark.parametrize(
+    ("objects", "actions"),
+    [
+        ([unit("Programmed", **OLD), WWW], []),
+        ([unit(), WWW], ["write"]),
+        ([unit(**OLD), WWW], ["write"]),
+        ([unit(allowed=False), WWW], ["leave"]),
+        ([unit("ProviderConflict", **OLD), WWW], ["leave"]),
+        ([unit(orphaned=True)], ["release"]),
+        ([unit(kept=True, **OLD)], []),
+        ([unit(orphaned=True), claim("heir", status__observedGeneration=1)], ["write", "release"]),
+        ([unit(deletionRequested=True), DELETED], ["delete"]),
+        ([unit(deletionRequested=True, **OLD), DELETED], ["release"]),
+        ([unit("Programmed", **OLD), DELETED], ["release"]),
+    ],
+)
+def test_a_dry_run_lists_what_would_happen(objects: list, actions: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = MemoryCluster(monkeypatch, PUBLIC, *objects)
+    ended = called("restore", "--dry-run", "--timeout=0")
+    assert [line.split()[0] for line in ended.out.splitlines() if "www.example.com" in line] == actions
+    assert (ended.status, cluster.writes) == (0, [])
+
+
+@pytest.mark.parametrize(
+    ("objects", "status"),
+    [
+        ([unit(), WWW], 1),
+        ([PUBLIC, unit("ProviderAccessDenied"), WWW], 4),
+        ([PUBLIC, changed(unit(), metadata__generation=2), WWW], 4),
+        ([PUBLIC, unit(), changed(WWW, metadata__generation=2)], 4),
+    ],
+)
+def test_a_zone_that_is_missing_or_not_compared_is_not_finished(
+    objects: list, status: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    cluster = MemoryCluster(monkeypatch, *objects)
+    assert (called("restore", "--yes", "--timeout=0").status, cluster.writes) == (status, [])
+
+
+@pytest.mark.parametrize(
+    ("content", "status", "words"),
+    [
+        (BACKUP.encode(), 1, "has a ledger already"),
+        (BACKUP.encode("utf-16"), 1, "has a ledger already"),
+        (BACKUP[:-9].encode(), 2, "cut off"),
+        (b'{"items": [7, {"kind": "Zone"}]}', 2, "no ZoneUnit"),
+        (BACKUP.replace("domainName", "domain").encode(), 2, "items[0].spec.zone.domainName"),
+    ],
+    ids=["plain", "from PowerShell", "cut", "other kinds", "damaged"],
+)
+def test_a_file_replaces_no_ledger_and_a_bad_one_says_why(
+    content: bytes, status: int, words: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    cluster = MemoryCluster(monkeypatch, unit())
+    (tmp_path / "ledger.json").write_bytes(content)
+    ended = called("restore", tmp_path / "ledger.json")
+    assert (ended.status, words in ended.err, cluster.writes) == (status, True, [])
+
+
+def test_confirm_lists_a_restored_deletion_that_has_no_record_set(monkeypatch: pytest.MonkeyPatch) -> None:
+    held = {"count": 1, "since": NOW, "token": "abc"}
+    zone = changed(PUBLIC, status__heldDeletions=held, status__warnings=[{"reason": "RestoreUnfinished"}])
+    MemoryCluster(monkeypatch, zone, unit(deletionRequested=True, **OLD))
+    assert "www.example.com  A  192.0.2.1  team-a/www" in called("confirm", "dns/public", "--dry-run").out
+
+
+ANNOTATE = "kubectl annotate zoneunit public --namespace dns dns.appthrust.io/restore=adopt-matching"
+FINISH = "kubectl dns restore --adopt-matching"
+IN_CONFLICT = changed(unit("ProviderConflict"), metadata__annotations={})
+
+
+@pytest.mark.parametrize(
+    ("ledger", "arguments", "steps"),
+    [
+        (IN_CONFLICT, ["ledger.json"], [ANNOTATE]),
+        (IN_CONFLICT, ["--adopt-matching", "--yes"], [ANNOTATE]),
+        (changed(IN_CONFLICT, metadata__annotations={RESTORE_ANNOTATION: "adopt-matching"}), ["--yes"], []),
+        (changed(unit("Programmed"), metadata__annotations={}), ["--adopt-matching", "--yes"], []),
+        (unit(), ["ledger.json"], [FINISH]),
+        (IN_CONFLICT, ["--in-cluster"], [FINISH]),
+    ],
+)
+def test_the_next_step_is_the_one_of_the_manual(
+    ledger: dict, arguments: list, steps: list, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    MemoryCluster(monkeypatch, PUBLIC, ledger, WWW)
+    (tmp_path / "ledger.json").write_text(BACKUP)
+    monkeypatch.chdir(tmp_path)
+    said = called("restore", *arguments).err
+    assert [step for step in (ANNOTATE, FINISH) if step in said] == steps
+
+
+@pytest.mark.parametrize(
+    ("fields", "flags", "action"),
+    [({}, ["--adopt-matching"], "compare"), ({}, [], "leave"), ({"allowed": False}, ["--adopt-matching"], "leave")],
+)
+def test_a_record_that_may_be_adopted_is_not_listed_as_left(
+    fields: dict, flags: list, action: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    ledger = unit("ProviderConflict", **fields)
+    ledger["status"]["recordSets"][0]["conditions"][0]["message"] = "It has X. Remove the other one, or adopt it."
+    MemoryCluster(monkeypatch, PUBLIC, ledger, WWW)
+    counts, row, note = called("restore", "--dry-run", "--timeout=0", *flags).out.splitlines()
+
+    assert (f"1 to {action}" in counts, row.split()[0]) == (True, action)
+    assert ("It has X." in note, "Remove" in note) == (True, action == "leave")

@@ -1,0 +1,81 @@
+"""Every way out of a command: one line on standard error, an object for scripts, and the right exit code."""
+
+import json
+import sys
+from pathlib import Path
+
+import pytest
+
+from kubectl_dns.commands import plan
+from kubectl_dns.start import main
+from tests.kubectl_dns.imports.test_import import BIND
+
+
+def called(monkeypatch: pytest.MonkeyPatch, *arguments: str) -> int:
+    monkeypatch.setattr(sys, "argv", ["/bin/kubectl-dns", *arguments])
+    return main.run()
+
+
+def test_wrong_usage_is_one_line_and_the_help_that_fits(
+    monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
+) -> None:
+    status = called(monkeypatch, "plan", "-o", "json")
+    told = capfd.readouterr()
+
+    assert status == 2
+    assert json.loads(told.out)["kind"] == "Error"
+    assert told.err.splitlines() == ["error: Missing option '-f' / '--filename'.", "See: kubectl dns plan --help"]
+
+
+@pytest.mark.parametrize(
+    ("typed", "meant"),
+    [
+        (["--context", "records", "-n=a", "records", "x"], ["records", "--context", "records", "-n=a", "x"]),
+        (["-A", "records"], ["records", "-A"]),
+        (["--help"], ["--help"]),
+        (["--context"], ["--context"]),
+        ([], []),
+    ],
+)
+def test_options_can_stand_before_the_command(typed: list[str], meant: list[str]) -> None:
+    """kubectl wants them behind a plugin's name; the same program is also called `dnsapi`."""
+    assert main.ordered(typed) == meant
+
+
+def test_without_a_command_there_is_help(monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]) -> None:
+    assert called(monkeypatch) == 2
+    assert capfd.readouterr().err.startswith("Usage: kubectl dns [OPTIONS] COMMAND")
+
+
+def test_a_fault_of_the_program_is_no_answer_and_shows_its_place_on_request(
+    monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setattr(plan, "_offline", lambda *_: 1 // 0)
+    monkeypatch.setattr("kubectl_dns.plans.manifests.read", lambda *_, **__: type("Read", (), {"objects": [1]}))
+    command = ("plan", "--offline", "-f", "x")
+    status = called(monkeypatch, *command)
+
+    assert status == 2
+    assert capfd.readouterr().err.startswith("error: unexpected ZeroDivisionError: ")
+    with pytest.raises(ZeroDivisionError):
+        called(monkeypatch, *command, "--debug")
+
+
+def test_plans_and_imports_have_the_fields_that_scripts_read(
+    monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str], tmp_path: Path
+) -> None:
+    (tmp_path / "zone.db").write_text(BIND)
+    imported = called(monkeypatch, "import", str(tmp_path / "zone.db"), "--zone", "dns/example-com", "-o=json")
+    found = json.loads(capfd.readouterr().out)
+    (tmp_path / "records.json").write_text(json.dumps({"kind": "List", "items": found["recordSets"][:1]}))
+    planned = called(
+        monkeypatch, "plan", "--offline", "-f", str(tmp_path / "records.json"), "-o", "json", "--exit-code"
+    )
+    told = json.loads(capfd.readouterr().out)
+
+    assert (imported, planned) == (0, 3)
+    assert set(found) == {"apiVersion", "kind", "format", "domain", "recordSets", "left", "changed", "notes"}
+    assert told["summary"] == {"create": 1, "change": 0, "delete": 0, "none": 0, "refused": 0, "unknown": 0}
+    assert [(one["action"], one["zone"]) for one in told["changes"]] == [
+        ("adopt", {"namespace": "dns", "name": "example-com"})
+    ]

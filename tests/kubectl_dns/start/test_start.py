@@ -1,0 +1,98 @@
+"""Help and completion are quick because they import next to nothing."""
+
+import shutil
+import subprocess
+import sys
+import tempfile
+
+import pytest
+
+from kubectl_dns.client.proxy import proxy
+from kubectl_dns.start.help_requests import subject
+from kubectl_dns.start.program import COMMANDS, PRINTING
+from kubectl_dns.terminal.errors import CommandError
+from tests.kubectl_dns.calls import called
+
+pytestmark = pytest.mark.usefixtures("plain_children")
+SLOW = {"argparse", "asyncio", "dns", "http", "kubernetes_asyncio", "orjson", "pydantic", "ssl", "subprocess", "yaml"}
+"""Packages that take a command longer to import than to print its help."""
+ASKED = "import sys; from dnsapi.__main__ import run; done = run(); print(done, *sys.modules, file=sys.stderr)"
+
+
+@pytest.mark.parametrize("arguments", [["--help"], *([command, "--help"] for command in COMMANDS)], ids=" ".join)
+def test_help_imports_nothing_slow(arguments: list[str]) -> None:
+    done = subprocess.run([sys.executable, "-c", ASKED, *arguments], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python
+    status, *modules = done.stderr.split()
+
+    assert done.stdout.startswith("Usage: dnsapi ")
+    assert status == "0"
+    assert {*SLOW, "click"}.isdisjoint(modules)
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "-h",
+        "--help plan",
+        "plan -h",
+        "plan -f x --offline --help",
+        "plan --help -f -",
+        "--context plan records --help",
+        "-n=a -A records -ojson --zone=x -h --debug",
+        "move team/www --to other --help",
+        "migrate external-dns --help",
+        "--context prod migrate external-dns -f x -h",
+    ],
+)
+def test_help_among_other_words_is_as_quick_and_is_what_click_would_print(typed: str) -> None:
+    done = subprocess.run([sys.executable, "-c", ASKED, *typed.split()], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python
+    status, *modules = done.stderr.split()
+
+    assert status == "0"
+    assert done.stdout.split() == called(*typed.split()).out.replace("kubectl dns", "dnsapi", 1).split()
+    assert {*SLOW, "click"}.isdisjoint(modules)
+
+
+@pytest.mark.parametrize(
+    "typed",
+    ["plan --name --help", "wait -- --help", "plan --typo --help", "plan -h -f", "typo --help", "crds --help", "-n -h"],
+)
+def test_what_only_looks_like_a_request_for_help_is_left_to_the_command(typed: str) -> None:
+    assert subject(typed.split()) is None
+
+
+def test_without_a_command_help_is_an_error_and_as_quick() -> None:
+    done = subprocess.run([sys.executable, "-c", ASKED], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python
+    status, *modules = done.stderr.splitlines()[-1].split()
+
+    assert (status, done.stdout) == ("2", "")
+    assert done.stderr.startswith("Usage: dnsapi [OPTIONS] COMMAND")
+    assert {*SLOW, "click"}.isdisjoint(modules)
+
+
+@pytest.mark.parametrize(
+    "command", ["zones", "records", "explain", "wait", "check", "export", "pause", "confirm", "history"]
+)
+def test_a_simple_command_starts_without_the_large_libraries(command: str) -> None:
+    code = f"import sys, kubectl_dns.start.main, kubectl_dns.commands.{command}; print(*sys.modules)"
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python
+
+    assert {"asyncio", "dns", "kubernetes_asyncio", "pydantic", "yaml"}.isdisjoint(done.stdout.split())
+
+
+def test_help_names_every_command() -> None:
+    done = subprocess.run([sys.executable, "-m", "dnsapi", "--help"], capture_output=True, text=True, check=True)
+
+    for command, summary in (COMMANDS | PRINTING).items():
+        assert f"  {command} " in done.stdout
+        assert summary in done.stdout
+
+
+def test_without_a_folder_for_temporary_files_it_says_where_to_mount_one(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(tempfile, "tempdir", "/proc/absent")
+    monkeypatch.setattr(shutil, "which", lambda _: "/bin/kubectl")
+
+    with pytest.raises(CommandError) as told, proxy([]):
+        pass
+
+    assert told.value.hints == ("In a container, mount one at /tmp.",)
