@@ -46,6 +46,29 @@ def _writer(name: Spelling | None = None) -> _rdata.Converters:
     return _rdata.writer(string=_quoting.zone_string, strings=_quoting.zone_strings, name=name)
 
 
+def quote(text: str) -> str:
+    """Return one quoted string of any length: in ASCII, with decimal escapes for the other octets of its UTF-8."""
+    return _quoting.zone_string(text)
+
+
+def unquote(text: str) -> str:
+    """Join quoted strings into one text; each escape becomes one character. Return a text without quotes unchanged.
+
+    Raises ValueError if a quote is not closed, or if there is text between the strings.
+    """
+    return _quoting.from_zone(text)
+
+
+def parse_rdata(type_: str, text: str) -> dns.rdata.Rdata:
+    """Return a value as dnspython's object. Names are absolute, with or without a final dot. Raises ValueError."""
+    return _generic.parse(type_, text)
+
+
+def rdata_meaning(type_: str, text: str) -> str:
+    """Return the meaning of one `rdata` value: its wire form in hex, with names in lower case. Raises ValueError."""
+    return _generic.meaning(type_, text)
+
+
 def txt_text(value: str) -> str:
     """Return quoted strings with at most 255 octets each."""
     return _rdata.TYPES[RecordType.TXT].write(value, _writer())

@@ -1,12 +1,11 @@
-"""Lets a reconcile wait for a slow server without keeping one of its controller's workers busy.
+"""Limits how many reconciles of a controller run at once.
 
-A controller has as many turns as workers, and a reconcile runs only while it has one. Inside `stepped_aside` it has
-none, and a new worker takes the next key. A reconcile that never steps aside is not affected.
+A controller has as many turns as workers, and a reconcile runs only while it has one. Inside `worker_released` it has
+none, and a new worker takes the next key.
 """
 
 import asyncio
-from collections.abc import AsyncIterator, Callable
-from contextlib import asynccontextmanager
+from collections.abc import Callable
 from contextvars import ContextVar
 from dataclasses import dataclass
 
@@ -34,22 +33,3 @@ class Turn:
 
 
 CURRENT: ContextVar[Turn | None] = ContextVar("turn", default=None)
-
-
-@asynccontextmanager
-async def stepped_aside() -> AsyncIterator[None]:
-    """Let other keys be reconciled during the block. The caller must limit what waiting reconciles use."""
-    turn = CURRENT.get()
-    if turn is None or not turn.held:
-        yield
-        return
-    turn.give_up()
-    if not turn.replaced:
-        turn.replaced = True
-        turn.add_worker()
-    try:
-        yield
-    except Exception:  # a cancelled reconcile does not go on, so it needs no turn
-        await turn.take()
-        raise
-    await turn.take()

@@ -14,7 +14,7 @@ from azure.identity.aio import ClientSecretCredential, ManagedIdentityCredential
 
 from azure_controller.settings import Cloud
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.rest._tokens import AccessToken
+from libdnsapi.engine.rest.tokens import AccessToken
 
 for _library in ("azure", "msal"):
     logging.getLogger(_library).setLevel(logging.CRITICAL)  # Their lines quote tenant and client ids.

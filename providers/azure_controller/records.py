@@ -8,9 +8,8 @@ from typing import Any
 import msgspec
 
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns._quoting import zone_string
 from libdnsapi.dns.names import fqdn
-from libdnsapi.dns.presentation import STRING_OCTETS, caa_parts, txt_octets
+from libdnsapi.dns.presentation import STRING_OCTETS, caa_parts, quote, txt_octets
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 
 FIELDS = {
@@ -93,14 +92,14 @@ def _why_foreign(type_: str, properties: Mapping[str, Any]) -> str:
 
 def _text(type_: str, record: Mapping[str, Any]) -> str:
     if type_ == "TXT":
-        return " ".join(map(zone_string, record.get("value") or [""]))
+        return " ".join(map(quote, record.get("value") or [""]))
     return " ".join(_word(name, str(record.get(name, ""))) for name in FIELDS[type_])
 
 
 def _word(name: str, text: str) -> str:
     if name in _NAMES:
         return f"{text.removesuffix('.')}."
-    return zone_string(text) if name == "value" else text
+    return quote(text) if name == "value" else text
 
 
 def body(record_set: RecordSet, old: ListedSet | None, *, private: bool) -> JsonObject:

@@ -10,7 +10,7 @@ from azure_controller.budgets import Rates
 from libdnsapi.api.azure._identity import CloudName
 from libdnsapi.api.azure._resources import AZURE_GROUP
 from libdnsapi.engine.budget.bucket import Limits
-from libdnsapi.engine.rest._runtime_credentials import CloudSettings
+from libdnsapi.engine.rest.runtime_credentials import CloudSettings
 from libdnsapi.engine.rest.settings import ApiUrl
 from libdnsapi.engine.settings import ControllerName, ProviderName
 from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings

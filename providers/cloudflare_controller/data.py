@@ -11,7 +11,7 @@ from typing import NamedTuple
 from pydantic import JsonValue
 
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns._quoting import from_zone, zone_string
+from libdnsapi.dns.presentation import quote, unquote
 
 ROOT = "."
 _WORD = re.compile(r'"(?:[^"\\]|\\.)*+"|\S+')
@@ -50,7 +50,7 @@ def without_dot(name: str) -> str:
 NUMBER = Kind(int, _number)
 HOST = Kind(without_dot, with_dot)
 NAME = Kind(str, with_dot)
-STRING = Kind(from_zone, lambda value: zone_string(_text(value)))
+STRING = Kind(unquote, lambda value: quote(_text(value)))
 """The string itself, without a zone file's quotes and escapes."""
 REST = Kind(str, lambda value: _text(value).strip())
 """The rest of the value, as a zone file has it."""

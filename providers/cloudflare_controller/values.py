@@ -1,7 +1,6 @@
 """Reads the values that Cloudflare spells differently from a zone file. Stored digests contain the results. Pure."""
 
-from libdnsapi.dns import _generic
-from libdnsapi.dns.presentation import caa_parts, txt_octets
+from libdnsapi.dns.presentation import caa_parts, rdata_meaning, txt_octets
 
 
 def _name(text: str) -> str:
@@ -28,7 +27,7 @@ def _srv(text: str) -> str:
     """Read only a value that was made from `data`, and so ends with a dot. `content` may leave out the priority."""
     if not text.endswith("."):
         raise ValueError(text)
-    return _generic.meaning("SRV", text)
+    return rdata_meaning("SRV", text)
 
 
 READERS = {"TXT": _txt, "CNAME": _name, "MX": _mx, "CAA": _caa, "NS": _name, "SRV": _srv}

@@ -6,7 +6,7 @@ from pydantic import Field
 from pydantic_settings import SettingsConfigDict
 
 from libdnsapi.api.google.identity import GOOGLE_GROUP
-from libdnsapi.engine.rest._runtime_credentials import CloudSettings
+from libdnsapi.engine.rest.runtime_credentials import CloudSettings
 from libdnsapi.engine.rest.settings import ApiUrl
 from libdnsapi.engine.settings import ControllerName, ProviderName
 

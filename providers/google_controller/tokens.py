@@ -18,7 +18,7 @@ from google.oauth2 import service_account
 
 from google_controller.settings import GoogleSettings
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.rest._tokens import AccessToken
+from libdnsapi.engine.rest.tokens import AccessToken
 
 DNS_SCOPE = "https://www.googleapis.com/auth/ndev.clouddns.readwrite"
 PLATFORM_SCOPE = "https://www.googleapis.com/auth/cloud-platform"

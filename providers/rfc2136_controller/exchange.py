@@ -17,7 +17,7 @@ import dns.tsig
 from dns.rcode import Rcode
 
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.runtime._turns import stepped_aside
+from libdnsapi.runtime.workers import worker_released
 from rfc2136_controller.network import Network
 
 ANSWER_SECONDS = 30.0
@@ -77,7 +77,7 @@ class ServerConnection:
 @asynccontextmanager
 async def connected(server: Server, ahead: int = _LONGEST_MESSAGE) -> AsyncIterator[ServerConnection]:
     """Connect to a server. Other identities and zones go on meanwhile. Raises as `Network.open` does."""
-    async with stepped_aside(), server.network.limit((server.host, server.port, server.key.name)):
+    async with worker_released(), server.network.limit((server.host, server.port, server.key.name)):
         reader, writer = await server.network.open(server.host, server.port, ahead)
         try:
             yield ServerConnection(reader, writer)

@@ -10,7 +10,7 @@ from dns.rdtypes.ANY.CERT import CERT
 from dns.rdtypes.ANY.LOC import LOC
 from dns.rdtypes.svcbbase import ALPNParam, ParamKey, SVCBBase
 
-from libdnsapi.dns import _generic
+from libdnsapi.dns.presentation import parse_rdata
 from libdnsapi.engine.adapter import RecordSet
 
 _LIMITED_TYPES = frozenset({"CERT", "HTTPS", "LOC", "SVCB"})
@@ -24,7 +24,7 @@ def value_problem(record_set: RecordSet) -> str | None:
     """Return why a record set with valid values is not sent, or None."""
     type_ = record_set.key.type
     for value in record_set.values if type_ in _LIMITED_TYPES else ():
-        match _generic.parse(type_, value):
+        match parse_rdata(type_, value):
             case SVCBBase() as binding if any(not _UNREADABLE.isdisjoint(data) for data in _free_data(binding)):
                 return (
                     "a parameter has a quote, semicolon or parenthesis in its data, "

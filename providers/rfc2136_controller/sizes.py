@@ -6,8 +6,8 @@ Source: RFC 1035, 4.2.2 (a message over TCP has at most 65,535 octets) and 3.2.1
 from contextlib import suppress
 from functools import lru_cache
 
-from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.dns import _generic, _rdata
+from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordType
+from libdnsapi.dns.presentation import parse_rdata
 from libdnsapi.engine.adapter import RecordSet
 from rfc2136_controller.computed import ADDRESSES, GUARDED
 
@@ -33,7 +33,7 @@ def octets(record_set: RecordSet) -> int:
 
 
 def _data(type_: str, value: str) -> int:
-    if _rdata.is_generic(type_):
+    if type_ in RDATA_TYPES:
         with suppress(ValueError):
             return _wire_size(type_, value)
     return max(len(value) + 2, _LONGEST_FIXED)
@@ -42,7 +42,7 @@ def _data(type_: str, value: str) -> int:
 @lru_cache(maxsize=16_384)  # each pass asks again about every change that still waits
 def _wire_size(type_: str, value: str) -> int:
     """Return the size of a value on the wire. Its text can be longer (hex) or shorter (an IPv6 hint)."""
-    return len(_generic.parse(type_, value).to_wire() or b"")
+    return len(parse_rdata(type_, value).to_wire() or b"")
 
 
 def guarded_octets(record_set: RecordSet) -> int:

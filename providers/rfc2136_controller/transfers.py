@@ -17,8 +17,8 @@ from dns.rcode import Rcode
 
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.runtime._turns import stepped_aside
 from libdnsapi.runtime.options import duration_text
+from libdnsapi.runtime.workers import worker_released
 from rfc2136_controller.contents import ZoneContent
 from rfc2136_controller.exchange import ANSWER_SECONDS, RefusedError, Server, ServerConnection, connected, failure
 
@@ -63,7 +63,7 @@ class ZoneCopy:
 
         Raises ServiceError, and RefusedError if the server refuses the transfer.
         """
-        async with stepped_aside(), self.lock:
+        async with worker_released(), self.lock:
             if self.zone is not None and not whole:
                 # Without IXFR, with an older serial than ours, or with a journal that does not fit, everything is read.
                 with suppress(RefusedError, TooLargeError, dns.exception.DNSException):

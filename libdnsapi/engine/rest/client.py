@@ -12,8 +12,8 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.calls import CallMetrics
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.rest._tokens import TokenSource
 from libdnsapi.engine.rest.budget import TokenBudget
+from libdnsapi.engine.rest.tokens import TokenSource
 
 ResultT = TypeVar("ResultT")
 TOKEN_REPLACED = "TokenReplaced"  # noqa: S105 — no password

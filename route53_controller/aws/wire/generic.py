@@ -6,7 +6,7 @@ name format".
 
 import re
 
-from libdnsapi.dns import _generic
+from libdnsapi.dns.presentation import rdata_meaning
 
 _ESCAPE = re.compile(r"\\(?:([0-9]{3})|.)", re.DOTALL)
 r"""Also matches `\\`, so that the digits after an escaped backslash stay digits."""
@@ -20,7 +20,7 @@ def to_wire(text: str) -> str:
 
 def meaning(type_: str, value: str) -> str:
     """Return the meaning of a value in Route 53's form. Raises ValueError if it cannot be read."""
-    return _generic.meaning(type_, _decimal(value))
+    return rdata_meaning(type_, _decimal(value))
 
 
 def from_wire(value: str) -> str:

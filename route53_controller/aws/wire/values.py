@@ -5,8 +5,7 @@ from collections.abc import Callable, Hashable, Mapping, Sequence
 from functools import partial
 from types import MappingProxyType
 
-from libdnsapi.api.dns.bodies import RecordContent, RecordType
-from libdnsapi.dns import _rdata
+from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordContent, RecordType
 from libdnsapi.dns.presentation import spell
 from route53_controller.aws.wire import generic, strings
 from route53_controller.aws.wire.names import name_from_wire, name_to_wire
@@ -20,7 +19,7 @@ _PRINTABLE = frozenset(map(chr, range(0x20, 0x7F)))
 def write_values(type_: RecordType, content: RecordContent) -> tuple[str, ...]:
     """Return the values of an item's body. Check `text_problem` first: Route 53's escapes are not a zone file's."""
     values = spell(type_, content, name_to_wire)
-    return tuple(map(generic.to_wire, values)) if _rdata.is_generic(type_) else values
+    return tuple(map(generic.to_wire, values)) if type_ in RDATA_TYPES else values
 
 
 def _read_txt(value: str) -> Hashable:
@@ -65,7 +64,7 @@ _READERS: Mapping[str, Callable[[str], Hashable]] = MappingProxyType(
         "MX": _read_mx,
         "CAA": _read_caa,
         "NS": _read_name,
-        **{type_: partial(generic.meaning, type_) for type_ in _rdata.TYPES if _rdata.is_generic(type_)},
+        **{type_.value: partial(generic.meaning, type_.value) for type_ in RDATA_TYPES},
     }
 )
 

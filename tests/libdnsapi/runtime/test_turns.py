@@ -2,9 +2,9 @@
 
 import asyncio
 
-from libdnsapi.runtime._turns import stepped_aside
 from libdnsapi.runtime.controller import Controller
 from libdnsapi.runtime.reconciler import Result
+from libdnsapi.runtime.workers import worker_released
 from libdnsapi.runtime.workqueue import WorkQueue
 from libdnsapi.testing.clock import FakeClock, settle
 
@@ -20,7 +20,7 @@ class Waiting:
 
     async def reconcile(self, key: int) -> Result:
         try:
-            async with stepped_aside(), stepped_aside():
+            async with worker_released(), worker_released():
                 self.asked += 1
                 await self.answer.wait()
                 if key % 2:
@@ -57,7 +57,7 @@ async def test_all_wait_at_once_but_only_as_many_go_on_as_there_are_workers() ->
     await running
 
 
-async def test_a_stop_waits_for_those_that_have_stepped_aside() -> None:
+async def test_a_stop_waits_for_those_that_have_worker_released() -> None:
     reconciler, controller, running = await start()
     controller.stop()
     await settle()

@@ -5,7 +5,8 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.rest._tokens import AccessToken, CachedToken
+from libdnsapi.engine.rest._token_cache import CachedToken
+from libdnsapi.engine.rest.tokens import AccessToken
 from libdnsapi.testing.clock import FakeClock, settle
 
 SECOND = timedelta(seconds=1)

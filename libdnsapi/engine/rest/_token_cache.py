@@ -1,48 +1,22 @@
-"""Access tokens that expire. One request for a new token serves all callers, and it begins before the old one ends."""
+"""Caches an access token and replaces it before it expires. All callers share one request for the new token."""
 
 import asyncio
-from collections.abc import Awaitable, Callable
-from dataclasses import dataclass, field
 from datetime import timedelta
-from typing import Protocol
 
 import structlog
 
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.rest.tokens import AccessToken, FetchToken
 from libdnsapi.runtime.clock import Clock, bounded
 
 log = structlog.get_logger(__name__)
 
 EARLY = 300.0
-"""Seconds before its end at which a token is replaced; at most half of its lifetime."""
+"""Seconds before its expiry at which a token is replaced; at most half of its lifetime."""
 MARGIN = 30.0
-"""Seconds before its end at which a token is no longer sent; at most a tenth of its lifetime."""
+"""Seconds before its expiry at which a token is no longer sent; at most a tenth of its lifetime."""
 PAUSE = 15.0
 """Seconds between two tries to replace a token that still works."""
-
-
-@dataclass(frozen=True, slots=True)
-class AccessToken:
-    """A new token. `lifetime` counts from now, so a clock that is set meanwhile does not matter."""
-
-    value: str = field(repr=False)
-    lifetime: timedelta
-
-
-FetchToken = Callable[[], Awaitable[AccessToken]]
-"""Asks the issuer for a token, never a cache. Raises ServiceError."""
-
-
-class TokenSource(Protocol):
-    """Gives a `RestClient` the token for each request."""
-
-    async def token(self) -> str:
-        """Return a token that should work now. Raises ServiceError."""
-        ...
-
-    def reject(self, token: str) -> None:
-        """Forget this token, because the API refused it."""
-        ...
 
 
 class CachedToken:

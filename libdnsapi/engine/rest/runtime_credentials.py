@@ -1,4 +1,4 @@
-"""Who may use the credentials that a cloud gives the controller's pod. By default nobody may."""
+"""Decides which identities may use the cloud credentials of the controller's pod. By default none may."""
 
 from fnmatch import fnmatchcase
 
@@ -8,7 +8,7 @@ from libdnsapi.api.verdicts import refused
 from libdnsapi.engine.rest.settings import RestSettings
 from libdnsapi.engine.settings import Names
 
-OWN_PRINCIPAL = "self"
+_OWN_PRINCIPAL = "self"
 """In `allowed_principals`, this stands for an identity that names no principal."""
 
 
@@ -31,8 +31,8 @@ class CloudSettings(RestSettings):
                 "spec.credentials.runtime: identities of this namespace may not use the controller's own credentials; "
                 "use secretRef, or ask the platform team to add it to --runtime-identity-namespaces",
             )
-        if self.allowed_principals and not _matches(principal or OWN_PRINCIPAL, self.allowed_principals):
-            who, entry = ("this principal", "it") if principal else ("the controller itself", OWN_PRINCIPAL)
+        if self.allowed_principals and not _matches(principal or _OWN_PRINCIPAL, self.allowed_principals):
+            who, entry = ("this principal", "it") if principal else ("the controller itself", _OWN_PRINCIPAL)
             return refused(
                 Reason.DENIED_BY_POLICY,
                 f"spec.credentials.runtime: identities may not act as {who}; "
