@@ -79,7 +79,7 @@ class PlacedItem:
 
     @property
     def is_marked(self) -> bool:
-        """Whether the provider keeps state for it, which it does forevery record set that it published."""
+        """Whether the provider keeps state for it, which it does for every record set that it published."""
         state = self.status.provider.state if self.status is not None and self.status.provider is not None else None
         return any(key != REJECTED_KEY for key in state or ())
 

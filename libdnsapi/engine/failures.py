@@ -98,7 +98,7 @@ CONSEQUENCES: Mapping[Failure, Consequence] = MappingProxyType(
 
 
 def consequence(error: ServiceError) -> Consequence:
-    """Return the effect of a failed call. The table has an entry forevery Failure."""
+    """Return the effect of a failed call. The table has an entry for every Failure."""
     general = CONSEQUENCES[error.failure]
     return general if error.reason is None else replace(general, reason=error.reason)
 

@@ -42,7 +42,7 @@ class KubernetesClient:
         metrics: Metrics | None = None,
         limit: timedelta = timedelta(seconds=30),
     ) -> None:
-        """Open the session. `limit` is the timeout forevery request except lists and watches."""
+        """Open the session. `limit` is the timeout for every request except lists and watches."""
         self._transport = Transport(credentials, user_agent=field_manager, metrics=metrics or Metrics(), limit=limit)
         self._field_manager = field_manager
 

@@ -142,7 +142,7 @@ def _unusable(part: str, where: str, error: OSError) -> ConnectionSettingsError:
 
 
 def _proxy(address: str) -> str | None:
-    """Return the proxy from HTTPS_PROXY and NO_PROXY. Doing this forevery request would triple its CPU time."""
+    """Return the proxy from HTTPS_PROXY and NO_PROXY. Doing this for every request would triple its CPU time."""
     url = urlsplit(address)
     if proxy_bypass(url.hostname or ""):
         return None

@@ -3,7 +3,7 @@
 - An entry is replaced only by a newer resource version. A writer can therefore store the answer to its write with
   `observe` and read it back, even if the watch is late.
 - The version of a removed object is kept for a while, so that a late answer or a slow list does not bring it back.
-- Listeners are called once forevery change, after the cache shows it, on the same event loop.
+- Listeners are called once for every change, after the cache shows it, on the same event loop.
 - A broken object does not stop the cache. If it does not fit its model, or if an indexer or digest fails, it is stored
   as unfit and reported.
 
@@ -143,7 +143,7 @@ class Indexer(ABC, Generic[T, E, C]):
         return 0
 
     def add_listener(self, listener: Callable[[C], None]) -> None:
-        """Call this function forevery change from now on. Its errors are logged."""
+        """Call this function for every change from now on. Its errors are logged."""
         self._listeners.append(listener)
 
     def observe(self, raw: bytes) -> bool:

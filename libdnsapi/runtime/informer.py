@@ -204,7 +204,7 @@ class Informer(Follower[Store[T]], Generic[T]):
         super().__init__(client, selection, store, optional=optional, clock=clock, pace=pace, metrics=metrics)
 
     def add_listener(self, listener: Listener[T]) -> None:
-        """Call this function forevery change from now on. To get all objects, add it before `run`."""
+        """Call this function for every change from now on. To get all objects, add it before `run`."""
         self.store.add_listener(listener)
 
 
@@ -234,7 +234,7 @@ class SummaryInformer(Follower[SummaryStore[T, D]], Generic[T, D]):
         super().__init__(client, selection, store, optional=optional, clock=clock, pace=pace, metrics=metrics)
 
     def add_listener(self, listener: Callable[[News[D]], None]) -> None:
-        """Call this function forevery change from now on. To get all objects, add it before `run`."""
+        """Call this function for every change from now on. To get all objects, add it before `run`."""
         self.store.add_listener(listener)
 
 

@@ -77,7 +77,7 @@ class Transport:
     def __init__(
         self, credentials: Credentials, *, user_agent: str, metrics: Metrics, limit: timedelta = REQUEST_LIMIT
     ) -> None:
-        """Open the session. `limit` is the timeout forevery request except lists and watches."""
+        """Open the session. `limit` is the timeout for every request except lists and watches."""
         endpoint = credentials.endpoint
         self._credentials = credentials
         self._endpoint = endpoint

@@ -156,7 +156,7 @@ class WorkQueue(Generic[K]):
         self._failures.pop(key, None)
 
     async def get(self) -> K:
-        """Wait for a key and take it. Call `done` forevery key taken. Raises QueueShutDownError."""
+        """Wait for a key and take it. Call `done` for every key taken. Raises QueueShutDownError."""
         while not self._shut_down:
             if len(self):
                 return self._take()

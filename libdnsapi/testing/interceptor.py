@@ -45,7 +45,7 @@ class Interceptor(Service):
         self.check_batch: Callable[[Sequence[NameChange]], None] = lambda _: None
 
     def service(self, identity: Identity, *, cleanup: bool = False) -> Service:
-        """Return this service forevery identity, as a `ServiceSource` does."""
+        """Return this service for every identity, as a `ServiceSource` does."""
         del identity, cleanup
         return self
 

@@ -31,7 +31,7 @@ class RecordKind(Protocol):
 
 
 def repeats(path: str, values: Sequence[Hashable | None]) -> Iterator[Problem]:
-    """Yield a problem forevery repeated value. None stands for a value that is already reported as invalid."""
+    """Yield a problem for every repeated value. None stands for a value that is already reported as invalid."""
     first: dict[Hashable, int] = {}
     for index, value in enumerate(values):
         if value is None:

@@ -1,4 +1,4 @@
-"""Regular expressions (Kubernetes regex library). They use RE2, so the time is linear forevery pattern."""
+"""Regular expressions (Kubernetes regex library). They use RE2, so the time is linear for every pattern."""
 
 from functools import lru_cache
 from typing import Protocol
