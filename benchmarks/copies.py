@@ -18,7 +18,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
-from libdnsapi.engine.zoneunit.plan.acceptance import account_digest
+from libdnsapi.engine._zone.plan.zone.acceptance import account_digest
 
 KINDS = (ZONES, ZONE_UNITS, ZONE_UNIT_SLICES, RECORD_SETS)
 RECORDS_AN_EDIT = 500

@@ -17,32 +17,7 @@ else:
 
 MOVED: Mapping[str, str] = {
     "libdnsapi.api.route53.identity.ZoneDiscovery": "libdnsapi.api.dns.identity.ZoneDiscovery",
-    **{
-        f"libdnsapi.engine.zoneunit.plan.names.{name}": f"libdnsapi.engine.zoneunit.plan._ownership.{name}"
-        for name in ("as_shown", "ours_within", "owns", "picked", "without")
-    },
-    **{
-        f"libdnsapi.engine.zoneunit.plan.names.{name}": f"libdnsapi.engine.zoneunit.plan._pending.{name}"
-        for name in ("busy", "decide_busy")
-    },
-    **{
-        f"libdnsapi.engine.zoneunit.plan.sending.{name}": f"libdnsapi.engine._pacing_limits.{name}"
-        for name in ("A_CHANGE", "COLLECTING", "COLLECTING_EDITS", "IMMINENT", "LONGEST_HOLD", "SMALL")
-    },
-    **{
-        f"libdnsapi.engine.zoneunit.plan.sending.{name}": f"libdnsapi.engine.zoneunit.plan._pacing.{name}"
-        for name in ("answer_can_wait", "is_imminent")
-    },
-    "libdnsapi.engine.zoneunit.plan.refusals.refuse_blocked": "libdnsapi.engine.zoneunit.plan._groups.refuse_blocked",
-    "libdnsapi.engine.zoneunit.plan.bulks.BULK": "libdnsapi.engine._pacing_limits.SMALL",
-    "libdnsapi.engine.zoneunit.plan.sending.LULL": "libdnsapi.engine._pacing_limits.COLLECTING_END",
-    "libdnsapi.engine.zoneunit.plan.deletions.LULL": "libdnsapi.engine._pacing_limits.HOLD_NOTICE_DELAY",
-    "libdnsapi.engine.zoneunit.polling.NEWS": "libdnsapi.engine._pacing_limits.NEWS",
     "libdnsapi.runtime.ledgers": "libdnsapi.ledger.ledgers",
-    "libdnsapi.engine.zoneunit.attention": "libdnsapi.engine.zoneunit.dirty_names",
-    "libdnsapi.engine.zoneunit.doubts": "libdnsapi.engine.zoneunit.stale_reads",
-    "libdnsapi.engine.zoneunit.plan.bulks": "libdnsapi.engine.zoneunit.plan._pacing",
-    "libdnsapi.engine.zoneunit.plan.program": "libdnsapi.engine.zoneunit.plan.planner",
     "libdnsapi.runtime.parts": "libdnsapi.runtime.tasks",
     "libdnsapi.runtime.roster": "libdnsapi.runtime.summary_store",
     "libdnsapi.runtime.shelf": "libdnsapi.runtime.indexer",
@@ -50,10 +25,6 @@ MOVED: Mapping[str, str] = {
     "libdnsapi.engine.failures.Mends": "libdnsapi.engine.failures.Recovery",
     "libdnsapi.engine.words.Words": "libdnsapi.engine.words.Terms",
     "libdnsapi.engine.adapter.Words": "libdnsapi.engine.adapter.Terms",
-    "libdnsapi.engine.zoneunit.memory.Trouble": "libdnsapi.engine.zoneunit.memory.RetryState",
-    "libdnsapi.engine.zoneunit.reconciler.Means": "libdnsapi.engine.zoneunit.reconciler.Dependencies",
-    "libdnsapi.engine.zoneunit.snapshot.Fact": "libdnsapi.engine.zoneunit.snapshot.ConditionValue",
-    "libdnsapi.engine.zoneunit.snapshot.Hold": "libdnsapi.engine.zoneunit.snapshot.RetryAfter",
     "libdnsapi.runtime.informer.RosterInformer": "libdnsapi.runtime.informer.SummaryInformer",
     "libdnsapi.runtime.summary_store.Roster": "libdnsapi.runtime.summary_store.SummaryStore",
     "libdnsapi.runtime.indexer.Shelf": "libdnsapi.runtime.indexer.Indexer",

@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.gather.stores import Stores
 from libdnsapi.engine.identity.gather import PATIENCE
 from libdnsapi.engine.identity.reconciler import WAIT
 from libdnsapi.engine.secrets import CredentialSecret
-from libdnsapi.engine.zoneunit.stores import Stores
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.reconciler import Reconciler, Result

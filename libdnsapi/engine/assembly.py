@@ -17,6 +17,10 @@ from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine._history.writer import HistoryWriter
 from libdnsapi.engine._late_secrets import AfterSecrets
 from libdnsapi.engine._scope import Unserved, scope_of, serves_all
+from libdnsapi.engine._zone.apply.inuse import InUseReconciler, UseKeeper, UseKey
+from libdnsapi.engine._zone.gather.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, Stores, claim_of
+from libdnsapi.engine._zone.metrics import ZoneMetrics
+from libdnsapi.engine._zone.reconciler import Dependencies, ZoneUnitReconciler
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.controller import ProviderController, SettingsT
@@ -39,10 +43,6 @@ from libdnsapi.engine.watches import (
 )
 from libdnsapi.engine.zoneclass.gather import ClassGatherer
 from libdnsapi.engine.zoneclass.reconciler import ZoneClassReconciler
-from libdnsapi.engine.zoneunit.inuse import InUseReconciler, UseKeeper, UseKey
-from libdnsapi.engine.zoneunit.metrics import ZoneMetrics
-from libdnsapi.engine.zoneunit.reconciler import Dependencies, ZoneUnitReconciler
-from libdnsapi.engine.zoneunit.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, Stores, claim_of
 from libdnsapi.runtime.conversion import HttpConversionClient
 from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.runtime.launch import launch

@@ -7,6 +7,7 @@ know stay with the record. If the type changes in separate calls, the name has n
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import IntEnum
+from itertools import groupby
 from typing import TypeVar
 
 from libdnsapi.engine.adapter import Dialect, NameChange, RecordSet
@@ -90,3 +91,11 @@ async def send_in_order(parts: Iterable[PartT], send: Callable[[PartT], Awaitabl
                 raise
             message = f"some changes were applied, then one failed: {error}"
             raise ServiceError(Failure.UNKNOWN_OUTCOME, message, error.code) from None
+
+
+Records = dict[str, tuple[RecordSet, ...]]
+
+
+def by_name(record_sets: Iterable[RecordSet]) -> list[tuple[str, tuple[RecordSet, ...]]]:
+    """Return the record sets grouped by name."""
+    return [(name, tuple(run)) for name, run in groupby(record_sets, key=lambda record_set: record_set.key.name)]

@@ -8,7 +8,7 @@ from pydantic import AfterValidator, Field
 from libdnsapi.api.names import VERSION
 from libdnsapi.engine._history.limits import MAX_AGE, MAX_BYTES, HistorySettings
 from libdnsapi.engine.identity.snapshot import CheckIntervals
-from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.settings import Duration, RuntimeSettings
 
 

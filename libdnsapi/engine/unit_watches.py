@@ -15,9 +15,8 @@ from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import KubernetesObject, Namespace, ObjectKey, PartialObject
-from libdnsapi.engine.watches import BY_PROVIDER, Add, SharedCaches, add_all, same_generation
-from libdnsapi.engine.zoneunit._domains_below import domains_above
-from libdnsapi.engine.zoneunit.stores import (
+from libdnsapi.engine._zone.gather.domains_below import domains_above
+from libdnsapi.engine._zone.gather.stores import (
     BY_CLASS,
     BY_DELETING,
     BY_DOMAIN,
@@ -27,6 +26,7 @@ from libdnsapi.engine.zoneunit.stores import (
     Claim,
     Stores,
 )
+from libdnsapi.engine.watches import BY_PROVIDER, Add, SharedCaches, add_all, same_generation
 from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.runtime.store import Change
 from libdnsapi.runtime.summary_store import News

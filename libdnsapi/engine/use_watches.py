@@ -5,9 +5,9 @@ from collections.abc import Callable
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.engine._zone.apply.inuse import Used, UseKey
+from libdnsapi.engine._zone.model.ledger import unit_state
 from libdnsapi.engine.unit_watches import UnitCaches, is_news
-from libdnsapi.engine.zoneunit.inuse import Used, UseKey
-from libdnsapi.engine.zoneunit.ledger import unit_state
 from libdnsapi.runtime.store import Change
 
 

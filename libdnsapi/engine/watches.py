@@ -8,8 +8,8 @@ from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.gather.stores import BY_IDENTITY
 from libdnsapi.engine.secrets import CredentialSecret
-from libdnsapi.engine.zoneunit.stores import BY_IDENTITY
 from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.store import Change

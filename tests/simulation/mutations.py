@@ -20,7 +20,7 @@ from tests.simulation.story import RUNS
 
 STORIES = 1000
 PACKAGES = {
-    "engine": "libdnsapi.engine.zoneunit",
+    "engine": "libdnsapi.engine._zone",
     "history": "libdnsapi.engine._history",
     "core": "core_controller.zoneunit",
     "rfc2136": "rfc2136_controller",

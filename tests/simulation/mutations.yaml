@@ -16,18 +16,18 @@
   new: get(ALLOW_RETAIN_ANNOTATION, PERMITTED)
   provider: rules
 - rule: The guard counts the deletions of the last ten minutes
-  function: engine.plan.deletions:_too_many
+  function: engine.plan.sending.deletions:_too_many
   old: ' + sum(entry.count for entry in guard.removals)'
   new: ''
   provider: rules
 - rule: The guard counts deletions without an answer
-  function: engine.plan._unanswered_deletions:after_call
+  function: engine.plan.sending.unanswered_deletions:after_call
   old: ', unanswered, began)'
   new: ', (), began)'
   provider: route53
   story: test_deletions_whose_answer_was_lost_count_for_the_guard
 - rule: The guard counts deletions before the call
-  function: engine.plan.sending:submit
+  function: engine.plan.sending.choice:submit
   old: before_call(state.deletion_guard, batch, now)
   new: state.deletion_guard
   provider: rfc2136
@@ -57,7 +57,7 @@
   provider: route53-restores
 - rule: A restored mark proves only known content
   story: test_a_restored_mark_does_not_cover_a_strangers_record
-  function: engine.plan._ownership:_is_proven_again
+  function: engine.plan.evidence.ownership:_is_proven_again
   old: ' and has_known_content(item, observed, context)'
   new: ''
   provider: route53-restores
@@ -69,19 +69,19 @@
   provider: restores
 - rule: A restored deletion is held
   story: test_a_restore_with_velero_writes_nothing
-  function: engine.plan.sending:_case
+  function: engine.plan.sending.holds:_case
   old: if item.is_unconfirmed
   new: if False
   provider: restores
 - rule: A restored confirmation does not count
   story: test_a_confirmation_from_the_backup_deletes_nothing
-  function: engine.plan._restores:without_saved_consent
+  function: engine.plan.names.restores:without_saved_consent
   old: '"deletion_guard": guard, '
   new: ''
   provider: route53-restores
 - rule: A restored deletion is held also for a successor
   story: test_a_successor_does_not_replace_a_record_that_was_kept_since_the_backup
-  function: engine.plan.sending:_removal
+  function: engine.plan.sending.holds:_removal
   old: item.is_unconfirmed
   new: 'False'
   provider: route53-restores
@@ -95,31 +95,31 @@
 # The stored intent
 - rule: The intent is stored before the call
   seed: 3
-  function: engine.apply:Applier._store_and_send
+  function: engine.apply.applier:Applier._store_and_send
   old: await self._writer.write_unit(snapshot, with_intent)
   new: pass
   provider: route53
 - rule: An intent stays after a call without an answer
   seed: 10
-  function: engine.submission:Submission._failed
+  function: engine.apply.submission:Submission._failed
   old: 'if batch and consequence(error).maybe_applied:'
   new: 'if False:'
   provider: rfc2136
 - rule: A call without an answer gets 30 seconds
   seed: 138
-  function: engine.polling:_count_lost_answers
+  function: engine.observe.polling:_count_lost_answers
   old: ' + snapshot.settings.unconfirmed_wait'
   new: ''
   provider: route53
 - rule: A finished change leaves its proof in the status
   seed: 9
-  function: engine.plan._proofs:store_proofs
+  function: engine.plan.evidence.proofs:store_proofs
   old: and not is_final(result)
   new: and False
   provider: cloudflare
 - rule: An accepted change waits for a read that shows it
   seed: 57
-  function: engine.plan.stored_changes:read_changes
+  function: engine.plan.evidence.stored_changes:read_changes
   old: if is_missing and _may_show_up
   new: if False and _may_show_up
   provider: rfc2136
@@ -127,98 +127,98 @@
 # Proofs of ownership
 - rule: Without a proof, a record is not ours
   seed: 1
-  function: engine.plan._ownership:own_part
+  function: engine.plan.evidence.ownership:own_part
   old: if is_marked(item, context) and (
   new: if True and (
   provider: route53
 - rule: The mark is a proof
-  function: engine.plan._ownership:is_marked
+  function: engine.plan.evidence.ownership:is_marked
   old: return item.facts.mark == own_mark(item, context) and
   new: return False and
   provider: route53
 - rule: A mark stops counting with a deletion
   seed: 33
-  function: engine.plan._ownership:is_marked
+  function: engine.plan.evidence.ownership:is_marked
   old: ' and item.key not in context.deleted'
   new: ''
   provider: rfc2136
 - rule: An accepted change that was compared is a proof
   story: test_an_edit_by_a_stranger_while_the_creation_propagates_is_repaired
-  function: engine.plan._ownership:is_marked
+  function: engine.plan.evidence.ownership:is_marked
   old: if context.left.get(item.key) and
   new: if False and
   provider: route53
 - rule: The content of an intent is a proof
-  function: engine.plan._ownership:own_part
+  function: engine.plan.evidence.ownership:own_part
   old: digest in intents or
   new: ''
   provider: rfc2136
 - rule: What an unanswered deletion names is still ours
-  function: engine.plan._ownership:own_part
+  function: engine.plan.evidence.ownership:own_part
   old: ' or is_deleted_again'
   new: ''
   provider: route53
 - rule: The ids in the status tell our records from others
-  function: engine.plan._ownership:own_part
+  function: engine.plan.evidence.ownership:own_part
   old: '*as_shown(item, observed, context), '
   new: ''
   provider: cloudflare
 - rule: The values of an intent tell our records from others
   seed: 9
-  function: engine.plan._ownership:own_part
+  function: engine.plan.evidence.ownership:own_part
   old: ', *ours_within(item, observed, context)'
   new: ''
   provider: cloudflare
 - rule: A zone with our token is ours
   seed: 69
-  function: engine.plan.provider_zone:_is_ours
+  function: engine.plan.zone.provider_zone:_is_ours
   old: not zone.unfit and
   new: False and
   provider: route53
 
 # Comparisons
 - rule: The periodic comparison reads the whole zone
-  function: engine.observe:_needs_all
+  function: engine.observe.observer:_needs_all
   old: return is_time or
   new: return
   provider: rfc2136
 - rule: A reconcile request causes a comparison
   story: test_a_reconcile_request_finds_an_edit_without_a_new_serial
-  function: engine.observe:_read_on
+  function: engine.observe.observer:_read_on
   old: whole=_needs_all(snapshot, memory)
   new: whole=not memory.list_at or snapshot.now >= memory.list_at
   provider: rfc2136
 - rule: A name is read right before a write without a guard
   seed: 9
-  function: engine.submission:Submission._as_read
+  function: engine.apply.submission:Submission._as_read
   old: not is_guarded or
   new: ''
   provider: no-promises
 - rule: Only equal content is adopted
   seed: 25
-  function: engine.plan._adoptions:_obstacle
+  function: engine.plan.names.adoptions:_obstacle
   old: if not item.overwrites and
   new: if False and
   provider: rfc2136
 - rule: A name is read before it is adopted
-  function: engine.stale_reads:_meets_records
+  function: engine.observe.stale_reads:_meets_records
   old: if item.desired is None
   new: if item.adopts or item.desired is None
   provider: route53
 - rule: A stored change spares no adoption its read
   story: test_a_change_of_an_earlier_record_set_with_the_same_name_spares_no_adoption_its_read
-  function: engine.stale_reads:_doubtful_items
+  function: engine.observe.stale_reads:_doubtful_items
   old: ' or _may_adopt(item, stored[item.hash], records, snapshot.dialect)'
   new: ''
   provider: no-promises
 - rule: Programmed needs equal content
-  function: engine.plan.names:_is_settled
+  function: engine.plan.names.settled:_is_settled
   old: not is_as_desired(item, record_sets[0], context)
   new: 'False'
   provider: cloudflare
 - rule: One empty list does not complete a deletion
   seed: 18
-  function: engine.plan.records:_absence_is_unproven
+  function: engine.plan.names.records:_absence_is_unproven
   old: return may_exist and
   new: return False and
   provider: no-promises
@@ -226,37 +226,37 @@
 # The guard against mass deletion
 - rule: Many deletions are held
   seed: 7
-  function: engine.plan.deletions:_too_many
+  function: engine.plan.sending.deletions:_too_many
   old: return total >
   new: return False and total >
   provider: cloudflare
 - rule: A hold ends only by a confirmation
-  function: engine.plan.deletions:_still_held
+  function: engine.plan.sending.deletions:_still_held
   old: 'if guard.held_since is None:'
   new: 'if True:'
   provider: route53
 - rule: A terminating namespace counts at once
   seed: 16
-  function: engine.plan.deletions:judge
+  function: engine.plan.sending.deletions:judge
   old: ' + coming'
   new: ''
   provider: rfc2136
 - rule: A paused Zone is not written
   story: test_a_change_waits_while_the_zone_is_paused
-  function: engine.plan.sending:send
+  function: engine.plan.sending.choice:send
   old: 'if paused(snapshot):'
   new: 'if False:'
   provider: cloudflare
 
 # Successors
 - rule: The engine keeps a record for its successor
-  function: engine.plan._successors:wait_for_successors
+  function: engine.plan.names.successors:wait_for_successors
   old: if missing and (
   new: if False and (
   provider: route53
 - rule: A successor that is blocked late keeps all records that it would replace
   story: test_a_member_that_stays_and_blocks_a_cname_keeps_the_text_that_the_cname_would_replace
-  function: engine.plan._successors:wait_for_successors
+  function: engine.plan.names.successors:wait_for_successors
   old: 'if len(draft.creates) < created:'
   new: 'if False:'
   provider: route53
@@ -275,13 +275,13 @@
 # Live checks
 - rule: The live ledger is asked for a successor
   story: test_a_record_stays_for_a_successor_that_only_the_live_ledger_shows
-  function: engine.live_checks:LiveChecks._finds_successors
+  function: engine.apply.live_checks:LiveChecks._finds_successors
   old: 'if not missing:'
   new: 'if True:'
   provider: rfc2136
 - rule: The live ledger is read before a deletion
   story: test_a_deletion_that_retain_has_ended_is_not_sent_from_an_old_cache
-  function: engine.live_checks:LiveChecks._stands
+  function: engine.apply.live_checks:LiveChecks._stands
   old: return known ==
   new: return True or known ==
   provider: route53
@@ -323,7 +323,7 @@
   provider: rfc2136
 - rule: The ledger gets the engine's finalizer
   story: test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down
-  function: engine.writes:LedgerWriter.hold
+  function: engine.apply.writes:LedgerWriter.hold
   old: if ledger_object is None or
   new: if True or
   provider: cloudflare
@@ -331,7 +331,7 @@
 # Delegations
 - rule: A DS waits for its NS
   seed: 3
-  function: engine.plan._delegations:wait_for_delegation
+  function: engine.plan.names.delegations:wait_for_delegation
   old: if not signers or
   new: if True or
   provider: rfc2136
@@ -355,7 +355,7 @@
   provider: cloudflare
 - rule: Retain ends a deletion that was not sent yet
   story: test_retain_ends_a_deletion_that_waits_for_a_second_read
-  function: engine.plan.outcomes:unsent_deletion
+  function: engine.model.outcomes:unsent_deletion
   old: PROVIDER_CHANGE_DEFERRED
   new: PROVIDER_CHANGE_PENDING
   provider: no-promises
@@ -363,7 +363,7 @@
 # Old caches
 - rule: The live ledger is read before a record is restored
   story: test_a_retained_record_is_not_restored_from_an_old_cache
-  function: engine.live_checks:_may_be_retained
+  function: engine.apply.live_checks:_may_be_retained
   old: condition is not None
   new: 'False'
   provider: rfc2136
@@ -389,49 +389,49 @@
   provider: rfc2136
 - rule: A RecordSet overwrites only once
   story: test_a_record_set_that_has_overwritten_once_leaves_later_records_of_a_stranger_alone
-  function: engine.plan.records:_decide_owned
+  function: engine.plan.names.records:_decide_owned
   old: 'elif added is not None:'
   new: 'elif added is not None and not item.overwrites:'
   provider: cloudflare
 - rule: An adoption by marker needs a marker
   story: test_a_record_without_a_marker_and_the_record_of_a_preview_stay
-  function: engine.plan._adoptions:_unproven
+  function: engine.plan.names.adoptions:_unproven
   old: if proves(
   new: if marker is None or proves(
   provider: route53
 - rule: The marker must name the owner
   story: test_a_marker_that_got_another_owner_since_the_last_comparison_is_read_again
-  function: engine.plan._marker_proofs:proves
+  function: engine.plan.evidence.markers:proves
   old: ' and marker.owners == {settings.txt_owner_id}'
   new: ''
   provider: cloudflare
 - rule: A marker is read before it counts
   story: test_a_marker_that_got_another_owner_since_the_last_comparison_is_read_again
-  function: engine.stale_reads:doubtful_claims
+  function: engine.observe.stale_reads:doubtful_claims
   old: ' *needed_markers(item, records, snapshot.dialect)'
   new: ''
   provider: cloudflare
 - rule: A marker of a RecordSet proves nothing
   story: test_a_forged_marker_proves_nothing_also_after_it_was_retained
-  function: engine.plan._marker_proofs:proves
+  function: engine.plan.evidence.markers:proves
   old: ' and marker.key not in own_markers'
   new: ''
   provider: route53
 - rule: A retained marker is remembered
   story: test_a_forged_marker_proves_nothing_also_after_it_was_retained
-  function: engine.plan._marker_proofs:note_own_markers
+  function: engine.plan.evidence.markers:note_own_markers
   old: coming.add(_hash(key))
   new: pass
   provider: route53
 - rule: A retained marker is remembered while its call may arrive
   story: test_a_forged_marker_that_arrives_after_another_record_set_has_left_its_name_proves_nothing
-  function: engine.plan._marker_proofs:note_own_markers
+  function: engine.plan.evidence.markers:note_own_markers
   old: going.clear()
   new: pass
   provider: rfc2136
 - rule: A preview writes nothing
   story: test_a_record_without_a_marker_and_the_record_of_a_preview_stay
-  function: engine.plan._previews:without_previews
+  function: engine.plan.names.previews:without_previews
   old: 'if not previews:'
   new: 'if not (previews := []):'
   provider: route53
@@ -451,25 +451,25 @@
 # The removal of markers
 - rule: Only the markers of one owner are removed
   story: test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones
-  function: engine.plan._marker_changes:removal_of
+  function: engine.plan.markers.changes:removal_of
   old: owner_of(value) != owner
   new: owner_of(value) is None
   provider: route53
 - rule: Values beside a removed marker stay
   story: test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones
-  function: engine.plan._marker_changes:removal_of
+  function: engine.plan.markers.changes:removal_of
   old: 'if not staying:'
   new: 'if True:'
   provider: route53
 - rule: A marker that a RecordSet wrote is not removed
   story: test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones
-  function: engine.plan._marker_proofs:OwnMarkers.__contains__
+  function: engine.plan.evidence.markers:OwnMarkers.__contains__
   old: ' or _hash(key) in stored'
   new: ''
   provider: route53
 - rule: An adoption waits for a removal that may still arrive
   story: test_a_marker_is_not_adopted_while_its_removal_may_still_arrive
-  function: engine.plan._marker_removal:names_in_removal
+  function: engine.plan.markers.removal:names_in_removal
   old: if pending else
   new: if False else
   provider: rfc2136
@@ -477,13 +477,13 @@
 # Pending changes
 - rule: A pending change holds up completion
   story: test_a_record_that_returns_to_its_first_content_is_programmed_only_with_the_last_change
-  function: engine.plan._pending:hold_completion
+  function: engine.plan.names.pending:hold_completion
   old: if item.key in context.in_flight}
   new: if False}
   provider: route53
 - rule: A successor waits for its predecessor's change
   story: test_a_successor_with_equal_content_waits_for_the_change_of_its_predecessor
-  function: engine.plan._pending:hold_completion
+  function: engine.plan.names.pending:hold_completion
   old: elif result is not None and
   new: elif False and
   provider: route53
@@ -496,13 +496,13 @@
   new: 'False or '
   provider: route53
 - rule: No member joins a stranger's group
-  function: engine.plan._groups:refuse_joining
+  function: engine.plan.names.groups:refuse_joining
   old: if theirs is None or
   new: if True or
   provider: route53-groups
 - rule: A name is read before a group begins
   story: test_no_member_joins_a_group_that_a_stranger_began_since_the_last_comparison
-  function: engine.submission:_begins_group
+  function: engine.apply.submission:_begins_group
   old: return any(
   new: return False and any(
   provider: route53
@@ -514,19 +514,19 @@
   provider: route53
 - rule: The last member goes only together with its replacement
   story: test_the_last_member_stays_each_time_its_replacement_is_refused
-  function: engine.plan.names:NameDraft.group
+  function: engine.plan.names.draft:NameDraft.group
   old: bool(excluded), unbound, shifts=shifts
   new: 'False'
   provider: route53
 - rule: A shift is refused as a whole
   story: test_no_weight_changes_while_the_other_half_of_the_shift_is_refused
-  function: engine.plan.names:NameDraft._shifts
+  function: engine.plan.names.draft:NameDraft._shifts
   old: (*moved, *alone)
   new: alone
   provider: route53
 - rule: A shift waits for a member that cannot be written
   story: test_no_weight_changes_while_the_other_half_of_the_shift_is_refused
-  function: engine.plan._shifts:wait_for_members
+  function: engine.plan.names.shifts:wait_for_members
   old: if not blocked or
   new: if True or
   provider: route53
@@ -546,24 +546,24 @@
 # Shared zones
 - rule: In a shared zone, a mark covers only its content
   story: test_a_cluster_that_returns_from_an_outage_leaves_the_record_of_its_successor_alone
-  function: engine.plan._ownership:own_part
+  function: engine.plan.evidence.ownership:own_part
   old: not context.is_shared or
   new: True or
   provider: route53
 - rule: In a shared zone, adoption needs permission
   story: test_a_second_cluster_adopts_nothing_without_permission
-  function: engine.plan._adoptions:_shared_conflict
+  function: engine.plan.names.adoptions:_shared_conflict
   old: if not context.may_adopt or
   new: if False or
   provider: route53
 - rule: The tags of a shared zone stay
-  function: engine.plan.tags:work_on_tags
+  function: engine.plan.zone.tags:work_on_tags
   old: 'if observation.zone.is_shared:'
   new: 'if False:'
   provider: route53-shared
 - rule: The tags are read before a zone is deleted
   story: test_a_zone_stays_that_got_its_tag_while_its_deletion_waited
-  function: engine.apply:_delete
+  function: engine.apply.applier:_delete
   old: if await is_shared_now(
   new: if False and await is_shared_now(
   provider: route53
@@ -571,37 +571,37 @@
 # Private zones
 - rule: Only stored VPCs are removed
   story: test_an_association_of_a_stranger_stays
-  function: engine.plan._networks:difference
+  function: engine.plan.zone.networks:difference
   old: map(Network.of, state.networks)
   new: zone.networks
   provider: route53
 - rule: New VPCs are added first
   story: test_a_vpc_stays_while_its_replacement_is_refused
-  function: engine.plan._networks:difference
+  function: engine.plan.zone.networks:difference
   old: '[] if additions or missing else '
   new: '[] if False else '
   provider: route53
 - rule: An authorized VPC is not added yet
   story: test_a_vpc_stays_until_the_other_account_has_associated_its_replacement
-  function: engine.plan._networks:difference
+  function: engine.plan.zone.networks:difference
   old: ' or missing else'
   new: ' else'
   provider: route53
 - rule: A VPC is stored before it is added
   seed: 4
-  function: engine.plan._networks:with_intent
+  function: engine.plan.zone.networks:with_intent
   old: if action in (
   new: if False and action in (
   provider: route53-private
 - rule: A shared zone keeps its VPCs
   story: test_a_shared_zone_keeps_a_vpc_that_the_class_drops
-  function: engine.plan._networks:work_on_networks
+  function: engine.plan.zone.networks:work_on_networks
   old: 'if is_shared(snapshot, observation.zone):'
   new: 'if False:'
   provider: route53
 - rule: A VPC is remembered while its call may arrive
   story: test_an_association_that_arrives_after_the_class_has_dropped_its_vpc_is_undone
-  function: engine.plan._networks:work_on_networks
+  function: engine.plan.zone.networks:work_on_networks
   old: ' and sight.unanswered_until is None'
   new: ''
   provider: route53
@@ -649,7 +649,7 @@
   provider: route53
 - rule: A deleted child's tags are read for the word on sharing
   story: test_a_child_that_was_just_shared_keeps_its_delegation
-  function: engine._zone_calls:see_sharing
+  function: engine.observe.zone:see_sharing
   old: if is_new and
   new: if False and
   provider: route53
@@ -660,7 +660,7 @@
   new: return False and
   provider: route53-delegation
 - rule: The change of an earlier RecordSet of the same name is no mark
-  function: engine.plan.stored_changes:_is_of_another
+  function: engine.plan.evidence.stored_changes:_is_of_another
   old: item.generation == 1
   new: 'False'
   provider: route53
@@ -672,7 +672,7 @@
   provider: rfc2136
   story: test_a_late_finalizer_leaves_no_orphan
 - rule: An adoption reads a name that another item still seems to own
-  function: engine.stale_reads:_meets_records
+  function: engine.observe.stale_reads:_meets_records
   old: "owned:\n        return item.adopts"
   new: "owned:\n        return False"
   provider: rfc2136
@@ -693,13 +693,13 @@
 # The bridge
 - rule: Two lists come before a write
   story: test_one_short_list_does_not_hide_a_strangers_record
-  function: engine._two_lists:TwoLists.before_write
+  function: engine.memory.two_lists:TwoLists.before_write
   old: recent is not None and not _lacks(found, recent, names)
   new: 'True'
   provider: bridge
 - rule: An absence needs two lists
   story: test_one_short_list_does_not_complete_an_ignored_deletion
-  function: engine._two_lists:TwoLists.look_up
+  function: engine.memory.two_lists:TwoLists.look_up
   old: names, shows_creations
   new: names, bool
   provider: bridge
@@ -717,73 +717,73 @@
   provider: bridge
 - rule: An ignored change proves nothing
   story: test_a_deletion_that_is_ignored_for_long_is_not_complete
-  function: engine.plan.stored_changes:read_changes
+  function: engine.plan.evidence.stored_changes:read_changes
   old: = digest, True
   new: = digest, False
   provider: bridge
 - rule: A failed batch may be applied
   story: test_a_creation_with_a_500_and_a_raised_ttl_is_ours
-  function: engine.submission:Submission._bulk_failed
+  function: engine.apply.submission:Submission._bulk_failed
   old: self.partly.extend(batch)
   new: pass
   provider: bridge
 - rule: A record set with an adjusted TTL is ours
   story: test_a_creation_with_a_500_and_a_raised_ttl_is_ours
-  function: engine.plan._ownership:own_part
+  function: engine.plan.evidence.ownership:own_part
   old: or _is_altered(item, observed, context)
   new: ''
   provider: bridge
 - rule: The rest of a deleted record set is ours
   story: test_a_deletion_that_broke_off_is_finished
-  function: engine.plan._fingerprints:_of_item
+  function: engine.plan.evidence.fingerprints:_of_item
   old: alters(dialect) and not
   new: False and not
   provider: bridge
 - rule: A predecessor's content with an adjusted TTL is ours
   story: test_a_successor_that_writes_the_old_content_again_owns_it
-  function: engine.plan._ownership:_is_not_taken_over
+  function: engine.plan.evidence.ownership:_is_not_taken_over
   old: if fingerprints.alters(context.dialect)
   new: if False
   provider: bridge
 - rule: An edit of an adjusted TTL is sent
   story: test_an_edit_of_a_raised_ttl_is_sent
-  function: engine.plan.names:is_as_desired
+  function: engine.plan.evidence.context:is_as_desired
   old: mark.ttl == ttl
   new: 'True'
   provider: bridge
 - rule: An instance uses only its own identities
   story: test_another_instance_publishes_nothing_and_reports_no_edit_as_programmed
-  function: engine.plan.acceptance:_identity_resolves
+  function: engine.plan.zone.acceptance:_identity_resolves
   old: if snapshot.unserved
   new: if False
   provider: bridge
 - rule: An edit in a refused Zone is not Programmed
   story: test_another_instance_publishes_nothing_and_reports_no_edit_as_programmed
-  function: engine.plan.unmanaged:not_accepted
+  function: engine.plan.zone.unmanaged:not_accepted
   old: uncompared(outcomes.while_unaccepted(item))
   new: item.facts.programmed
   provider: bridge
 - rule: The refusal of another instance is no result
   story: test_an_adoption_reads_its_name_although_another_instance_has_refused_it_first
-  function: engine.stale_reads:_is_new
+  function: engine.observe.stale_reads:_is_new
   old: said is None or said.generation != item.generation
   new: item.facts.observed_generation != item.generation
   provider: bridge
 - rule: A change that seems altered is kept while reads can lag
   story: test_an_unanswered_deletion_of_what_lagging_reads_showed_leaves_no_record_behind
-  function: engine.plan.stored_changes:read_changes
+  function: engine.plan.evidence.stored_changes:read_changes
   old: if is_missing and _may_show_up
   new: if is_missing and not _seems_altered(item, snapshot, observation) and _may_show_up
   provider: rfc2136
 - rule: An unanswered deletion of replaced content ends no proof
   story: test_an_unanswered_deletion_of_what_lagging_reads_showed_leaves_no_record_behind
-  function: engine.plan._fingerprints:replace_the_same
+  function: engine.plan.evidence.fingerprints:replace_the_same
   old: one & other
   new: ()
   provider: rfc2136
 - rule: A deletion waits for a creation that lists may still show
   story: test_the_bridge_takes_lagging_lists_for_an_ignored_write_but_leaves_no_record_behind
-  function: engine.plan.stored_changes:_is_ignored
+  function: engine.plan.evidence.stored_changes:_is_ignored
   old: if item.leaving and
   new: if False and
   provider: bridge
@@ -795,7 +795,7 @@
   provider: bridge
 - rule: An ignored change stays until a comparison
   story: test_a_write_that_counts_as_ignored_and_shows_up_later_is_ours_without_another_try
-  function: engine.plan.stored_changes:_may_show_up
+  function: engine.plan.evidence.stored_changes:_may_show_up
   old: is_unread or
   new: ''
   provider: bridge
@@ -814,13 +814,13 @@
   provider: cloudflare
 - rule: Another account is noticed
   seed: 4
-  function: engine.plan.acceptance:_account_is_the_same
+  function: engine.plan.zone.acceptance:_account_is_the_same
   old: snapshot.state.account == own_account(snapshot)
   new: 'True'
   provider: route53-unseen
 - rule: Another account ends Programmed
   seed: 2
-  function: engine.plan.unmanaged:uncompared
+  function: engine.plan.zone.unmanaged:uncompared
   old: said.status != ConditionStatus.TRUE
   new: 'True'
   provider: route53-unseen
@@ -838,13 +838,13 @@
   provider: cloudflare
 - rule: A removed CRD deletes no zone
   story: test_an_empty_zone_outlives_the_crd_of_its_ledger
-  function: engine._removed_kinds:with_removals
+  function: engine.gather.removed_kinds:with_removals
   old: units.took(snapshot.unit.metadata)
   new: 'False'
   provider: cloudflare
 - rule: A removed CRD confirms no held deletion
   story: test_the_end_of_the_crd_of_zones_confirms_no_held_deletion
-  function: engine._removed_kinds:with_removals
+  function: engine.gather.removed_kinds:with_removals
   old: took_zone = zones
   new: took_zone = False and zones
   provider: cloudflare
@@ -864,7 +864,7 @@
   provider: route53
 - rule: A call without an answer is in the history
   story: test_a_call_without_an_answer_is_an_unconfirmed_entry
-  function: engine.submission:Submission._send
+  function: engine.apply.submission:Submission._send
   old: consequence(error).maybe_applied or
   new: ''
   provider: route53

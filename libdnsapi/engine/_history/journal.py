@@ -12,8 +12,8 @@ from typing import NamedTuple
 from libdnsapi.api.dns._zonehistory import GapReason, HistoryGap
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.engine._zone.model.state import HistoryStamp
 from libdnsapi.engine.adapter import RecordSet
-from libdnsapi.engine.zoneunit.state import HistoryStamp
 
 _NOTE_BYTES = 1000
 

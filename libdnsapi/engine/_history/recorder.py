@@ -11,14 +11,14 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine._history.journal import Found, Journal, Ledger, Note, Write, overflow
 from libdnsapi.engine._history.limits import BUFFER_BYTES, HistorySettings
 from libdnsapi.engine._history.writer import HistoryWriter
-from libdnsapi.engine.zoneunit.plan._differences import in_full
-from libdnsapi.engine.zoneunit.plan._written import Call, SetChange, cause_of, set_changes
-from libdnsapi.engine.zoneunit.plan.actions import Plan
-from libdnsapi.engine.zoneunit.plan.names import Affected
-from libdnsapi.engine.zoneunit.plan.sending import DRIFTED
-from libdnsapi.engine.zoneunit.snapshot import ZoneSnapshot
-from libdnsapi.engine.zoneunit.state import HistoryStamp
-from libdnsapi.engine.zoneunit.stores import BY_DOMAIN, Stores
+from libdnsapi.engine._zone.gather.stores import BY_DOMAIN, Stores
+from libdnsapi.engine._zone.model.actions import Plan
+from libdnsapi.engine._zone.model.changes import Affected
+from libdnsapi.engine._zone.model.descriptions import in_full
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import HistoryStamp
+from libdnsapi.engine._zone.plan.sending.choice import DRIFTED
+from libdnsapi.engine._zone.plan.sending.written import Call, SetChange, cause_of, set_changes
 from libdnsapi.runtime.clock import micro_time
 
 _INSTANT = timedelta(microseconds=1)

@@ -1,48 +1,6 @@
-"""A list of all record sets of a zone that is being read page by page.
+"""Released names."""
 
-Reading may need many calls. If the ledger changes, the list pauses and continues later. Names that we change in the
-meantime may have been read before the change, so they are read again at the end.
-"""
+from libdnsapi.engine._zone.memory.listing import RecordListing
+from libdnsapi.engine.records import Records, by_name
 
-from collections.abc import Hashable, Iterable
-from dataclasses import dataclass, field
-from itertools import groupby
-
-from libdnsapi.engine.adapter import Page, RecordSet
-
-Records = dict[str, tuple[RecordSet, ...]]
-
-
-@dataclass(slots=True)
-class RecordListing:
-    """The record sets read so far, by name, and where the next page starts.
-
-    `request` is the reconcile request that this list answers. `doubtful` are the names that already needed another read
-    when it began. `touched` are the names that we have changed since.
-    """
-
-    request: str = ""
-    doubtful: frozenset[str] = frozenset()
-    found: Records = field(default_factory=dict)
-    touched: set[str] = field(default_factory=set)
-    version: str = ""
-    """The zone's version when the list began."""
-    start: Hashable = None
-    complete: bool = False
-    whole: bool = True
-    """False if only the zone's new version caused this list. The service may then use what it has read before."""
-
-    def take(self, page: Page) -> None:
-        """Add the next page."""
-        for name, record_sets in by_name(page.record_sets):
-            self.found[name] = (*self.found.get(name, ()), *record_sets)
-        self.start, self.complete = page.next, page.next is None
-
-    def left_in_doubt(self, doubtful: Iterable[str]) -> set[str]:
-        """Return the names that still need another read after this complete list."""
-        return (set(doubtful) - self.doubtful) | self.touched
-
-
-def by_name(record_sets: Iterable[RecordSet]) -> list[tuple[str, tuple[RecordSet, ...]]]:
-    """Return the record sets grouped by name."""
-    return [(name, tuple(run)) for name, run in groupby(record_sets, key=lambda record_set: record_set.key.name)]
+__all__ = ["RecordListing", "Records", "by_name"]

@@ -1,100 +1,35 @@
-"""The caches of the zone controller and their indexes."""
+"""Released names."""
 
-import sys
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
-from datetime import datetime
-from typing import Any
+from libdnsapi.engine._zone.gather.stores import (
+    BY_CLASS,
+    BY_DELETING,
+    BY_DOMAIN,
+    BY_IDENTITY,
+    BY_NAMESPACE,
+    BY_PROVIDER_ZONE,
+    BY_UNIT,
+    DELETING,
+    SLICE_INDEXES,
+    UNIT_INDEXES,
+    Claim,
+    Claims,
+    Stores,
+    claim_of,
+)
 
-from libdnsapi.api.dns.provider import Provider
-from libdnsapi.api.dns.zoneclass import ZoneClass
-from libdnsapi.api.dns.zoneunit import ZoneUnit
-from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
-from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION, POLICY_ANNOTATION
-from libdnsapi.api.meta import Namespace, ObjectKey, PartialObject
-from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
-from libdnsapi.engine.zoneunit._domains_below import BY_ANCESTOR, domains_above
-from libdnsapi.runtime.indexer import Indexers
-from libdnsapi.runtime.store import Store
-from libdnsapi.runtime.summary_store import SummaryStore
-
-BY_UNIT = "unit"
-BY_CLASS = "class"
-BY_PROVIDER_ZONE = "provider-zone"
-BY_DOMAIN = "domain"
-BY_NAMESPACE = "namespace"
-BY_DELETING = "deleting"
-BY_IDENTITY = "identity"
-_LONGEST_SOURCE = 350
-"""Enough for kind, namespace and name. A tenant can write anything into the annotation."""
-
-DELETING = "true"
-"""The value in the index BY_DELETING forevery unit that is being deleted. Other units are not in that index."""
-
-
-def _zone_of(unit: ZoneUnit) -> Iterable[str]:
-    state = (unit.status.provider.state if unit.status.provider else None) or {}
-    zone_id = state.get("hostedZoneID")
-    return (zone_id,) if isinstance(zone_id, str) and zone_id else ()
-
-
-UNIT_INDEXES: Indexers[ZoneUnit] = {
-    BY_CLASS: lambda unit: (str(unit.spec.zone.zone_class_ref.key),),
-    BY_PROVIDER_ZONE: _zone_of,
-    BY_ANCESTOR: domains_above,
-    BY_DOMAIN: lambda unit: (unit.spec.zone.domain_name,),
-    BY_NAMESPACE: lambda unit: (unit.metadata.namespace,),
-    BY_DELETING: lambda unit: (DELETING,) if unit.metadata.deleting else (),
-}
-SLICE_INDEXES: Indexers[ZoneUnitSlice] = {BY_UNIT: lambda held: (str(held.unit_key),)}
-
-
-@dataclass(frozen=True, slots=True)
-class Claim:
-    """The cached part of a Zone or RecordSet: its uid for Events, and whether it is being deleted."""
-
-    uid: str
-    leaving: bool
-    retains: bool = False
-    """True if its record does not simply go with it: core keeps it, or waits for a valid deletion policy."""
-    source: str = ""
-    """The pipeline that made it, for the history."""
-    life: tuple[datetime | None, datetime | None] | None = field(default=None, compare=False, kw_only=True)
-    """If it is being deleted: when it was created, and when deleted."""
-
-
-def claim_of(key: ObjectKey, found: PartialObject) -> Claim:
-    """Return the part of an object's metadata that is cached."""
-    del key
-    metadata = found.metadata
-    retains = metadata.annotations.get(DELETION_POLICY_ANNOTATION, "Delete") != "Delete"
-    retains |= POLICY_ANNOTATION in metadata.annotations
-    source = metadata.annotations.get(PIPELINE_ANNOTATION, "")[:_LONGEST_SOURCE]
-    life = (metadata.creation_timestamp, metadata.deletion_timestamp) if metadata.deleting else None
-    return Claim(metadata.uid, metadata.deleting, retains, sys.intern(source), life=life)
-
-
-Claims = SummaryStore[PartialObject, Claim]
-
-
-@dataclass(frozen=True, slots=True)
-class Stores:
-    """One cache for each kind. Zones and RecordSets are cached as a small part of their metadata.
-
-    `units` and `slices` need UNIT_INDEXES and SLICE_INDEXES. `classes` needs the index BY_IDENTITY.
-    """
-
-    units: Store[ZoneUnit]
-    slices: Store[ZoneUnitSlice]
-    classes: Store[ZoneClass]
-    identities: Store[Any]
-    """The identities of this provider's kind."""
-    namespaces: Store[Namespace]
-    providers: Store[Provider]
-    zones: Claims
-    record_sets: Claims
-
-    def namespace_labels(self, name: str) -> Mapping[str, str]:
-        """Return the labels of a namespace. Empty if the namespace is not known."""
-        namespace = self.namespaces.get(ObjectKey("", name))
-        return namespace.metadata.labels if namespace is not None else {}
+__all__ = [
+    "BY_CLASS",
+    "BY_DELETING",
+    "BY_DOMAIN",
+    "BY_IDENTITY",
+    "BY_NAMESPACE",
+    "BY_PROVIDER_ZONE",
+    "BY_UNIT",
+    "DELETING",
+    "SLICE_INDEXES",
+    "UNIT_INDEXES",
+    "Claim",
+    "Claims",
+    "Stores",
+    "claim_of",
+]

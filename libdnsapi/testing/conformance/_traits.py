@@ -10,9 +10,9 @@ from uuid import uuid4
 import pytest
 
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine._zone.model.record_sets import fits
 from libdnsapi.engine.adapter import Guard, NameChange, Priority, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.zoneunit.plan.batches import fits
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
 from libdnsapi.testing.conformance.strangers import THEIRS
 from libdnsapi.testing.items import a, cname

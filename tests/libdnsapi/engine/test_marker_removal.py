@@ -10,9 +10,9 @@ import pytest
 from libdnsapi.api.dns._marker_report import MAX_UNMANAGED
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine._zone.plan.markers import removal
 from libdnsapi.engine.adapter import Guard, NameChange, RecordKey, RecordSet, Traits
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
-from libdnsapi.engine.zoneunit.plan import _marker_removal
 from libdnsapi.testing.conformance import TestedZone
 from libdnsapi.testing.conformance._markers import OURS, REQUEST, THEIRS, texts
 from libdnsapi.testing.interceptor import nothing
@@ -131,7 +131,7 @@ async def test_only_a_complete_list_causes_a_look_at_the_whole_zone(
     await world.pass_time(timedelta(minutes=15))
     assert [request.verb for request in world.kubernetes.requests] == []
 
-    monkeypatch.delattr(_marker_removal, "survey")
+    monkeypatch.delattr(removal, "survey")
     await world.set_items(a("www"))
     await world.run()
     world.check_programmed(a("www"))

@@ -3,8 +3,8 @@
 import pytest
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine.zoneunit.notices import outside_bulks
-from libdnsapi.engine.zoneunit.plan.actions import Notice
+from libdnsapi.engine._zone.apply.notices import outside_bulks
+from libdnsapi.engine._zone.model.actions import Notice
 
 
 def notices(namespace: str, count: int, *, progress: bool = True) -> list[Notice]:

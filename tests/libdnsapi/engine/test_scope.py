@@ -6,7 +6,7 @@ import pytest
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.engine._scope import scope_of
-from libdnsapi.engine.zoneunit.inuse import InUseReconciler, Used, UseKeeper, UseKey
+from libdnsapi.engine._zone.apply.inuse import InUseReconciler, Used, UseKeeper, UseKey
 from libdnsapi.testing.items import CLASS
 from libdnsapi.testing.world import IDENTITY
 from tests.libdnsapi.engine.bridged.world import bridged

@@ -12,10 +12,10 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.meta import NAMESPACES, JsonObject, Namespace, ObjectKey, PartialObject, ResourceType
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES, Route53Identity
+from libdnsapi.engine._zone.gather.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, claim_of
 from libdnsapi.engine.unit_watches import UnitCaches, UnitMappers
 from libdnsapi.engine.use_watches import UseMappers
 from libdnsapi.engine.watches import IDENTITY_INDEXES, ZONE_CLASS_INDEXES, SharedCaches
-from libdnsapi.engine.zoneunit.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, claim_of
 from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.libdnsapi.engine.zoneclass.builders import provider, zone_class
@@ -24,7 +24,7 @@ from tests.route53_controller.identity.builders import identity
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from libdnsapi.engine.zoneunit.inuse import UseKey
+    from libdnsapi.engine._zone.apply.inuse import UseKey
 
 UNIT, OTHER = ObjectKey("team", "example-com"), ObjectKey("team", "example-org")
 LEAVING = "2026-01-01T00:00:00Z"

@@ -1,170 +1,33 @@
-"""The parts of a plan: a status to write, actions at the provider, Events to emit, and when to plan again."""
+"""Released names."""
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
-from datetime import datetime, timedelta
-from typing import Literal
+from libdnsapi.engine._zone.model.actions import (
+    Action,
+    ChangeNetwork,
+    ChangeTags,
+    CreateProviderZone,
+    DeleteProviderZone,
+    Notice,
+    Plan,
+    ReadAgain,
+    Release,
+    StatusPlan,
+    SubmitChanges,
+    Waiting,
+    ZoneOutcome,
+)
 
-from libdnsapi.api.dns._child_report import ChildReport
-from libdnsapi.api.dns.notices import HeldDeletions
-from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.engine.adapter import Network, NetworkAction
-from libdnsapi.engine.zoneunit._marker_survey import MarkerSurvey
-from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
-from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome
-from libdnsapi.engine.zoneunit.snapshot import ConditionValue
-from libdnsapi.engine.zoneunit.state import UnitState
-
-
-@dataclass(frozen=True, slots=True)
-class CreateProviderZone:
-    """Create the zone. Its token is already stored. With a `network`, the zone is private."""
-
-    domain: str
-    reference: str
-    network: Network | None = None
-
-
-@dataclass(frozen=True, slots=True)
-class ChangeNetwork:
-    """Add or remove a network of the private zone. A network that is added is already stored."""
-
-    zone_id: str
-    action: NetworkAction
-    network: Network
-
-
-@dataclass(frozen=True, slots=True)
-class ChangeTags:
-    """Add and remove tags of the zone. Afterwards `tag_keys` are the keys that we own."""
-
-    zone_id: str
-    add: Mapping[str, str]
-    remove: tuple[str, ...]
-    tag_keys: tuple[str, ...]
-
-
-@dataclass(frozen=True, slots=True)
-class SubmitChanges:
-    """Send this batch. Its intent is already stored."""
-
-    zone_id: str
-    batch: tuple[ChangeGroup, ...]
-    managed: int
-    """The number of managed record sets, for the deletion guard."""
-
-
-@dataclass(frozen=True, slots=True)
-class Waiting:
-    """The next batch, to be sent if the account's budgets allow it. Small changes come first.
-
-    `changes` is the number of all waiting changes.
-    """
-
-    zone_id: str
-    batch: tuple[ChangeGroup, ...]
-    changes: int
-    few: int
-    """The number of waiting changes from namespaces with only a few. They can go before the rest."""
-    managed: int
-
-
-@dataclass(frozen=True, slots=True)
-class DeleteProviderZone:
-    """Delete the zone. It must be empty except for its own NS and SOA."""
-
-    zone_id: str
-
-
-@dataclass(frozen=True, slots=True)
-class Release:
-    """Remove our finalizers from the ledger: from the slices first, from the ZoneUnit last."""
-
-
-Action = CreateProviderZone | ChangeTags | ChangeNetwork | SubmitChanges | DeleteProviderZone | Release
-
-
-@dataclass(frozen=True, slots=True)
-class Notice:
-    """An Event about a Zone or RecordSet, identified by kind and key."""
-
-    kind: Literal["Zone", "RecordSet"]
-    key: ObjectKey
-    reason: str
-    note: str
-    action: str
-    type: Literal["Normal", "Warning"] = "Normal"
-    progress: bool = False
-    """True if it only reports the progress of a change."""
-
-
-@dataclass(frozen=True, slots=True)
-class ZoneOutcome:
-    """The new status of the zone. None leaves a part unchanged."""
-
-    accepted: ConditionValue
-    programmed: ConditionValue | None = None
-    name_servers: tuple[str, ...] | None = None
-    data: JsonObject | None = None
-    """The zone's public data."""
-    has_news: bool = False
-    """True if the message of `programmed` must be written even if the condition stays True.
-
-    It then names held deletions, or tells whether the provider can be read.
-    """
-    private: bool | None = None
-    shared: bool | None = field(default=None, kw_only=True)
-    children: tuple[ChildReport, ...] | None = field(default=None, kw_only=True)
-
-
-@dataclass(frozen=True, slots=True)
-class StatusPlan:
-    """The new status of the whole unit."""
-
-    state: UnitState
-    zone: ZoneOutcome
-    items: Mapping[ObjectKey, RecordOutcome]
-    aggregate: ConditionValue
-    held: HeldDeletions | None = None
-    """Deletions that wait for a confirmation, if this plan checked them."""
-    request: str | None = None
-    """The reconcile request that was answered. None: not known yet."""
-    in_bulk: frozenset[ObjectKey] = frozenset()
-    """Pending items that get no status yet (see `_pacing`)."""
-    markers: MarkerSurvey | None = None
-    """The answer to a request about markers, if this plan has one."""
-
-
-@dataclass(frozen=True, slots=True)
-class ReadAgain:
-    """Names to read again after a pause, because the last read may have shown old or wrong data."""
-
-    lagging: frozenset[str] = frozenset()
-    """Names that do not show an accepted change yet."""
-    pause: timedelta = timedelta()
-    absent: frozenset[str] = frozenset()
-    """Names that lack a record set that we did not delete. They are read after `unconfirmed_wait`."""
-
-
-@dataclass(frozen=True, slots=True)
-class Plan:
-    """What one round does."""
-
-    status: StatusPlan
-    actions: tuple[Action, ...] = ()
-    """The actions, in order."""
-    notices: tuple[Notice, ...] = ()
-    wake_at: datetime | None = None
-    """When to plan again if no event comes first."""
-    again: bool = False
-    """True if the state changed, so that another round must follow at once."""
-    waiting: Waiting | None = None
-    """The batch that may be sent now."""
-    open_names: frozenset[str] | None = None
-    """The owner names that are not settled. None: there was no decision about records."""
-    read_again: ReadAgain = ReadAgain()
-
-    @property
-    def writes_outside(self) -> bool:
-        """True if the plan writes to the provider. Finalizers must then be set first."""
-        return any(not isinstance(action, Release) for action in self.actions)
+__all__ = [
+    "Action",
+    "ChangeNetwork",
+    "ChangeTags",
+    "CreateProviderZone",
+    "DeleteProviderZone",
+    "Notice",
+    "Plan",
+    "ReadAgain",
+    "Release",
+    "StatusPlan",
+    "SubmitChanges",
+    "Waiting",
+    "ZoneOutcome",
+]

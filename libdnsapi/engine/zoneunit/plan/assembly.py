@@ -1,106 +1,23 @@
-"""Builds a plan from the zone's result, the unit's own condition and the changed items."""
+"""Released names."""
 
-from dataclasses import replace
-from datetime import datetime
+from libdnsapi.engine._zone.plan.zone.assembly import (
+    LASTING,
+    assemble,
+    is_unread_news,
+    with_held,
+    zone_fact,
+    zone_failed,
+    zone_programmed,
+    zone_unprogrammed,
+)
 
-from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
-from libdnsapi.api.dns.notices import HeldDeletions
-from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import UNREAD_PREFIX
-from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
-from libdnsapi.engine.failures import consequence, failure_message
-from libdnsapi.engine.zoneunit.plan import outcomes
-from libdnsapi.engine.zoneunit.plan.actions import Plan, StatusPlan, ZoneOutcome
-from libdnsapi.engine.zoneunit.plan.aggregate import aggregate
-from libdnsapi.engine.zoneunit.plan.unmanaged import keeps_programmed
-from libdnsapi.engine.zoneunit.plan.work import ZoneWork, is_shared, zone_condition
-from libdnsapi.engine.zoneunit.snapshot import ConditionValue, Observation, RetryAfter, ZoneSnapshot, earliest
-
-LASTING = 3
-"""A Zone that stays Programmed mentions so many failures in a row. Fewer are not worth a write."""
-
-
-def zone_fact(snapshot: ZoneSnapshot, verdict: Verdict) -> ConditionValue:
-    """Return a verdict about the zone as a condition at the Zone's generation."""
-    return ConditionValue(verdict.status, verdict.reason, verdict.message, snapshot.zone_generation)
-
-
-def zone_unprogrammed(snapshot: ZoneSnapshot, reason: Reason | str, message: str) -> ConditionValue:
-    """Return Programmed=False for the zone."""
-    return ConditionValue(ConditionStatus.FALSE, reason, message, snapshot.zone_generation)
-
-
-def zone_failed(snapshot: ZoneSnapshot, hold: RetryAfter) -> ConditionValue | None:
-    """Return the zone's Programmed condition after a failed call. None: it does not change."""
-    condition = zone_condition(snapshot, ConditionType.PROGRAMMED)
-    message = failure_message(hold.error)
-    if condition is None or not keeps_programmed(condition, hold, snapshot.zone_generation):
-        return zone_unprogrammed(snapshot, consequence(hold.error).reason, message)
-    return condition._replace(message=f"{UNREAD_PREFIX} {message}") if hold.failures >= LASTING else None
-
-
-def is_unread_news(snapshot: ZoneSnapshot, new: ConditionValue | None) -> bool:
-    """Return True if the zone's message must be written because reads begin to fail, fail otherwise, or work again."""
-    old = zone_condition(snapshot, ConditionType.PROGRAMMED)
-    if old is None or new is None or old.message.startswith(new.message):
-        return False
-    return any(each.message.startswith(UNREAD_PREFIX) for each in (old, new))
-
-
-def zone_programmed(snapshot: ZoneSnapshot, zone: ProviderZone) -> ConditionValue:
-    """Return Programmed=True for the zone."""
-    message = f"{snapshot.dialect.words.zone.capitalize()} {zone.id} serves {snapshot.unit.spec.zone.domain_name}."
-    return ConditionValue(ConditionStatus.TRUE, Reason.PROGRAMMED, message, snapshot.zone_generation)
-
-
-def with_held(said: ConditionValue, held: HeldDeletions | None) -> ConditionValue:
-    """Return the zone's Programmed condition with a message about held deletions, if there are any."""
-    return said if held is None else said._replace(message=f"{said.message} {outcomes.held_message(held)}".lstrip())
-
-
-def assemble(
-    snapshot: ZoneSnapshot, observation: Observation, zone: ZoneOutcome, work: ZoneWork, *, again: bool = False
-) -> Plan:
-    """Return the plan: the changed outcomes, the unit's own condition, and when to plan again."""
-    news = {
-        key: result
-        for key, result in work.items.items()
-        if key in snapshot.items and not outcomes.says_nothing_new(snapshot.items[key], result)
-    }
-    zone = replace(zone, private=_is_private(snapshot, work), shared=_is_shared(snapshot, observation))
-    programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
-    total = aggregate(zone, programmed, snapshot.unsteady(news), news, snapshot.unit.metadata.generation, work.in_bulk)
-    return Plan(
-        status=StatusPlan(work.state, zone, news, total, work.held, observation.request, work.in_bulk, work.markers),
-        actions=tuple(work.actions),
-        notices=tuple(work.notices),
-        wake_at=earliest(work.wake_at, _parameters_at(snapshot), *_holds(observation), observation.next_read),
-        again=again,
-        waiting=work.waiting,
-        open_names=work.open_names,
-        read_again=work.read_again,
-    )
-
-
-def _is_private(snapshot: ZoneSnapshot, work: ZoneWork) -> bool | None:
-    """Return True if the unit's zone is private. Until the zone exists, use the class. None if unknown."""
-    if work.state.zone_id:
-        return work.state.private
-    return snapshot.wants_private if isinstance(snapshot.parameters, ZonePolicy) else None
-
-
-def _is_shared(snapshot: ZoneSnapshot, observation: Observation) -> bool | None:
-    """Return True if other clusters use the unit's zone. None until its tags are read."""
-    sight = observation.zone
-    if sight.missing:
-        return False
-    return is_shared(snapshot, sight) or (None if sight.tags is None else False)
-
-
-def _parameters_at(snapshot: ZoneSnapshot) -> datetime | None:
-    return snapshot.now + snapshot.settings.later_first if snapshot.parameters_retry else None
-
-
-def _holds(observation: Observation) -> list[datetime]:
-    holds = (observation.reading, observation.writing, observation.tagging)
-    return [hold.until for hold in holds if hold is not None]
+__all__ = [
+    "LASTING",
+    "assemble",
+    "is_unread_news",
+    "with_held",
+    "zone_fact",
+    "zone_failed",
+    "zone_programmed",
+    "zone_unprogrammed",
+]

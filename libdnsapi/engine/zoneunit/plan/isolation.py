@@ -1,179 +1,29 @@
-"""Finds the wrong record sets in a refused batch, so that the rest can be sent again.
+"""Released names."""
 
-If the provider does not name them, the batch is split into halves.
-"""
+from libdnsapi.engine._zone.model.descriptions import refused
+from libdnsapi.engine._zone.plan.sending.isolation import (
+    MESSAGE_LIMIT,
+    Batch,
+    Isolation,
+    Offence,
+    Slot,
+    all_wait,
+    denied,
+    give_up,
+    is_denied,
+    isolate,
+)
 
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
-
-from libdnsapi.api.reasons import Reason
-from libdnsapi.dns._record_set_key import RecordSetKey
-from libdnsapi.engine.adapter import Dialect
-from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
-from libdnsapi.engine.failures import consequence, failure_message
-from libdnsapi.engine.zoneunit.plan.batches import targets_of
-from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
-
-MESSAGE_LIMIT = 512
-Batch = Sequence[ChangeGroup]
-Slot = tuple[str, tuple[RecordSetKey, ...]]
-"""Identifies one part of a batch by its name and record types."""
-
-
-@dataclass(frozen=True, slots=True)
-class Offence:
-    """One refused group, and the provider's reason. `culprits` are the record sets that it names, if it does."""
-
-    group: ChangeGroup
-    cause: Cause
-    reason: Reason
-    message: str
-    culprits: frozenset[RecordSetKey] = frozenset()
-
-
-@dataclass(frozen=True, slots=True)
-class Isolation:
-    """What to do with a refused batch: remove `offences`, then send `batches`."""
-
-    offences: tuple[Offence, ...]
-    batches: tuple[tuple[ChangeGroup, ...], ...]
-
-
-def isolate(batch: Batch, refusals: Sequence[Refusal], dialect: Dialect) -> Isolation:
-    """Return the groups that the refusals name. If they name none, return the halves of the batch.
-
-    Independent record sets of one name are separate parts, so a wrong record does not delay the others at its name.
-    """
-    parts = _parts(batch)
-    at_name: dict[str, list[ChangeGroup]] = {}
-    for part in parts:
-        at_name.setdefault(part.name, []).append(part)
-    about: dict[Slot, list[Refusal]] = {}
-    for refusal in refusals:
-        there = at_name.get(refusal.name, [])
-        for part in _meant(refusal, there):
-            about.setdefault(_slot(part), []).append(refusal)
-    offences = {
-        _slot(part): _offence(part, _distinct(about[_slot(part)]), dialect) for part in parts if _slot(part) in about
-    }
-    if offences:
-        rest = tuple(part for part in parts if _slot(part) not in offences)
-        return Isolation(tuple(offences.values()), (rest,) if rest else ())
-    if len(parts) == 1:
-        return Isolation((_offence(parts[0], refusals, dialect),), ())
-    return Isolation((), _halves(parts, dialect))
-
-
-def _meant(refusal: Refusal, there: Batch) -> Batch:
-    """Return the parts of a name that a refusal is about.
-
-    None if it may be any member: splitting the batch finds out.
-    """
-    of_type = [part for part in there if refusal.type in part.types]
-    if named := [part for part in of_type if _named(refusal) in part.set_keys]:
-        return named
-    candidates = of_type or there
-    is_open = len(candidates) > 1 and any(key.set_identifier for part in candidates for key in part.set_keys)
-    return () if is_open else candidates
-
-
-def _named(refusal: Refusal) -> RecordSetKey:
-    return RecordSetKey(refusal.type, refusal.set_identifier)
-
-
-def _distinct(refusals: Iterable[Refusal]) -> list[Refusal]:
-    """Return the first refusal about each record set."""
-    first: dict[RecordSetKey, Refusal] = {}
-    for refusal in refusals:
-        first.setdefault(_named(refusal), refusal)
-    return list(first.values())
-
-
-def give_up(batch: Batch, refusals: Sequence[Refusal], dialect: Dialect) -> Isolation:
-    """Return what to do when the search would need too many calls.
-
-    All groups wait, except those that a full zone can still accept.
-    """
-    split = _by_growth(_parts(batch), dialect)
-    return Isolation((), split) if split else all_wait(batch, refusals, dialect)
-
-
-def all_wait(batch: Batch, refusals: Sequence[Refusal], dialect: Dialect) -> Isolation:
-    """Return the whole batch as refused, without a proven cause.
-
-    A message about one particular record set is not shown for the others.
-    """
-    general = next((refusal.message for refusal in refusals if not refusal.name and not refusal.about_one), "")
-    message = f"{refused(dialect)} among others{f': {general}' if general else ''}"[:MESSAGE_LIMIT]
-    reason = _reason(refusals[:1])
-    return Isolation(tuple(Offence(part, Cause.UNPROVEN, reason, message) for part in _parts(batch)), ())
-
-
-def refused(dialect: Dialect) -> str:
-    """Return the beginning of a message about a refusal."""
-    return f"{dialect.words.subject} refused this record set"
-
-
-def is_denied(error: ServiceError) -> bool:
-    """Return True if the provider denies this request but knows the caller.
-
-    A policy may deny some names, types or actions.
-    """
-    return error.failure is Failure.ACCESS_DENIED and error.forbidden
-
-
-def denied(isolation: Isolation, error: ServiceError) -> Isolation:
-    """Return the isolation with the reason that the credentials do not allow these changes."""
-    reason, message = consequence(error).reason, failure_message(error)
-
-    def told(each: Offence) -> Offence:
-        cause = Cause.UNPROVEN if each.cause is Cause.UNPROVEN else Cause.DENIED
-        return replace(each, cause=cause, reason=reason, message=message)
-
-    return Isolation(tuple(map(told, isolation.offences)), isolation.batches)
-
-
-def _offence(part: ChangeGroup, refusals: Sequence[Refusal], dialect: Dialect) -> Offence:
-    causes = {refusal.cause for refusal in refusals}
-    by_rank = Cause.UNDONE, Cause.STALE, Cause.MALFORMED, Cause.DENIED
-    cause = next((cause for cause in by_rank if cause in causes), Cause.OTHER)
-    reasons = "; ".join(refusal.message for refusal in refusals) or "it gave no reason"
-    new = {record_set.key.set_key for record_set in part.after}
-    culprits = frozenset(new.intersection(map(_named, refusals)))
-    if cause is Cause.MALFORMED and len(new) > 1 and not culprits:
-        cause = Cause.OTHER  # only an edit ends that refusal, and one of these record sets needs none
-    return Offence(part, cause, _reason(refusals), f"{refused(dialect)}: {reasons}"[:MESSAGE_LIMIT], culprits)
-
-
-def _reason(refusals: Iterable[Refusal]) -> Reason:
-    conflict = any(refusal.conflict for refusal in refusals)
-    return Reason.PROVIDER_CONFLICT if conflict else Reason.PROVIDER_INVALID_REQUEST
-
-
-def _parts(batch: Batch) -> tuple[ChangeGroup, ...]:
-    return tuple(part for group in batch for part in group.parts)
-
-
-def _slot(part: ChangeGroup) -> Slot:
-    return part.name, part.set_keys
-
-
-def _halves(parts: Batch, dialect: Dialect) -> tuple[tuple[ChangeGroup, ...], ...]:
-    middle = len(parts) // 2
-    return _by_growth(parts, dialect) or (tuple(parts[:middle]), tuple(parts[middle:]))
-
-
-def _by_growth(parts: Batch, dialect: Dialect) -> tuple[tuple[ChangeGroup, ...], ...]:
-    """Split the changes in two: those that a full zone can accept, then those that add records. Empty if all are alike.
-
-    A record set that refers to a new one stays with it.
-    """
-    growing: dict[Slot, ChangeGroup] = {}
-    names: set[str] = set()
-    for part in parts:
-        if len(part.after) > len(part.before) or not names.isdisjoint(targets_of(part, dialect)):
-            growing[_slot(part)] = part
-            names.add(part.name)
-    if not growing or len(growing) == len(parts):
-        return ()
-    return tuple(part for part in parts if _slot(part) not in growing), tuple(growing.values())
+__all__ = [
+    "MESSAGE_LIMIT",
+    "Batch",
+    "Isolation",
+    "Offence",
+    "Slot",
+    "all_wait",
+    "denied",
+    "give_up",
+    "is_denied",
+    "isolate",
+    "refused",
+]

@@ -7,11 +7,11 @@ from structlog.testing import capture_logs
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.plan.sending.written import event_sentences, set_changes
 from libdnsapi.engine.adapter import Guard, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.zoneunit.plan._written import event_sentences, set_changes
-from libdnsapi.engine.zoneunit.plan.names import Affected, ChangeGroup
-from libdnsapi.engine.zoneunit.snapshot import Item
 from libdnsapi.testing.items import a, cname, leaving, ns, txt, unit_document
 from tests.libdnsapi.engine.history.world import HistoryWorld
 

@@ -8,8 +8,8 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine._history.limits import HistorySettings
 from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine._history.writer import ALL, HistoryWriter
+from libdnsapi.engine._zone.reconciler import Dependencies, ZoneUnitReconciler
 from libdnsapi.engine.adapter import Guard, Traits
-from libdnsapi.engine.zoneunit.reconciler import Dependencies, ZoneUnitReconciler
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.workqueue import WorkQueue
 from libdnsapi.testing.interceptor import Interceptor

@@ -5,10 +5,12 @@ from dataclasses import replace
 import pytest
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine.zoneunit import reconciler
-from libdnsapi.engine.zoneunit.plan import planner
-from libdnsapi.engine.zoneunit.plan.actions import Plan
-from libdnsapi.engine.zoneunit.snapshot import Item, Observation, ZoneSnapshot
+from libdnsapi.engine._zone import reconciler
+from libdnsapi.engine._zone.model.actions import Plan
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.plan import planner
 
 
 @pytest.fixture(autouse=True)

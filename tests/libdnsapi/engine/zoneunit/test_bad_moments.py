@@ -9,10 +9,10 @@ from prometheus_client import CollectorRegistry
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.engine._zone.metrics import ZoneMetrics
+from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine.adapter import Priority, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.zoneunit.metrics import ZoneMetrics
-from libdnsapi.engine.zoneunit.state import UnitState
 from libdnsapi.runtime.errors import UnavailableError
 from libdnsapi.testing.kubernetes import Fault
 from route53_controller.aws.api import ChangeInfo, RecordPage

@@ -7,8 +7,8 @@ import pytest
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine._pacing_limits import OVERDUE, SMALL
+from libdnsapi.engine._zone.observe.polling import pause_after
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.zoneunit.polling import pause_after
 from tests.libdnsapi.engine.zoneunit.test_sending import SLICE, with_slice
 from tests.libdnsapi.engine.zoneunit.world import SETTINGS, World, a, leaving
 

@@ -9,9 +9,9 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.api.names import ROUTE53_CONTROLLER, ROUTE53_IN_USE_FINALIZER
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES, ROUTE53_IDENTITY_KIND
+from libdnsapi.engine._zone.apply.inuse import InUseReconciler, Used, UseKeeper, UseKey
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.zoneunit.inuse import InUseReconciler, Used, UseKeeper, UseKey
 from libdnsapi.runtime.errors import ConflictError
 from route53_controller.main import NAMES
 from tests.libdnsapi.engine.zoneunit.world import CLASS, IDENTITY, UNIT, World, a, leaving

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.testing.items import ns
 from tests.libdnsapi.engine.zoneunit.world import DOMAIN, SETTINGS, World, a, item
 

@@ -5,9 +5,9 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.zoneunit.state import UnitState
 from libdnsapi.testing.items import ns
 from tests.libdnsapi.engine.zoneunit.test_killed import KilledError, killed_at
 from tests.libdnsapi.engine.zoneunit.world import World, a, cname, leaving

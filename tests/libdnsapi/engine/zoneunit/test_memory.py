@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi.engine.zoneunit import memory
+from libdnsapi.engine._zone.memory import zone as memory
 
 MUTATORS = {"add", "clear", "difference_update", "discard", "pop", "popitem", "remove", "setdefault", "update"}
 RETRY_STATES = {"reading", "writing", "tagging"}
@@ -44,6 +44,6 @@ def test_a_change_of_a_field_is_recognised(line: str) -> None:
 
 def test_no_other_file_changes_a_field() -> None:
     home = Path(memory.__file__)
-    found = {file.name: changed_fields(file.read_text()) for file in home.parents[1].rglob("*.py") if file != home}
+    found = {file.name: changed_fields(file.read_text()) for file in home.parents[2].rglob("*.py") if file != home}
 
     assert {name: fields for name, fields in found.items() if fields} == {}

@@ -4,8 +4,8 @@ import pytest
 from prometheus_client import CollectorRegistry
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.engine._zone.metrics import ZoneMetrics
 from libdnsapi.engine.adapter import RecordKey, RecordSet
-from libdnsapi.engine.zoneunit.metrics import ZoneMetrics
 from tests.libdnsapi.engine.zoneunit.world import UNIT, World, a, leaving
 
 ZONE = {"zone": str(UNIT)}

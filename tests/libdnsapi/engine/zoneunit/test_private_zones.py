@@ -8,9 +8,9 @@ import pytest
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.engine._zone.plan.zone.provider_zone import recreation_token
 from libdnsapi.engine.adapter import InvalidPayloadError, Network
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.zoneunit.plan.provider_zone import recreation_token
 from route53_controller.dialect import ROUTE53
 from tests.libdnsapi.engine.zoneunit.private import ALLOWED, ONE, THEIRS, TWO, WRONG, PrivateWorld
 from tests.libdnsapi.engine.zoneunit.world import DOMAIN, World, a, leaving, unit_document

@@ -8,8 +8,8 @@ import pytest
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
-from libdnsapi.engine.zoneunit.state import UnitState, item_hash
+from libdnsapi.engine._zone.model.state import UnitState, item_hash
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.errors import KubernetesError, UnavailableError
 from libdnsapi.testing.kubernetes import Fault
 from route53_controller.aws.api import ChangeInfo, RecordSetChange

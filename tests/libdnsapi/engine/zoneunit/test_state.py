@@ -7,10 +7,10 @@ import pytest
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine._zone.model.changes import Affected
+from libdnsapi.engine._zone.model.state import PendingChange, UnitState
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.zoneunit.plan.names import Affected
-from libdnsapi.engine.zoneunit.state import PendingChange, UnitState
 from route53_controller.aws import wire
 from route53_controller.aws.api import ChangeInfo, ChangeStatus
 from tests.libdnsapi.engine.zoneunit.plan.builders import NOW

@@ -7,8 +7,8 @@ import pytest
 
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.zoneunit.state import UnitState
 from tests.libdnsapi.engine.zoneunit.test_reading_gives_way import Journal
 from tests.libdnsapi.engine.zoneunit.test_sending import SLICE, with_slice
 from tests.libdnsapi.engine.zoneunit.world import UNIT, World, a, leaving

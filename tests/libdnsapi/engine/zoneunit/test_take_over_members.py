@@ -10,8 +10,8 @@ import pytest
 
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import SHARED_TAG
+from libdnsapi.engine._zone.model.state import name_hash
 from libdnsapi.engine.adapter import RecordSet
-from libdnsapi.engine.zoneunit.state import name_hash
 from libdnsapi.testing.conformance._markers import OURS, THEIRS, texts
 from route53_controller.aws.shapes import record_set
 from tests.libdnsapi.engine.zoneunit.strangers import zone_with

@@ -5,10 +5,10 @@ from dataclasses import replace
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import ROUTE53_CONTROLLER, ROUTE53_GROUP, ROUTE53_PROVIDER
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITY_KIND
+from libdnsapi.engine._zone.gather.stores import Stores
+from libdnsapi.engine._zone.metrics import ZoneMetrics
 from libdnsapi.engine.names import ControllerNames
-from libdnsapi.engine.zoneunit.metrics import ZoneMetrics
-from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
-from libdnsapi.engine.zoneunit.stores import Stores
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.testing import items
 from libdnsapi.testing.items import CLASS, DOMAIN, UNIT, a, cname, item, leaving, slice_document
 from libdnsapi.testing.world import ZoneWorld, new_stores

@@ -11,24 +11,20 @@ from datetime import datetime, timedelta
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ROUTE53_CONTROLLER, ROUTE53_PROVIDER
+from libdnsapi.engine._zone.model import outcomes
+from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, SubmitChanges, Waiting, ZoneOutcome
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.items import ConditionValue, Item, ItemFacts
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import Stage, UnitState
+from libdnsapi.engine._zone.model.work import ZoneWork
+from libdnsapi.engine._zone.observe.polling import pause_after
+from libdnsapi.engine._zone.plan.names.records import RecordPlan
+from libdnsapi.engine._zone.plan.sending.choice import allowance, send, submit
 from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.budget.account import Budgets
-from libdnsapi.engine.zoneunit.plan import outcomes
-from libdnsapi.engine.zoneunit.plan.actions import Plan, StatusPlan, SubmitChanges, Waiting, ZoneOutcome
-from libdnsapi.engine.zoneunit.plan.names import ChangeGroup
-from libdnsapi.engine.zoneunit.plan.records import RecordPlan
-from libdnsapi.engine.zoneunit.plan.sending import allowance, send, submit
-from libdnsapi.engine.zoneunit.plan.work import ZoneWork
-from libdnsapi.engine.zoneunit.polling import pause_after
-from libdnsapi.engine.zoneunit.snapshot import (
-    ConditionValue,
-    Item,
-    ItemFacts,
-    Observation,
-    ZoneSnapshot,
-    ZoneUnitSettings,
-)
-from libdnsapi.engine.zoneunit.state import Stage, UnitState
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.testing.clock import FakeClock
 from route53_controller.aws.metrics import AwsMetrics
 from route53_controller.dialect import ROUTE53

@@ -6,10 +6,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
+from libdnsapi.engine._zone.plan.sending.batches import first, in_order, pack
+from libdnsapi.engine._zone.plan.sending.isolation import all_wait, denied, give_up, is_denied
 from libdnsapi.engine.errors import Cause, Failure, ServiceError
-from libdnsapi.engine.zoneunit.plan.batches import first, in_order, pack
-from libdnsapi.engine.zoneunit.plan.isolation import all_wait, denied, give_up, is_denied
-from libdnsapi.engine.zoneunit.plan.names import Affected, ChangeGroup
 from route53_controller.aws.codes import split_messages
 from route53_controller.dialect import ROUTE53
 from tests.libdnsapi.engine.zoneunit.plan.builders import group, isolated, refusals

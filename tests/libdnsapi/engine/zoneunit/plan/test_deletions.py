@@ -7,9 +7,9 @@ import pytest
 
 from libdnsapi.api.names import ROUTE53_CONTROLLER, ROUTE53_PROVIDER
 from libdnsapi.engine._pacing_limits import HOLD_NOTICE_DELAY
-from libdnsapi.engine.zoneunit.plan import deletions
-from libdnsapi.engine.zoneunit.snapshot import ZoneUnitSettings
-from libdnsapi.engine.zoneunit.state import DeletionGuard
+from libdnsapi.engine._zone.model.state import DeletionGuard
+from libdnsapi.engine._zone.plan.sending import deletions
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from tests.libdnsapi.engine.zoneunit.plan.builders import NOW, group
 
 SETTINGS = replace(ZoneUnitSettings(ROUTE53_CONTROLLER, ROUTE53_PROVIDER), max_delete_count=2, max_delete_percent=50)

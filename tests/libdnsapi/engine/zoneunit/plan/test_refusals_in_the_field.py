@@ -3,9 +3,9 @@
 import pytest
 
 from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Cause
-from libdnsapi.engine.zoneunit.plan.names import Affected, ChangeGroup
 from route53_controller.aws.api import AliasRecord
 from route53_controller.aws.codes import split_messages
 from tests.libdnsapi.engine.zoneunit.plan.builders import isolated

@@ -4,10 +4,11 @@ import pytest
 
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.items import Item, Mark
+from libdnsapi.engine._zone.model.ledger import item_facts, mark_state
+from libdnsapi.engine._zone.model.record_sets import in_place_of, same_set
 from libdnsapi.engine.adapter import RecordKey, RecordSet
-from libdnsapi.engine.zoneunit.ledger import item_facts, mark_state
-from libdnsapi.engine.zoneunit.plan.names import ChangeGroup, in_place_of, same_set
-from libdnsapi.engine.zoneunit.snapshot import Item, Mark
 
 NAME = "www.example.com"
 PLAIN, BLUE, GREEN = (RecordSet(RecordKey(NAME, "A", each), 60, ("192.0.2.1",)) for each in ("", "blue", "green"))

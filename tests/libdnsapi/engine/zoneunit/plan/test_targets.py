@@ -6,9 +6,9 @@ import pytest
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._targets import targets_of
+from libdnsapi.engine._zone.observe.referrers import Referrers
+from libdnsapi.engine._zone.plan.warnings.targets import TargetState, TargetZone, target_state
 from libdnsapi.engine.adapter import RecordKey, RecordSet
-from libdnsapi.engine.zoneunit._referrers import Referrers
-from libdnsapi.engine.zoneunit.plan._targets import TargetState, TargetZone, target_state
 
 HOST = "host.sub.example.com"
 (TARGET,) = targets_of("www", "CNAME", [HOST])

@@ -1,0 +1,24 @@
+"""Looks at aliases again when our own calls have deleted or created their targets."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.plan.evidence.aliases import aliases_to
+from libdnsapi.engine._zone.plan.sending.written import Call, set_changes
+from libdnsapi.engine.adapter import Dialect
+
+
+def follow_targets(
+    calls: Sequence[Call], items: Mapping[ObjectKey, Item], memory: ZoneMemory, dialect: Dialect
+) -> None:
+    """Read the aliases to deleted record sets again, and end the wait of refused aliases to new ones."""
+    changes = [(each, call) for call in calls for group in call.batch for each in set_changes(group)]
+    deleted = {each.key.name for each, _ in changes if each.new is None}
+    memory.names_in_doubt(item.name for item in aliases_to(deleted, items.values(), dialect))
+    created = {each.key.name for each, call in changes if each.old is None and call.confirmed}
+    waiting = [items[key] for key, each in memory.rejections.items() if each.retry_at is not None and key in items]
+    for item in aliases_to(created, waiting, dialect):
+        memory.item_refused(item.key, replace(memory.rejections[item.key], retry_at=calls[0].time))

@@ -1,0 +1,333 @@
+"""Carries out a plan: finalizers, status, then the actions in order, then their results in the state."""
+
+import asyncio
+from collections.abc import Iterable
+from contextlib import nullcontext
+from dataclasses import replace
+
+from libdnsapi.engine._history.recorder import HistoryRecorder
+from libdnsapi.engine._zone.apply.inuse import UseKeeper
+from libdnsapi.engine._zone.apply.live_checks import LiveChecks
+from libdnsapi.engine._zone.apply.notices import ClaimEvents, outside_bulks
+from libdnsapi.engine._zone.apply.submission import Submission
+from libdnsapi.engine._zone.apply.writes import LedgerWriter
+from libdnsapi.engine._zone.apply.zone_calls import change_network, is_shared_now
+from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.actions import (
+    Action,
+    ChangeNetwork,
+    ChangeTags,
+    CreateProviderZone,
+    DeleteProviderZone,
+    Notice,
+    Plan,
+    Release,
+    StatusPlan,
+    SubmitChanges,
+)
+from libdnsapi.engine._zone.model.marker_survey import is_marker
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import ANSWERED, PendingChange, PendingZoneChange, UnitState, named
+from libdnsapi.engine._zone.model.work import zone_notice
+from libdnsapi.engine._zone.plan.sending.pacing import answer_can_wait, status_can_wait
+from libdnsapi.engine.adapter import Service
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.runtime.backoff import Random
+from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.errors import KubernetesError, TooLargeError
+
+
+class Applier:
+    """Carries out the plans of one controller."""
+
+    def __init__(  # noqa: PLR0913 — the history is optional, by keyword
+        self,
+        writer: LedgerWriter,
+        live_checks: LiveChecks,
+        keeper: UseKeeper,
+        board: ClaimEvents,
+        clock: Clock,
+        random: Random,
+        *,
+        history: HistoryRecorder | None = None,
+    ) -> None:
+        """Store the dependencies."""
+        self._writer = writer
+        self._live_checks = live_checks
+        self._keeper = keeper
+        self._board = board
+        self._clock = clock
+        self._random = random
+        self._history = history
+
+    async def apply(self, snapshot: ZoneSnapshot, plan: Plan, memory: ZoneMemory, service: Service | None) -> bool:
+        """Carry out one plan. Return True if something was done, because then another round is due.
+
+        If the live ledger no longer matches the plan, nothing is done, and the next round plans with the new data. A
+        failed provider call is stored in `memory` and not raised. Raises KubernetesError if the ledger cannot be
+        written; in that case nothing was sent without a stored intent.
+        """
+        if self._history is not None and not snapshot.unserved:
+            self._history.planned(snapshot, plan)
+        if not await self._live_checks.stand(snapshot, plan, memory):
+            return True
+        await self._hold(snapshot, plan)
+        batch = next((action for action in plan.actions if isinstance(action, SubmitChanges)), None)
+        if service is not None and batch is not None:
+            wrote = await self._send(snapshot, plan, batch, memory, service)
+        else:
+            wrote = await self._write_and_act(snapshot, plan, memory, service)
+        await self._release_empty(snapshot)
+        released = any(isinstance(action, Release) for action in plan.actions)
+        return not released and (wrote or bool(plan.actions) or plan.again)
+
+    async def _write_and_act(
+        self, snapshot: ZoneSnapshot, plan: Plan, memory: ZoneMemory, service: Service | None
+    ) -> bool:
+        """Write the status, carry out the actions, emit Events, then store the results.
+
+        Return True if the status was written.
+        """
+        wrote = not status_can_wait(snapshot, plan) and await self._write_status(snapshot, plan)
+        memory.state_stored(plan.status.state, snapshot.items)
+        state, notices = await self._act(snapshot, plan, plan.status.state, memory, service)
+        self._post(snapshot, (*plan.notices, *notices))
+        if state != plan.status.state:
+            await self._writer.write_unit(snapshot, replace(plan.status, state=state))
+        return wrote
+
+    async def _write_status(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:
+        """Write changed statuses, slices first. Return True if anything was written.
+
+        The ZoneUnit's state may drop a finished change only after the slices show its result. If the ZoneUnit cannot be
+        written, the Events about the slices are emitted now, because the next round sees no difference.
+
+        A hold is stored first: after a crash, no RecordSet may say "held" while the guard has forgotten it.
+        """
+        if not set(plan.status.state.deletion_guard.held) <= set(snapshot.state.deletion_guard.held):
+            await self._writer.write_unit(snapshot, _beside(plan.status, plan.status.state, _over(snapshot, plan)))
+        wrote = await self._writer.write_slices(snapshot, plan.status)
+        try:
+            return await self._writer.write_unit(snapshot, plan.status) or wrote
+        except KubernetesError:
+            if wrote:
+                self._post(snapshot, plan.notices)
+            raise
+
+    async def _send(
+        self, snapshot: ZoneSnapshot, plan: Plan, batch: SubmitChanges, memory: ZoneMemory, service: Service
+    ) -> bool:
+        """Send a batch if the budgets still allow it. Otherwise do nothing, and the next round plans again."""
+        if not service.reserve(batch.zone_id, sum(len(group.record_sets) for group in batch.batch)):
+            return False
+        try:
+            await self._store_and_send(snapshot, plan, memory, service)
+        finally:
+            service.give_back(batch.zone_id)
+        return True
+
+    async def _store_and_send(self, snapshot: ZoneSnapshot, plan: Plan, memory: ZoneMemory, service: Service) -> None:
+        """Store the intent, then send the batch and write the slices at the same time.
+
+        Finished changes stay in the state until the slices show their results. If one half fails, its error is raised
+        after both have ended. Events are emitted before that, because the next round sees no difference in what was
+        written.
+        """
+        if self._history is not None:
+            plan = self._history.stamped(snapshot, plan)
+        over = _over(snapshot, plan)
+        with_intent = _beside(plan.status, plan.status.state, over)
+        try:
+            await self._writer.write_unit(snapshot, with_intent)
+        except TooLargeError:
+            error = ServiceError(Failure.LEDGER_FULL, "the ZoneUnit is too large to store the change")
+            memory.writing.note(error, snapshot.now, snapshot.settings)
+            return
+        memory.state_stored(with_intent.state, snapshot.items)
+        sent, written = await asyncio.gather(
+            self._act(snapshot, plan, plan.status.state, memory, service),
+            self._writer.write_slices(snapshot, plan.status),
+            return_exceptions=True,
+        )
+        self._post(snapshot, plan.notices)
+        if isinstance(sent, BaseException):
+            raise sent
+        state, notices = sent
+        self._post(snapshot, notices)
+        if isinstance(written, BaseException):
+            await self._store_answer(snapshot, with_intent, _beside(plan.status, state, over), memory)
+            raise written
+        if memory.unplanned and answer_can_wait(with_intent.state, state):
+            memory.answer_deferred(with_intent.state, state)
+        else:
+            await self._store_answer(snapshot, with_intent, replace(plan.status, state=state), memory)
+
+    async def _store_answer(
+        self, snapshot: ZoneSnapshot, with_intent: StatusPlan, answered: StatusPlan, memory: ZoneMemory
+    ) -> None:
+        """Store the provider's answer. If that fails, the next round has it from memory."""
+        try:
+            await self._writer.write_unit(snapshot, answered)
+        except KubernetesError:
+            memory.answer_deferred(with_intent.state, answered.state)
+            raise
+
+    def _post(self, snapshot: ZoneSnapshot, notices: Iterable[Notice]) -> None:
+        for notice in outside_bulks(notices):
+            self._board.post(notice, snapshot.zone_key)
+
+    async def _act(
+        self, snapshot: ZoneSnapshot, plan: Plan, state: UnitState, memory: ZoneMemory, service: Service | None
+    ) -> tuple[UnitState, list[Notice]]:
+        """Carry out the actions, records before networks. Return the state with the results, and the Events to emit."""
+        notices: list[Notice] = []
+        for action in sorted(plan.actions, key=lambda action: isinstance(action, ChangeNetwork)):
+            state, more = await self._perform(action, snapshot, state, memory, service)
+            notices.extend(more)
+        return state, notices
+
+    async def _hold(self, snapshot: ZoneSnapshot, plan: Plan) -> None:
+        """Before the first write to the provider, put finalizers on all objects that the cleanup will need."""
+        if any(isinstance(action, Release) for action in plan.actions):
+            return
+        if not (plan.writes_outside or plan.status.state.has_external):
+            return
+        await self._keeper.hold(snapshot)
+        places = {snapshot.unit.key}
+        for key, result in plan.status.items.items():
+            if result.mark is not None:
+                places.update(snapshot.items[key].places)
+        for action in plan.actions:
+            if isinstance(action, SubmitChanges):
+                keys = (each.key for group in action.batch for each in group.affected if not is_marker(each.key))
+                places.update(place for key in keys for place in snapshot.items[key].places)
+        await self._writer.hold(snapshot, places)
+
+    async def _release_empty(self, snapshot: ZoneSnapshot) -> None:
+        """Remove our finalizer from slices that are being deleted and contain no items."""
+        for ledger_object in snapshot.objects.values():
+            empty = not ledger_object.items and not ledger_object.foreign
+            if ledger_object.deleting and ledger_object.held and empty and ledger_object.key != snapshot.unit.key:
+                await self._writer.release_slice(ledger_object.key)
+
+    async def _perform(
+        self, action: Action, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service | None
+    ) -> tuple[UnitState, list[Notice]]:
+        if isinstance(action, Release):
+            await self._release(snapshot)
+        if isinstance(action, Release) or service is None:
+            return state, []
+        match action:
+            case CreateProviderZone():
+                return await self._create(action, snapshot, state, memory, service)
+            case ChangeTags():
+                return await _change_tags(action, snapshot, state, memory, service)
+            case ChangeNetwork():
+                return await change_network(action, snapshot, state, memory, service), []
+            case SubmitChanges():
+                return await self._submit(action, snapshot, state, memory, service)
+            case DeleteProviderZone():
+                return await _delete(action, snapshot, state, memory, service)
+
+    async def _release(self, snapshot: ZoneSnapshot) -> None:
+        """Store the history first: without the ledger, nothing would show what a crash has lost."""
+        if self._history is not None:
+            await self._history.flush(snapshot.unit.key)
+        await self._writer.release(snapshot)
+
+    async def _submit(
+        self, action: SubmitChanges, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
+    ) -> tuple[UnitState, list[Notice]]:
+        submission = Submission(
+            action, memory, snapshot.settings, snapshot.dialect, snapshot.now, self._clock, items=snapshot.items
+        )
+        with self._history.recording(snapshot, submission.calls) if self._history else nullcontext():
+            return await submission.run(service, state), submission.notices
+
+    async def _create(
+        self, action: CreateProviderZone, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
+    ) -> tuple[UnitState, list[Notice]]:
+        try:
+            if action.network is None:
+                created = await service.create_zone(action.domain, action.reference)
+            else:
+                created = await service.create_private_zone(action.domain, action.reference, action.network)
+        except ServiceError as error:
+            memory.creation_failed(action.reference, error, snapshot.now, snapshot.settings)
+            # A refusal can mean that an earlier call without an answer has just created the zone.
+            is_open = (
+                memory.tried_at is not None and snapshot.now <= memory.tried_at + snapshot.settings.unconfirmed_wait
+            )
+            return state if is_open else _without_reservation(state, error), []
+        memory.take_created(created.zone, snapshot, self._random)
+        change = PendingZoneChange(id=created.change_id or ANSWERED, operation="CREATE", submitted_at=snapshot.now)
+        after = state.model_copy(update={"zone_id": created.zone.id, "pending_zone_change": change})
+        return after, [_submitted(snapshot, change, f"{created.zone.id} for {action.domain}")]
+
+
+def _without_reservation(state: UnitState, error: ServiceError) -> UnitState:
+    """Return the state after a failed creation. If no zone can exist, the state no longer names an account."""
+    means = consequence(error)
+    if means.maybe_applied or means.mends is Recovery.SOON:
+        return state
+    return state.model_copy(update={"account": ""})
+
+
+async def _change_tags(
+    action: ChangeTags, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
+) -> tuple[UnitState, list[Notice]]:
+    try:
+        if memory.tagging.failures:  # the failed call may have made the zone a shared one
+            memory.tags_read(await service.tags(action.zone_id))
+            if memory.sight().is_shared:
+                memory.tagging.clear()
+                return state, []
+        await service.change_tags(action.zone_id, dict(action.add), action.remove)
+    except ServiceError as error:
+        if error.failure is Failure.NO_SUCH_ZONE:
+            memory.zone_in_doubt()
+        else:
+            memory.tagging.note(error, snapshot.now, snapshot.settings)
+        return state, []
+    memory.tags_changed(action.add, action.remove)
+    return state.model_copy(update={"tag_keys": action.tag_keys}), []
+
+
+async def _delete(
+    action: DeleteProviderZone, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
+) -> tuple[UnitState, list[Notice]]:
+    try:
+        if await is_shared_now(action.zone_id, snapshot, memory, service):
+            return state, []
+        change_id = await service.delete_zone(action.zone_id)
+    except ServiceError as error:
+        if error.failure is not Failure.NO_SUCH_ZONE:
+            memory.writing.note(error, snapshot.now, snapshot.settings)
+        # After a lost answer, the zone may be deleted already.
+        if error.failure is Failure.NO_SUCH_ZONE or consequence(error).maybe_applied:
+            memory.zone_in_doubt()
+        return state, []
+    memory.deletion_accepted(snapshot.now, snapshot.settings)
+    change = PendingZoneChange(id=change_id or ANSWERED, operation="DELETE", submitted_at=snapshot.now)
+    return state.model_copy(update={"pending_zone_change": change}), [_submitted(snapshot, change, action.zone_id)]
+
+
+def _submitted(snapshot: ZoneSnapshot, change: PendingZoneChange, zone: str) -> Notice:
+    words = snapshot.dialect.words
+    note = f"{named(change.id)} ({change.operation}) of {words.zone} {zone} was submitted."
+    return zone_notice(snapshot, words.zone_event("ChangeSubmitted"), note, words.zone_action(change.operation.title()))
+
+
+def _over(snapshot: ZoneSnapshot, plan: Plan) -> tuple[PendingChange, ...]:
+    """Return the finished changes that leave the state.
+
+    Until the items' status is written, only they prove ownership.
+    """
+    kept = plan.status.state.pending_record_set_changes
+    return tuple(change for change in snapshot.state.pending_record_set_changes if change not in kept)
+
+
+def _beside(status: StatusPlan, state: UnitState, over: tuple[PendingChange, ...]) -> StatusPlan:
+    """Return the status with these finished changes added back to its state."""
+    return replace(status, state=state.with_changes((*over, *state.pending_record_set_changes)))

@@ -1,0 +1,112 @@
+"""Compares plans with the live ledger before anything is deleted, because the caches may be old.
+
+The caches of ZoneUnits and slices may differ in age. They may show a slice of an earlier ZoneUnit, or an item that was
+removed and added again. So a slice that names another ZoneUnit is read before anything waits for it, and an item is
+read before its record is deleted or restored at the provider. The same applies to the first change that this process
+sends for a ledger object, because the previous leader may have changed more than the caches show. All of this is rare,
+and costs less than the writes that follow.
+"""
+
+import asyncio
+from collections import defaultdict
+from collections.abc import Container, Iterable, Mapping
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.gather.stores import BY_UNIT, Stores
+from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.actions import DeleteProviderZone, Plan, SubmitChanges
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.marker_survey import is_marker
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.ledger.edits import LedgerRef
+from libdnsapi.ledger.ledgers import ItemState, Ledgers
+from libdnsapi.runtime.kubernetes import Kubernetes
+
+CONCURRENT_LOOKS = 4
+
+
+class LiveChecks:
+    """Compares plans with the live ledger. What it reads also updates the caches."""
+
+    def __init__(self, kubernetes: Kubernetes, stores: Stores) -> None:
+        """Store the dependencies."""
+        self._ledgers = Ledgers(kubernetes, stores.units, stores.slices)
+        self._stores = stores
+
+    async def renew(self, slices: Iterable[ObjectKey]) -> bool:
+        """Read slices. Return True if one of them differs from the cache."""
+        news = False
+        for key in slices:
+            before = self._stores.slices.version(key)
+            await self._ledgers.items(LedgerRef(key, is_slice=True))
+            news = news or self._stores.slices.version(key) != before
+        return news
+
+    async def stand(self, snapshot: ZoneSnapshot, plan: Plan, memory: ZoneMemory) -> bool:
+        """Return True if the live ledger still has the items of a plan. If not, the caches are updated."""
+        rests_on = _rests_on(snapshot, plan, memory.checked)
+        slots = asyncio.Semaphore(CONCURRENT_LOOKS)
+
+        async def look(place: ObjectKey, keys: set[ObjectKey]) -> bool:
+            async with slots:
+                return await self._stands(snapshot, place, keys)
+
+        results = await asyncio.gather(*(look(place, keys) for place, keys in rests_on.items()))
+        memory.ledger_checked(place for place, stands in zip(rests_on, results, strict=True) if stands)
+        return all(results) and not await self._finds_successors(snapshot, plan)
+
+    async def _finds_successors(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:
+        """Return True if a record is about to be deleted only because the caches do not show its successor yet."""
+        batches = (action.batch for action in plan.actions if isinstance(action, SubmitChanges))
+        keys = (each.key for batch in batches for group in batch for each in group.affected)
+        named = (snapshot.items[key].successor for key in keys if not is_marker(key))
+        missing = {key for key in named if key and (key not in snapshot.items or snapshot.items[key].leaving)}
+        if not missing:
+            return False
+        await self._ledgers.having(snapshot.unit.key, missing)
+        unit, slices = snapshot.unit.key, self._stores.slices
+        ledger_objects = (self._stores.units.get(unit), *map(slices.get, slices.by_index(BY_UNIT, str(unit))))
+        items = (item for each in ledger_objects if each is not None for item in each.spec.record_sets)
+        return any(item.key in missing and not item.is_leaving for item in items)
+
+    async def _stands(self, snapshot: ZoneSnapshot, place: ObjectKey, keys: set[ObjectKey]) -> bool:
+        """Return True if a live ledger object has these items in the planned versions."""
+        unit = snapshot.unit
+        live = await self._ledgers.items(LedgerRef(place, is_slice=place != unit.key), unit.metadata.uid)
+        if live is None:
+            return False
+        known = {
+            item.key: ItemState(item.generation, item.leaving)
+            for item in snapshot.objects[place].items
+            if item.key in keys
+        }
+        return known == {key: state for key, state in live.items() if key in keys}
+
+
+def _rests_on(snapshot: ZoneSnapshot, plan: Plan, checked: Container[ObjectKey]) -> Mapping[ObjectKey, set[ObjectKey]]:
+    """Return the items to check, by ledger object: those to delete or to retain, and all in a first change."""
+    places = defaultdict[ObjectKey, set[ObjectKey]](set)
+    for action in plan.actions:
+        match action:
+            case SubmitChanges(batch=batch):
+                for affected in (each for group in batch for each in group.affected if not is_marker(each.key)):
+                    item = snapshot.items[affected.key]
+                    for place in item.places:
+                        if not affected.digest or place not in checked or _may_be_retained(item):
+                            places[place].add(affected.key)
+            case DeleteProviderZone():
+                places[snapshot.unit.key].update()
+            case _:
+                pass
+    return places
+
+
+def _may_be_retained(item: Item) -> bool:
+    """Return True if core may have removed the item: its status for this generation shows no pending change."""
+    condition = item.facts.programmed
+    return (
+        condition is not None
+        and condition.generation == item.generation
+        and condition.reason != Reason.PROVIDER_CHANGE_PENDING
+    )

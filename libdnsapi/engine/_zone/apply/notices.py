@@ -1,0 +1,64 @@
+"""Emits Events about Zones and RecordSets. The ledger does not contain their uids, so a cache provides them."""
+
+from collections import Counter
+from collections.abc import Iterable
+
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.meta import ObjectKey, ObjectReference, ResourceType
+from libdnsapi.engine._pacing_limits import SMALL
+from libdnsapi.engine._zone.gather.stores import Claims, Stores
+from libdnsapi.engine._zone.model.actions import Notice
+from libdnsapi.engine.status import Recorder
+from libdnsapi.runtime.events import Event
+
+
+class ClaimEvents:
+    """Turns notices into Events. An object that is not in the cache gets none."""
+
+    def __init__(self, recorder: Recorder, stores: Stores) -> None:
+        """Store the dependencies."""
+        self._recorder = recorder
+        self._stores = stores
+
+    def post(self, notice: Notice, zone: ObjectKey) -> None:
+        """Emit a notice as an Event. Events about RecordSets also refer to the Zone."""
+        if notice.kind == "Zone":
+            regarding, related = _reference(ZONES, self._stores.zones, notice.key), None
+        else:
+            regarding = _reference(RECORD_SETS, self._stores.record_sets, notice.key)
+            related = _reference(ZONES, self._stores.zones, zone)
+        if regarding is not None:
+            self._recorder.emit(
+                Event(
+                    regarding=regarding,
+                    related=related,
+                    type=notice.type,
+                    reason=notice.reason,
+                    note=notice.note,
+                    action=notice.action,
+                )
+            )
+
+
+def outside_bulks(notices: Iterable[Notice]) -> list[Notice]:
+    """Drop the progress notices that many RecordSets of one namespace get at once.
+
+    Writes of the ledger have priority at the API server, and core reports the progress of a bulk on its Zone.
+    """
+    found = list(notices)
+    alike = Counter((one.key.namespace, one.reason) for one in found)
+    return [one for one in found if not one.progress or alike[one.key.namespace, one.reason] <= SMALL]
+
+
+def _reference(resource: ResourceType, claims: Claims, key: ObjectKey) -> ObjectReference | None:
+    found = claims.digest(key)
+    if found is None:
+        return None
+    return ObjectReference(
+        api_version=resource.api_version,
+        kind=resource.kind,
+        namespace=key.namespace,
+        name=key.name,
+        uid=found.uid,
+    )

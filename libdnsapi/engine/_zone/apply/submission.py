@@ -1,0 +1,325 @@
+"""Sends a batch whose intent is already stored, and handles the answer.
+
+If the provider refuses the batch, the wrong record sets are removed and the rest is sent again. The stored intent
+covers these further calls, so they need no write to the ledger. After a call without an answer, nothing more is sent
+until the names have been read. With `Traits.bulk`, that is so after each failure.
+"""
+
+from collections import deque
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.apply.alias_targets import follow_targets
+from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.actions import Notice, SubmitChanges
+from libdnsapi.engine._zone.model.attempts import Rejection
+from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.marker_survey import is_marker
+from libdnsapi.engine._zone.model.state import ANSWERED, PARTLY, PendingChange, Stage, UnitState
+from libdnsapi.engine._zone.plan.evidence.stored_changes import without_replaced
+from libdnsapi.engine._zone.plan.names.delegations import without_orphans
+from libdnsapi.engine._zone.plan.sending.choice import intent
+from libdnsapi.engine._zone.plan.sending.deletions import counted, unconfirmed
+from libdnsapi.engine._zone.plan.sending.isolation import (
+    Isolation,
+    Offence,
+    all_wait,
+    denied,
+    give_up,
+    is_denied,
+    isolate,
+)
+from libdnsapi.engine._zone.plan.sending.unanswered_deletions import after_call
+from libdnsapi.engine._zone.plan.sending.written import Call, event_sentences
+from libdnsapi.engine.adapter import Dialect, Guard, Priority, Service
+from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
+from libdnsapi.engine.failures import consequence
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.runtime.backoff import doubled
+from libdnsapi.runtime.clock import Clock
+
+SHORTEST = timedelta(milliseconds=10)
+LATEST = timedelta(seconds=10)
+"""How long after its intent a part of a refused batch may be sent.
+
+Another process that finds the intent relies on this.
+"""
+MAX_REFUSALS = 30
+"""After this number of refused calls in one submission, the remaining refused batches wait."""
+MAX_DENIALS = 10
+"""After this number of denied calls without a success, the rest waits, if at least one denied part has been found."""
+STALE_LIMIT = 3
+FIRST_REST, LONGEST_REST = timedelta(minutes=5), timedelta(hours=1)
+"""The waits after a change that was undone. Each try leaves its name empty for a moment."""
+_REFUSALS = frozenset(
+    {
+        Failure.BATCH_REFUSED,
+        Failure.INVALID_REQUEST,
+        Failure.LIMIT_EXCEEDED,
+    }
+)
+_DOUBTFUL = frozenset({Cause.STALE, Cause.MALFORMED, Cause.OTHER})
+Batch = tuple[ChangeGroup, ...]
+
+
+@dataclass(slots=True)
+class Submission:
+    """One submission in progress."""
+
+    action: SubmitChanges
+    memory: ZoneMemory
+    settings: ZoneUnitSettings
+    dialect: Dialect
+    now: datetime
+    clock: Clock
+    sent: list[PendingChange] = field(default_factory=list)
+    notices: list[Notice] = field(default_factory=list)
+    accepted: list[ChangeGroup] = field(default_factory=list)
+    answered: list[ChangeGroup] = field(default_factory=list)
+    """Changes that were complete when the provider answered."""
+    partly: list[ChangeGroup] = field(default_factory=list)
+    """Refused changes that may have been applied in part."""
+    refusals: int = 0
+    denied_alone: bool = False
+    """True if the provider denied a part that was sent alone."""
+    items: Mapping[ObjectKey, Item] = field(default_factory=dict, kw_only=True)
+    """The unit's items, for Events."""
+    calls: list[Call] = field(default_factory=list, kw_only=True)
+    """The calls that changed something, or may have."""
+
+    async def run(self, service: Service, state: UnitState) -> UnitState:
+        """Send everything that can be sent. Return the state with the changes that are pending now."""
+        ref = intent(self.action.batch, self.now).ref
+        others = [change for change in state.pending_record_set_changes if change.ref != ref]
+        atomic = self.dialect.traits.atomic
+        is_one_call = atomic or self.dialect.traits.bulk
+        queue = deque[Batch]([self.action.batch] if is_one_call else [(group,) for group in self.action.batch])
+        self.memory.batch_sent((group.name for group in self.action.batch), self.now)
+        while queue and self._is_young() and await self._send(queue.popleft(), queue, service):
+            if queue and not await self._may_go_on(queue[0], service):
+                for batch in queue if atomic else ():
+                    self._note_all(all_wait(batch, (), self.dialect))
+                break
+        follow_targets(self.calls, self.items, self.memory, self.dialect)
+        removals = unconfirmed(self.accepted, state.deletion_guard)
+        guard = counted(state.deletion_guard, self.now, removals, self.action.managed)
+        unanswered = [group for call in self.calls if not call.confirmed for group in call.batch]
+        guard = after_call(guard, self.accepted, unanswered, self.now)
+        for change_id, groups in ((PARTLY, self.partly), (ANSWERED, self.answered)):
+            if groups:
+                self.sent.append(self._change(groups, change_id))
+        if self.dialect.traits.reads_pending:
+            others = without_replaced(others, self.sent)
+        return state.with_changes((*others, *self.sent)).model_copy(update={"deletion_guard": guard})
+
+    def _change(self, groups: Sequence[ChangeGroup], change_id: str) -> PendingChange:
+        return intent(groups, self.now).model_copy(update={"id": change_id, "status": Stage.PENDING})
+
+    async def _as_read(self, batch: Batch, service: Service) -> Batch:
+        """Return the part of the batch that can be sent.
+
+        Names that the provider's guard does not protect are read right before the change. A name that has changed since
+        the plan is left out and gets a new decision.
+        """
+        is_guarded = self.dialect.traits.guard is Guard.CONTENT
+        names = {group.name for group in batch if not is_guarded or _begins_group(group)}
+        if not names:
+            return batch
+        size = len(self.memory.records or ()) if is_guarded else len(names)
+        if self.memory.lists is None:
+            found = await service.look_up(self.action.zone_id, names, size, lambda: True, Priority.USER)
+        else:
+            found = await self.memory.lists.before_write(service, self.action.zone_id, names)
+        fresh = tuple(
+            group
+            for group in batch
+            if group.name not in names or set(found.get(group.name, ())) == {*group.before, *group.beside}
+        )
+        self.memory.names_in_doubt(names - {group.name for group in fresh})
+        return fresh
+
+    async def _may_go_on(self, batch: Batch, service: Service) -> bool:
+        """Wait until the budgets allow the next part of a refused batch. Return False if its intent becomes too old."""
+        changes = sum(len(group.record_sets) for group in batch)
+        while not service.reserve(self.action.zone_id, changes):
+            wait = service.allowance(self.action.zone_id, changes).wait
+            if self.clock.now() + wait - self.now >= LATEST:
+                return False
+            await self.clock.sleep(max(wait, SHORTEST))
+        return self._is_young()
+
+    def _is_young(self) -> bool:
+        return self.clock.now() - self.now < LATEST
+
+    async def _send(self, batch: Batch, queue: deque[Batch], service: Service) -> bool:
+        """Send one batch. Return True if the submission can continue."""
+        try:
+            batch = await self._as_read(without_orphans(batch), service)
+        except ServiceError as error:
+            return self._failed((), error, queue)
+        if not batch:
+            return True
+        began = self.clock.now()
+        self.memory.call_began(batch)
+        try:
+            change_id = await service.submit(self.action.zone_id, [group.change for group in batch])
+        except ServiceError as error:
+            if consequence(error).maybe_applied or (self._may_be_partly_applied(error) and not error.wrote_nothing):
+                self.calls.append(Call(began, batch, confirmed=False))
+            return self._failed(batch, error, queue)
+        self.calls.append(Call(began, batch, confirmed=True))
+        self._accepted(batch, change_id)
+        return True
+
+    def _may_be_partly_applied(self, error: ServiceError) -> bool:
+        traits = self.dialect.traits
+        is_refusal = error.failure in _REFUSALS and not is_denied(error)
+        has_begun = traits.bulk or error.wrote_a_part
+        return not traits.atomic and (is_refusal or (has_begun and not consequence(error).maybe_applied))
+
+    def _accepted(self, batch: Batch, change_id: str) -> None:
+        if change_id:
+            self.sent.append(self._change(batch, change_id))
+        else:
+            self.answered.extend(batch)
+        self.memory.batch_accepted(batch, change_id, self.now, self.settings)
+        if self.dialect.traits.reads_pending:
+            self.memory.batch_listed(batch)
+        self.accepted.extend(batch)
+        words = self.dialect.words
+        note = (
+            f"{f'Change {change_id}' if change_id else 'A change'} was submitted to {words.zone} {self.action.zone_id}."
+        )
+        for group in batch:
+            contents = event_sentences(group, self.items, self.dialect)
+            for key in (each.key for each in group.affected if not is_marker(each.key)):
+                text = note + contents.get(key, "")
+                self.notices.append(
+                    Notice(
+                        "RecordSet", key, f"{words.event}RecordSetChangeSubmitted", text, words.change, progress=True
+                    )
+                )
+
+    def _failed(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> bool:
+        if batch and self.dialect.traits.bulk and not self.dialect.traits.atomic:
+            self._bulk_failed(batch, error)
+            if error.failure in _REFUSALS or is_denied(error):
+                return False
+        elif batch and (error.failure in _REFUSALS or is_denied(error)):
+            return self._refused(batch, error, queue)
+        else:
+            self._note_partly(batch, error)
+        if error.failure is Failure.NO_SUCH_ZONE:
+            self.memory.zone_in_doubt()
+            return False
+        if batch and consequence(error).maybe_applied:
+            self.sent.append(intent(batch, self.now))
+        self.memory.writing.note(error, self.now, self.settings)
+        return False
+
+    def _bulk_failed(self, batch: Batch, error: ServiceError) -> None:
+        """Note the suspects. The next round reads what was applied, and sends the rest."""
+        now, names = self.clock.now(), {group.name for group in batch}
+        if self._may_be_partly_applied(error) and not error.wrote_nothing:
+            self.partly.extend(batch)
+            self.memory.names_changed(names)
+        if consequence(error).maybe_applied:  # slow lists may have made the call much later than its intent
+            self.memory.answer_missing(intent(batch, self.now).ref, now + self.settings.unconfirmed_wait)
+        named = [refusal for refusal in error.refusals if refusal.name in names]
+        if named and (isolation := isolate(batch, named, self.dialect)).offences:
+            self._note_all(isolation)
+        elif error.failure in _REFUSALS or is_denied(error) or error.failure is Failure.UNKNOWN_OUTCOME:
+            self.memory.bulk_failed(batch, error, now, self.settings)
+
+    def _note_partly(self, batch: Batch, error: ServiceError) -> None:
+        if self._may_be_partly_applied(error):
+            self.partly.extend(batch)
+            self.memory.names_changed(group.name for group in batch)
+
+    def _refused(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> bool:
+        self.refusals += 1
+        self._note_partly(batch, error)
+        isolation = self._isolation(batch, error, queue)
+        self._note_all(isolation)
+        queue.extendleft(reversed(isolation.batches))
+        return True
+
+    def _note_all(self, isolation: Isolation) -> None:
+        for offence in isolation.offences:
+            self._note(offence)
+
+    def _isolation(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> Isolation:
+        """Return which groups to remove from a refused batch, and what to send next.
+
+        The provider may deny these credentials some names, or all of them.
+        """
+        if is_denied(error):
+            return denied(self._denial(batch, queue), error)
+        if self.refusals > MAX_REFUSALS:
+            return give_up(batch, error.refusals, self.dialect)
+        return isolate(batch, error.refusals or (Refusal("", "", Cause.OTHER, error.message),), self.dialect)
+
+    def _denial(self, batch: Batch, queue: deque[Batch]) -> Isolation:
+        """Halve a denied batch until one part is denied alone. Then continue with the part furthest away from it.
+
+        Each submission therefore finds at least one denied record set, and a block of denied ones does not delay the
+        others.
+        """
+        found = isolate(batch, (), self.dialect) if self.refusals <= MAX_REFUSALS else all_wait(batch, (), self.dialect)
+        self.denied_alone |= not found.batches
+        if not self.accepted and self.denied_alone and self.refusals >= MAX_DENIALS:
+            waiting = [group for other in (*found.batches, *queue) for group in other]
+            queue.clear()
+            return Isolation((*found.offences, *all_wait(waiting, (), self.dialect).offences), ())
+        if not self.accepted and not found.batches:
+            queue.rotate()
+        return found
+
+    def _note(self, offence: Offence) -> None:
+        """Store why a group was removed from its batch: its data was old, or its content is wrong."""
+        if offence.cause in _DOUBTFUL:
+            self.memory.names_in_doubt([offence.group.name])
+        at_fault = list(_at_fault(offence))
+        suspects = tuple((each.key, each.digest) for each in at_fault if each.digest) if len(at_fault) > 1 else ()
+        for affected in at_fault:
+            if offence.cause is Cause.STALE and self.memory.item_stale(affected.key) < STALE_LIMIT:
+                continue
+            rejection = self._rejection(affected.key, affected.digest, offence)
+            self.memory.item_refused(affected.key, replace(rejection, suspects=suspects))
+
+    def _rejection(self, key: ObjectKey, digest: str, offence: Offence) -> Rejection:
+        before = self.memory.rejections.get(key)
+        failures = before.failures + 1 if before is not None and before.digest == digest else 1
+        wait = doubled(self.settings.later_first, failures, self.settings.drift_interval)
+        if offence.cause is Cause.UNPROVEN:
+            wait /= 2  # earlier than the record sets with a proven cause, so that it is soon sent without them
+        elif offence.cause is Cause.UNDONE:
+            wait = doubled(FIRST_REST, failures, LONGEST_REST)
+        retry_at = (
+            None if offence.cause is Cause.MALFORMED and digest else self.now + wait
+        )  # nobody can edit a deletion
+        return Rejection(digest, offence.reason, offence.message, retry_at, failures)
+
+
+def _at_fault(offence: Offence) -> Iterable[Affected]:
+    """Return the items that caused the refusal.
+
+    If new content is wrong, a deletion in the same group is not at fault and may be sent alone.
+    """
+    affected = offence.group.affected
+    if offence.group.removal or (offence.cause not in (Cause.MALFORMED, Cause.UNDONE) and not _blames_members(offence)):
+        return affected
+    return (each for each in affected if each.digest and (not offence.culprits or each.set_key in offence.culprits))
+
+
+def _blames_members(offence: Offence) -> bool:
+    return offence.cause is Cause.OTHER and any(key.set_identifier for key in offence.culprits)
+
+
+def _begins_group(group: ChangeGroup) -> bool:
+    """Return True if a change creates the first members of a group. No guard notices a group that appeared since."""
+    known = {record_set.key.type for record_set in (*group.before, *group.beside)}
+    return any(record_set.key.set_identifier and record_set.key.type not in known for record_set in group.after)

@@ -1,0 +1,107 @@
+"""Writes the provider's part of the ledger: its status and our finalizer."""
+
+import asyncio
+from collections.abc import Iterable
+from datetime import datetime
+
+from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.engine._pacing_limits import CONCURRENT_WRITES as CONCURRENT_WRITES  # noqa: PLC0414 — moved
+from libdnsapi.engine._zone.gather.stores import Stores
+from libdnsapi.engine._zone.model.actions import StatusPlan
+from libdnsapi.engine._zone.model.items import LedgerObject
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.plan.render import slice_status, unit_status
+from libdnsapi.ledger.ledgers import Ledgers
+from libdnsapi.runtime.errors import NotFoundError
+from libdnsapi.runtime.kubernetes import Kubernetes
+
+
+class LedgerWriter:
+    """Writes the status and finalizers of ZoneUnits and slices."""
+
+    def __init__(self, kubernetes: Kubernetes, stores: Stores, finalizer: str) -> None:
+        """Store the dependencies. `finalizer` is our finalizer on ledger objects."""
+        self._finalizer = finalizer
+        self._ledgers = Ledgers(kubernetes, stores.units, stores.slices)
+
+    async def write_slices(self, snapshot: ZoneSnapshot, plan: StatusPlan) -> bool:
+        """Write the changed statuses of slices, a few at a time. After all tries, raise the first error.
+
+        A slice with only minor changes is not written yet, and neither is a new slice of a bulk. A slice that is
+        written gets all its changes.
+        """
+        touched = {place for key, news in plan.items.items() if not news.minor for place in snapshot.items[key].places}
+        waits = {place for key, news in plan.items.items() if news.minor for place in snapshot.items[key].places}
+        waits.update(
+            ledger_object.key
+            for ledger_object in snapshot.objects.values()
+            if not ledger_object.observed_generation and not plan.in_bulk.isdisjoint(ledger_object.by_key)
+        )
+        slots = asyncio.Semaphore(CONCURRENT_WRITES)
+
+        async def write(ledger_object: LedgerObject) -> bool:
+            async with slots:
+                return await self._write_slice(ledger_object, plan, snapshot.now)
+
+        differing = [
+            ledger_object
+            for ledger_object in snapshot.objects.values()
+            if ledger_object.stale
+            or ledger_object.key in touched
+            or (ledger_object.key not in waits and ledger_object.generation != ledger_object.observed_generation)
+        ]
+        slices = [write(ledger_object) for ledger_object in differing if ledger_object.key != snapshot.unit.key]
+        results = await asyncio.gather(*slices, return_exceptions=True)
+        for result in results:
+            if isinstance(result, BaseException):
+                raise result
+        return any(results)
+
+    async def write_unit(self, snapshot: ZoneSnapshot, plan: StatusPlan) -> bool:
+        """Write the ZoneUnit's status if it differs."""
+        generation = snapshot.objects[snapshot.unit.key].generation
+
+        def render(unit: ZoneUnit) -> JsonObject:
+            return unit_status(unit, plan, generation, snapshot.now)
+
+        return await self._ledgers.units.report(snapshot.unit.key, render, snapshot.unit.metadata.uid)
+
+    async def _write_slice(self, ledger_object: LedgerObject, plan: StatusPlan, now: datetime) -> bool:
+        def render(live: ZoneUnitSlice) -> JsonObject:
+            return slice_status(live, plan.items, ledger_object.generation, now)
+
+        try:
+            return await self._ledgers.slices.report(ledger_object.key, render)
+        except NotFoundError:
+            return False
+
+    async def hold(self, snapshot: ZoneSnapshot, places: Iterable[ObjectKey]) -> None:
+        """Add our finalizer to ledger objects that lack it. An object that is being deleted cannot get one."""
+        for key in places:
+            ledger_object = snapshot.objects.get(key)
+            if ledger_object is None or ledger_object.held or ledger_object.deleting:
+                continue
+            if key == snapshot.unit.key:
+                await self._ledgers.units.edit_finalizers(key, self._with_finalizer)
+            else:
+                await self._ledgers.slices.edit_finalizers(key, self._with_finalizer)
+
+    async def release(self, snapshot: ZoneSnapshot) -> None:
+        """Remove our finalizer from the slices, and last from the ZoneUnit."""
+        for ledger_object in snapshot.objects.values():
+            if ledger_object.held and ledger_object.key != snapshot.unit.key:
+                await self.release_slice(ledger_object.key)
+        if snapshot.objects[snapshot.unit.key].held:
+            await self._ledgers.units.edit_finalizers(snapshot.unit.key, self._without_finalizer)
+
+    async def release_slice(self, key: ObjectKey) -> None:
+        """Remove our finalizer from a slice."""
+        await self._ledgers.slices.edit_finalizers(key, self._without_finalizer)
+
+    def _with_finalizer(self, finalizers: tuple[str, ...]) -> tuple[str, ...]:
+        return finalizers if self._finalizer in finalizers else (*finalizers, self._finalizer)
+
+    def _without_finalizer(self, finalizers: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(finalizer for finalizer in finalizers if finalizer != self._finalizer)

@@ -1,0 +1,1 @@
+"""What the process remembers about a zone between passes. A restart loses it."""

@@ -1,0 +1,32 @@
+"""Remembers at which names members have just changed, so that a shift can wait for the rest of the same apply."""
+
+from collections.abc import Iterable, Mapping
+from datetime import datetime, timedelta
+
+from libdnsapi.engine._pacing_limits import COLLECTING_SHIFT
+from libdnsapi.engine._zone.model.items import LedgerObject
+
+
+class MemberEdits:
+    """The time of each name's first change. Later ones do not move it, so that constant edits still get sent."""
+
+    def __init__(self) -> None:
+        """Start empty."""
+        self._since: dict[str, datetime] = {}
+
+    def note(self, old: LedgerObject | None, new: LedgerObject, now: datetime) -> None:
+        """Note the members that differ between two versions of a ledger object."""
+        self._since = dict(self.recent(now))
+        for item in (item for item in new.items if item.set_identifier):
+            was = old.by_key.get(item.key) if old is not None else None
+            if was is None or (was.digest, was.leaving) != (item.digest, item.leaving):
+                self._since.setdefault(item.name, now)
+
+    def sent(self, names: Iterable[str]) -> None:
+        """Note that the next change of these names begins a new wait."""
+        for name in names:
+            self._since.pop(name, None)
+
+    def recent(self, now: datetime) -> Mapping[str, datetime]:
+        """Return the names whose wait is not over, each with its beginning."""
+        return {name: at for name, at in self._since.items() if timedelta() <= now - at < COLLECTING_SHIFT}

@@ -1,0 +1,140 @@
+"""The metrics of zones. The label `zone` is `namespace/name` of the ZoneUnit."""
+
+from collections import Counter as Tally
+
+from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
+
+from libdnsapi.api.conditions import ConditionStatus
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model.actions import Plan, SubmitChanges
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.outcomes import claims_programmed
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.work import paused, previewed
+from libdnsapi.engine.adapter import Dialect, RecordSet
+
+ELEMENTS = (1, 3, 10, 30, 100, 300, 1000)
+STATES = ("programmed", "pending", "deferred", "failed", "unknown", "leaving", "withheld", "preview")
+_WAITING = {Reason.PROVIDER_CHANGE_PENDING.value: "pending", Reason.PROVIDER_CHANGE_DEFERRED.value: "deferred"}
+
+
+class ZoneMetrics:
+    """The metrics of all zones in one registry."""
+
+    def __init__(self, registry: CollectorRegistry | None = None, prefix: str = "engine") -> None:
+        """Register all metrics. Their names begin with `prefix`. Without a registry, create one."""
+        registry = registry or CollectorRegistry()
+        self.record_sets = Gauge(
+            f"{prefix}_zone_record_sets", "Records of a zone by state.", ("zone", "state"), registry=registry
+        )
+        self.programmed = Gauge(
+            f"{prefix}_zone_programmed",
+            "1 if the zone and all its records are programmed.",
+            ("zone",),
+            registry=registry,
+        )
+        self.pending_age = Gauge(
+            f"{prefix}_zone_pending_change_age_seconds",
+            "Age of a zone's oldest pending change.",
+            ("zone",),
+            registry=registry,
+        )
+        self.isolated = Gauge(
+            f"{prefix}_zone_isolated_record_sets",
+            "Records that the provider refused. They are not sent with others.",
+            ("zone",),
+            registry=registry,
+        )
+        self.held = Gauge(
+            f"{prefix}_zone_held_deletions",
+            "1 while deletions in a zone wait for confirmation.",
+            ("zone",),
+            registry=registry,
+        )
+        self.paused = Gauge(
+            f"{prefix}_zone_paused",
+            "1 while a zone is paused.",
+            ("zone",),
+            registry=registry,
+        )
+        self.drift = Counter(
+            f"{prefix}_drift",
+            "Records that somebody else changed and that were restored.",
+            ("zone",),
+            registry=registry,
+        )
+        self.batch_elements = Histogram(
+            f"{prefix}_change_batch_elements",
+            "ResourceRecord elements in a batch.",
+            buckets=ELEMENTS,
+            registry=registry,
+        )
+
+    def note(self, snapshot: ZoneSnapshot, observation: Observation, plan: Plan) -> None:
+        """Update a zone's metrics after a round."""
+        zone = str(snapshot.unit.key)
+        for state, count in states(snapshot, plan).items():
+            self.record_sets.labels(zone, state).set(count)
+        changes = plan.status.state.pending_record_set_changes
+        oldest = min((change.submitted_at for change in changes), default=snapshot.now)
+        self.pending_age.labels(zone).set((snapshot.now - oldest).total_seconds())
+        refused = {key for key, item in snapshot.restless.items() if item.facts.rejected}
+        self.isolated.labels(zone).set(len(refused | (snapshot.items.keys() & (observation.rejections or {}).keys())))
+        self.held.labels(zone).set(plan.status.state.deletion_guard.held_since is not None)
+        self.paused.labels(zone).set(paused(snapshot) and not previewed(snapshot))
+        self.programmed.labels(zone).set(plan.status.aggregate.status == ConditionStatus.TRUE)
+        self.drift.labels(zone)  # start at 0: otherwise Prometheus does not see the first drift as an increase
+        for action in plan.actions:
+            if isinstance(action, SubmitChanges):
+                self._note_batch(zone, snapshot, action)
+
+    def _note_batch(self, zone: str, snapshot: ZoneSnapshot, action: SubmitChanges) -> None:
+        self.batch_elements.observe(sum(_elements(snapshot.dialect, group.record_sets) for group in action.batch))
+        affected = (each.key for group in action.batch for each in group.affected if each.digest)
+        self.drift.labels(zone).inc(sum(claims_programmed(snapshot.items[key]) for key in affected))
+
+    def forget(self, key: ObjectKey) -> None:
+        """Remove the series of a deleted zone."""
+        zone = str(key)
+        for state in STATES:
+            _remove(self.record_sets, zone, state)
+        for metric in (self.programmed, self.pending_age, self.isolated, self.held, self.paused, self.drift):
+            _remove(metric, zone)
+
+
+def states(snapshot: ZoneSnapshot, plan: Plan) -> dict[str, int]:
+    """Count a zone's record sets by state."""
+    unsteady = snapshot.unsteady(plan.status.items)
+    tally = Tally(_state(snapshot, plan, key) for key in unsteady)
+    tally["programmed"] += len(snapshot.items) - len(unsteady)
+    return {state: tally[state] for state in STATES}
+
+
+def _state(snapshot: ZoneSnapshot, plan: Plan, key: ObjectKey) -> str:
+    item, result = snapshot.items[key], plan.status.items.get(key)
+    if item.leaving:
+        return "leaving"
+    if item.preview or not item.allowed:
+        return "preview" if item.preview else "withheld"
+    fact = result.programmed if result is not None and result.programmed is not None else item.facts.programmed
+    if fact is None or fact.status == ConditionStatus.UNKNOWN:
+        return "pending" if key in plan.status.in_bulk else "unknown"
+    if fact.status == ConditionStatus.TRUE:
+        return "programmed"
+    return _WAITING.get(fact.reason, "failed")
+
+
+def _elements(dialect: Dialect, record_sets: tuple[RecordSet, ...]) -> int:
+    """Return how much of the provider's first batch limit these record sets use.
+
+    Without limits, return their number.
+    """
+    return next(iter(dialect.load(record_sets)), len(record_sets))
+
+
+def _remove(metric: Gauge | Counter, *labels: str) -> None:
+    try:
+        metric.remove(*labels)
+    except KeyError:
+        return

@@ -1,0 +1,1 @@
+"""The values that all other folders share. Pure."""

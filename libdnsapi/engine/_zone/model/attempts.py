@@ -1,0 +1,32 @@
+"""What became of the last tries to write an item. Only the process remembers it. Pure."""
+
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from libdnsapi.api.meta import ObjectKey
+
+
+@dataclass(frozen=True, slots=True)
+class Rejection:
+    """A record set that was removed from its batch. If `retry_at` is None, only an edit can help."""
+
+    digest: str
+    reason: str
+    message: str
+    retry_at: datetime | None
+    failures: int = 1
+    suspects: tuple[tuple[ObjectKey, str], ...] = ()
+    """The items and digests that were refused together. An edit or deletion of one of them ends the wait of all."""
+    batch_limit: int = field(default=0, kw_only=True)
+    """With `Traits.bulk`: the size of the largest batch that may contain it next. 0: any."""
+
+
+@dataclass(frozen=True, slots=True)
+class Repeat:
+    """The provider accepted the same content again, because it had not appeared or had disappeared."""
+
+    digest: str
+    count: int
+    retry_at: datetime
+    """The content is not sent again before this time."""
+    forget_at: datetime

@@ -1,0 +1,124 @@
+"""The planned changes of one owner name. Pure.
+
+They go into one batch. When a record type changes or another RecordSet takes over, the name therefore always has an
+answer.
+"""
+
+from dataclasses import dataclass, field
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.engine._zone.model.record_sets import Seen
+from libdnsapi.engine._zone.model.state import NOTHING, item_hash
+from libdnsapi.engine.adapter import NameChange
+
+
+@dataclass(frozen=True, slots=True)
+class Affected:
+    """An item that a change affects, with the type and set identifier of its record set.
+
+    `digest` is of the content after the change; "" means that the item has no record set then.
+    """
+
+    namespace: str
+    name: str
+    digest: str = ""
+    type: str = ""
+    again: bool = False
+    """True if the provider accepted this same content before but does not show it."""
+    fingerprints: tuple[bytes, ...] = ()
+    """What the change replaces and writes. Set only in a batch that is about to be sent."""
+    set_identifier: str = ""
+    overwrites: str = ""
+    """If the change takes over a record set that differs: a description of that record set for messages."""
+
+    @property
+    def set_key(self) -> RecordSetKey:
+        """Identifies the record set among those of its name."""
+        return RecordSetKey(self.type, self.set_identifier)
+
+    @property
+    def key(self) -> ObjectKey:
+        """The item's key."""
+        return ObjectKey(self.namespace, self.name)
+
+    @property
+    def stored(self) -> tuple[bytes, bytes]:
+        """The item's entry in a stored change."""
+        return item_hash(self.key), bytes.fromhex(self.digest) or NOTHING
+
+
+@dataclass(frozen=True, slots=True)
+class ChangeGroup:
+    """All changes of one name. `after` replaces `before`, and `beside` stays.
+
+    `bound` is True if a new record set clashes with an old one, as a CNAME does with an address. The new ones can then
+    exist only after the old ones are deleted. It is also True if new members replace all old ones of their group.
+    """
+
+    name: str
+    before: Seen
+    after: Seen
+    affected: tuple[Affected, ...]
+    beside: Seen = ()
+    bound: bool = False
+    unbound: frozenset[str] = frozenset()
+    """In a bound group: the old types that clash with nothing new."""
+    shifts: frozenset[str] = field(default=frozenset(), kw_only=True)
+    """The types whose changes move traffic between members, and so are sent or refused together."""
+
+    @property
+    def removal(self) -> bool:
+        """True if the group only deletes."""
+        return not self.after
+
+    @property
+    def record_sets(self) -> Seen:
+        """All record sets that are deleted or created. Each one counts as a change."""
+        return self.before + self.after
+
+    @property
+    def change(self) -> NameChange:
+        """The change in the form for the provider."""
+        return NameChange(self.name, self.before, self.after, self.beside)
+
+    @property
+    def gone(self) -> Seen:
+        """The record sets in which our records are deleted, without new ones of the same or an excluding type."""
+        created = {record_set.key for record_set in self.after if not record_set.handles}
+        free = (record_set for record_set in self.before if not self.bound or record_set.key.type in self.unbound)
+        return tuple(record_set for record_set in free if record_set.key not in created)
+
+    @property
+    def types(self) -> tuple[str, ...]:
+        """The changed record types, in order."""
+        return tuple(dict.fromkeys(record_set.key.type for record_set in self.record_sets))
+
+    @property
+    def set_keys(self) -> tuple[RecordSetKey, ...]:
+        """The keys of the changed record sets, in order."""
+        return tuple(dict.fromkeys(record_set.key.set_key for record_set in self.record_sets))
+
+    @property
+    def parts(self) -> tuple["ChangeGroup", ...]:
+        """The changes that are independent of each other: those of one record set, or of one shift."""
+        parts: dict[RecordSetKey, list[RecordSetKey]] = {}
+        for key in self.set_keys:
+            parts.setdefault(RecordSetKey(key.type) if key.type in self.shifts else key, []).append(key)
+        return (self,) if len(parts) == 1 or self.bound else tuple(self._part(*keys) for keys in parts.values())
+
+    @property
+    def steps(self) -> tuple["ChangeGroup", ...]:
+        """The changes of each record set, in an order in which they can be sent one after the other."""
+        going = {record_set.key.set_key for record_set in self.before}
+        signers = {record_set.key.set_key for record_set in self.after if record_set.key.type == "DS"}
+        last = signers if self.bound else signers | {key for key in going if key.type in self.shifts}
+        keys = sorted(self.set_keys, key=lambda key: (self.bound and key not in going, key in last))
+        return tuple(map(self._part, keys))
+
+    def _part(self, *keys: RecordSetKey) -> "ChangeGroup":
+        before = tuple(record_set for record_set in self.before if record_set.key.set_key in keys)
+        after = tuple(record_set for record_set in self.after if record_set.key.set_key in keys)
+        beside = tuple(record_set for record_set in self.before + self.beside if record_set not in before)
+        affected = tuple(each for each in self.affected if each.set_key in keys)
+        return ChangeGroup(self.name, before, after, affected, beside, shifts=self.shifts)

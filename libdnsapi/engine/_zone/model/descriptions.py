@@ -1,0 +1,57 @@
+"""Describes record sets for messages, so that a reader sees where two of them differ. Pure."""
+
+from dataclasses import replace
+from itertools import takewhile
+
+from libdnsapi.engine.adapter import Annotating, Dialect, RecordSet
+
+SHOWN = 60
+"""The maximum length of the values that a message shows."""
+SIDE, BEFORE = 160, 20
+"""The length of one side of a difference, and how much of it comes before the first differing character."""
+IN_FULL = 700
+"""The maximum length of a record set's description in an Event."""
+
+
+def in_full(record_set: RecordSet, dialect: Dialect) -> str:
+    """Return type, TTL and content, as completely as an Event allows."""
+    return _side(record_set, _content(record_set, dialect), 0, IN_FULL)
+
+
+def difference(one: RecordSet, other: RecordSet, dialect: Dialect) -> tuple[str, str]:
+    """Return both record sets. Long ones are shortened to the part where they begin to differ."""
+    first, second = _content(one, dialect), _content(other, dialect)
+    is_long = first != second and max(len(first), len(second)) > SIDE
+    alike = sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], zip(first, second, strict=False)))
+    start = max(alike - BEFORE, 0) if is_long else 0
+    return _side(one, first, start, SIDE), _side(other, second, start, SIDE)
+
+
+def same_answers(desired: RecordSet, observed: RecordSet, dialect: Dialect) -> bool:
+    """Return True if both differ at most in their TTL and in notes for people."""
+    if isinstance(dialect, Annotating):
+        desired, observed = dialect.without_notes(desired), dialect.without_notes(observed)
+    return dialect.matches(desired, replace(observed, ttl=desired.ttl))
+
+
+def _content(record_set: RecordSet, dialect: Dialect) -> str:
+    return dialect.shown(replace(record_set, values=tuple(sorted(record_set.values))))
+
+
+def _side(record_set: RecordSet, content: str, start: int, length: int) -> str:
+    ttl = "" if record_set.ttl is None else f"TTL {record_set.ttl}, "
+    part = f"{'…' * bool(start)}{content[start : start + length]}{'…' * (len(content) > start + length)}"
+    return f"{record_set.key.type} ({ttl}{part})"
+
+
+def shown(record_set: RecordSet, dialect: Dialect) -> str:
+    """Return type, set identifier, TTL and content of a record set for a message, shortened."""
+    what = dialect.shown(record_set)
+    ttl = "" if record_set.ttl is None else f"TTL {record_set.ttl}, "
+    member = f" {record_set.key.set_identifier!r}" if record_set.key.set_identifier else ""
+    return f"{record_set.key.type}{member} ({ttl}{what if len(what) <= SHOWN else f'{what[:SHOWN]}…'})"
+
+
+def refused(dialect: Dialect) -> str:
+    """Return the beginning of a message about a refusal."""
+    return f"{dialect.words.subject} refused this record set"

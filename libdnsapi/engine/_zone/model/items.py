@@ -1,0 +1,198 @@
+"""The ledger in short form. The data for each record set is small, because a unit may have ten thousand. Pure."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import NamedTuple
+
+from libdnsapi.api.conditions import ConditionStatus
+from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.api.dns.notices import StatusWarning
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns._targets import Target
+from libdnsapi.engine._zone.model.restored import Restored
+from libdnsapi.engine._zone.model.state import item_hash
+from libdnsapi.engine.adapter import RecordSet
+
+_TRUE = ConditionStatus.TRUE.value
+
+
+class ConditionValue(NamedTuple):
+    """A condition without its time. If the facts are equal, the condition need not be written."""
+
+    status: str
+    reason: str
+    message: str
+    generation: int
+
+    def says(self, other: "ConditionValue | None") -> bool:
+        """Return True if `other` says the same, so that it need not be written.
+
+        A condition that stays True is not written again only because its message is different.
+        """
+        if other is None or self == other:
+            return other is not None
+        return self.status == _TRUE and self._replace(message="") == other._replace(message="")
+
+
+class AdjustedTtl(NamedTuple):
+    """The TTL that an item asked for, and the other one that the provider stored. 0: none."""
+
+    asked: int
+    stored: int
+
+
+@dataclass(frozen=True, slots=True)
+class Mark:
+    """The ownership mark: the record set that was programmed for an item. `record_name` has no final dot.
+
+    It is stored in the item's `status.provider.state`. Once a change is complete, only the mark proves that the record
+    set is ours. In a shared zone it also has the `digest` of the content. Marks of one record set are equal.
+    """
+
+    zone_id: str
+    record_name: str
+    record_type: str
+    set_identifier: str = ""
+    digest: str = field(default="", compare=False)
+    ttl: AdjustedTtl | None = field(default=None, compare=False, kw_only=True)
+
+    @property
+    def set_key(self) -> RecordSetKey:
+        """Identifies the record set among those of its name."""
+        return RecordSetKey(self.record_type, self.set_identifier)
+
+
+@dataclass(frozen=True, slots=True)
+class ItemFacts:
+    """The content of an item's status."""
+
+    observed_generation: int = 0
+    accepted: ConditionValue | None = None
+    programmed: ConditionValue | None = None
+    mark: Mark | None = None
+    rejected: str = ""
+    """The digest of content that the provider will never accept."""
+    deletion_completed: bool = False
+    data: JsonObject | None = None
+    """The record set's public data."""
+    warnings: tuple[StatusWarning, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Item:
+    """One accepted record set. `name` is the full canonical name.
+
+    `places` are the ledger objects that contain the item. `digest` belongs to `desired` and is empty without it.
+    `adopts` and `creates_missing` are `enabled` and `whenMissing: Create` of the adoption. `invalid_adoption` says why
+    the adoption does not fit the schema; it is empty if it fits. `facts` is the content of the item's status.
+    """
+
+    key: ObjectKey
+    generation: int
+    name: str
+    type: str
+    desired: RecordSet | None
+    """None if the provider cannot store this content. `problem` then says why."""
+    digest: str
+    places: tuple[ObjectKey, ...]
+    set_identifier: str = field(default="", kw_only=True)
+    targets: tuple[Target, ...] = field(default=(), kw_only=True)
+    """The names that an alias, CNAME, MX or SRV points to."""
+    problem: str = ""
+    invalid_adoption: str = ""
+    adopts: bool = False
+    creates_missing: bool = False
+    adopted_handles: tuple[str, ...] = ()
+    """If set, only the record set with these handles may be taken over."""
+    overwrites: bool = field(default=False, kw_only=True)
+    """True if the adoption also takes over a record set that differs."""
+    keeps_ttl: bool = field(default=False, kw_only=True)
+    """True if it does not overwrite one that differs only in its TTL."""
+    marker: MarkerSettings | None = field(default=None, kw_only=True)
+    """If set, only a record set with this owner's marker may be taken over."""
+    preview: bool = field(default=False, kw_only=True)
+    """True if the item is only compared with the provider."""
+    allowed: bool = True
+    leaving: bool = False
+    successor: ObjectKey | None = field(default=None, kw_only=True)
+    """For an item that is being deleted: the item in another ledger object that replaces it."""
+    yields_to: str = field(default="", kw_only=True)
+    """For an item that is deleted only to make room: the namespace of its successors."""
+    restored: Restored | None = field(default=None, kw_only=True)
+    """Set while the item's proofs are those of a backup."""
+    zones_own: bool = False
+    """True for the zone's own NS records. They are never ours to delete, whatever the ledger says."""
+    facts: ItemFacts = ItemFacts()
+    hash: bytes = field(init=False, repr=False)
+    """Identifies the item in stored changes."""
+
+    def __post_init__(self) -> None:
+        """Compute the hash once, because pending items are found by it."""
+        object.__setattr__(self, "hash", item_hash(self.key))
+
+    @property
+    def set_key(self) -> RecordSetKey:
+        """Identifies the record set among those of its name."""
+        return RecordSetKey(self.type, self.set_identifier)
+
+    @property
+    def is_unconfirmed(self) -> bool:
+        """True if only a backup asks for this item, or for its deletion."""
+        return self.restored is not None and not self.restored.confirmed
+
+    def mark_in(self, zone_id: str) -> Mark:
+        """Return the ownership mark that the item gets in this zone when it is programmed."""
+        return Mark(zone_id, self.name, self.type, self.set_identifier)
+
+    @property
+    def calm(self) -> bool:
+        """True if the status shows that the record set is ours and programmed, and nothing else needs attention."""
+        facts = self.facts
+        if facts.mark is None or facts.rejected or facts.deletion_completed or self.leaving or not self.allowed:
+            return False
+        accepted, programmed = facts.accepted, facts.programmed
+        if accepted is None or programmed is None or len(self.places) != 1 or self.restored:
+            return False
+        return programmed.status == accepted.status == _TRUE
+
+
+@dataclass(frozen=True)
+class LedgerObject:
+    """The ZoneUnit or one of its slices. `stale` is True if the status has entries of removed items.
+
+    `foreign` is True for a slice with items that belongs to another ZoneUnit of the same name, for example from a
+    backup. Its items do not count, and it is not written, until core has assigned it to this ZoneUnit.
+
+    The derived properties are computed once for each version of the object, because each pass needs them often.
+    """
+
+    key: ObjectKey
+    generation: int
+    observed_generation: int
+    items: tuple[Item, ...]
+    held: bool
+    deleting: bool
+    stale: bool
+    foreign: bool = False
+    from_backup: bool = field(default=False, kw_only=True)
+    """True if it was restored, and core has not marked its items yet."""
+
+    @cached_property
+    def by_key(self) -> Mapping[ObjectKey, Item]:
+        """The items by the keys of their RecordSets."""
+        return {item.key: item for item in self.items}
+
+    @cached_property
+    def by_name(self) -> Mapping[str, tuple[Item, ...]]:
+        """The items by owner name."""
+        found: dict[str, tuple[Item, ...]] = {}
+        for item in self.items:
+            found[item.name] = (*found.get(item.name, ()), item)
+        return found
+
+    @cached_property
+    def restless(self) -> tuple[ObjectKey, ...]:
+        """The keys of items that are not `calm`."""
+        return tuple(item.key for item in self.items if not item.calm)

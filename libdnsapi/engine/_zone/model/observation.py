@@ -1,0 +1,108 @@
+"""What is known about the provider when a plan is made. Pure."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import SHARED_TAG
+from libdnsapi.engine._zone.model.attempts import Rejection, Repeat
+from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
+from libdnsapi.engine.adapter import Network, ProviderZone, RecordSet
+from libdnsapi.engine.errors import ServiceError
+
+DeletedTargets = Mapping[ObjectKey, tuple[str, ...] | None]
+"""The deleted targets of some items. None: not known yet."""
+
+
+@dataclass(frozen=True, slots=True)
+class ZoneSight:
+    """What is known about the zone at the provider. `same_name` is None before the zones were listed."""
+
+    zone: ProviderZone | None = None
+    missing: str = ""
+    """The id of a zone that does not exist."""
+    same_name: tuple[ProviderZone, ...] | None = None
+    burned: Mapping[str, datetime] = field(default_factory=dict)
+    """Tokens that were already used to create a zone, each with the time when we learned that."""
+    tried_at: datetime | None = None
+    """The latest time at which a zone may have been created without our knowledge."""
+    tags: Mapping[str, str] | None = None
+    lost: str = field(default="", kw_only=True)
+    """The id of the unit's own zone if that is missing. `zone` and `missing` may then be about its replacement."""
+
+    @property
+    def is_shared(self) -> bool:
+        """True if the zone's tag says that several clusters write to it."""
+        return self.tags is not None and is_true(self.tags.get(SHARED_TAG))
+
+
+@dataclass(frozen=True, slots=True)
+class RetryAfter:
+    """A failed call, and when calls of this kind may be tried again."""
+
+    error: ServiceError
+    until: datetime
+    failures: int = field(default=1, kw_only=True)
+    """How many calls have failed in a row."""
+
+
+@dataclass(frozen=True, slots=True)
+class NetworkSight:
+    """What is known about the networks of a private zone, besides its associations."""
+
+    authorized: frozenset[Network] | None = None
+    """The networks that other accounts may associate. None: not read."""
+    in_doubt: bool = False
+    """True if the associations must be read again before a decision."""
+    look_at: datetime | None = None
+    """When they are read again, because another account may have associated its network."""
+    reading: RetryAfter | None = None
+    failures: Mapping[Network, RetryAfter] = field(default_factory=dict)
+    """The last failed call for each network. It stays during the next try."""
+    unanswered_until: datetime | None = None
+    """Until when a call without an answer may still take effect. The associations are read again then."""
+
+
+@dataclass(frozen=True, slots=True)
+class Observation:
+    """What is known about the provider. `records` has all types by name. It is None before the first complete list.
+
+    `doubtful` names must be read again before a decision. `settled` are the refs of changes that are complete and whose
+    names have been read since.
+    """
+
+    zone: ZoneSight = ZoneSight()
+    records: Mapping[str, tuple[RecordSet, ...]] | None = None
+    request: str | None = None
+    """The reconcile request that the last complete list answers. None before the first list."""
+    doubtful: frozenset[str] = frozenset()
+    fresh: frozenset[str] | None = None
+    """Names that were read since the last decision about records. None: all."""
+    settled: frozenset[str] = frozenset()
+    rejections: Mapping[ObjectKey, Rejection] | None = None
+    repeats: Mapping[ObjectKey, Repeat] | None = None
+    reading: RetryAfter | None = None
+    """The error that stopped reading."""
+    writing: RetryAfter | None = None
+    """The error that currently prevents writing."""
+    tagging: RetryAfter | None = None
+    sent_at: datetime | None = None
+    """When the last batch was sent."""
+    next_read: datetime | None = None
+    read_again: frozenset[str] = frozenset()
+    """Names that a plan asked to have read again later, and that were read then."""
+    edited_from: Mapping[ObjectKey, str] = field(default_factory=dict, kw_only=True)
+    """For items with an edit that is not sent yet: the digest of what they had published, if this process saw it."""
+    markers: MarkerSurvey | None = None
+    """What the last decision about records knew about ExternalDNS's markers."""
+    suspects_first: bool = field(default=False, kw_only=True)
+    """With `Traits.bulk`: True if it is the turn of the record sets from failed batches."""
+    deleted_targets: Mapping[str, DeletedTargets] | None = field(default=None, kw_only=True)
+    """By owner name. None: not known yet."""
+    members_edited_at: Mapping[str, datetime] = field(default_factory=dict, kw_only=True)
+    """For names whose members have just changed in the ledger: when that began."""
+    networks: NetworkSight = field(default_factory=NetworkSight, kw_only=True)
+    compared_at: datetime | None = field(default=None, kw_only=True)
+    """When the last complete list was read."""

@@ -1,0 +1,215 @@
+"""The possible results for one record set, and their messages."""
+
+from dataclasses import dataclass
+from hashlib import sha256
+
+from libdnsapi.api.conditions import ConditionStatus
+from libdnsapi.api.dns.notices import HeldDeletions, StatusWarning
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, DELETION_POLICY_ANNOTATION
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model.items import ConditionValue, Item, Mark
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine.errors import ServiceError
+from libdnsapi.engine.failures import consequence, failure_message
+
+ACCEPTED_MESSAGE = "The provider's controller accepts this record set."
+PROGRAMMED_MESSAGE = "The record set is live as it is written here."
+PENDING_MESSAGE = "The change is on its way to the provider's name servers; this takes up to a minute."
+UNCONFIRMED_MESSAGE = (
+    "The provider did not confirm the change. The controller reads the record again before it sends anything more."
+)
+LAGGING_MESSAGE = (
+    "The provider accepted the change but does not show it yet. Its reads lag, or somebody undid the change. It is "
+    "read again for up to ten minutes."
+)
+UNSEEN_PREFIX = "Whether the change has reached all name servers cannot be seen"
+DRIFT_MESSAGE = (
+    "The provider no longer has this record set as declared. Most likely somebody changed it there, or the provider "
+    "lost it. It is restored with the next change that can be sent."
+)
+LEAVING_MESSAGE = "The record set is being deleted at the provider."
+DEFERRED_MESSAGE = "Queued: this zone already has the maximum number of pending changes."
+SIZE_MESSAGE = "Queued behind a change of another record type at this name: together they are too large for one batch."
+OVERTAKEN_MESSAGE = "An earlier change of this name is still being propagated; this change is sent after it."
+PAUSED_MESSAGE = "The zone is paused: this change is not sent until the Zone is resumed."
+HELD_MESSAGE = (
+    "Deletion held: this Zone has unusually many deletions. The record stays in DNS until the Zone's owner runs "
+    "`kubectl dns confirm` to delete it or `kubectl dns keep` to keep it."
+)
+"""The message contains no count. Otherwise each further held deletion would cause a write of all the others."""
+GIVE_UP_MESSAGE = (
+    f"The deletion waits, because the record may still exist. To give up, set {DELETION_POLICY_ANNOTATION}: Retain."
+)
+UNREAD_MESSAGE = "Waiting for the record sets to be read from the provider."
+
+
+_TRUE = ConditionStatus.TRUE.value
+
+
+@dataclass(frozen=True, slots=True)
+class RecordOutcome:
+    """The new status of an item. If `programmed` is None, that condition does not change."""
+
+    accepted: ConditionValue
+    programmed: ConditionValue | None
+    mark: Mark | None
+    rejected: str = ""
+    deletion_completed: bool = False
+    minor: bool = False
+    """True if the result only says that a change is in progress. This alone is no reason to write a slice."""
+    data: JsonObject | None = None
+    """The record set's public data."""
+    warnings: tuple[StatusWarning, ...] | None = None
+    """The record set's warnings. None leaves them unchanged."""
+
+
+def held_message(held: HeldDeletions) -> str:
+    """Return the message that tells the Zone's owner about held deletions and how to confirm them."""
+    gone = f" {held.already_deleted} others were deleted shortly before." if held.already_deleted else ""
+    return (
+        f"{held.count} deletions are held because they are unusually many, or follow a restore. To keep the "
+        "records, run `kubectl dns keep`. To delete them, annotate the Zone with "
+        f"{CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
+    )
+
+
+def programmed(item: Item) -> ConditionValue:
+    """Return Programmed=True at the item's generation."""
+    return ConditionValue(ConditionStatus.TRUE, Reason.PROGRAMMED, PROGRAMMED_MESSAGE, item.generation)
+
+
+def unprogrammed(item: Item, reason: Reason | str, message: str) -> ConditionValue:
+    """Return Programmed=False at the item's generation."""
+    return ConditionValue(ConditionStatus.FALSE, reason, message, item.generation)
+
+
+def failed(item: Item, error: ServiceError) -> ConditionValue:
+    """Return Programmed=False after a failed call."""
+    reason, message = consequence(error).reason, failure_message(error)
+    if item.leaving and error.advice and reason != Reason.PROVIDER_CHANGE_PENDING:  # it lasts until a person acts
+        message = f"{message.removesuffix('.')}. {GIVE_UP_MESSAGE}"
+    return unprogrammed(item, reason, message)
+
+
+def pending(item: Item) -> ConditionValue:
+    """Return Programmed=False while a change of the item is pending."""
+    return unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, LEAVING_MESSAGE if item.leaving else PENDING_MESSAGE)
+
+
+def unsent_deletion(item: Item) -> ConditionValue:
+    """Return Programmed=False while a deletion waits for another read. Core acts on Retain unless it is pending."""
+    message = "The deletion waits until the provider's controller has read the zone and all its RecordSets again."
+    return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message)
+
+
+def under_way(item: Item) -> RecordOutcome:
+    """Return the result while a change of the item waits or was just sent.
+
+    If the status still says that this content is programmed or refused, the result corrects it at once.
+    """
+    corrects = bool(item.facts.rejected) or (not item.leaving and claims_programmed(item))
+    return outcome(item, pending(item), mark=item.facts.mark, minor=not corrects)
+
+
+def unseen(item: Item, error: ServiceError) -> ConditionValue:
+    """Return Programmed=False if the state of a pending change cannot be read."""
+    return unprogrammed(item, consequence(error).reason, f"{UNSEEN_PREFIX}: {failure_message(error)}")
+
+
+def unconfirmed(item: Item) -> ConditionValue:
+    """Return Programmed=False while it is unknown whether a change was applied."""
+    return unprogrammed(item, Reason.PROVIDER_UNAVAILABLE, UNCONFIRMED_MESSAGE)
+
+
+def while_unaccepted(item: Item) -> ConditionValue | None:
+    """Return Programmed for an item that is not accepted. It stays as it is, unless it is True and has been edited."""
+    said = item.facts.programmed
+    if said is None or said.status != _TRUE or said.generation == item.generation:
+        return said
+    return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, "The edit is not sent until it is accepted.")
+
+
+def reconciling(item: Item) -> ConditionValue:
+    """Return Programmed=Unknown for an item that was not compared with the provider yet."""
+    return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, UNREAD_MESSAGE, item.generation)
+
+
+def outcome(  # noqa: PLR0913 — what an outcome may say, by keyword
+    item: Item,
+    programmed_fact: ConditionValue | None,
+    *,
+    mark: Mark | None = None,
+    rejected: str = "",
+    completed: bool = False,
+    minor: bool = False,
+    data: JsonObject | None = None,
+) -> RecordOutcome:
+    """Return the result for an accepted item."""
+    accepted = ConditionValue(ConditionStatus.TRUE, Reason.ACCEPTED, ACCEPTED_MESSAGE, item.generation)
+    return RecordOutcome(accepted, programmed_fact, mark, rejected, completed, minor, data)
+
+
+def is_final(result: RecordOutcome) -> bool:
+    """Return True if a result says that the record set is programmed, or deleted."""
+    is_programmed = result.programmed is not None and result.programmed.status == result.accepted.status == _TRUE
+    return result.deletion_completed or is_programmed
+
+
+def says_nothing_new(item: Item, result: RecordOutcome) -> bool:
+    """Return True if the item's status already contains this result.
+
+    Always False for an item in two ledger objects, because one of them may lack it.
+    """
+    facts = item.facts
+    return (
+        len(item.places) == 1
+        and facts.accepted is not None
+        and facts.accepted.says(result.accepted)
+        and (result.programmed is None or (facts.programmed is not None and facts.programmed.says(result.programmed)))
+        and is_same_mark(facts.mark, result.mark)
+        and facts.rejected == result.rejected
+        and result.data in (None, facts.data)
+        and result.warnings in (None, facts.warnings)
+        and facts.deletion_completed == result.deletion_completed
+        and facts.observed_generation == item.generation
+    )
+
+
+def is_same_mark(one: Mark | None, other: Mark | None) -> bool:
+    """Return True if two marks have the same stored form."""
+    return one == other and (one is None or other is None or (one.digest, one.ttl) == (other.digest, other.ttl))
+
+
+def says_programmed(item: Item) -> bool:
+    """Return True if the item's status has Accepted and Programmed at its generation.
+
+    Fast enough for ten thousand items.
+    """
+    facts, generation = item.facts, item.generation
+    accepted, programmed_fact = facts.accepted, facts.programmed
+    if accepted is None or programmed_fact is None or facts.rejected or facts.deletion_completed:
+        return False
+    return (
+        programmed_fact.generation == accepted.generation == facts.observed_generation == generation
+        and programmed_fact.status == accepted.status == _TRUE
+        and len(item.places) == 1
+    )
+
+
+def claims_programmed(item: Item) -> bool:
+    """Return True if the item's status says that its current generation is programmed."""
+    fact = item.facts.programmed
+    return fact is not None and fact.status == _TRUE and fact.generation == item.generation
+
+
+def may_follow_child(item: Item, snapshot: ZoneSnapshot) -> bool:
+    """Return True if a programmed delegation may have other name servers now: `ns.fromZone` keeps the generation."""
+    if item.type != "NS" or not claims_programmed(item):
+        return False
+    return any(snapshot.objects[key].generation != snapshot.objects[key].observed_generation for key in item.places)
+
+
+def short_hash(key: ObjectKey) -> str:
+    """Return eight hex digits that identify an item, for lists that would be too long with whole keys."""
+    return sha256(str(key).encode()).hexdigest()[:8]

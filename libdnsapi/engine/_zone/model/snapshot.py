@@ -1,0 +1,119 @@
+"""The frozen input of a plan from the cluster: the ledger, and the objects that it refers to. Pure."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from libdnsapi.api.conditions import Verdict
+from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.identity import Identity
+from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
+from libdnsapi.engine._zone.model.items import Item, LedgerObject, Mark
+from libdnsapi.engine._zone.model.state import UnitState
+from libdnsapi.engine.adapter import Dialect, ZonePolicy
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
+
+
+def earliest(*times: datetime | None) -> datetime | None:
+    """Return the earliest of these times, or None if there is none."""
+    return min((time for time in times if time is not None), default=None)
+
+
+@dataclass(frozen=True, slots=True)
+class ZoneSnapshot:
+    """One unit and everything that it refers to, read from the caches at one moment."""
+
+    now: datetime
+    settings: ZoneUnitSettings
+    dialect: Dialect
+    unit: ZoneUnit
+    state: UnitState
+    objects: Mapping[ObjectKey, LedgerObject]
+    """The ZoneUnit and its slices."""
+    items: Mapping[ObjectKey, Item]
+    """The items of all these objects, by the keys of their RecordSets.
+
+    An item that moves between two objects is here once.
+    """
+    restless: Mapping[ObjectKey, Item]
+    """The items that are not `calm`."""
+    zone_class: ZoneClass | None
+    parameters: ZonePolicy | Verdict
+    """The rules of the class for zones. If there are none, the Accepted condition for the zone."""
+    parameters_retry: bool = field(default=False, kw_only=True)
+    """True if the parameters may become readable without any event."""
+    namespace_labels: Mapping[str, str]
+    """The labels of the unit's namespace. Empty if the namespace is not known."""
+    identity: Identity | None
+    identity_kind: str = "Identity"
+    """The name of the identity's kind in messages."""
+    unserved: str = field(default="", kw_only=True)
+    """Why this process does not serve the identity. Empty if it does."""
+    child_domains: tuple[str, ...] = field(default=(), kw_only=True)
+    """The domains of the Zones below this one."""
+    holder: ObjectKey | None = None
+    """Another, older unit that manages the zone that this unit wants."""
+    rival: ObjectKey | None = None
+    """Another unit that has priority for a zone of this name in this account: it has one, or is about to create one."""
+    namesakes: frozenset[ObjectKey] = frozenset()
+    """The other units of this domain. Set only if this unit has no zone yet."""
+    namesake_zones: Mapping[str, ObjectKey] = field(default_factory=dict, kw_only=True)
+    """With `Traits.names_zones`: the namesakes by the ids of their zones. A name does not show the `holder`."""
+    holder_marks: frozenset[Mark] = frozenset()
+    """The ownership marks of `holder`."""
+    zone_deleting: bool = False
+    """True if the Zone is being deleted. Its ledger may still exist normally."""
+    kind_removed: bool = field(default=False, kw_only=True)
+    """True if the unit or its claims go with their CRD. The zone then stays, whatever the class says."""
+    unit_stays: bool = field(default=False, kw_only=True)
+    """True if the unit's CRD is being deleted, and the Zone still needs the unit."""
+    live_claims: frozenset[ObjectKey] = frozenset()
+    """Items whose RecordSet stays, or leaves its record behind. Set only if the unit is being deleted."""
+    arrived_at: datetime | None = None
+    """When the ledger's spec last changed."""
+    open_names: frozenset[str] | None = None
+    """Owner names that were not settled at the last decision, or whose items have changed since. None: all names."""
+    terminating: frozenset[str] = frozenset()
+    """Namespaces that are being deleted and have a leaving item."""
+    doomed: frozenset[ObjectKey] = frozenset()
+    """The items of these namespaces, except those whose RecordSets keep their records."""
+
+    @property
+    def zone_key(self) -> ObjectKey:
+        """The key of the Zone that this ledger belongs to."""
+        return self.unit.spec.zone.ref.key
+
+    @property
+    def wants_private(self) -> bool:
+        """True if the class is for private zones."""
+        return isinstance(self.parameters, ZonePolicy) and self.parameters.private
+
+    @property
+    def zone_generation(self) -> int:
+        """The Zone's generation that this ledger was written for. The zone's conditions refer to it. 0 if unknown."""
+        return self.unit.spec.zone.observed_generation or 0
+
+    def unsteady(self, said: Iterable[ObjectKey]) -> Mapping[ObjectKey, Item]:
+        """Return the items that are not `calm` and those in `said`. All other items are programmed."""
+        return {**self.restless, **{key: self.items[key] for key in said if key not in self.restless}}
+
+    @property
+    def foreign(self) -> tuple[ObjectKey, ...]:
+        """The slices that do not count yet, because they belong to another ZoneUnit.
+
+        They may contain items of this unit.
+        """
+        return tuple(sorted(key for key, ledger_object in self.objects.items() if ledger_object.foreign))
+
+    @property
+    def allows_adoption(self) -> bool:
+        """True if the Zone's owner allows adoptions although the zone is shared."""
+        return is_true(self.unit.metadata.annotations.get(ALLOW_ADOPTION_ANNOTATION))
+
+    @property
+    def reconcile_request(self) -> str:
+        """The value of the annotation with which the owner asks for a new comparison."""
+        return self.unit.metadata.annotations.get(RECONCILE_REQUEST_ANNOTATION, "")

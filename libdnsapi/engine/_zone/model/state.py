@@ -1,0 +1,297 @@
+"""The content of `ZoneUnit.status.provider.state`: what the controller must remember after a crash. Pure.
+
+A change of record sets identifies its items by hashes, so that ten thousand of them fit. The lists of names that
+earlier releases stored are still read, and so is `pendingRecordSetChange` of other implementations.
+"""
+
+from base64 import b64decode, b64encode
+from collections.abc import Container, Iterable, Mapping
+from datetime import datetime
+from enum import StrEnum
+from functools import cached_property, lru_cache
+from hashlib import sha256
+from struct import Struct
+from typing import Self
+
+from pydantic import Field, ValidationError, ValidationInfo, field_validator, model_validator
+
+from libdnsapi.api.meta import JsonObject, ObjectKey, WireModel
+
+ACCOUNT_FORM = "1:"
+"""The prefix of an account's digest. A digest with another prefix was calculated differently and is ignored."""
+
+
+class Stage(StrEnum):
+    """The progress of a change of record sets."""
+
+    SUBMITTING = "SUBMITTING"
+    """The intent is stored, and the call may have been made. The result is unknown."""
+    PENDING = "PENDING"
+    """The provider accepted the change. It may not have reached all name servers yet."""
+
+
+_ITEM = Struct("8s8s")
+FINGERPRINT_SIZE = 5
+_FINGERPRINT = Struct(f"4s{FINGERPRINT_SIZE}s")
+STORED_ITEM = 22
+"""The maximum size of an item in a stored change, in bytes."""
+NAME_HASH_SIZE = 6
+NOTHING = bytes(8)
+"""The content of an item whose record set a change deletes."""
+UNKNOWN = b"\xff" * 8
+"""The content of an item if only its name was stored."""
+
+
+def name_hash(name: str) -> bytes:
+    """Return the bytes that identify an owner name."""
+    return sha256(name.encode()).digest()[:NAME_HASH_SIZE]
+
+
+@lru_cache(maxsize=16)
+def _name_hashes(packed: str) -> frozenset[bytes]:
+    raw = b64decode(packed)
+    return frozenset(raw[start : start + NAME_HASH_SIZE] for start in range(0, len(raw), NAME_HASH_SIZE))
+
+
+def item_hash(key: ObjectKey) -> bytes:
+    """Return the eight bytes that identify an item."""
+    return sha256(str(key).encode()).digest()[:8]
+
+
+class PendingChange(WireModel):
+    """A pending change of record sets. `id` is empty while the result is unknown."""
+
+    id: str = ""
+    status: Stage = Stage.PENDING
+    operation: str = "UPSERT_BATCH"
+    submitted_at: datetime
+    items: str = ""
+    """For each item its hash and the digest of its content after the change, eight bytes each, in base64."""
+    fingerprints: str = ""
+    """What the change replaces and writes: pairs of four bytes of an item's hash and a fingerprint, in base64."""
+
+    @classmethod
+    def pack(cls, contents: Iterable[tuple[bytes, bytes]]) -> str:
+        """Return the value of `items` for these pairs of hash and content."""
+        return b64encode(b"".join(map(b"".join, contents))).decode()
+
+    @classmethod
+    def pack_fingerprints(cls, fingerprints: Iterable[tuple[bytes, bytes]]) -> str:
+        """Return the value of `fingerprints` for these pairs of an item's hash and one fingerprint."""
+        return b64encode(b"".join(_FINGERPRINT.pack(*pair) for pair in fingerprints)).decode()
+
+    def fingerprints_of(self, item: bytes) -> frozenset[bytes]:
+        """Return the fingerprints of the item with this hash."""
+        return frozenset(self._fingerprints.get(item[:4], ()))
+
+    @cached_property
+    def _fingerprints(self) -> Mapping[bytes, list[bytes]]:
+        found: dict[bytes, list[bytes]] = {}
+        for item, fingerprint in _FINGERPRINT.iter_unpack(b64decode(self.fingerprints)):
+            found.setdefault(item, []).append(fingerprint)
+        return found
+
+    @cached_property
+    def contents(self) -> Mapping[bytes, bytes]:
+        """The content of each item after the change, by the item's hash."""
+        return dict(_ITEM.iter_unpack(b64decode(self.items)))
+
+    @property
+    def ref(self) -> str:
+        """Identifies this change among the pending ones."""
+        return f"{self.submitted_at.isoformat()} {self.items[:16]}"
+
+    def only(self, hashes: Container[bytes]) -> Self:
+        """Return a copy of the change with only these items."""
+        left = {key: content for key, content in self.contents.items() if key in hashes}
+        fingerprints = self.pack_fingerprints(
+            (key, each) for key in left for each in self._fingerprints.get(key[:4], ())
+        )
+        return type(self)(**{**self.model_dump(), "items": self.pack(left.items()), "fingerprints": fingerprints})
+
+    def to_state(self) -> JsonObject:
+        """Return the change in its stored form."""
+        return self.model_dump(mode="json", by_alias=True, exclude=None if self.fingerprints else {"fingerprints"})
+
+    @field_validator("items", "fingerprints")
+    @classmethod
+    def _is_packed(cls, items: str, info: ValidationInfo) -> str:
+        if len(b64decode(items, validate=True)) % (_ITEM if info.field_name == "items" else _FINGERPRINT).size:
+            raise ValueError("the data does not contain a whole number of items")
+        return items
+
+    @model_validator(mode="before")
+    @classmethod
+    def _from_names(cls, stored: object) -> object:
+        """Read the lists of names and digests that earlier releases stored. Other implementations stored only names."""
+        if not isinstance(stored, dict) or not isinstance(stored.get("affectedRecordSets"), list):
+            return stored
+        named = [each for each in stored["affectedRecordSets"] if isinstance(each, dict)]
+        creates = stored.get("operation", "UPSERT_BATCH") == "UPSERT_BATCH"
+        missing = UNKNOWN if creates and not any(each.get("digest") for each in named) else NOTHING
+        contents = (
+            (
+                item_hash(ObjectKey(str(each.get("namespace")), str(each.get("name")))),
+                bytes.fromhex(str(each.get("digest") or missing.hex())),
+            )
+            for each in named
+        )
+        return {**stored, "items": cls.pack(contents)}
+
+
+ANSWERED = "answered"
+"""The id of changes that were complete when the provider answered."""
+PARTLY = "partly"
+"""The id of refused changes that may have been applied in part. They prove ownership of that part and nothing else."""
+WITHOUT_ID = frozenset({"", ANSWERED, PARTLY})
+ZONE_CHANGE = "zone"
+"""Identifies the change of the zone itself among the pending changes."""
+
+
+def named(change_id: str) -> str:
+    """Return the name of a change at the beginning of a message."""
+    return "The change" if change_id in WITHOUT_ID else f"Change {change_id}"
+
+
+class PendingZoneChange(WireModel):
+    """The pending creation or deletion of the zone. `id` is empty if the answer was lost."""
+
+    id: str = ""
+    status: str = "PENDING"
+    operation: str
+    submitted_at: datetime
+
+
+class Removals(WireModel):
+    """The number of record sets that were deleted at one time."""
+
+    at: datetime
+    count: int
+
+
+class UnansweredRemovals(WireModel):
+    """The record sets that one call without an answer may have deleted, as short hashes."""
+
+    at: datetime
+    record_sets: tuple[str, ...]
+
+
+class DeletionGuard(WireModel):
+    """The state of the guard against mass deletion."""
+
+    managed: int = 0
+    """The number of managed record sets when the counting period began."""
+    removals: tuple[Removals, ...] = ()
+    """The deletions in the counting period."""
+    held_since: datetime | None = None
+    """Since when deletions are held. None: none are held."""
+    held: tuple[str, ...] = ()
+    """Short hashes of the items whose deletion is held."""
+    deleted: int = 0
+    """The number of deletions in the counting period when the hold began."""
+    token: str = ""
+    """Identifies the current set of held deletions. The owner confirms them with it."""
+    token_since: datetime | None = None
+    """Since when the set of held deletions is the same."""
+    told_token: str = ""
+    """The last token that the owner was told."""
+    told_at: datetime | None = None
+    """When the owner was told."""
+    confirmed: tuple[str, ...] = ()
+    """Short hashes of the items whose deletion the owner has confirmed."""
+    used_token: str = ""
+    """The last token that was used. Each token works once."""
+    unanswered: tuple[UnansweredRemovals, ...] = ()
+    """Further deletions in the counting period, which may have been applied."""
+
+
+class Restore(WireModel):
+    """The items that `adopt-matching` may still adopt, as short hashes."""
+
+    covered: tuple[str, ...] = ()
+
+
+class HistoryStamp(WireModel):
+    """Lets the next process find out whether a crash has lost a part of the history."""
+
+    since: datetime
+    """The history had stored everything before this time when the last batch began."""
+    last_batch: datetime
+    """When the last batch began."""
+
+
+class UnitState(WireModel):
+    """The state that is stored for the whole unit."""
+
+    zone_id: str = Field(default="", alias="hostedZoneID")
+    """The id of the zone at the provider. The stored name comes from the first provider, Route 53."""
+    zone_token: str = Field(default="", alias="callerReference")
+    """The token for the creation of the zone."""
+    private: bool = False
+    """True if the zone is private, or the token is for a private one."""
+    account: str = ""
+    """A digest of the account that the zone is in. The status never contains account ids."""
+    pending_zone_change: PendingZoneChange | None = Field(default=None, alias="pendingHostedZoneChange")
+    pending_record_set_changes: tuple[PendingChange, ...] = ()
+    tag_keys: tuple[str, ...] = ()
+    """The keys of tags that we have set. Only these tags are ever removed."""
+    networks: tuple[str, ...] = ()
+    """The keys of networks that we have associated or authorized. Only these networks are ever removed."""
+    authorizations: tuple[str, ...] = ()
+    """The keys of networks whose authorizations we have created."""
+    deletion_guard: DeletionGuard = DeletionGuard()
+    restore: Restore | None = None
+    recreated_from: str = ""
+    """The token that confirmed the last recreation of the zone."""
+    own_markers: str = ""
+    """The hashes of the names where RecordSets have written TXT records that look like ExternalDNS's, in base64."""
+    history: HistoryStamp | None = None
+    restored_at: datetime | None = None
+    """The last restore for which the confirmations of deletions were dropped."""
+
+    @classmethod
+    def parse(cls, stored: JsonObject | None) -> Self:
+        """Read the stored state. Fields that cannot be read are left out, and all others are kept."""
+        document = dict(stored or {})
+        if not str(document.get("account", "")).startswith(ACCOUNT_FORM):
+            document.pop("account", None)
+        single = document.pop("pendingRecordSetChange", None)
+        if isinstance(single, dict) and "pendingRecordSetChanges" not in document:
+            document["pendingRecordSetChanges"] = [single]
+        try:
+            return cls.model_validate(document)
+        except ValidationError as error:
+            unreadable = {str(problem["loc"][0]) for problem in error.errors()}
+            return cls.model_validate({name: value for name, value in document.items() if name not in unreadable})
+
+    def to_state(self) -> JsonObject:
+        """Return the state in its stored form. Defaults are left out, except within pending changes."""
+        stored: JsonObject = self.model_dump(mode="json", by_alias=True, exclude_defaults=True)
+        if self.pending_record_set_changes:
+            stored["pendingRecordSetChanges"] = [change.to_state() for change in self.pending_record_set_changes]
+        if self.pending_zone_change is not None:
+            stored["pendingHostedZoneChange"] = self.pending_zone_change.model_dump(mode="json", by_alias=True)
+        return stored
+
+    def with_changes(self, changes: tuple[PendingChange, ...]) -> Self:
+        """Return a copy of the state with these pending changes of record sets."""
+        return self.model_copy(update={"pending_record_set_changes": changes})
+
+    def with_own_markers(self, hashes: Iterable[bytes]) -> Self:
+        """Return a copy of the state with these names of markers."""
+        return self.model_copy(update={"own_markers": b64encode(b"".join(hashes)).decode()})
+
+    @property
+    def own_marker_hashes(self) -> frozenset[bytes]:
+        """The single hashes in `own_markers`."""
+        return _name_hashes(self.own_markers)
+
+    @property
+    def changing(self) -> frozenset[bytes]:
+        """The hashes of all items in stored changes."""
+        return frozenset[bytes]().union(*(change.contents for change in self.pending_record_set_changes))
+
+    @property
+    def has_external(self) -> bool:
+        """True if the provider may have a zone or records of this unit."""
+        return bool(self.zone_id or self.zone_token)

@@ -1,0 +1,99 @@
+"""Collects the parts of a plan while it is being built, and has small queries about the unit."""
+
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+
+from libdnsapi.api import names as api_names
+from libdnsapi.api.conditions import ConditionStatus, ConditionType
+from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.notices import HeldDeletions
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.actions import Action, Notice, ReadAgain, Waiting
+from libdnsapi.engine._zone.model.items import ConditionValue
+from libdnsapi.engine._zone.model.ledger import fact
+from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
+from libdnsapi.engine._zone.model.observation import ZoneSight
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome, while_unaccepted
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import UnitState
+from libdnsapi.engine.adapter import ZonePolicy
+from libdnsapi.ledger._restores import is_in_review
+
+
+@dataclass(slots=True)
+class ZoneWork:
+    """The parts of a plan so far."""
+
+    state: UnitState
+    items: dict[ObjectKey, RecordOutcome]
+    actions: list[Action]
+    notices: list[Notice]
+    wake_at: datetime | None = None
+    rest_at: datetime | None = None
+    """When a restored ledger counts as complete, or a finished change need not be kept any more."""
+    waiting: Waiting | None = None
+    """The batch that may be sent now."""
+    open_names: frozenset[str] | None = None
+    """The names that are not settled. None: there was no decision about records."""
+    held: HeldDeletions | None = None
+    """Deletions that wait until the Zone's owner confirms them."""
+    open_removals: bool = False
+    """True if a record set that must be deleted still exists, or its deletion is pending."""
+    in_bulk: frozenset[ObjectKey] = frozenset()
+    """Pending items that get no status yet (see `_pacing`)."""
+    read_again: ReadAgain = field(default_factory=ReadAgain)
+    markers: MarkerSurvey | None = None
+    """The survey of markers. None if no annotation asks for it, or if there was no decision about records."""
+
+
+def paused(snapshot: ZoneSnapshot) -> bool:
+    """Return True if the owner has paused the zone, or it is previewed or being restored: nothing is written."""
+    is_asked = snapshot.unit.metadata.annotations.get(api_names.PAUSED_ANNOTATION) == "true"
+    return is_asked or previewed(snapshot) or is_in_review(snapshot.unit)
+
+
+def previewed(snapshot: ZoneSnapshot) -> bool:
+    """Return True if the Zone was made for a preview. Unlike in a pause, nothing waits to be written."""
+    return snapshot.unit.metadata.annotations.get(api_names.PREVIEW_ANNOTATION) == "true"
+
+
+def is_shared(snapshot: ZoneSnapshot, sight: ZoneSight) -> bool:
+    """Return True if the zone has the tag for shared zones, or its class is about to set it.
+
+    A unit that was deleted as a shared one stays so, because core has left its delegation in place.
+    """
+    unit = snapshot.unit
+    if unit.metadata.deleting and unit.status.zone is not None and unit.status.zone.shared:
+        return True
+    policy = snapshot.parameters
+    return sight.is_shared or (isinstance(policy, ZonePolicy) and is_true(policy.tags.get(api_names.SHARED_TAG)))
+
+
+def managed_count(snapshot: ZoneSnapshot) -> int:
+    """Return the number of record sets that are ours."""
+    return len(snapshot.items) - sum(item.facts.mark is None for item in snapshot.restless.values())
+
+
+def override_live(snapshot: ZoneSnapshot, work: ZoneWork, said: dict[ObjectKey, RecordOutcome]) -> None:
+    """Give the items that stay the status of their zone, which is not accepted.
+
+    Their ownership marks are kept. The records are still compared, so that result counts, too.
+    """
+    for key, other in said.items():
+        if not snapshot.items[key].leaving:
+            mine = work.items.get(key)
+            result = other if mine is None else replace(other, mark=mine.mark)
+            if result.accepted.status != ConditionStatus.TRUE:
+                result = replace(result, programmed=(mine and mine.programmed) or while_unaccepted(snapshot.items[key]))
+            work.items[key] = result
+
+
+def zone_condition(snapshot: ZoneSnapshot, type_: ConditionType) -> ConditionValue | None:
+    """Return a condition from the zone's current status."""
+    status = snapshot.unit.status.zone
+    return fact(status.conditions, type_) if status is not None else None
+
+
+def zone_notice(snapshot: ZoneSnapshot, reason: str, note: str, action: str) -> Notice:
+    """Return a Normal Event about the unit's Zone."""
+    return Notice("Zone", snapshot.zone_key, reason, note, action)

@@ -1,0 +1,211 @@
+"""Reads from the provider what is due: the zone, the state of pending changes, the record sets.
+
+All record sets are read at the start, at each drift check and on request. After a change, only its names are read.
+After a failure, the last known data stays valid, and the observation contains the error.
+
+Reading a zone's content takes at least one call. If the ledger changes meanwhile, reading stops after the current call.
+A user's change therefore waits for one call at most.
+"""
+
+from collections.abc import Callable
+
+from libdnsapi.engine._zone.memory.listing import RecordListing
+from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.ledger import at_names, share
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.observe.polling import see_changes, verifying
+from libdnsapi.engine._zone.observe.zone import see_networks, see_sharing
+from libdnsapi.engine._zone.plan.evidence.markers import outdated_markers
+from libdnsapi.engine._zone.plan.zone.provider_zone import GetZone, ListZones, Managed, Refused, Step, zone_step
+from libdnsapi.engine.adapter import Priority, Service
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.runtime.backoff import Random
+
+
+class Observer:
+    """Updates the memory of a zone with as few calls as possible."""
+
+    def __init__(self, random: Random, is_outdated: Callable[[ZoneSnapshot, ZoneMemory], bool]) -> None:
+        """Store the dependencies. `random` spreads drift checks and polls over time.
+
+        `is_outdated` returns True if the ledger has changed since a snapshot.
+        """
+        self._random = random
+        self._is_outdated = is_outdated
+
+    async def observe(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> Observation:
+        """Read what is due and return everything that is known. After a failure, reading pauses for a while."""
+        if not memory.reading.rests(snapshot.now):
+            try:
+                await self._read_surely(snapshot, memory, service)
+                memory.reading.clear()
+            except ServiceError as error:
+                memory.reading.note(error, snapshot.now, snapshot.settings)
+        return memory.observation(snapshot.now)
+
+    async def _read_surely(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
+        """Read. If the zone turns out to be missing, check the zone itself and read again."""
+        try:
+            await self._read(snapshot, memory, service)
+        except ServiceError as error:
+            if error.failure is not Failure.NO_SUCH_ZONE or memory.zone is None:
+                raise
+            memory.zone_in_doubt()
+            await self._read(snapshot, memory, service)
+
+    async def _read(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
+        step = await _see_zone(snapshot, memory, service)
+        memory.zone_decided(managed=isinstance(step, Managed) and bool(snapshot.state.zone_id))
+        if memory.within:
+            await see_sharing(snapshot, memory, service)
+            await self._read_content(snapshot, memory, service)
+            await see_networks(snapshot, memory, service)
+
+    async def _read_content(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
+        look = Look(lambda: self._is_outdated(snapshot, memory))
+        memory.names_in_doubt(memory.rereads.take_due(snapshot.now))
+        needs_reading = bool(memory.doubtful) or memory.records is None
+        if not await see_changes(snapshot, memory, service, look.goes_on, self._random) and not needs_reading:
+            return
+        if _is_due(snapshot, memory):
+            await self._refresh(snapshot, memory, service, look)
+        elif memory.doubtful and memory.records is not None:
+            await _see_doubtful(snapshot, memory, service, look)
+
+    async def _refresh(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: "Look") -> None:
+        """Read the whole zone. The first read has the priority of users, later ones have the lowest priority."""
+        first = memory.records is None
+        priority = Priority.USER if first else Priority.DRIFT
+        if await _is_unchanged(snapshot, memory, service):
+            memory.schedule(snapshot, self._random)
+            return
+        try:
+            while (look.goes_on() or first) and not (memory.listing and memory.listing.complete):
+                await _read_on(snapshot, memory, service, priority)
+        except ServiceError:
+            memory.list_failed()
+            raise
+        if memory.listing is not None and memory.listing.complete:
+            share(snapshot.items.values(), memory.listing.found)
+            memory.take_list(memory.listing, snapshot.now)
+            memory.schedule(snapshot, self._random)
+
+
+class Look:
+    """One observation of a zone's content, which may take several calls."""
+
+    def __init__(self, is_outdated: Callable[[], bool]) -> None:
+        """Start without a call."""
+        self._is_outdated = is_outdated
+        self._called = False
+
+    def goes_on(self) -> bool:
+        """Return True if another call is allowed.
+
+        The first call is always allowed. Later ones are allowed only while no change of the ledger waits.
+        """
+        if self._called and self._is_outdated():
+            return False
+        self._called = True
+        return True
+
+
+async def _read_on(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, priority: Priority) -> None:
+    """Read the next page of the current list. If there is none, begin one by reading version, zone and tags."""
+    if memory.listing is not None and memory.lists is not None:
+        expected = None if memory.doubtful or memory.changed else memory.records
+        memory.listing.found = await memory.lists.whole(service, memory.zone_id, priority, expected)
+        memory.listing.complete = True
+        return
+    if memory.listing is not None:
+        start, is_whole = memory.listing.start, memory.listing.whole or memory.listing.start is not None
+        page = service.page(memory.zone_id, start, priority=priority) if is_whole else service.catch_up(memory.zone_id)
+        memory.listing.take(await page)
+        return
+    listing = RecordListing(snapshot.reconcile_request, frozenset(memory.doubtful), whole=_needs_all(snapshot, memory))
+    if snapshot.dialect.traits.versions:
+        listing.version = await service.version(memory.zone_id, priority=priority)
+    if memory.records is not None:
+        memory.zone_read(await service.zone(memory.zone_id, priority=priority))
+    if snapshot.dialect.traits.tags_zones:
+        memory.tags_read(await service.tags(memory.zone_id, priority=priority))
+    memory.list_began(listing)
+
+
+async def _is_unchanged(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> bool:
+    """Return True if only the zone's version is due, and it is the same as at the last list."""
+    if memory.listing is not None or _needs_all(snapshot, memory):
+        return False
+    return await service.version(memory.zone_id) == memory.version
+
+
+def _needs_all(snapshot: ZoneSnapshot, memory: ZoneMemory) -> bool:
+    """Return True if the whole zone must be read. A version only says when to look sooner."""
+    is_time = memory.list_at is None or snapshot.now >= memory.list_at
+    return is_time or not memory.version or memory.request != snapshot.reconcile_request
+
+
+def _is_due(snapshot: ZoneSnapshot, memory: ZoneMemory) -> bool:
+    if memory.records is None or memory.refresh_at is None:
+        return True
+    return snapshot.now >= memory.refresh_at or memory.request != snapshot.reconcile_request
+
+
+async def _see_zone(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> Step:
+    memory.turn_to(snapshot.state.zone_id)
+    memory.drop_old_list(snapshot.now, snapshot.settings)
+    step = await _read_zone(snapshot, memory, service)
+    if not isinstance(step, Refused) or not step.again:
+        memory.zone_needs_no_look()
+        return step
+    is_due = memory.look_again_at is not None and snapshot.now >= memory.look_again_at
+    if is_due and memory.listed_at != snapshot.now:
+        memory.zones_in_doubt()
+        step = await _read_zone(snapshot, memory, service)
+    memory.zone_unusable(snapshot.now, snapshot.settings)
+    return step
+
+
+async def _read_zone(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> Step:
+    step = zone_step(snapshot, memory.sight())
+    while isinstance(step, GetZone | ListZones):
+        if isinstance(step, ListZones):
+            memory.zones_listed(await service.zones_of(snapshot.unit.spec.zone.domain_name), snapshot.now)
+        else:
+            await _get_zone(step.zone_id, snapshot, memory, service)
+        step = zone_step(snapshot, memory.sight())
+    return step
+
+
+async def _get_zone(zone_id: str, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
+    try:
+        memory.zone_read(await service.zone(zone_id))
+    except ServiceError as error:
+        if error.failure is not Failure.NO_SUCH_ZONE:
+            raise
+        await _check_account(snapshot, service)
+        memory.zone_not_found(zone_id)
+
+
+async def _check_account(snapshot: ZoneSnapshot, service: Service) -> None:
+    """Make sure that the credentials still belong to the identity's account before a zone counts as missing."""
+    identity = snapshot.identity
+    if identity is not None and await service.account() != identity.account:
+        message = f"the credentials belong to a different account than the one in the {snapshot.identity_kind}"
+        raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, message)
+
+
+async def _see_doubtful(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look) -> None:
+    priority, size = verifying(snapshot), len(memory.records or ())
+    if memory.lists is None:
+        found = dict(await service.look_up(memory.zone_id, memory.doubtful, size, look.goes_on, priority))
+    else:
+        found = await memory.lists.look_up(service, memory.zone_id, priority, memory.doubtful) if look.goes_on() else {}
+    there = at_names(found, snapshot.objects, snapshot.items)
+    share((item for items in there.values() for item in items), found)
+    markers = outdated_markers(snapshot, memory.records or {}, found)
+    memory.names_read(found)
+    memory.names_in_doubt(markers)
+    if memory.version and memory.outdated:
+        memory.version_read(await service.version(memory.zone_id, priority=priority))

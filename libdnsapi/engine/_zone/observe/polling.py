@@ -1,0 +1,123 @@
+"""Asks the provider whether pending changes are complete, with few calls and without holding up new edits."""
+
+from collections.abc import Callable, Iterator
+from datetime import timedelta
+
+from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.marker_survey import marker_key
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import (
+    WITHOUT_ID,
+    ZONE_CHANGE,
+    PendingChange,
+    PendingZoneChange,
+    UnitState,
+    item_hash,
+)
+from libdnsapi.engine._zone.plan.sending.pacing import is_edit_new
+from libdnsapi.engine.adapter import Priority, Service
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.runtime.backoff import Random
+
+JITTER = 1 / 3
+"""The longest pause is randomly shortened by up to this fraction, so that zones do not all poll at the same time."""
+
+
+async def see_changes(
+    snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, goes_on: Callable[[], bool], random: Random
+) -> bool:
+    """Ask about the pending changes, the oldest first, until one is not complete. They end roughly in this order.
+
+    Return False if polling stopped early because an edit waits. An edit waits for one poll at most.
+    """
+    _count_lost_answers(snapshot, memory)
+    if memory.ask_at is not None and snapshot.now < memory.ask_at:
+        return True
+    settings = snapshot.settings
+    pending = [(ref, change) for ref, change in _in_flight(snapshot.state) if ref not in memory.settled]
+    memory.polling_began(pending=bool(pending))
+    for asked, (ref, change) in enumerate(pending):
+        edit_waits = memory.imminent_since is not None or (memory.unplanned and asked > 0)
+        if change.id not in WITHOUT_ID and (edit_waits or not goes_on()):
+            memory.poll_again(snapshot.now)
+            return False
+        age = snapshot.now - change.submitted_at
+        if await _is_over(change.id, memory, service, verifying(snapshot)):
+            memory.change_completed(ref, _names(change, snapshot, memory), age)
+            continue
+        pause = pause_after(age, snapshot.now - pending[-1][1].submitted_at, memory.took, settings)
+        if pause == settings.change_poll_limit:
+            pause *= 1 - JITTER * random()
+        memory.poll_again(snapshot.now + pause)
+        if age < settings.propagation:
+            break
+    return True
+
+
+def verifying(snapshot: ZoneSnapshot) -> Priority:
+    """Return the priority of verifying calls. After a new edit it is high, because the edit waits for them."""
+    return Priority.USER if is_edit_new(snapshot) else Priority.VERIFY
+
+
+def pause_after(oldest: timedelta, newest: timedelta, took: timedelta | None, settings: ZoneUnitSettings) -> timedelta:
+    """Return how long to wait before asking again about pending changes.
+
+    `took` is how long other changes needed; the newest one probably needs as long. Without `took`, or if the oldest one
+    needs longer, the wait grows each time.
+    """
+    if took is None:
+        wait = 3 * oldest
+    elif oldest < took:
+        wait = took - newest
+    else:
+        wait = 2 * (oldest - took)
+    return min(max(wait, settings.change_poll_first), settings.change_poll_limit)
+
+
+def _in_flight(state: UnitState) -> Iterator[tuple[str, PendingChange | PendingZoneChange]]:
+    """Yield the pending changes that have an answer, the oldest first."""
+    if state.pending_zone_change is not None and state.pending_zone_change.id:
+        yield ZONE_CHANGE, state.pending_zone_change
+    yield from ((change.ref, change) for change in state.pending_record_set_changes if change.id)
+
+
+def _count_lost_answers(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
+    """Mark changes without an answer as decided when their calls can no longer take effect."""
+    for change in snapshot.state.pending_record_set_changes:
+        if change.id or change.ref in memory.settled:
+            memory.answer_not_needed(change.ref)
+            continue
+        # Another process with another clock may have sent it.
+        over_at = min(change.submitted_at, snapshot.now) + snapshot.settings.unconfirmed_wait
+        over_at = max(over_at, snapshot.now + snapshot.settings.longest_call)
+        if snapshot.now >= memory.answer_missing(change.ref, over_at):
+            memory.settle(change.ref, _names(change, snapshot, memory), confirmed=False)
+
+
+async def _is_over(change_id: str, memory: ZoneMemory, service: Service, priority: Priority) -> bool:
+    """Return True if the provider has propagated a change, or no longer knows it."""
+    if change_id in WITHOUT_ID:
+        return True
+    try:
+        return await service.is_over(memory.zone_id, change_id, priority=priority)
+    except ServiceError as error:
+        if error.failure is not Failure.NO_SUCH_CHANGE:
+            raise
+        return True
+
+
+def _names(change: PendingChange | PendingZoneChange, snapshot: ZoneSnapshot, memory: ZoneMemory) -> frozenset[str]:
+    """Return the names that a change affects."""
+    if isinstance(change, PendingZoneChange):
+        return frozenset()
+    contents = change.contents
+    names = [item.name for item in snapshot.items.values() if item.hash in contents]
+    if len(names) < len(contents):  # the others may be markers, whose removal may have been cancelled since
+        waiting = (item.name for item in snapshot.restless.values() if item.type == "TXT")
+        names += (
+            name
+            for name in {*memory.changed, *memory.marker_names, *waiting}
+            if item_hash(marker_key(name)) in contents
+        )
+    return frozenset(names)

@@ -1,0 +1,92 @@
+"""Finds new items that old data would refuse or adopt, so that their names are read again first. Pure.
+
+Users often create or correct a record at the provider right before they adopt it, or remove one right before they
+publish the name. Reading a name takes one call, but the next drift check may be ten minutes away.
+"""
+
+from collections.abc import Container
+
+from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.record_sets import blocked_by, same_set
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.plan.evidence.markers import needed_markers
+from libdnsapi.engine.adapter import Dialect
+from libdnsapi.engine.records import Records
+
+Owned = Container[tuple[str, RecordSetKey]]
+
+
+def doubtful_claims(snapshot: ZoneSnapshot, records: Records) -> set[str]:
+    """Return the names of new items that the known records would refuse, or that would adopt them.
+
+    The names of the markers that decide about an adoption are included.
+    """
+    items = _doubtful_items(snapshot, records)
+    return {name for item in items for name in (item.name, *needed_markers(item, records, snapshot.dialect))}
+
+
+def waiting_adoptions(snapshot: ZoneSnapshot, records: Records) -> set[str]:
+    """Return the names to read again when adoption becomes allowed: those of items that may adopt now, and markers."""
+    items = [item for item in snapshot.restless.values() if item.adopts and not item.leaving]
+    return {name for item in items for name in (item.name, *needed_markers(item, records, snapshot.dialect))}
+
+
+def were_read(newest: ZoneSnapshot, observed: ZoneSnapshot, records: Records) -> bool:
+    """Return True if the reads for the `observed` snapshot are also valid for the newest one.
+
+    They are not valid for an item that arrived in the meantime, even if its name was read for another item.
+    """
+    late, read = (
+        {(item.key, item.generation) for item in _doubtful_items(each, records)} for each in (newest, observed)
+    )
+    return late <= read
+
+
+def _doubtful_items(snapshot: ZoneSnapshot, records: Records) -> list[Item]:
+    new = [item for item in snapshot.restless.values() if _is_new(item)]
+    if not new:
+        return []
+    marks = (item.facts.mark for item in snapshot.restless.values())
+    owned = {(mark.record_name, mark.set_key) for mark in marks if mark is not None}
+    stored = {
+        key: each for change in snapshot.state.pending_record_set_changes for key, each in change.contents.items()
+    }
+    undecided = (
+        item
+        for item in new
+        if item.hash not in stored or _may_adopt(item, stored[item.hash], records, snapshot.dialect)
+    )
+    return [item for item in undecided if _meets_records(item, records, owned, snapshot.dialect)]
+
+
+def _may_adopt(item: Item, content: bytes, records: Records, dialect: Dialect) -> bool:
+    """Return True if an item with a stored change may still adopt. The change may belong to an earlier RecordSet."""
+    if not item.adopts or item.name not in records:
+        return False
+    observed = same_set(item, records[item.name])
+    return observed is None or dialect.digest(observed) != content.hex()
+
+
+def _is_new(item: Item) -> bool:
+    """Return True until an item has a result. Another instance's refusal of its zone is not a result."""
+    said = item.facts.programmed
+    return not item.leaving and item.facts.mark is None and (said is None or said.generation != item.generation)
+
+
+def _meets_records(item: Item, records: Records, owned: Owned, dialect: Dialect) -> bool:
+    """Return True if the known records prevent this item from being published, or if it would adopt them.
+
+    Records of other items are no obstacle, because these hand over the name or are deleted. One that is retained can be
+    adopted. An adoption with `whenMissing: Create` is not refused if there is no record set. A CNAME conflicts with
+    every other type.
+    """
+    if item.desired is None or item.invalid_adoption:
+        return False
+    if (item.name, item.set_key) in owned:
+        return item.adopts
+    seen = records.get(item.name, ())
+    others = [found for found in seen if (item.name, found.key.set_key) not in owned]
+    if blocked_by(item.desired, others, dialect) is not None or any(found.key.type == item.type for found in others):
+        return True
+    return item.preview or item.marker is not None or (item.adopts and not item.creates_missing)

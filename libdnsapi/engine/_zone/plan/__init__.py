@@ -1,0 +1,1 @@
+"""Decides what a pass does: pure functions from a snapshot and an observation to a Plan."""

@@ -1,0 +1,261 @@
+"""Plans the steps after the ZoneUnit was deleted.
+
+Record sets are deleted first, then the zone if its class says so. Then the finalizers are removed. Only what our status
+proves to be ours is deleted. With Retain, the zone stays, and so does a shared zone.
+"""
+
+from collections.abc import Iterator
+from datetime import datetime
+
+from libdnsapi.api.conditions import ConditionType
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import SHARED_TAG
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model.actions import DeleteProviderZone, Notice, Plan, Release, ZoneOutcome
+from libdnsapi.engine._zone.model.items import ConditionValue
+from libdnsapi.engine._zone.model.observation import Observation, ZoneSight
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import ZONE_CHANGE, named
+from libdnsapi.engine._zone.model.work import ZoneWork, is_shared, paused, zone_condition, zone_notice
+from libdnsapi.engine._zone.plan.zone import unmanaged
+from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent
+from libdnsapi.engine._zone.plan.zone.assembly import assemble, with_held, zone_fact, zone_failed, zone_unprogrammed
+from libdnsapi.engine._zone.plan.zone.provider_zone import (
+    CreateZone,
+    GetZone,
+    ListZones,
+    Managed,
+    Refused,
+    StoreReference,
+    TakeZone,
+    zone_step,
+)
+from libdnsapi.engine._zone.plan.zone_records import work_on_records
+from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
+
+DELETE = "DELETE"
+_BY_HAND = (
+    "Fix that, or remove the provider controller's finalizer from the ZoneUnit to leave everything at the provider."
+)
+
+
+def waits_for_claims(snapshot: ZoneSnapshot) -> bool:
+    """Return True if the unit must stay for its Zone, or a record for its RecordSet. It then works as usual."""
+    return snapshot.unit_stays or any(
+        key in snapshot.live_claims and not item.leaving for key, item in snapshot.items.items()
+    )
+
+
+def deletes_zones(snapshot: ZoneSnapshot, sight: ZoneSight | None = None) -> bool:
+    """Return True if the class deletes zones together with their Zones, and this zone is not known to be shared."""
+    parameters = snapshot.parameters
+    deletes = isinstance(parameters, ZonePolicy) and parameters.deletes and not snapshot.kind_removed
+    return deletes and not is_shared(snapshot, sight or ZoneSight())
+
+
+def clean_up(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork) -> Plan:
+    """Plan the next step for a unit that is being deleted. Wait while some slices belong to another ZoneUnit."""
+    if snapshot.foreign:
+        message = f"Deletion waits until ZoneUnitSlice {snapshot.foreign[0]} is attached to this ZoneUnit."
+        return _waiting(snapshot, observation, acceptance, work, message)
+    if not snapshot.state.has_external:
+        return _release(snapshot, observation, acceptance, work)
+    if retains_everything(snapshot):
+        return _release(snapshot, observation, acceptance, work, _retained(snapshot))
+    if acceptance.service is Extent.NOTHING:
+        return _blocked(snapshot, observation, acceptance, work)
+    if _is_deleted(snapshot, observation):
+        work.notices.extend(_deletion_in_sync(snapshot))
+        return _release(snapshot, observation, acceptance, work, _deleted(snapshot))
+    return _towards_end(snapshot, observation, acceptance, work)
+
+
+def retains_everything(snapshot: ZoneSnapshot) -> bool:
+    """Return True if nothing must change at the provider: the zone stays, and no record set is being deleted."""
+    retains = isinstance(snapshot.parameters, ZonePolicy) and not snapshot.parameters.deletes
+    leaving = any(item.leaving and not item.facts.deletion_completed for item in snapshot.items.values())
+    return (retains or snapshot.kind_removed) and bool(snapshot.state.zone_id) and not leaving
+
+
+def needs_provider(snapshot: ZoneSnapshot) -> bool:
+    """Return True if this unit's next step may need the provider."""
+    if not snapshot.unit.metadata.deleting or waits_for_claims(snapshot):
+        return True
+    return snapshot.state.has_external and not retains_everything(snapshot)
+
+
+def _towards_end(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork) -> Plan:
+    match zone_step(snapshot, observation.zone):
+        case GetZone() | ListZones():
+            programmed = zone_failed(snapshot, observation.reading) if observation.reading else None
+            return assemble(snapshot, observation, _outcome(snapshot, acceptance, programmed), work)
+        case TakeZone(zone=zone):
+            work.state = work.state.model_copy(update={"zone_id": zone.id, "private": zone.private})
+            return assemble(snapshot, observation, _outcome(snapshot, acceptance, None), work, again=True)
+        case CreateZone() | StoreReference() | Refused() if until := _may_appear_until(snapshot, observation):
+            work.wake_at = until
+            message = f"Deletion waits until it is known whether a {snapshot.dialect.words.zone} was created."
+            return _waiting(snapshot, observation, acceptance, work, message)
+        case Managed(zone=zone):
+            return _clean_zone(snapshot, observation, acceptance, work, zone)
+        case Refused() as refused if snapshot.state.zone_id and (not refused.vanished or _awaits_deletions(snapshot)):
+            return _beyond_reach(snapshot, observation, acceptance, work, refused)
+        case _:
+            return _release(snapshot, observation, acceptance, work)
+
+
+def _may_appear_until(snapshot: ZoneSnapshot, observation: Observation) -> datetime | None:
+    """Return until when a zone may still appear after a creation without an answer. None: no zone can appear."""
+    tried_at = observation.zone.tried_at
+    if snapshot.state.zone_id or tried_at is None:
+        return None
+    until = tried_at + snapshot.settings.unconfirmed_wait
+    return until if until > snapshot.now else None
+
+
+def _left_behind(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:
+    """Return the items whose record sets should be deleted but cannot be, because the zone cannot be used."""
+    going = deletes_zones(snapshot)
+    items = (snapshot.items[key] for key in unmanaged.external_keys(snapshot))
+    return frozenset(item.key for item in items if (going or item.leaving) and not item.facts.deletion_completed)
+
+
+def _awaits_deletions(snapshot: ZoneSnapshot) -> bool:
+    """Return True if a deleted RecordSet's record would come back with a missing zone."""
+    return any(snapshot.items[key].leaving for key in _left_behind(snapshot))
+
+
+def _beyond_reach(
+    snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork, refused: Refused
+) -> Plan:
+    """Release a zone that this unit cannot manage.
+
+    If it contains record sets that should be deleted, report them instead.
+    """
+    if refused.waits:
+        return _waiting(snapshot, observation, acceptance, work, refused.verdict.message)
+    left = _left_behind(snapshot)
+    if not left:
+        return _release(snapshot, observation, acceptance, work, _retained(snapshot))
+    work.items.update(unmanaged.without_zone(snapshot, refused.verdict, nothing_there=False))
+    message = (
+        f"{refused.verdict.message} {len(left)} record sets of this Zone are still in it and cannot be deleted from "
+        f"here. {_BY_HAND}"
+    )
+    programmed = zone_unprogrammed(snapshot, refused.verdict.reason, message)
+    return assemble(snapshot, observation, _outcome(snapshot, acceptance, programmed), work)
+
+
+def _clean_zone(
+    snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork, zone: ProviderZone
+) -> Plan:
+    deletes = deletes_zones(snapshot, observation.zone)
+    leaving = _ours(snapshot) if deletes else frozenset[ObjectKey]()
+    if leaving or any(item.leaving for item in snapshot.items.values()):
+        work_on_records(snapshot, observation, work, serving=False, leaving=leaving, exempt=deletes)
+    if work.open_removals or work.actions:
+        message = f"The record sets are being deleted before the {snapshot.dialect.words.zone}."
+        return _waiting(snapshot, observation, acceptance, work, message)
+    if not deletes:
+        shared = is_shared(snapshot, observation.zone)
+        return _release(snapshot, observation, acceptance, work, _retained(snapshot, shared=shared))
+    return _delete_zone(snapshot, observation, acceptance, work, zone)
+
+
+def _delete_zone(
+    snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork, zone: ProviderZone
+) -> Plan:
+    if paused(snapshot):
+        return _waiting(snapshot, observation, acceptance, work, "The zone is paused: its deletion waits.")
+    if observation.writing is not None:
+        programmed = zone_failed(snapshot, observation.writing)
+        return assemble(snapshot, observation, _outcome(snapshot, acceptance, programmed), work)
+    change = work.state.pending_zone_change
+    if change is None or change.operation != DELETE:
+        work.actions.append(DeleteProviderZone(zone.id))
+    if work.actions and _was_refused(snapshot):
+        return assemble(snapshot, observation, _outcome(snapshot, acceptance, None), work)
+    return _waiting(snapshot, observation, acceptance, work, f"{_named(snapshot, zone.id)} is being deleted.")
+
+
+def _was_refused(snapshot: ZoneSnapshot) -> bool:
+    """Return True if the status says that the zone is not empty. That stays true until another try succeeds."""
+    condition = zone_condition(snapshot, ConditionType.PROGRAMMED)
+    return condition is not None and condition.reason == Reason.PROVIDER_CONFLICT
+
+
+def _ours(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:
+    intended = snapshot.state.changing
+    return frozenset(
+        key for key, item in snapshot.items.items() if item.facts.mark is not None or item.hash in intended
+    )
+
+
+def _is_deleted(snapshot: ZoneSnapshot, observation: Observation) -> bool:
+    """Return True if the deletion of the zone is complete."""
+    change = snapshot.state.pending_zone_change
+    if change is None or change.operation != DELETE:
+        return False
+    return ZONE_CHANGE in observation.settled or observation.zone.missing == snapshot.state.zone_id
+
+
+def _blocked(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork) -> Plan:
+    """Report what is missing. Everything stays as it is until that is solved or somebody removes our finalizer."""
+    work.items.update(unmanaged.without_service(snapshot, acceptance))
+    verdict = acceptance.programmed or acceptance.accepted
+    zone = snapshot.state.zone_id or "that may have been created"
+    message = f"{_named(snapshot, zone)} cannot be cleaned up: {verdict.message} {_BY_HAND}"
+    reason = acceptance.programmed.reason if acceptance.programmed else Reason.RECONCILE_ERROR
+    outcome = _outcome(snapshot, acceptance, zone_unprogrammed(snapshot, reason, message))
+    return assemble(snapshot, observation, outcome, work)
+
+
+def _waiting(
+    snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork, message: str
+) -> Plan:
+    programmed = zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
+    if observation.reading is not None:
+        programmed = zone_failed(snapshot, observation.reading) or programmed
+    condition = with_held(programmed, work.held)
+    return assemble(snapshot, observation, _outcome(snapshot, acceptance, condition), work)
+
+
+def _release(
+    snapshot: ZoneSnapshot,
+    observation: Observation,
+    acceptance: Acceptance,
+    work: ZoneWork,
+    notice: Notice | None = None,
+) -> Plan:
+    work.items.update(unmanaged.without_zone(snapshot, acceptance.accepted, nothing_there=True))
+    work.actions.append(Release())
+    if notice is not None:
+        work.notices.append(notice)
+    return assemble(snapshot, observation, _outcome(snapshot, acceptance, None), work)
+
+
+def _outcome(snapshot: ZoneSnapshot, acceptance: Acceptance, programmed: ConditionValue | None) -> ZoneOutcome:
+    return ZoneOutcome(zone_fact(snapshot, acceptance.accepted), programmed)
+
+
+def _deletion_in_sync(snapshot: ZoneSnapshot) -> Iterator[Notice]:
+    change = snapshot.state.pending_zone_change
+    if change is not None:
+        words = snapshot.dialect.words
+        note = f"{named(change.id)} (DELETE) of {words.zone} {snapshot.state.zone_id} is in sync."
+        yield zone_notice(snapshot, words.zone_event("ChangeInSync"), note, "AwaitChange")
+
+
+def _deleted(snapshot: ZoneSnapshot) -> Notice:
+    note = f"{_named(snapshot, snapshot.state.zone_id)} of {snapshot.unit.spec.zone.domain_name} was deleted."
+    return zone_notice(snapshot, "ExternalResourceDeleted", note, snapshot.dialect.words.zone_action("Delete"))
+
+
+def _retained(snapshot: ZoneSnapshot, *, shared: bool = False) -> Notice:
+    why = f", because the tag {SHARED_TAG} says that other clusters use it" if shared else ""
+    note = f"{_named(snapshot, snapshot.state.zone_id)} of {snapshot.unit.spec.zone.domain_name} was retained{why}."
+    return zone_notice(snapshot, "ExternalResourceRetained", note, snapshot.dialect.words.zone_action("Retain"))
+
+
+def _named(snapshot: ZoneSnapshot, zone_id: str) -> str:
+    return f"{snapshot.dialect.words.zone.capitalize()} {zone_id}"

@@ -1,0 +1,130 @@
+"""Short hashes of what a change replaces and writes. They are stored with its intent. Pure.
+
+With them, a later read tells whether the change was applied, and which records are ours. Clusters store fingerprints,
+so their calculation must never change.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from hashlib import sha256
+
+from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.state import FINGERPRINT_SIZE, PendingChange
+from libdnsapi.engine.adapter import Dialect, Guard, RecordSet
+
+_REPLACED, _DELETED, _VALUE, _RECORD, _OLD_VALUE = b"p", b"d", b"v", b"r", b"o"
+"""The first byte of a fingerprint says what it stands for."""
+
+
+def has_ids(record_set: RecordSet) -> bool:
+    """Return True if each value of a record set is a record with its own id."""
+    return bool(record_set.handles) and len(record_set.handles) == len(record_set.values)
+
+
+def replaced(digest: str) -> bytes:
+    """Return the fingerprint of a content that a change replaces or deletes."""
+    return _hash(_REPLACED, digest)
+
+
+def deleted(handle: str) -> bytes:
+    """Return the fingerprint of a record with an id that a change deletes."""
+    return _hash(_DELETED, handle)
+
+
+def written(record_set: RecordSet, value: str, dialect: Dialect, *, value_only: bool) -> bytes:
+    """Return the fingerprint of one record that a change writes, with or without its TTL and other settings."""
+    if value_only:
+        return _hash(_VALUE, _value_digest(record_set, value, dialect))
+    return _hash(_RECORD, dialect.digest(RecordSet(record_set.key, record_set.ttl, (value,), record_set.extra)))
+
+
+def _value_digest(record_set: RecordSet, value: str, dialect: Dialect) -> str:
+    return dialect.digest(RecordSet(record_set.key, None, (value,)))
+
+
+def alters(dialect: Dialect) -> bool:
+    """Return True if a change can leave a record set that is neither the old nor the new one."""
+    traits = dialect.traits
+    return traits.adjusts_ttl or traits.bulk or traits.best_effort
+
+
+def is_made_of(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
+    """Return True if the changes with these fingerprints write or replace each value of a record set."""
+    digests = (_value_digest(observed, value, dialect) for value in observed.values)
+    return bool(observed.values) and all(
+        _hash(_VALUE, digest) in prints or _hash(_OLD_VALUE, digest) in prints for digest in digests
+    )
+
+
+def has_old_values(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
+    """Return True if each value of a record set was ours before one of the changes with these fingerprints."""
+    return is_made_of(observed, frozenset(each for each in prints if each.startswith(_OLD_VALUE)), dialect)
+
+
+def has_written_values(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
+    """Return True if a record set has exactly the values that a change writes, whatever its TTL is."""
+    shown = {written(observed, value, dialect, value_only=True) for value in observed.values}
+    return bool(shown) and shown == {each for each in prints if each.startswith(_VALUE)}
+
+
+def is_before(observed: RecordSet, prints: frozenset[bytes], dialect: Dialect) -> bool:
+    """Return True if a record set looks as if the change with these fingerprints had not been applied.
+
+    It still has what the change replaces or deletes. Unless the provider compares contents, somebody may have written
+    right before us; then it is enough that a new value is missing.
+    """
+    if not prints.isdisjoint((replaced(dialect.digest(observed)), *map(deleted, observed.handles))):
+        return True
+    shown = {written(observed, value, dialect, value_only=True) for value in observed.values}
+    return any(each.startswith(_VALUE) and each not in shown for each in prints)
+
+
+def replace_the_same(one: frozenset[bytes], other: frozenset[bytes]) -> bool:
+    """Return True if the changes with these fingerprints replace or delete the same whole content."""
+    return any(each.startswith(_REPLACED) for each in one & other)
+
+
+def with_fingerprints(group: ChangeGroup, dialect: Dialect) -> ChangeGroup:
+    """Return the group with the fingerprints of each item."""
+    if not group.before and not _needs_values(dialect):
+        return group
+    affected = (replace(each, fingerprints=tuple(_of_item(each, group, dialect))) for each in group.affected)
+    return replace(group, affected=tuple(affected))
+
+
+def stored(change: PendingChange, item: Item, digest: str, dialect: Dialect) -> frozenset[bytes]:
+    """Return an item's fingerprints in a change. Earlier releases stored none: the item's content is used instead."""
+    if found := change.fingerprints_of(item.hash):
+        return found
+    if not digest:
+        return frozenset({replaced(item.digest)})
+    return frozenset(_values(item.desired, dialect) if item.desired is not None and digest == item.digest else ())
+
+
+def _of_item(affected: Affected, group: ChangeGroup, dialect: Dialect) -> Iterator[bytes]:
+    before = next((each for each in group.before if each.key.set_key == affected.set_key), None)
+    after = next((each for each in group.after if each.key.set_key == affected.set_key), None)
+    if before is not None and has_ids(before) and (after is None or after.handles):
+        yield from map(deleted, sorted(set(before.handles).difference(after.handles if after else ())))
+    elif before is not None:
+        yield replaced(dialect.digest(before))
+        if alters(dialect) and not affected.overwrites:
+            yield from (_hash(_OLD_VALUE, _value_digest(before, value, dialect)) for value in before.values)
+    if after is not None and affected.digest:
+        yield from _values(after, dialect)
+
+
+def _needs_values(dialect: Dialect) -> bool:
+    """Return False if whole contents are enough. A provider that compares them never adds to a foreign record set."""
+    return dialect.traits.guard is not Guard.CONTENT or alters(dialect)
+
+
+def _values(record_set: RecordSet, dialect: Dialect) -> Iterator[bytes]:
+    """Yield the fingerprints of new records."""
+    for value in record_set.values if _needs_values(dialect) else ():
+        yield from (written(record_set, value, dialect, value_only=only) for only in (True, False))
+
+
+def _hash(kind: bytes, text: str) -> bytes:
+    return (kind + sha256(text.encode()).digest())[:FINGERPRINT_SIZE]

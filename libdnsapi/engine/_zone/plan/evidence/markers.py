@@ -1,0 +1,131 @@
+"""Decides whether one of ExternalDNS's TXT markers proves who owns a record set. Pure.
+
+Tenants can write TXT records, so a marker that a RecordSet created or adopted proves nothing. A retained record has no
+item any more. The unit's state therefore keeps the names of such markers, from before they are sent until they are
+deleted.
+
+ExternalDNS gives a marker the set identifier of its record. Members of one group can therefore have different owners,
+and a marker is only about the record set with its own identifier.
+"""
+
+from collections.abc import Container, Iterable, Mapping
+from dataclasses import dataclass
+
+from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.dns._markers import marker_names, owners_in
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.ledger import at_names
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import UnitState, name_hash
+from libdnsapi.engine._zone.model.work import ZoneWork
+from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
+
+Records = Mapping[str, tuple[RecordSet, ...]]
+MOST_OWN_MARKERS = 10_000
+"""The maximum number of names in the state. At this limit, no marker of the zone counts as proof."""
+
+
+@dataclass(frozen=True, slots=True)
+class Marker:
+    """The TXT record set that decides about a record, and the owners that it names."""
+
+    key: RecordKey
+    owners: frozenset[str]
+
+    @property
+    def name(self) -> str:
+        """The marker's name."""
+        return self.key.name
+
+
+@dataclass(frozen=True, slots=True)
+class OwnMarkers:
+    """The keys of the TXT record sets that come from RecordSets. Use it with `in`."""
+
+    snapshot: ZoneSnapshot
+
+    def __contains__(self, key: object) -> bool:
+        """Return True if a marker with this key proves nothing.
+
+        This is true for all keys while some items are not visible.
+        """
+        if not isinstance(key, RecordKey):
+            return False
+        snapshot, stored = self.snapshot, self.snapshot.state.own_marker_hashes
+        if snapshot.foreign or len(stored) >= MOST_OWN_MARKERS or _hash(key) in stored:
+            return True
+        there = (item for each in snapshot.objects.values() for item in each.by_name.get(key.name, ()))
+        return any(item.set_key == key.set_key and item.facts.mark is not None for item in there)
+
+
+def places_of_marker(record_set: RecordSet, settings: MarkerSettings, dialect: Dialect) -> tuple[str, ...]:
+    """Return the names where a record set's marker can be. No TXT record set is its own marker."""
+    key = record_set.key
+    names = marker_names(key.name, key.type, settings, alias=bool(dialect.targets(record_set)))
+    return tuple(name for name in names if (name, "TXT") != (key.name, key.type))
+
+
+def marker_of(record_set: RecordSet, settings: MarkerSettings, records: Records, dialect: Dialect) -> Marker | None:
+    """Return the marker that ExternalDNS would read for a record set, or None."""
+    for name in places_of_marker(record_set, settings, dialect):
+        key = RecordKey(name, "TXT", record_set.key.set_identifier)
+        if owners := _owners_at(key, records):
+            return Marker(key, owners)
+    return None
+
+
+def proves(marker: Marker | None, settings: MarkerSettings, own_markers: Container[RecordKey]) -> bool:
+    """Return True if a marker names only this owner, and no RecordSet has written it."""
+    return marker is not None and marker.owners == {settings.txt_owner_id} and marker.key not in own_markers
+
+
+def needed_markers(item: Item, records: Records, dialect: Dialect) -> tuple[str, ...]:
+    """Return the names whose markers decide whether an item takes over the record set at its name."""
+    if item.marker is None or item.leaving or item.facts.mark is not None:
+        return ()
+    there = (each for each in records.get(item.name, ()) if each.key.set_key == item.set_key)
+    return tuple(name for each in there for name in places_of_marker(each, item.marker, dialect))
+
+
+def outdated_markers(snapshot: ZoneSnapshot, known: Records, read: Records) -> set[str]:
+    """Return the markers that must be read again. Their record sets have changed, so their owner may have too."""
+    changed = [name for name, found in read.items() if found != known.get(name, ())]
+    there = (item for items in at_names(changed, snapshot.objects, snapshot.items).values() for item in items)
+    return {name for item in there for name in needed_markers(item, read, snapshot.dialect)} - read.keys()
+
+
+def note_own_markers(
+    snapshot: ZoneSnapshot, items: Iterable[Item], sent: Container[object], records: Records, work: ZoneWork
+) -> None:
+    """Store the names of markers that these items own or are about to write, and forget those that they deleted.
+
+    `sent` are the keys of items with a planned or stored change.
+    """
+    coming, going = set[bytes](), set[bytes]()
+    for item in (item for item in items if item.type == "TXT"):
+        key = RecordKey(item.name, *item.set_key)
+        result, exists = work.items.get(item.key), bool(_owners_at(key, records))
+        owned = item.facts.mark is not None or item.key in sent or (result is not None and result.mark is not None)
+        if result is not None and result.deletion_completed and not exists:
+            going.add(_hash(key))
+        elif owned and item.desired is not None and owners_in(item.desired.values):
+            coming.add(_hash(key))
+    if going and not snapshot.state.changing <= {item.hash for item in snapshot.items.values()}:
+        going.clear()  # the call of a retained item may still bring a marker
+    work.state = _with_own_markers(work.state, coming, going)
+
+
+def _with_own_markers(state: UnitState, coming: set[bytes], going: set[bytes]) -> UnitState:
+    stored = state.own_marker_hashes if coming or going else frozenset()
+    if len(stored) >= MOST_OWN_MARKERS or (coming <= stored and stored.isdisjoint(going - coming)):
+        return state
+    return state.with_own_markers(sorted((stored - going) | coming)[:MOST_OWN_MARKERS])
+
+
+def _hash(key: RecordKey) -> bytes:
+    """Return a marker's entry in the state. Without a set identifier it is that of its name, as in earlier releases."""
+    return name_hash(f"{key.name}\n{key.set_identifier}" if key.set_identifier else key.name)
+
+
+def _owners_at(key: RecordKey, records: Records) -> frozenset[str]:
+    return owners_in(value for each in records.get(key.name, ()) if each.key == key for value in each.values)

@@ -1,0 +1,1 @@
+"""Lists and removes ExternalDNS's markers."""

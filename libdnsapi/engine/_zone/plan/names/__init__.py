@@ -1,0 +1,1 @@
+"""Decides what happens to the record sets of one name."""

@@ -1,0 +1,113 @@
+"""Collects the decisions about the record sets of one owner name, because they can conflict. Pure."""
+
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
+from libdnsapi.engine._zone.model.items import ConditionValue, Item, Mark
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome
+from libdnsapi.engine._zone.model.record_sets import Seen, blocked_by, same_set, standby_advice
+from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
+
+
+@dataclass(slots=True)
+class NameDraft:
+    """The decisions about one name while they are being made."""
+
+    name: str
+    seen: Seen
+    outcomes: dict[ObjectKey, RecordOutcome] = field(default_factory=dict)
+    deletes: dict[RecordKey, RecordSet] = field(default_factory=dict)
+    creates: dict[ObjectKey, RecordSet] = field(default_factory=dict)
+    kept: dict[ObjectKey, RecordSet] = field(default_factory=dict)
+    """What stays of somebody else's record set after an item's records are removed from it."""
+    affected: dict[ObjectKey, Affected] = field(default_factory=dict)
+    later: list[ChangeGroup] = field(default_factory=list)
+    """Changes that are too large for the same batch and follow later."""
+    retry_at: datetime | None = None
+    unsure: bool = False
+    """True if the decision waits for a second read of the name."""
+
+    @property
+    def remaining(self) -> Seen:
+        """What stays of the observed record sets."""
+        return (*(record_set for record_set in self.seen if record_set.key not in self.deletes), *self.kept.values())
+
+    def of_type(self, type_: str) -> Seen:
+        """Return the observed record sets of a type."""
+        return tuple(record_set for record_set in self.seen if record_set.key.type == type_)
+
+    def observed(self, item: Item) -> RecordSet | None:
+        """Return the record set at the provider that can be this item's."""
+        return same_set(item, self.seen)
+
+    def say(self, item: Item, fact: ConditionValue | None, mark: Mark | None = None) -> None:
+        """Store the result for an item in the draft."""
+        self.outcomes[item.key] = outcome(item, fact, mark=mark)
+
+    def create(self, item: Item, desired: RecordSet, *, again: bool = False, overwrites: str = "") -> None:
+        """Plan to create an item's record set, after the deletions at its name."""
+        self.creates[item.key] = desired
+        self.affected[item.key] = _affected(item, item.digest, again=again, overwrites=overwrites)
+
+    def delete(self, item: Item, observed: RecordSet, *, again: bool = False) -> None:
+        """Plan to delete an observed record set for an item."""
+        self.deletes[observed.key] = observed
+        self.affected.setdefault(item.key, _affected(item, "", again=again))
+
+    def keep(self, item: Item) -> None:
+        """Cancel the changes for an item. A deletion that another item needs stays."""
+        self.affected.pop(item.key, None)
+        self.creates.pop(item.key, None)
+        if all(other.set_key != item.set_key for other in self.affected.values()):
+            key = RecordKey(item.name, *item.set_key)
+            self.deletes.pop(key, None)
+            self.kept = {owner: rest for owner, rest in self.kept.items() if rest.key != key}
+
+    def group(self, dialect: Dialect) -> ChangeGroup | None:
+        """Return the changes of the name, or None if there are none.
+
+        A record set that needs another type of the same name is deleted before it and created after it.
+        """
+        before = tuple(sorted(self.deletes.values(), key=lambda record_set: not _depends(record_set, dialect)))
+        coming = (*self.kept.values(), *self.creates.values())
+        after = tuple(sorted(coming, key=lambda record_set: _depends(record_set, dialect)))
+        if not before and not after:
+            return None
+        old = {record_set.key.type for record_set in before}
+        excluded = {
+            record_set.key.type for record_set in before if blocked_by(record_set, self.creates.values(), dialect)
+        } | self._renewed_groups()
+        unbound = frozenset(old - excluded if excluded else ())
+        beside = tuple(record_set for record_set in self.seen if record_set.key not in self.deletes)
+        affected, shifts = tuple(self.affected.values()), self._shifts(dialect)
+        return ChangeGroup(self.name, before, after, affected, beside, bool(excluded), unbound, shifts=shifts)
+
+    def _shifts(self, dialect: Dialect) -> frozenset[str]:
+        """Return the types in which a member goes or gets other routing, or a new standby could be left alone."""
+        new = [each for each in self.creates.values() if each.key.set_identifier]
+        routings = {(each.key, each.routing) for each in new}
+        old = (each for each in self.deletes.values() if each.key.set_identifier)
+        moved = (each for each in old if (each.key, each.routing) not in routings)
+        alone = (each for each in new if standby_advice(each.key.type, (each, *self.seen), dialect))
+        return frozenset(each.key.type for each in (*moved, *alone))
+
+    def _renewed_groups(self) -> set[str]:
+        """Return the types whose members all go while new ones come. The deletions alone would leave no answer."""
+        new = {each.key.type for each in self.creates.values() if each.key.set_identifier}
+        if not new:
+            return new
+        edited = (each for each in self.creates.values() if each.key in self.deletes)
+        return new.intersection(key.type for key in self.deletes) - {
+            each.key.type for each in (*self.remaining, *edited)
+        }
+
+
+def _depends(record_set: RecordSet, dialect: Dialect) -> bool:
+    """Return True if a record set may need another one of its name: DS needs NS, and an alias its target."""
+    return record_set.key.type == "DS" or bool(dialect.targets(record_set))
+
+
+def _affected(item: Item, digest: str, *, again: bool = False, overwrites: str = "") -> Affected:
+    return Affected(item.key.namespace, item.key.name, digest, item.type, again, (), item.set_identifier, overwrites)

@@ -1,0 +1,49 @@
+"""The Events about record sets that were adopted, deleted or left at the provider. Pure."""
+
+from libdnsapi.engine._zone.model.actions import Notice
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.ledger import at_names
+from libdnsapi.engine._zone.model.record_sets import in_place_of, same_set
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.work import ZoneWork
+from libdnsapi.engine._zone.plan.evidence.context import NameContext
+
+
+def note_adoptions(snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork) -> None:
+    for key, result in work.items.items():
+        item = snapshot.items[key]
+        known = item.facts.mark is not None or key in context.intents
+        if result.mark is not None and not known and not item.leaving and item.adopts:
+            note = f"The existing record set {item.name} {item.type} is managed from now on."
+            work.notices.append(Notice("RecordSet", key, "ExternalResourceAdopted", note, "Adopt"))
+
+
+def note_deletions(snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork) -> None:
+    """Emit Events about deleted record sets, and about those that stay because they are no longer ours alone.
+
+    A record set that another RecordSet took over causes no Event.
+    """
+    provider = context.dialect.words.provider
+    for key, result in work.items.items():
+        item = snapshot.items[key]
+        if not result.deletion_completed or item.facts.deletion_completed or item.facts.mark is None:
+            continue
+        seen = in_place_of(item, context.records.get(item.name, ()))
+        there = [each for each in seen if each.foreign or each.key.set_key == item.set_key]
+        if not there:
+            note = f"The record set {item.name} {item.type} was deleted at {provider}."
+            work.notices.append(Notice("RecordSet", key, "ExternalResourceDeleted", note, "Delete"))
+        elif same_set(item, there) is None:
+            work.notices.append(_retained(item, f"has become one that dnsapi cannot manage ({there[0].foreign})"))
+        elif context.is_shared and not _has_heir(item, snapshot):
+            work.notices.append(_retained(item, "has content that this RecordSet did not write, in a shared zone"))
+
+
+def _has_heir(item: Item, snapshot: ZoneSnapshot) -> bool:
+    there = at_names([item.name], snapshot.objects, snapshot.items)[item.name]
+    return any(other.set_key == item.set_key and other.key != item.key for other in there)
+
+
+def _retained(item: Item, why: str) -> Notice:
+    note = f"The record set {item.name} {item.type} {why}: it stays at the provider and is not managed any more."
+    return Notice("RecordSet", item.key, "ExternalResourceRetained", note, "Retain", "Warning")

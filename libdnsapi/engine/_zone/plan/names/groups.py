@@ -1,0 +1,91 @@
+"""Checks the record sets of a name as they would be after the batch. The provider would refuse a clash. Pure.
+
+Record sets of one name and type with set identifiers are a group, and each is a member.
+"""
+
+from collections.abc import Iterable, Sequence
+
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model.descriptions import shown
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.outcomes import unprogrammed
+from libdnsapi.engine._zone.model.record_sets import blocked_by, clash
+from libdnsapi.engine._zone.plan.evidence.context import NameContext
+from libdnsapi.engine._zone.plan.evidence.ownership import owns
+from libdnsapi.engine._zone.plan.names.draft import NameDraft
+from libdnsapi.engine.adapter import Dialect, RecordSet
+
+
+def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect) -> None:
+    """Cancel new contents that conflict with the other record sets at their name.
+
+    Contents that fit the existing record sets have priority, then edits. A cancelled edit leaves its old content, so
+    the check is repeated.
+    """
+    if not draft.seen and len(draft.creates) <= 1:
+        return
+    coming = sorted((item for item in live if item.key in draft.creates), key=lambda item: _rank(item, draft, dialect))
+    while refused := _first_misfit(coming, draft, dialect):
+        item, other = refused
+        message = _misfit_message(draft.creates[item.key], other, live, draft, dialect)
+        coming = [each for each in coming if each.key != item.key]
+        draft.keep(item)
+        draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
+
+
+def _rank(item: Item, draft: NameDraft, dialect: Dialect) -> tuple[bool, bool]:
+    return blocked_by(draft.creates[item.key], draft.seen, dialect) is not None, draft.observed(item) is None
+
+
+def _first_misfit(coming: Iterable[Item], draft: NameDraft, dialect: Dialect) -> tuple[Item, RecordSet] | None:
+    standing = list(draft.remaining)
+    for item in coming:
+        if other := blocked_by(draft.creates[item.key], standing, dialect):
+            return item, other
+        standing.append(draft.creates[item.key])
+    return None
+
+
+def _misfit_message(
+    desired: RecordSet, other: RecordSet, live: Iterable[Item], draft: NameDraft, dialect: Dialect
+) -> str:
+    there = f"{dialect.words.subject} has" if other in draft.seen else "Another RecordSet asks for"
+    if other.key.type != desired.key.type:
+        return (
+            f"{there} {shown(other, dialect)} at this name, which excludes a record set of type {desired.key.type}. "
+            "Delete that record, or choose another name or type."
+        )
+    if any(item.set_key == other.key.set_key for item in live):
+        advice = "Edit that member too; then one batch changes both."
+    else:
+        advice = (
+            "No RecordSet of this Zone manages that member, so dnsapi cannot change it. Edit this RecordSet to match "
+            "it."
+        )
+    return f"{there} {shown(other, dialect)} at this name, and {clash(desired, other, dialect)}. {advice}"
+
+
+def refuse_joining(items: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
+    """Cancel our first members of somebody else's group, unless the zone is shared. They would take its traffic."""
+    new = [item for item in items if item.set_identifier and item.key in draft.creates]
+    for type_ in () if context.is_shared else {item.type for item in new}:
+        theirs = next((each for each in draft.of_type(type_) if each.key.set_identifier), None)
+        if theirs is None or any(_is_member(item, draft, context) for item in items if item.type == type_):
+            continue
+        message = (
+            f"{context.dialect.words.subject} has {shown(theirs, context.dialect)}, which no RecordSet of this Zone "
+            "owns, and a new member would take traffic from it. Adopt a member first, or mark the zone as shared "
+            "and run `kubectl dns reconcile`."
+        )
+        for item in (item for item in new if item.type == type_):
+            draft.keep(item)
+            draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
+
+
+def _is_member(item: Item, draft: NameDraft, context: NameContext) -> bool:
+    """Return True if the item owns a member, restores one that somebody has deleted, or takes one over now."""
+    observed, result = draft.observed(item), draft.outcomes.get(item.key)
+    if observed is None and item.key not in draft.creates:
+        return False
+    is_taken = observed is not None and (observed.key in draft.deletes or (result is not None and bool(result.mark)))
+    return bool(item.set_identifier) and (is_taken or owns(item, observed, context))

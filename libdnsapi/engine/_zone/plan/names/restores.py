@@ -1,0 +1,99 @@
+"""What the engine believes of a restored ledger, and what it says about its items. Pure.
+
+Since the backup, a record may have been edited, deleted, retained, or replaced by somebody else.
+"""
+
+from libdnsapi.api import names as api_names
+from libdnsapi.api.names import RESTORE_ANNOTATION
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.descriptions import shown
+from libdnsapi.engine._zone.model.items import ConditionValue, Item
+from libdnsapi.engine._zone.model.outcomes import short_hash, unprogrammed
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import DeletionGuard, Restore, UnitState
+from libdnsapi.engine._zone.model.work import ZoneWork
+from libdnsapi.engine.adapter import Dialect, RecordSet
+
+WAITS = "Waits for `kubectl dns restore`."
+HELD_MESSAGE = (
+    "Deletion held: after a restore it needs a confirmation, as unusually many deletions do. The Zone's owner runs "
+    "`kubectl dns confirm` to delete the record or `kubectl dns keep` to keep it."
+)
+
+
+def may_overwrite(item: Item) -> bool:
+    """Return True if a restored item asks for a takeover, other than one that was over at the backup."""
+    return item.overwrites and not (item.facts.mark and item.restored and item.restored.overwrote)
+
+
+def conflict(item: Item, observed: RecordSet, dialect: Dialect) -> ConditionValue:
+    """Return Programmed=False for a restored item whose record set is not proven to be ours."""
+    remedy = "Make the RecordSet equal" if item.facts.mark else "Adopt it"
+    message = (
+        f"{dialect.words.subject} has {shown(observed, dialect)}. The restored ledger does not prove that this "
+        f"RecordSet wrote it, so it is left alone. {remedy}, or remove the record there."
+    )
+    return unprogrammed(item, Reason.PROVIDER_CONFLICT, message)
+
+
+def unconfirmed(item: Item, observed: RecordSet | None, dialect: Dialect, *, is_ours: bool) -> ConditionValue:
+    """Return Programmed=False for an item from the backup. It is deferred if its confirmation may cause a write."""
+    if observed is not None and not is_ours and not may_overwrite(item):
+        return conflict(item, observed, dialect)
+    there = shown(observed, dialect) if observed else "no such record, so it may have been deleted since the backup"
+    return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, f"{dialect.words.subject} has {there}. {WAITS}")
+
+
+def in_review(item: Item, group: ChangeGroup, dialect: Dialect) -> ConditionValue:
+    """Return Programmed=False with what the item's change would replace."""
+    before = next((each for each in group.before if each.key.set_key == item.set_key), None)
+    there = shown(before, dialect) if before else "no such record"
+    return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, f"{dialect.words.subject} has {there}. {WAITS}")
+
+
+def without_saved_consent(snapshot: ZoneSnapshot, state: UnitState) -> UnitState:
+    """Forget the confirmations in the backup, once for each restore. A hold goes on with a new token."""
+    newest = max((item.restored.at for item in snapshot.restless.values() if item.restored), default=None)
+    if newest is None or (state.restored_at is not None and newest <= state.restored_at):
+        return state
+    guard = DeletionGuard(held_since=state.deletion_guard.held_since and snapshot.now)
+    is_used = snapshot.unit.metadata.annotations.get(RESTORE_ANNOTATION) == "adopt-matching"
+    return state.model_copy(
+        update={"restored_at": newest, "deletion_guard": guard, "restore": state.restore if is_used else None}
+    )
+
+
+def with_restore(snapshot: ZoneSnapshot, work: ZoneWork) -> UnitState:
+    """Store which items a restore covers: those that exist when it begins, each until it is programmed.
+
+    The restore begins when the ledger is complete: no new items arrive, and all slices belong to this ZoneUnit. Slices
+    can be restored only after their ZoneUnit.
+    """
+    state = work.state
+    if state.restore is None and not _restoring(snapshot):
+        return state
+    if state.restore is None and snapshot.foreign:
+        return state
+    if state.restore is None:
+        complete_at = (snapshot.arrived_at or snapshot.now) + snapshot.settings.restore_lull
+        if snapshot.now < complete_at:
+            work.rest_at = complete_at
+            return state
+    unmarked = _unmarked(snapshot)
+    covered = unmarked if state.restore is None else unmarked & set(state.restore.covered)
+    return state.model_copy(update={"restore": Restore(covered=tuple(sorted(covered)))})
+
+
+def covered_by_restore(snapshot: ZoneSnapshot, state: UnitState) -> frozenset[str]:
+    if not _restoring(snapshot):
+        return frozenset()
+    return frozenset(_unmarked(snapshot) if state.restore is None else state.restore.covered)
+
+
+def _restoring(snapshot: ZoneSnapshot) -> bool:
+    return snapshot.unit.metadata.annotations.get(api_names.RESTORE_ANNOTATION) == "adopt-matching"
+
+
+def _unmarked(snapshot: ZoneSnapshot) -> set[str]:
+    return {short_hash(key) for key, item in snapshot.restless.items() if item.facts.mark is None}

@@ -1,0 +1,242 @@
+"""Makes a plan from a snapshot and an observation.
+
+The order is acceptance, then the zone, then its content. If a step cannot continue, the zone and all its record sets
+say why.
+"""
+
+from libdnsapi.api.conditions import ConditionStatus, ConditionType
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model.actions import CreateProviderZone, Notice, Plan, ZoneOutcome
+from libdnsapi.engine._zone.model.items import ConditionValue
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
+from libdnsapi.engine._zone.model.state import ZONE_CHANGE, PendingZoneChange, named
+from libdnsapi.engine._zone.model.work import ZoneWork, override_live, paused, zone_condition, zone_notice
+from libdnsapi.engine._zone.plan.cleanup import clean_up, deletes_zones, waits_for_claims
+from libdnsapi.engine._zone.plan.zone import unmanaged
+from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent, accept, own_account
+from libdnsapi.engine._zone.plan.zone.assembly import (
+    assemble,
+    is_unread_news,
+    with_held,
+    zone_fact,
+    zone_failed,
+    zone_programmed,
+    zone_unprogrammed,
+)
+from libdnsapi.engine._zone.plan.zone.child_reports import child_reports
+from libdnsapi.engine._zone.plan.zone.networks import with_intent, work_on_networks
+from libdnsapi.engine._zone.plan.zone.provider_zone import (
+    CreateZone,
+    ForgetZone,
+    GetZone,
+    ListZones,
+    Managed,
+    Refused,
+    StoreReference,
+    TakeZone,
+    Write,
+    zone_step,
+)
+from libdnsapi.engine._zone.plan.zone.tags import work_on_tags
+from libdnsapi.engine._zone.plan.zone_records import work_on_records
+from libdnsapi.engine.adapter import NetworkAction, ProviderZone
+from libdnsapi.engine.failures import consequence, failure_message
+
+_NO_NETWORKS = {"networks": (), "authorizations": ()}
+
+
+def make_plan(snapshot: ZoneSnapshot, observation: Observation) -> Plan:
+    """Return the plan for this round."""
+    acceptance = accept(snapshot)
+    work = ZoneWork(snapshot.state, {}, [], [])
+    if snapshot.unit.metadata.deleting and not waits_for_claims(snapshot):
+        return clean_up(snapshot, observation, acceptance, work)
+    accepted = zone_fact(snapshot, acceptance.accepted)
+    if acceptance.service is Extent.NOTHING:
+        work.items.update(unmanaged.without_service(snapshot, acceptance))
+        programmed = zone_fact(snapshot, acceptance.programmed) if acceptance.programmed else _uncompared(snapshot)
+        return assemble(snapshot, observation, ZoneOutcome(accepted, programmed), work)
+    if acceptance.service is Extent.CLEANUP and not snapshot.state.zone_id:
+        work.items.update(unmanaged.without_zone(snapshot, acceptance.accepted, nothing_there=True))
+        return assemble(snapshot, observation, ZoneOutcome(accepted), work)
+    return _with_zone(snapshot, observation, acceptance, work)
+
+
+def _with_zone(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork) -> Plan:
+    accepted = zone_fact(snapshot, acceptance.accepted)
+    match zone_step(snapshot, observation.zone):
+        case Managed(zone=zone):
+            return _in_zone(snapshot, observation, acceptance, work, zone)
+        case Refused() as refused:
+            return _refused(snapshot, observation, accepted, work, refused)
+        case GetZone() | ListZones():
+            hold = observation.reading
+            work.items.update(unmanaged.unread(snapshot, hold))
+            programmed = zone_failed(snapshot, hold) if hold else _known_or_unknown(snapshot)
+            return assemble(snapshot, observation, ZoneOutcome(accepted, programmed), work)
+        case (TakeZone() | StoreReference() | CreateZone() | ForgetZone()) as write:
+            return _towards_zone(snapshot, observation, accepted, work, write)
+
+
+def _refused(
+    snapshot: ZoneSnapshot, observation: Observation, accepted: ConditionValue, work: ZoneWork, refused: Refused
+) -> Plan:
+    work.items.update(unmanaged.without_zone(snapshot, refused.verdict, nothing_there=not snapshot.state.zone_id))
+    if refused.verdict.type == ConditionType.ACCEPTED:
+        outcome = ZoneOutcome(zone_fact(snapshot, refused.verdict), _uncompared(snapshot))
+        return assemble(snapshot, observation, outcome, work)
+    programmed = zone_fact(snapshot, refused.verdict)
+    return assemble(snapshot, observation, ZoneOutcome(accepted, programmed), work)
+
+
+def _uncompared(snapshot: ZoneSnapshot) -> ConditionValue | None:
+    return unmanaged.uncompared(zone_condition(snapshot, ConditionType.PROGRAMMED))
+
+
+def _towards_zone(
+    snapshot: ZoneSnapshot, observation: Observation, accepted: ConditionValue, work: ZoneWork, write: Write
+) -> Plan:
+    """Plan the next step to get a zone. Record sets wait until the zone exists."""
+    creates = not isinstance(write, TakeZone) and bool(write.reference)
+    if observation.writing is not None or (paused(snapshot) and creates):
+        return _held_up(snapshot, observation, accepted, work)
+    work.items.update(unmanaged.unread(snapshot, None))
+    match write:
+        case StoreReference(reference=reference):
+            stored = {"zone_token": reference, "account": own_account(snapshot), "private": snapshot.wants_private}
+            work.state = work.state.model_copy(update=stored)
+        case ForgetZone():
+            _forget(snapshot, work, write)
+        case TakeZone(zone=zone, adopted=True):
+            work.state = work.state.model_copy(update={"zone_id": zone.id, "private": zone.private, **_NO_NETWORKS})
+            work.notices.append(_adopted(snapshot, zone))
+        case TakeZone(zone=zone):
+            creation = PendingZoneChange(operation="CREATE", submitted_at=snapshot.now)
+            found = {"zone_id": zone.id, "private": zone.private, "pending_zone_change": creation}
+            work.state = work.state.model_copy(update=found)
+        case CreateZone(domain=domain, reference=reference, network=network):
+            if network is not None:
+                work.state = with_intent(work.state, NetworkAction.ASSOCIATE, network)
+            work.actions.append(CreateProviderZone(domain, reference, network))
+    outcome = ZoneOutcome(accepted, _known_or_unknown(snapshot))
+    return assemble(snapshot, observation, outcome, work, again=not work.actions)
+
+
+def _forget(snapshot: ZoneSnapshot, work: ZoneWork, write: ForgetZone) -> None:
+    """Forget the missing zone. A zone that we adopt next has records, and no old mark may cover them."""
+    forgotten = {"zone_id": "", "zone_token": write.reference, "recreated_from": write.token, "tag_keys": ()}
+    changes = {"pending_record_set_changes": (), "pending_zone_change": None}
+    work.state = work.state.model_copy(update={**forgotten, **changes, **_NO_NETWORKS})
+    if not write.reference:
+        work.items.update(unmanaged.disowned(snapshot))
+
+
+def _held_up(snapshot: ZoneSnapshot, observation: Observation, accepted: ConditionValue, work: ZoneWork) -> Plan:
+    hold = observation.writing
+    if hold is not None:
+        work.items.update(unmanaged.unread(snapshot, hold))
+        programmed: ConditionValue | None = zone_failed(snapshot, hold)
+    else:
+        message = f"The zone is paused: no {snapshot.dialect.words.zone} is created."
+        work.items.update(unmanaged.deferred(snapshot, message))
+        programmed = zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
+    return assemble(snapshot, observation, ZoneOutcome(accepted, programmed), work)
+
+
+def _adopted(snapshot: ZoneSnapshot, zone: ProviderZone) -> Notice:
+    note = f"{snapshot.dialect.words.zone.capitalize()} {zone.id} of {zone.domain} is managed from now on."
+    return zone_notice(snapshot, "ExternalResourceAdopted", note, "Adopt")
+
+
+def _known_or_unknown(snapshot: ZoneSnapshot) -> ConditionValue:
+    message = f"The {snapshot.dialect.words.zone} is being looked up or created."
+    return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, message, snapshot.zone_generation)
+
+
+def _in_zone(
+    snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork, zone: ProviderZone
+) -> Plan:
+    """Plan the changes of tags, record sets and networks in the unit's own zone."""
+    serving = acceptance.service is Extent.FULL
+    if not work.state.account:
+        work.state = work.state.model_copy(update={"account": own_account(snapshot)})
+    if work.state.private != zone.private:  # an earlier release drops the field
+        work.state = work.state.model_copy(update={"private": zone.private})
+    untagged = work_on_tags(snapshot, observation, work) if serving else None
+    exempt = snapshot.zone_deleting and deletes_zones(snapshot, observation.zone)
+    work_on_records(snapshot, observation, work, serving=serving, exempt=exempt)
+    if not serving:
+        override_live(snapshot, work, unmanaged.without_service(snapshot, acceptance))
+    networks = work_on_networks(snapshot, observation, work, zone) if serving else None
+    programmed = _zone_programmed(snapshot, observation, work, zone, untagged, networks)
+    outcome = ZoneOutcome(
+        accepted=zone_fact(snapshot, acceptance.accepted),
+        programmed=None if programmed is None else with_held(programmed, work.held),
+        name_servers=zone.name_servers or None,
+        data=snapshot.dialect.zone_data(zone),
+        children=() if zone.private else child_reports(snapshot, observation.records),
+        has_news=snapshot.state.deletion_guard.token != work.state.deletion_guard.token
+        or is_unread_news(snapshot, programmed),
+    )
+    return assemble(snapshot, observation, outcome, work)
+
+
+def _zone_programmed(
+    snapshot: ZoneSnapshot,
+    observation: Observation,
+    work: ZoneWork,
+    zone: ProviderZone,
+    untagged: ConditionValue | None,
+    networks: ConditionValue | None,
+) -> ConditionValue | None:
+    if snapshot.unit.metadata.deleting:
+        message = "Deletion waits until the RecordSets of this zone are deleted."
+        return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
+    words, change = snapshot.dialect.words, work.state.pending_zone_change
+    if change is not None and (ZONE_CHANGE in observation.settled or _is_there(change, snapshot, observation, work)):
+        work.state = work.state.model_copy(update={"pending_zone_change": None})
+        which = f"{named(change.id)} ({change.operation})" if change.id else "The creation"
+        note = f"{which} of {words.zone} {zone.id} is in sync."
+        work.notices.append(zone_notice(snapshot, words.zone_event("ChangeInSync"), note, "AwaitChange"))
+    elif change is not None:
+        message = f"{words.subject} is propagating {words.zone} {zone.id}."
+        return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
+    if untagged is not None:
+        return untagged
+    if observation.tagging is not None and not observation.zone.is_shared:
+        message = f"The tags of {words.zone} {zone.id} could not be set: {failure_message(observation.tagging.error)}"
+        return zone_unprogrammed(snapshot, consequence(observation.tagging.error).reason, message)
+    if observation.reading is not None:
+        failed = zone_failed(snapshot, observation.reading)
+        return failed if failed and failed.status != ConditionStatus.TRUE else networks or failed
+    return networks or _cannot_store(snapshot, observation) or zone_programmed(snapshot, zone)
+
+
+def _cannot_store(snapshot: ZoneSnapshot, observation: Observation) -> ConditionValue | None:
+    """Return Programmed=False if the provider fails to store a record set. Its operator must act, not the author.
+
+    After a failed call with `Traits.bulk`, that is not known: one author's wrong record set must not mark the zone.
+    """
+    for key, rejection in (observation.rejections or {}).items():
+        item = None if rejection.batch_limit else snapshot.items.get(key)
+        if item is not None and rejection.reason == Reason.PROVIDER_UNAVAILABLE and not item.calm:
+            return zone_unprogrammed(snapshot, rejection.reason, rejection.message)
+    return None
+
+
+def _is_there(change: PendingZoneChange, snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> bool:
+    """Return True if a zone that was found again must have reached all name servers.
+
+    The id of its creation is lost, so the provider cannot be asked. A later change in the zone that is complete proves
+    it. Otherwise the maximum propagation time must have passed.
+    """
+    if change.id:
+        return False
+    within = snapshot.state.pending_record_set_changes
+    if any(inner.id and inner.ref in observation.settled for inner in within):
+        return True
+    over_at = change.submitted_at + snapshot.settings.propagation
+    if snapshot.now < over_at:
+        work.wake_at = earliest(over_at, work.wake_at)
+    return snapshot.now >= over_at

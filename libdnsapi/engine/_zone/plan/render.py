@@ -1,0 +1,170 @@
+"""Builds the status of ledger objects from their present status and a plan.
+
+Each write starts from the latest object, so a conflict is solved by writing again. Entries of removed items are
+dropped. Equal input gives an equal status, so nothing is written if nothing changed.
+"""
+
+from collections.abc import Mapping
+from datetime import datetime
+
+from pydantic import JsonValue
+
+from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict, with_verdict
+from libdnsapi.api.dns._marker_report import marker_request
+from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
+from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneTargetStatus, ZoneUnit
+from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.engine._zone.model.actions import StatusPlan
+from libdnsapi.engine._zone.model.items import ConditionValue
+from libdnsapi.engine._zone.model.ledger import fact, mark_state
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome
+
+Outcomes = Mapping[ObjectKey, RecordOutcome]
+
+
+def unit_status(unit: ZoneUnit, plan: StatusPlan, generation: int, now: datetime) -> JsonObject:
+    """Return the ZoneUnit's status. `generation` is the generation that this pass has read."""
+    old = unit.status
+    conditions = _with_fact(old.conditions, ConditionType.PROGRAMMED, plan.aggregate, now)
+    status: JsonObject = {"observedGeneration": generation, "conditions": _documents(conditions)}
+    state = plan.state.to_state()
+    if state:
+        status["provider"] = {"state": state}
+    status["zone"] = {
+        **_zone_status(old.zone or ZoneTargetStatus(), plan, now),
+        **_markers(unit, plan),
+        **_shared(unit, plan),
+    }
+    status["recordSets"] = item_statuses(unit.spec.record_sets, old.record_sets, plan.items, now)
+    return status
+
+
+def slice_status(held: ZoneUnitSlice, items: Outcomes, generation: int, now: datetime) -> JsonObject:
+    """Return the status of a slice."""
+    return {
+        "observedGeneration": generation,
+        "recordSets": item_statuses(held.spec.record_sets, held.status.record_sets, items, now),
+    }
+
+
+def item_statuses(
+    specs: tuple[RecordSetItem, ...], old: tuple[RecordSetItemStatus, ...], items: Outcomes, now: datetime
+) -> list[JsonValue]:
+    """Return the status entries of an object's items, in the same order.
+
+    After a conflict, the object may have newer items than the plan. `deletionCompleted` is therefore set only for the
+    same item that the plan decided about, not for a new one with the same key.
+    """
+    known = {status.key: status for status in old}
+    entries: list[JsonValue] = []
+    for item in specs:
+        result, before = items.get(item.key), known.get(item.key)
+        if result is not None and (_was_meant(item, result) or not result.deletion_completed):
+            entries.append(_item_status(item, before, result, now))
+        elif before is not None:
+            entries.append(before.to_json())
+    return entries
+
+
+def _was_meant(item: RecordSetItem, result: RecordOutcome) -> bool:
+    return item.is_leaving and (item.observed_generation or 0) == result.accepted.generation
+
+
+def _item_status(
+    item: RecordSetItem, before: RecordSetItemStatus | None, result: RecordOutcome, now: datetime
+) -> JsonObject:
+    conditions = before.conditions if before else ()
+    conditions = _with_fact(conditions, ConditionType.ACCEPTED, result.accepted, now)
+    if result.programmed is not None:
+        conditions = _with_fact(conditions, ConditionType.PROGRAMMED, result.programmed, now)
+    entry: JsonObject = {
+        "recordSetNamespace": item.record_set_namespace,
+        "recordSetName": item.record_set_name,
+        "observedGeneration": result.accepted.generation,
+        "conditions": _documents(conditions),
+    }
+    output: JsonObject = {}
+    known = before.provider.data if before is not None and before.provider is not None else None
+    data = known if result.data is None and result.mark is not None else result.data
+    if data is not None:
+        output["data"] = data
+    if state := _item_state(result):
+        output["state"] = state
+    if output:
+        entry["provider"] = output
+    if warnings := (before and before.warnings) if result.warnings is None else result.warnings:
+        entry["warnings"] = [warning.to_json() for warning in warnings]
+    if result.deletion_completed:
+        entry["deletionCompleted"] = True
+    return entry
+
+
+def _item_state(result: RecordOutcome) -> JsonObject:
+    state = {} if result.mark is None else mark_state(result.mark)
+    return {**state, REJECTED_KEY: result.rejected} if result.rejected else state
+
+
+def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> JsonObject:
+    result = plan.zone
+    conditions = _with_fact(old.conditions, ConditionType.ACCEPTED, result.accepted, now)
+    if result.programmed is not None:
+        conditions = _with_fact(conditions, ConditionType.PROGRAMMED, result.programmed, now, always=result.has_news)
+    status: JsonObject = {"conditions": _documents(conditions), **_children(old, plan)}
+    is_private = old.visibility is not None if result.private is None else result.private
+    if is_private:
+        status["visibility"] = "Private"
+    elif name_servers := result.name_servers or old.name_servers:
+        status["nameServers"] = list[JsonValue](sorted(name_servers))
+    deletions = plan.held or old.held_deletions
+    if deletions is not None and plan.state.deletion_guard.held_since is not None:
+        status["heldDeletions"] = deletions.to_json()
+    request = old.handled_reconcile_request if plan.request is None else plan.request
+    if request:
+        status["handledReconcileRequest"] = request[:REQUEST_MAX_LENGTH]
+    if result.data is not None:
+        status["provider"] = {"data": result.data}
+    elif old.provider is not None:
+        status["provider"] = old.provider.to_json()
+    return status
+
+
+def _children(old: ZoneTargetStatus, plan: StatusPlan) -> JsonObject:
+    children = old.child_zones if plan.zone.children is None else plan.zone.children
+    return {"childZones": [child.to_json() for child in children]} if children else {}
+
+
+def _shared(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
+    was_shared = unit.status.zone is not None and unit.status.zone.shared
+    stays = was_shared and (plan.zone.shared is None or unit.metadata.deleting)
+    return {"shared": True} if stays or plan.zone.shared else {}
+
+
+def _markers(unit: ZoneUnit, plan: StatusPlan) -> JsonObject:
+    """Return the report about markers. It is kept as long as its annotation exists."""
+    request, old = marker_request(unit.metadata.annotations), unit.status.zone
+    report = plan.markers.report if plan.markers is not None else old and old.markers
+    return {"markers": report.to_json()} if request and report and request.is_answered_by(report) else {}
+
+
+def _with_fact(
+    conditions: tuple[Condition, ...],
+    type_: ConditionType,
+    value: ConditionValue,
+    now: datetime,
+    *,
+    always: bool = False,
+) -> tuple[Condition, ...]:
+    """Return the conditions with this result.
+
+    A condition that stays True keeps its message, unless `always` is set.
+    """
+    known = fact(conditions, type_)
+    if known is not None and known.says(value) and not (always and known != value):
+        return conditions
+    verdict = Verdict(type=type_, status=ConditionStatus(value.status), reason=value.reason, message=value.message)
+    return with_verdict(conditions, verdict, value.generation, now)
+
+
+def _documents(conditions: tuple[Condition, ...]) -> list[JsonValue]:
+    return [condition.to_json() for condition in conditions]

@@ -1,0 +1,1 @@
+"""Decides which of the planned changes go next, and what follows a refused batch."""

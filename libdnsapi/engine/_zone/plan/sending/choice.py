@@ -1,0 +1,129 @@
+"""Chooses which changes are sent next.
+
+The deletion guard may hold some. Many changes at once are collected for a moment. The budgets limit the rest.
+"""
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model import outcomes
+from libdnsapi.engine._zone.model.actions import Notice, Plan, SubmitChanges, Waiting
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.outcomes import outcome, unprogrammed
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
+from libdnsapi.engine._zone.model.state import STORED_ITEM, PendingChange, Stage
+from libdnsapi.engine._zone.model.work import ZoneWork, managed_count, paused
+from libdnsapi.engine._zone.plan.evidence.fingerprints import with_fingerprints
+from libdnsapi.engine._zone.plan.names import restores
+from libdnsapi.engine._zone.plan.names.adoptions import overwrite_notices
+from libdnsapi.engine._zone.plan.names.records import RecordPlan
+from libdnsapi.engine._zone.plan.sending.batches import first, in_order, pack
+from libdnsapi.engine._zone.plan.sending.halving import next_changes
+from libdnsapi.engine._zone.plan.sending.holds import guarded, items_of, report_waiting
+from libdnsapi.engine._zone.plan.sending.pacing import collected_shifts, collected_until, small_changes
+from libdnsapi.engine._zone.plan.sending.unanswered_deletions import before_call
+from libdnsapi.engine.adapter import Allowance
+from libdnsapi.ledger._restores import is_in_review
+
+DRIFTED = "ExternalResourceDrifted"
+
+
+def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, work: ZoneWork, *, exempt: bool) -> None:
+    """Set the status of waiting changes, and choose the next batch."""
+    drifted = _drifted(plan.groups, snapshot)
+    work.notices.extend(
+        Notice("RecordSet", item.key, DRIFTED, outcomes.DRIFT_MESSAGE, "Restore", "Warning") for item in drifted
+    )
+    if is_in_review(snapshot.unit):
+        _show_changes(plan.groups, snapshot, work)
+        return
+    if paused(snapshot):
+        report_waiting(plan.groups, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.PAUSED_MESSAGE)
+        return
+    groups = guarded(snapshot, plan, work, exempt=exempt)
+    if observation.writing is not None:
+        for item in items_of(groups, snapshot):
+            work.items[item.key] = outcome(item, outcomes.failed(item, observation.writing.error), mark=item.facts.mark)
+        return
+    for item in items_of(groups, snapshot):
+        work.items[item.key] = outcomes.under_way(item)
+    for item in drifted:
+        condition = unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, outcomes.DRIFT_MESSAGE)
+        work.items[item.key] = outcome(item, condition, mark=item.facts.mark)
+    _choose_batch(groups, snapshot, observation, work)
+
+
+def _show_changes(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: ZoneWork) -> None:
+    for group in groups:
+        for item in items_of([group], snapshot):
+            work.items[item.key] = outcome(
+                item, restores.in_review(item, group, snapshot.dialect), mark=item.facts.mark
+            )
+
+
+def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> None:
+    collected = collected_shifts(groups, observation, snapshot.now)
+    work.wake_at = earliest(work.wake_at, *collected.values())
+    queue = in_order([group for group in groups if group.name not in collected], snapshot.dialect)
+    together = next_changes(queue, observation.rejections or {}, suspects_first=observation.suspects_first)
+    batch = pack(together, _room(snapshot, work), snapshot.dialect)
+    if queue and not batch:
+        report_waiting(queue, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.DEFERRED_MESSAGE)
+    due_at = collected_until(queue, observation.sent_at, snapshot.arrived_at)
+    if due_at is not None and due_at > snapshot.now:
+        work.wake_at = earliest(due_at, work.wake_at)
+    elif batch:
+        batch = tuple(with_fingerprints(group, snapshot.dialect) for group in batch)
+        size = sum(len(group.record_sets) for group in queue)
+        work.waiting = Waiting(work.state.zone_id, batch, size, small_changes(queue), managed_count(snapshot))
+
+
+def _drifted(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> list[Item]:
+    """Return the items that are written again although they were programmed and nobody edited their RecordSets."""
+    written = (snapshot.items[each.key] for group in groups for each in group.affected if each.digest)
+    return [
+        item for item in written if outcomes.claims_programmed(item) and not outcomes.may_follow_child(item, snapshot)
+    ]
+
+
+def _room(snapshot: ZoneSnapshot, work: ZoneWork) -> int:
+    """Return how many more record sets may be pending. The ZoneUnit stores each of them and has a limited size."""
+    stored = sum(len(change.items) + len(change.fingerprints) for change in work.state.pending_record_set_changes)
+    return (snapshot.settings.state_limit - stored) // STORED_ITEM
+
+
+def allowance(ask: Callable[[str, int], Allowance], waiting: Waiting) -> Allowance:
+    """Return how many of the waiting changes may be sent now. If none may, ask again for the small ones only."""
+    allowed = ask(waiting.zone_id, waiting.changes)
+    return allowed if allowed.changes or not waiting.few else ask(waiting.zone_id, waiting.few)
+
+
+def submit(plan: Plan, waiting: Waiting, allowance: Allowance, now: datetime) -> Plan:
+    """Add the batch that the budgets allow to the plan. If they allow none, set the time to ask again."""
+    batch = first(waiting.batch, allowance.changes)
+    if not batch:
+        return replace(plan, wake_at=earliest(now + allowance.wait, plan.wake_at))
+    state = plan.status.state
+    state = state.with_changes((*state.pending_record_set_changes, intent(batch, now)))
+    state = state.model_copy(update={"deletion_guard": before_call(state.deletion_guard, batch, now)})
+    action = SubmitChanges(waiting.zone_id, batch, waiting.managed)
+    notices = (*plan.notices, *overwrite_notices(batch))
+    return replace(plan, status=replace(plan.status, state=state), actions=(*plan.actions, action), notices=notices)
+
+
+def intent(groups: Sequence[ChangeGroup], now: datetime) -> PendingChange:
+    """Return the intent for this batch. It is stored before the call."""
+    affected = [each for group in groups for each in group.affected]
+    return PendingChange(
+        status=Stage.SUBMITTING,
+        operation="DELETE_BATCH" if all(group.removal for group in groups) else "UPSERT_BATCH",
+        submitted_at=now,
+        items=PendingChange.pack(each.stored for each in affected),
+        fingerprints=PendingChange.pack_fingerprints(
+            (each.stored[0], one) for each in affected for one in each.fingerprints
+        ),
+    )

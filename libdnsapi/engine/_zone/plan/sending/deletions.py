@@ -1,0 +1,165 @@
+"""The guard against mass deletion.
+
+It counts the wanted deletions together with those of the last ten minutes. If the total exceeds both limits, all wanted
+deletions are held until the Zone's owner confirms exactly these with a one-time token. While any deletion is held, each
+further one is held too. Neither time nor a smaller number ends a hold.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from hashlib import sha256
+
+from libdnsapi.engine._pacing_limits import HOLD_NOTICE_DELAY
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.outcomes import short_hash
+from libdnsapi.engine._zone.model.state import DeletionGuard, Removals
+from libdnsapi.engine._zone.plan.sending.unanswered_deletions import maybe_deleted
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
+
+TOKEN_LENGTH = 12
+REMINDER = timedelta(minutes=45)
+"""The time after which the Event is repeated. The API server deletes Events after an hour."""
+_NOTHING_HELD = DeletionGuard().model_dump(
+    include={"held_since", "held", "deleted", "token", "token_since", "told_token", "told_at"}
+)
+
+
+@dataclass(frozen=True, slots=True)
+class GuardCase:
+    """The input of the deletion guard.
+
+    `confirmation` is the value of the annotation. `exempt` is True if the whole zone is being deleted. `leaving` are
+    short hashes of the items that are being deleted. Their hold or confirmation lasts until the deletion is complete,
+    because it may be pending, queued or without an answer. `doomed` are the items of namespaces that are being deleted.
+    They count at once, although Kubernetes deletes their RecordSets one by one. `restored` are the items whose
+    deletion only a backup asks for. They are always held.
+    """
+
+    now: datetime
+    uid: str
+    managed: int
+    confirmation: str
+    exempt: bool
+    leaving: frozenset[str] = frozenset()
+    doomed: frozenset[str] = frozenset()
+    restored: frozenset[str] = frozenset()
+
+
+@dataclass(frozen=True, slots=True)
+class GuardVerdict:
+    """The result of the guard: what may be deleted, what is held, and the next state.
+
+    `token` confirms the held deletions.
+    """
+
+    released: tuple[ChangeGroup, ...]
+    held: tuple[ChangeGroup, ...]
+    guard: DeletionGuard
+    token: str = ""
+
+
+def judge(
+    removals: Sequence[ChangeGroup], guard: DeletionGuard, case: GuardCase, settings: ZoneUnitSettings
+) -> GuardVerdict:
+    """Decide which deletions may go now."""
+    confirmed = frozenset(guard.confirmed)
+    free = [group for group in removals if _hashes(group) <= confirmed]
+    wanted = [group for group in removals if not _hashes(group) <= confirmed]
+    still_confirmed = confirmed & (_all_hashes(free) | case.leaving)
+    guard = guard.model_copy(update={"confirmed": tuple(sorted(still_confirmed))})
+    if removals:  # old counts alone are no reason to write
+        guard = _in_window(guard, case, settings)
+    held_items = _still_held(guard, _all_hashes(wanted), case)
+    coming = len(case.doomed - confirmed - _all_hashes(wanted))
+    unanswered = maybe_deleted(guard, removals)
+    uncounted = _deletions(wanted) + coming + unanswered
+    is_free = case.exempt or not (held_items or (wanted and _too_many(uncounted, guard, case, settings)))
+    if is_free and case.restored.isdisjoint(_all_hashes(wanted)):
+        return GuardVerdict((*free, *wanted), (), guard.model_copy(update=_NOTHING_HELD))
+    if guard.held_since is None or not held_items:
+        deleted = unanswered + sum(entry.count for entry in guard.removals)
+        guard = guard.model_copy(update={**_NOTHING_HELD, "held_since": case.now, "deleted": deleted})
+    before, guard = guard.held, guard.model_copy(update={"held": tuple(sorted(held_items | _all_hashes(wanted)))})
+    token = guard.token if guard.held == before else _token(guard, case)
+    if case.confirmation == token and guard.used_token != token:
+        names = tuple(sorted({*guard.held, *guard.confirmed}))
+        released = guard.model_copy(update={**_NOTHING_HELD, "confirmed": names, "used_token": token})
+        return GuardVerdict((*free, *wanted), (), released)
+    if token != guard.token:
+        guard = guard.model_copy(update={"token": token, "token_since": case.now})
+    return GuardVerdict(tuple(free), tuple(wanted), guard, token)
+
+
+def _still_held(guard: DeletionGuard, wanted: set[str], case: GuardCase) -> set[str]:
+    """Return the previously held deletions that are still outstanding."""
+    if guard.held_since is None:
+        return set()
+    if guard.held:
+        return set(guard.held) & (wanted | case.leaving)
+    return wanted or set(case.leaving) - set(guard.confirmed)  # earlier releases did not store the items
+
+
+def due_at(guard: DeletionGuard, now: datetime) -> datetime:
+    """Return when to tell the owner about held deletions, for the first time or again.
+
+    While the set still grows, each addition changes the token. The Event waits until the token stays the same.
+    """
+    if guard.told_token != guard.token:
+        return (guard.token_since or now) + HOLD_NOTICE_DELAY
+    return now if guard.told_at is None else guard.told_at + REMINDER
+
+
+def unconfirmed(groups: Iterable[ChangeGroup], guard: DeletionGuard) -> int:
+    """Return how many of these deletions count toward the limit. Confirmed deletions do not count."""
+    confirmed = frozenset(guard.confirmed)
+    return sum(len(group.gone) for group in groups if not _hashes(group) <= confirmed)
+
+
+def counted(guard: DeletionGuard, now: datetime, count: int, managed: int) -> DeletionGuard:
+    """Return the guard after this number of deletions was sent. It keeps one entry per minute.
+
+    `managed` is the number of managed record sets. It is stored when a new window begins.
+    """
+    if not count:
+        return guard
+    if not guard.removals:
+        guard = guard.model_copy(update={"managed": managed})
+    at = now.replace(microsecond=0)
+    *earlier, last = guard.removals or (Removals(at=at, count=0),)
+    if last.at.replace(second=0) != at.replace(second=0):
+        earlier, last = [*earlier, last], Removals(at=at, count=0)
+    return guard.model_copy(update={"removals": (*earlier, Removals(at=at, count=last.count + count))})
+
+
+def _in_window(guard: DeletionGuard, case: GuardCase, settings: ZoneUnitSettings) -> DeletionGuard:
+    recent = tuple(entry for entry in guard.removals if case.now - entry.at < settings.deletion_window)
+    unanswered = tuple(entry for entry in guard.unanswered if case.now - entry.at < settings.deletion_window)
+    managed = guard.managed if recent else 0
+    return guard.model_copy(update={"removals": recent, "unanswered": unanswered, "managed": managed})
+
+
+def _too_many(wanted: int, guard: DeletionGuard, case: GuardCase, settings: ZoneUnitSettings) -> bool:
+    if not settings.max_delete_count or not settings.max_delete_percent:
+        return False
+    total = wanted + sum(entry.count for entry in guard.removals)
+    return total > settings.max_delete_count and total * 100 > settings.max_delete_percent * (
+        guard.managed or case.managed
+    )
+
+
+def _deletions(groups: Sequence[ChangeGroup]) -> int:
+    return sum(len(group.gone) for group in groups)
+
+
+def _hashes(group: ChangeGroup) -> frozenset[str]:
+    return frozenset(short_hash(affected.key) for affected in group.affected)
+
+
+def _all_hashes(groups: Sequence[ChangeGroup]) -> set[str]:
+    return {name for group in groups for name in _hashes(group)}
+
+
+def _token(guard: DeletionGuard, case: GuardCase) -> str:
+    parts = (case.uid, guard.held_since, list(guard.held))
+    return sha256(repr(parts).encode()).hexdigest()[:TOKEN_LENGTH]

@@ -1,0 +1,64 @@
+"""Finds the wrong record set of a failed batch at a provider with `Traits.bulk`. Pure.
+
+Such a batch may be applied in part, and the failure names no record set. So its names are read again, and what is still
+missing becomes a suspect. Suspects go in batches of half the size, apart from all other changes and in turn with them.
+Each batch is a round of its own, because the lists between them may be slow.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model.attempts import Rejection
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.plan.sending.isolation import MESSAGE_LIMIT
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.failures import consequence, failure_message
+
+Rejections = Mapping[ObjectKey, Rejection]
+FREE_FAILURES = 3
+"""One wrong record set fails this many batches in a row at most. More failures look like an outage."""
+REFUSED_AFTER = 3
+"""A change that fails alone this often, while lists work, counts as refused. One failure can be a short outage."""
+
+
+def batch_limit(group: ChangeGroup, rejections: Rejections) -> int:
+    """Return the size of the largest batch that may contain this change, or 0 if it is no suspect."""
+    known = ((rejections.get(each.key), each.digest) for each in group.affected)
+    return min((one.batch_limit for one, digest in known if one and one.digest == digest), default=0)
+
+
+def next_changes(groups: Sequence[ChangeGroup], rejections: Rejections, *, suspects_first: bool) -> list[ChangeGroup]:
+    """Return the changes that may share the next batch: those that are no suspects, or the least suspect ones."""
+    others = [group for group in groups if not rejections or not batch_limit(group, rejections)]
+    if len(others) == len(groups) or (others and not suspects_first):
+        return others
+    suspects = [group.parts[0] for group in groups if batch_limit(group, rejections)]
+    limits = [batch_limit(part, rejections) or 1 for part in suspects]
+    largest = max(limits)
+    return [part for part, limit in zip(suspects, limits, strict=True) if limit == largest][:largest]
+
+
+def failed_alone(group: ChangeGroup, error: ServiceError, retry_at: datetime, failures: int) -> Rejections:
+    """Return the rejections after a call with only this change has failed."""
+    message = f"The change failed and is tried again from time to time. {failure_message(error)}"[:MESSAGE_LIMIT]
+    is_open = error.failure is Failure.BATCH_REFUSED and failures < REFUSED_AFTER
+    reason = Reason.PROVIDER_UNAVAILABLE if is_open else consequence(error).reason
+    return {
+        each.key: Rejection(each.digest, reason, message, retry_at, failures, batch_limit=1) for each in group.affected
+    }
+
+
+def failed_together(
+    parts: Sequence[ChangeGroup], error: ServiceError, known: Rejections, now: datetime, wait: timedelta
+) -> Rejections:
+    """Return the new rejections after a call with several changes has failed. All suspects wait for `wait`."""
+    message = f"A batch with this change failed, so smaller ones are sent. {failure_message(error)}"[:MESSAGE_LIMIT]
+    suspect = Rejection("", Reason.PROVIDER_CHANGE_DEFERRED, message, now + wait, 0, batch_limit=(len(parts) + 1) // 2)
+    earlier = (each for each in known.items() if each[1].batch_limit and not each[1].failures)
+    return {
+        **{key: replace(rejection, retry_at=now + wait) for key, rejection in earlier},
+        **{each.key: replace(suspect, digest=each.digest) for part in parts for each in part.affected},
+    }

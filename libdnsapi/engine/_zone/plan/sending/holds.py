@@ -1,0 +1,126 @@
+"""Asks the deletion guard about the planned changes, and reports the deletions that it holds. Pure."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from libdnsapi.api import names as api_names
+from libdnsapi.api.dns.notices import HeldDeletions
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model import outcomes
+from libdnsapi.engine._zone.model.actions import Notice
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.marker_survey import is_marker, marker_key
+from libdnsapi.engine._zone.model.outcomes import outcome, short_hash, unprogrammed
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
+from libdnsapi.engine._zone.model.state import NOTHING, DeletionGuard
+from libdnsapi.engine._zone.model.work import ZoneWork, managed_count
+from libdnsapi.engine._zone.plan.names import restores
+from libdnsapi.engine._zone.plan.names.records import RecordPlan
+from libdnsapi.engine._zone.plan.sending import deletions
+
+
+def guarded(snapshot: ZoneSnapshot, plan: RecordPlan, work: ZoneWork, *, exempt: bool) -> list[ChangeGroup]:
+    """Return the changes that the deletion guard allows. At a name with held deletions, the other changes still go.
+
+    The guard also counts deletions that wait for a later batch, so one confirmation covers all of them.
+    """
+    removals = {group.name: removal for group in plan.groups if (removal := _removal(group, snapshot)) is not None}
+    later = [removal for group in plan.later if (removal := _removal(group, snapshot)) is not None]
+    case = _case(snapshot, work, exempt=exempt)
+    verdict = deletions.judge((*removals.values(), *later), work.state.deletion_guard, case, snapshot.settings)
+    guard = verdict.guard
+    work.state = work.state.model_copy(update={"deletion_guard": guard})
+    if guard.held_since is not None:
+        since = guard.held_since.replace(microsecond=0)
+        deleted = {"already_deleted": guard.deleted} if guard.deleted else {}
+        work.held = HeldDeletions(count=len(guard.held), since=since, token=verdict.token, **deleted)
+        message = outcomes.HELD_MESSAGE if case.restored.isdisjoint(guard.held) else restores.HELD_MESSAGE
+        report_waiting(verdict.held, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, message)
+        _tell_of_held(snapshot, guard, outcomes.held_message(work.held), work)
+    held_groups = {group.name: group for group in verdict.held if group not in later}
+    rests = (_without(group, held_groups[group.name]) if group.name in held_groups else group for group in plan.groups)
+    return [group for group in rests if group.record_sets]
+
+
+def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.GuardCase:
+    metadata, guard = snapshot.unit.metadata, work.state.deletion_guard
+    confirmation = metadata.annotations.get(api_names.CONFIRM_DELETIONS_ANNOTATION, "")
+    undecided = snapshot.restless.values() if guard.confirmed or guard.held_since else ()
+    leaving = {short_hash(item.key) for item in undecided if item.leaving and not _is_deleted(item, work)}
+    if work.markers is not None and work.markers.report.removing and (guard.confirmed or guard.held_since):
+        leaving.update(short_hash(marker_key(name)) for name in work.markers.due)
+    if snapshot.foreign:
+        leaving.update(guard.held)  # their items may be in the slices that do not count yet
+    return deletions.GuardCase(
+        snapshot.now,
+        metadata.uid,
+        managed_count(snapshot),
+        confirmation,
+        exempt,
+        frozenset(leaving),
+        _doomed(snapshot, work),
+        frozenset(short_hash(key) for key, item in snapshot.restless.items() if item.is_unconfirmed),
+    )
+
+
+def _doomed(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
+    """Return the items of terminating namespaces whose deletion was not sent yet."""
+    items = [snapshot.items[key] for key in snapshot.doomed]
+    changes = snapshot.state.pending_record_set_changes if items else ()
+    sent = {key for change in changes for key, content in change.contents.items() if content == NOTHING}
+    published = (item for item in items if item.facts.mark is not None and not _is_deleted(item, work))
+    return frozenset(short_hash(item.key) for item in published if not (item.leaving and item.hash in sent))
+
+
+def _is_deleted(item: Item, work: ZoneWork) -> bool:
+    result = work.items.get(item.key)
+    return item.facts.deletion_completed if result is None else result.deletion_completed
+
+
+def _tell_of_held(snapshot: ZoneSnapshot, guard: DeletionGuard, message: str, work: ZoneWork) -> None:
+    """Tell the Zone's owner about the held deletions, or set the time for that."""
+    due = deletions.due_at(guard, snapshot.now)
+    if snapshot.now < due:
+        work.wake_at = earliest(due, work.wake_at)
+        return
+    work.notices.append(
+        Notice("Zone", snapshot.zone_key, f"{snapshot.dialect.words.event}DeletionsHeld", message, "Delete", "Warning")
+    )
+    notified = guard.model_copy(update={"told_token": guard.token, "told_at": snapshot.now})
+    work.state = work.state.model_copy(update={"deletion_guard": notified})
+
+
+def _removal(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup | None:
+    """Return the part of a group that deletes the records of deleted RecordSets without a replacement, or None."""
+    if group.removal:
+        return group
+    keys = {record_set.key.set_key for record_set in group.gone}
+    if any(item.is_unconfirmed and item.set_key not in keys for item in items_of([group], snapshot)):
+        return group  # the record may have been retained since the backup, so not even a successor may replace it
+    goes = tuple(each for each in group.affected if each.set_key in keys and snapshot.items[each.key].leaving)
+    gone = tuple(
+        record_set for record_set in group.gone if any(each.set_key == record_set.key.set_key for each in goes)
+    )
+    return ChangeGroup(group.name, gone, (), goes) if goes else None
+
+
+def _without(group: ChangeGroup, removal: ChangeGroup) -> ChangeGroup:
+    """Return the group without its held deletions."""
+    before, after = (
+        (each for each in side if each.key.set_key not in removal.set_keys) for side in (group.before, group.after)
+    )
+    affected = tuple(each for each in group.affected if each.set_key not in removal.set_keys)
+    beside = (*group.beside, *removal.before)
+    return replace(group, before=tuple(before), after=tuple(after), affected=affected, beside=beside)
+
+
+def report_waiting(
+    groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: ZoneWork, reason: Reason, message: str
+) -> None:
+    for item in items_of(groups, snapshot):
+        work.items[item.key] = outcome(item, unprogrammed(item, reason, message), mark=item.facts.mark)
+
+
+def items_of(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> Iterable[Item]:
+    return (snapshot.items[each.key] for group in groups for each in group.affected if not is_marker(each.key))

@@ -1,0 +1,129 @@
+"""Decides when a batch or a status may wait, so that small changes reach DNS first. Pure."""
+
+from collections import Counter
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from typing import NamedTuple
+
+from libdnsapi.api.conditions import ConditionType
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._pacing_limits import (
+    A_CHANGE,
+    COLLECTING,
+    COLLECTING_EDITS,
+    COLLECTING_END,
+    COLLECTING_SHIFT,
+    IMMINENT,
+    LONGEST_HOLD,
+    NEWS,
+    OVERDUE,
+    SMALL,
+)
+from libdnsapi.engine._zone.model.actions import Plan
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import WITHOUT_ID, Stage, UnitState
+from libdnsapi.engine._zone.model.work import zone_condition
+from libdnsapi.engine._zone.plan.sending.batches import least_waiting
+from libdnsapi.engine.adapter import Allowance
+
+
+def collected_until(
+    groups: Sequence[ChangeGroup], sent_at: datetime | None, arrived_at: datetime | None
+) -> datetime | None:
+    """Return until when the waiting changes are collected. None: send them now.
+
+    If more than ten changes arrive per second, they are collected until no new one has come for a second, and for at
+    most five seconds (1.5 if one is an edit). The namespace with the fewest changes decides, so a small change does not
+    wait for a large one.
+    """
+    if sent_at is None or not groups:
+        return None
+    waiting = Counter(affected.namespace for group in groups for affected in group.affected)
+    longest = COLLECTING_EDITS if any(group.before and not group.removal for group in groups) else COLLECTING
+    until = sent_at + min(min(waiting.values()) * A_CHANGE, longest)
+    return until if arrived_at is None else min(until, arrived_at + COLLECTING_END)
+
+
+def collected_shifts(groups: Sequence[ChangeGroup], observation: Observation, now: datetime) -> dict[str, datetime]:
+    """Return the names whose shift waits because the edits of other members may follow, each with the end of that."""
+    edited_at = observation.members_edited_at
+    partial = (group.name for group in groups if any(each.key.type in group.shifts for each in group.beside))
+    ends = ((name, edited_at[name] + COLLECTING_SHIFT) for name in partial if name in edited_at)
+    return {name: end for name, end in ends if end > now}
+
+
+def small_changes(groups: Sequence[ChangeGroup]) -> int:
+    """Return the number of changes from namespaces with only a few waiting record sets."""
+    waiting = Counter(affected.namespace for group in groups for affected in group.affected)
+    return sum(len(group.record_sets) for group in groups if least_waiting(group, waiting) <= SMALL)
+
+
+def is_imminent(plan: Plan, allowed: Allowance, waited: timedelta) -> bool:
+    """Return True if a small change may be sent in a moment. A status write or a poll now would only delay it."""
+    is_small = plan.waiting is not None and plan.waiting.few > 0
+    return is_small and not plan.actions and not allowed.changes and allowed.wait < IMMINENT and waited < LONGEST_HOLD
+
+
+def is_edit_new(snapshot: ZoneSnapshot) -> bool:
+    """Return True if an edit came a moment ago, and probably waits for the reads that are due."""
+    return snapshot.arrived_at is not None and snapshot.now - snapshot.arrived_at < NEWS
+
+
+def answer_can_wait(stored: UnitState, after: UnitState) -> bool:
+    """Return True if the only change to store is the id of a small batch that the provider fully accepted.
+
+    If the next edit already waits, one write stores this id and the next intent. A crash before that is the same as
+    one during the call.
+    """
+    if not after.pending_record_set_changes:
+        return False
+    *others, last = after.pending_record_set_changes
+    if not last.id or last.id in WITHOUT_ID or len(last.contents) > SMALL:
+        return False
+    unanswered = last.model_copy(update={"id": "", "status": Stage.SUBMITTING})
+    return after.with_changes((*others, unanswered)).to_state() == stored.to_state()
+
+
+def status_can_wait(snapshot: ZoneSnapshot, plan: Plan) -> bool:
+    """Return True if the status would only say that changes are in progress. Such a write can wait."""
+    news, zone = plan.status.items.values(), plan.status.zone
+    if plan.actions or not news or not all(result.minor for result in news) or plan.status.state != snapshot.state:
+        return False
+    accepted, programmed = (
+        zone_condition(snapshot, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED)
+    )
+    return accepted == zone.accepted and zone.programmed in (None, programmed)
+
+
+class Unreported(NamedTuple):
+    """The items without a status."""
+
+    in_bulk: frozenset[ObjectKey]
+    """The items that need no status yet."""
+    due: frozenset[str]
+    """The names of the items that need a status now."""
+
+
+def unreported(snapshot: ZoneSnapshot, observation: Observation) -> Unreported:
+    """Return the items without a status, and which of them can wait.
+
+    Writing "pending" into a slice costs the API server as much as ten RecordSets, and core would not pass it on during
+    a bulk. Ownership does not depend on it: the stored change is the proof until the result is written.
+    """
+    new = [item for item in snapshot.restless.values() if item.facts.accepted is None]
+    if not new:
+        return Unreported(frozenset(), frozenset())
+    pending: set[bytes] = set()
+    for change in snapshot.state.pending_record_set_changes:
+        if change.id and change.ref not in observation.settled and abs(snapshot.now - change.submitted_at) < OVERDUE:
+            pending.update(change.contents)
+    sizes = Counter([key.namespace for key, item in snapshot.restless.items() if item.hash in pending])
+    in_bulk, due = [], []
+    for item in new:
+        if item.hash in pending and not item.leaving and sizes[item.key.namespace] > SMALL:
+            in_bulk.append(item.key)
+        else:
+            due.append(item.name)
+    return Unreported(frozenset(in_bulk), frozenset(due))

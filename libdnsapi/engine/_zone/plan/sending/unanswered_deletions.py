@@ -1,0 +1,46 @@
+"""Deletions whose call has no answer count for the guard, because they may have been applied.
+
+They are stored with the intent, so that a crash loses none. They have names, so that a repeated one counts once.
+"""
+
+from collections.abc import Iterable
+from datetime import datetime
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.outcomes import short_hash
+from libdnsapi.engine._zone.model.state import DeletionGuard, UnansweredRemovals
+
+
+def before_call(guard: DeletionGuard, batch: Iterable[ChangeGroup], now: datetime) -> DeletionGuard:
+    """Return the guard with the deletions of this batch that the Zone's owner has not confirmed."""
+    confirmed = frozenset(guard.confirmed)
+    gone = _gone(group for group in batch if any(short_hash(each.key) not in confirmed for each in group.affected))
+    return _with(guard, (*guard.unanswered, UnansweredRemovals(at=now, record_sets=tuple(sorted(gone)))))
+
+
+def after_call(
+    guard: DeletionGuard, accepted: Iterable[ChangeGroup], unanswered: list[ChangeGroup], began: datetime
+) -> DeletionGuard:
+    """Return the guard in which only the unanswered part is left of the batch that began at this time."""
+    sent = _gone((*accepted, *unanswered))
+    earlier = (
+        UnansweredRemovals(at=entry.at, record_sets=tuple(each for each in entry.record_sets if each not in sent))
+        for entry in guard.unanswered
+        if entry.at != began
+    )
+    return before_call(_with(guard, earlier), unanswered, began)
+
+
+def maybe_deleted(guard: DeletionGuard, wanted: Iterable[ChangeGroup]) -> int:
+    """Return the number of unanswered deletions, without those that are wanted again."""
+    stored = {each for entry in guard.unanswered for each in entry.record_sets}
+    return len(stored - _gone(wanted)) if stored else 0
+
+
+def _with(guard: DeletionGuard, entries: Iterable[UnansweredRemovals]) -> DeletionGuard:
+    return guard.model_copy(update={"unanswered": tuple(entry for entry in entries if entry.record_sets)})
+
+
+def _gone(groups: Iterable[ChangeGroup]) -> set[str]:
+    return {short_hash(ObjectKey(group.name, " ".join(each.key.set_key))) for group in groups for each in group.gone}

@@ -1,0 +1,93 @@
+"""Describes what a call to the provider wrote, for Events, logs and the history. Pure; no decision depends on it."""
+
+from collections.abc import Container, Iterator, Mapping
+from datetime import datetime
+from typing import NamedTuple
+
+from libdnsapi.api.dns._zonehistory import WriteCause
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model import outcomes
+from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
+from libdnsapi.engine._zone.model.descriptions import difference, shown
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.marker_survey import is_marker
+from libdnsapi.engine._zone.model.record_sets import picked
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
+
+
+class Call(NamedTuple):
+    """A call that changed records. If it is not `confirmed`, it may have changed only some, or none."""
+
+    time: datetime
+    batch: tuple[ChangeGroup, ...]
+    confirmed: bool
+
+
+class SetChange(NamedTuple):
+    """The change of one record set. `writer` asked for `new`, and `leaver` gives the record set up."""
+
+    key: RecordKey
+    old: RecordSet | None
+    new: RecordSet | None
+    writer: Affected | None
+    leaver: Affected | None
+
+
+def set_changes(group: ChangeGroup) -> Iterator[SetChange]:
+    """Yield the changes of a name, deletions first. Records of others that stay in a record set are left out."""
+    staying = {handle for record_set in group.after for handle in record_set.handles}
+    old = {each.key: _without(each, staying) for each in group.before}
+    new = {each.key: each for each in group.after if not each.handles}
+    items = [each for each in group.affected if not is_marker(each.key)]
+    writers = {each.set_key: each for each in items if each.digest}
+    leavers = {each.set_key: each for each in items if not each.digest}
+    for key in {**old, **new}:
+        yield SetChange(key, old.get(key), new.get(key), writers.get(key.set_key), leavers.get(key.set_key))
+
+
+def _without(record_set: RecordSet, handles: Container[str]) -> RecordSet:
+    going = [place for place, handle in enumerate(record_set.handles) if handle not in handles]
+    return record_set if len(going) == len(record_set.handles) else picked(record_set, going)
+
+
+def cause_of(change: SetChange, snapshot: ZoneSnapshot, drifted: Container[ObjectKey]) -> WriteCause:
+    """Return why a record set was written. `drifted` are the items that a plan has found changed at the provider."""
+    if change.writer is None:
+        return WriteCause.MARKER_REMOVED if change.leaver is None else WriteCause.DELETED
+    if change.writer.overwrites:
+        return WriteCause.ADOPTED
+    item = snapshot.items[change.writer.key]
+    if item.key in drifted or _says_drifted(item):
+        return WriteCause.RESTORED
+    if change.old is None:
+        return WriteCause.RESTORED if item.facts.mark == item.mark_in(snapshot.state.zone_id) else WriteCause.CREATED
+    return WriteCause.EDITED
+
+
+def _says_drifted(item: Item) -> bool:
+    said = item.facts.programmed
+    return said is not None and (said.message, said.generation) == (outcomes.DRIFT_MESSAGE, item.generation)
+
+
+def event_sentences(group: ChangeGroup, items: Mapping[ObjectKey, Item], dialect: Dialect) -> dict[ObjectKey, str]:
+    """Return old and new content for the Event of each item.
+
+    A namespace sees neither another namespace's record, nor what stood at a name that the Zone no longer allows it.
+    """
+    sentences = {}
+    for change in set_changes(group):
+        holder = change.leaver or change.writer
+        for each in filter(None, (change.writer, change.leaver)):
+            is_allowed = each.key in items and items[each.key].allowed
+            sees_old = is_allowed and holder is not None and holder.namespace == each.namespace
+            sees_new = change.writer is None or change.writer.namespace == each.namespace
+            old, new = _sides(change.old if sees_old else None, change.new if sees_new else None, dialect)
+            sentences[each.key] = f" Old: {old}." * sees_old + f" New: {new}." * sees_new
+    return sentences
+
+
+def _sides(old: RecordSet | None, new: RecordSet | None, dialect: Dialect) -> tuple[str, str]:
+    if old is not None and new is not None:
+        return difference(old, new, dialect)
+    return "none" if old is None else shown(old, dialect), "none" if new is None else shown(new, dialect)

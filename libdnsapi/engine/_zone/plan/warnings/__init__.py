@@ -1,0 +1,1 @@
+"""Finds the warnings of record sets."""

@@ -1,0 +1,131 @@
+"""Reports records of others that change what resolvers answer for ours. Core does not know these records.
+
+Only the names of the current decision are examined, each in time proportional to its depth. Every comparison with the
+provider decides about all names, so it finds a foreign record that has come or gone.
+"""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+
+from libdnsapi.api.dns.notices import StatusWarning
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import PREVIEW_REASONS, Reason, WarningReason
+from libdnsapi.dns.visibility import ancestors
+from libdnsapi.engine._zone.model.descriptions import shown
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome, says_programmed, unprogrammed
+from libdnsapi.engine._zone.model.record_sets import blocked_by, same_set, standby_advice
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.ttls import ttl_warnings
+from libdnsapi.engine._zone.plan.warnings.targets import target_warnings
+from libdnsapi.engine.adapter import Advising, RecordSet
+
+Records = Mapping[str, tuple[RecordSet, ...]]
+
+
+def note_neighbours(
+    snapshot: ZoneSnapshot, observation: Observation, items: Iterable[Item], results: dict[ObjectKey, RecordOutcome]
+) -> None:
+    """Add warnings, also the dialect's own, and conflicts to these items' results. Call this after all decisions."""
+    records, deleted = observation.records or {}, observation.deleted_targets
+    advice = snapshot.dialect.advice if isinstance(snapshot.dialect, Advising) else lambda _: ()
+    for item in items:
+        if item.leaving:
+            continue
+        warnings, rival = _warnings(item, snapshot, records), _rival(item, snapshot, records)
+        texts = advice(item.desired) if item.desired is not None else ()
+        warnings += tuple(StatusWarning(reason=WarningReason.LIKELY_MISTAKE, message=text) for text in texts)
+        result = results.get(item.key)
+        warnings += _left_alias(item, result, snapshot, records)
+        warnings += _only_standbys(item, snapshot, records)
+        warnings += target_warnings(item, None if deleted is None else deleted.get(item.name, {}).get(item.key, ()))
+        warnings += ttl_warnings(item, (result or item.facts).mark, snapshot.dialect)
+        if result is None and (rival or warnings != item.facts.warnings) and says_programmed(item):
+            result = outcome(item, item.facts.programmed, mark=item.facts.mark)
+        if result is None:
+            continue
+        if rival and result.programmed is not None and result.programmed.reason == Reason.PROGRAMMED:
+            result = replace(result, programmed=unprogrammed(item, Reason.PROVIDER_CONFLICT, rival))
+        results[item.key] = replace(result, warnings=warnings)
+
+
+def _only_standbys(item: Item, snapshot: ZoneSnapshot, records: Records) -> tuple[StatusWarning, ...]:
+    """Return a warning for a published member if its group has only standbys. The members of others count, too."""
+    seen = records.get(item.name, ())
+    is_member = item.set_identifier and same_set(item, seen) is not None
+    message = standby_advice(item.type, seen, snapshot.dialect) if is_member else ""
+    return (StatusWarning(reason=WarningReason.ONLY_STANDBYS, message=message),) if message else ()
+
+
+def _left_alias(
+    item: Item, result: RecordOutcome | None, snapshot: ZoneSnapshot, records: Records
+) -> tuple[StatusWarning, ...]:
+    """Return a warning if an adopted A alias has an AAAA alias beside it that no item asks for."""
+    if not item.adopts or item.type != "A":
+        return ()
+    mark, fact = (result.mark, result.programmed) if result is not None else (item.facts.mark, None)
+    is_taken = mark is not None or (fact is not None and fact.reason in PREVIEW_REASONS)
+    for found in records.get(item.name, ()) if is_taken else ():
+        is_alias = (
+            found.key.set_key == ("AAAA", item.set_identifier) and not found.foreign and snapshot.dialect.targets(found)
+        )
+        if is_alias and not _is_in_ledger(found, snapshot):
+            message = (
+                f"No RecordSet manages the {shown(found, snapshot.dialect)} at the same name, so it is not updated."
+            )
+            return (StatusWarning(reason=WarningReason.ALIAS_LEFT_BEHIND, message=message),)
+    return ()
+
+
+def _rival(item: Item, snapshot: ZoneSnapshot, records: Records) -> str:
+    """Return a message if the provider has a record beside ours that excludes it, otherwise ""."""
+    seen, dialect = records.get(item.name, ()), snapshot.dialect
+    if item.desired is None or len(seen) <= 1:
+        return ""
+    other = blocked_by(item.desired, (each for each in seen if each.foreign), dialect)
+    if other is None:
+        return ""
+    return (
+        f"{dialect.words.subject} also has {shown(other, dialect)} at this name, so answers can come from both. "
+        "Remove it there, or delete this RecordSet."
+    )
+
+
+def _warnings(item: Item, snapshot: ZoneSnapshot, records: Records) -> tuple[StatusWarning, ...]:
+    cut = _cut_above(item, snapshot.unit.spec.zone.domain_name, records)
+    if cut is None or _is_in_ledger(cut, snapshot):
+        return ()
+    name, provider = cut.key.name, snapshot.dialect.words.provider
+    if cut.key.type == "NS":
+        why = f"is delegated to other name servers at {provider}. Create it there, or have the delegation removed"
+    else:
+        why = f"has a DNAME at {provider}, which redirects all names below it. Use another name, or have it removed"
+    message = f"Resolvers do not see {item.name} here: {name} {why}."
+    return (StatusWarning(reason=WarningReason.HIDDEN_BY_DELEGATION, message=message),)
+
+
+def _cut_above(item: Item, domain: str, records: Records) -> RecordSet | None:
+    """Return the delegation or DNAME nearest to the apex that hides an item (RFC 1034, 4.3.2; RFC 6672, 2.4)."""
+    for name in reversed((item.name, *ancestors(item.name))):
+        for found in records.get(name, ()):
+            if found.key.type == "DNAME" and name != item.name:
+                return found
+            if found.key.type == "NS" and name != domain and not _belongs_to(item, found):
+                return found
+    return None
+
+
+def _belongs_to(item: Item, delegation: RecordSet) -> bool:
+    """Return True if the item is the delegation itself, its DS, or the address of one of its name servers."""
+    if item.type in {"NS", "DS"}:
+        return item.name == delegation.key.name
+    return item.type in {"A", "AAAA"} and any(value.rstrip(".").lower() == item.name for value in delegation.values)
+
+
+def _is_in_ledger(cut: RecordSet, snapshot: ZoneSnapshot) -> bool:
+    """Return True if a RecordSet of this Zone declares the record set. Core itself warns of such a delegation."""
+    there = (
+        item for ledger_object in snapshot.objects.values() for item in ledger_object.by_name.get(cut.key.name, ())
+    )
+    return any(item.set_key == cut.key.set_key for item in there)

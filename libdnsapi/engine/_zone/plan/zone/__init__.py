@@ -1,0 +1,1 @@
+"""Decides about the zone itself, and assembles the plan."""

@@ -1,0 +1,331 @@
+"""Decides which zone at the provider belongs to the unit, and how to create it, one step at a time.
+
+A zone is created at most once. A token (uid of the unit and number of the attempt) is stored before the call. After a
+crash, a zone with the stored token is therefore recognised as ours.
+
+A zone that disappeared is reported. It is created again only after a confirmation, because a new zone has other name
+servers. Another zone takes its place only if `spec.adoption` names that zone's id.
+"""
+
+from dataclasses import dataclass, replace
+from datetime import datetime
+from hashlib import sha256
+
+from libdnsapi.api.conditions import Verdict
+from libdnsapi.api.names import RECREATE_ZONE_ANNOTATION
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import refused, unprogrammed
+from libdnsapi.engine._zone.model.observation import ZoneSight
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.plan.zone.acceptance import adopted_zone_id
+from libdnsapi.engine.adapter import Network, ProviderZone, ZonePolicy
+
+
+@dataclass(frozen=True, slots=True)
+class GetZone:
+    """Read this zone."""
+
+    zone_id: str
+
+
+@dataclass(frozen=True, slots=True)
+class ListZones:
+    """List the zones with the unit's domain."""
+
+
+@dataclass(frozen=True, slots=True)
+class Managed:
+    """The zone belongs to the unit."""
+
+    zone: ProviderZone
+
+
+@dataclass(frozen=True, slots=True)
+class TakeZone:
+    """Store this zone as the unit's own.
+
+    `adopted` is True if the Zone asked for it, and False if it was found by our token.
+    """
+
+    zone: ProviderZone
+    adopted: bool
+
+
+@dataclass(frozen=True, slots=True)
+class StoreReference:
+    """Store the token, the type and the account before the zone is created."""
+
+    reference: str
+
+
+@dataclass(frozen=True, slots=True)
+class CreateZone:
+    """Create the zone with the stored token. With a `network`, the zone is private."""
+
+    domain: str
+    reference: str
+    network: Network | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ForgetZone:
+    """Forget the missing zone, because its owner confirmed that.
+
+    The next step creates a new one with the token `reference`. Without that, it adopts one.
+    """
+
+    token: str
+    reference: str
+
+
+@dataclass(frozen=True, slots=True)
+class Refused:
+    """There is no usable zone. If `again` is True, the problem may pass, so the zone is checked from time to time."""
+
+    verdict: Verdict
+    again: bool = False
+    vanished: bool = False
+    waits: bool = False
+    """True if the zone exists but cannot be used yet."""
+
+
+Read = GetZone | ListZones
+Write = TakeZone | StoreReference | CreateZone | ForgetZone
+Step = Read | Write | Managed | Refused
+
+
+def zone_step(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
+    """Return the next step for the zone."""
+    target, recorded = _target(snapshot, sight), snapshot.state.zone_id
+    if recorded and target and target != recorded:
+        if recorded == sight.lost and snapshot.state.account:
+            return _replacement(snapshot, sight, target)
+        if not snapshot.unit.metadata.deleting:
+            return _other_adoption(snapshot, sight, target)
+    if recorded or target:
+        return _known(snapshot, sight, recorded or target)
+    if snapshot.state.zone_token:
+        return _referenced(snapshot, sight, snapshot.state.zone_token)
+    return _new(snapshot, sight)
+
+
+def _target(snapshot: ZoneSnapshot, sight: ZoneSight) -> str:
+    """Return the zone to adopt, or "". A name becomes an id when the zone has been read."""
+    target = adopted_zone_id(snapshot.unit.spec.zone.adoption, snapshot.dialect)
+    zone, recorded = sight.zone, snapshot.state.zone_id
+    if not target or not snapshot.dialect.traits.names_zones or sight.lost:
+        return target
+    if zone is None or recorded not in {"", zone.id}:
+        return recorded or target  # only the recorded zone itself can tell whether this is its name
+    return zone.id if zone.name == target else target
+
+
+def _other_adoption(snapshot: ZoneSnapshot, sight: ZoneSight, target: str) -> Step:
+    """Refuse another zone as long as the unit's own may exist."""
+    recorded, zone = snapshot.state.zone_id, snapshot.dialect.words.zone
+    if sight.zone is None and not sight.lost:
+        return GetZone(recorded)
+    message = f"adoption names {zone} {target}, but {recorded} is managed for this Zone; it stays as it is."
+    return Refused(refused(Reason.MANAGED_RESOURCE_MISMATCH, message), again=True)
+
+
+def _replacement(snapshot: ZoneSnapshot, sight: ZoneSight, target: str) -> Step:
+    """Give up a zone that its own account does not have, once the one in `spec.adoption` is known to fit.
+
+    A name is not enough: it may be the old zone's, and then nobody has asked for the new one.
+    """
+    zone = sight.zone
+    if zone is None and sight.missing != target:
+        return GetZone(target)
+    if zone is None:
+        problem = f"{_named(snapshot, target)} of spec.adoption does not exist."
+    elif zone.id != target:
+        problem = f"To use the new one named {target}, put its id {zone.id} into spec.adoption."
+    elif not (problem := _mismatch(snapshot, zone)):
+        return ForgetZone("", "")
+    message = f"{_named(snapshot, sight.lost)} no longer exists in this account. {problem}"
+    return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True, vanished=True)
+
+
+def _known(snapshot: ZoneSnapshot, sight: ZoneSight, zone_id: str) -> Step:
+    if holder := snapshot.holder or snapshot.namesake_zones.get(zone_id):
+        message = f"{_named(snapshot, zone_id)} is already managed for Zone {holder}."
+        return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
+    if sight.missing == zone_id:
+        return _missing(snapshot, zone_id)
+    zone = sight.zone
+    if zone is None or zone.id != zone_id:
+        return GetZone(zone_id)
+    if message := _mismatch(snapshot, zone):
+        return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_MISMATCH, message), again=True)
+    if zone.waits:
+        message = f"{_named(snapshot, zone_id)} {zone.waits}."
+        return Refused(unprogrammed(Reason.PROVIDER_CHANGE_PENDING, message), again=True, waits=True)
+    return Managed(zone) if snapshot.state.zone_id else TakeZone(zone, adopted=True)
+
+
+def _mismatch(snapshot: ZoneSnapshot, zone: ProviderZone) -> str:
+    """Return why this is not the zone that the Zone and its class describe, or ""."""
+    domain, wanted = snapshot.unit.spec.zone.domain_name, _type(private=snapshot.wants_private)
+    if zone.unfit:
+        return f"{_named(snapshot, zone.id)} {zone.unfit}. This Zone cannot use it."
+    if zone.domain != domain:
+        return f"{_named(snapshot, zone.id)} is for {zone.domain}, not the {wanted} zone {domain}."
+    if zone.private == snapshot.wants_private:
+        return ""
+    found = _type(private=zone.private)
+    advice = "Restore the ZoneClass's zone type" if snapshot.state.zone_id else f"Use a ZoneClass for {found} zones"
+    return f"{_named(snapshot, zone.id)} is {found}, not the {wanted} zone {domain}. Nothing is changed. {advice}."
+
+
+def _type(*, private: bool) -> str:
+    return "private" if private else "public"
+
+
+def _missing(snapshot: ZoneSnapshot, zone_id: str) -> Step:
+    """Report a zone that does not exist. Create a new one only if the owner has confirmed it."""
+    if not snapshot.state.zone_id:
+        message = f"{_named(snapshot, zone_id)} does not exist in this account."
+        return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True)
+    token = recreation_token(snapshot.unit.metadata.uid, zone_id)
+    confirmed = snapshot.unit.metadata.annotations.get(RECREATE_ZONE_ANNOTATION) == token
+    if confirmed and _may_create(snapshot) and not snapshot.unit.metadata.deleting:
+        return ForgetZone(token, next_reference(snapshot))
+    message = f"{_named(snapshot, zone_id)} no longer exists in this account. It is not recreated automatically"
+    if _may_create(snapshot):
+        message += (
+            ", because a new one would have other name servers. Recreate the Zone, or annotate it with "
+            f"{RECREATE_ZONE_ANNOTATION}={token} and delegate to the new name servers"
+        )
+    elif not snapshot.dialect.traits.grants_zones:
+        message += ". If a new one replaces it, put its id into spec.adoption"
+    verdict = unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, f"{message}.")
+    return Refused(verdict, again=True, vanished=True)
+
+
+def _may_create(snapshot: ZoneSnapshot) -> bool:
+    parameters = snapshot.parameters
+    creates = isinstance(parameters, ZonePolicy) and parameters.creates
+    lacks_network = snapshot.wants_private and _first_network(snapshot) is None
+    return creates and not lacks_network and snapshot.unit.spec.zone.adoption is None
+
+
+def _first_network(snapshot: ZoneSnapshot) -> Network | None:
+    """Return the network that a private zone is created with."""
+    policy = snapshot.parameters
+    return next(iter(policy.networks), None) if isinstance(policy, ZonePolicy) and policy.private else None
+
+
+def _referenced(snapshot: ZoneSnapshot, sight: ZoneSight, reference: str) -> Step:
+    """Find the zone with the stored token, or create it."""
+    if sight.same_name is None:
+        return ListZones()
+    ours = next((zone for zone in sight.same_name if _is_ours(zone, snapshot)), None)
+    if ours is not None:
+        return TakeZone(ours, adopted=False)
+    refusal = _creation_refused(snapshot, sight)
+    if refusal is not None:
+        return refusal
+    burned_at = sight.burned.get(reference)
+    return _used_up(snapshot, burned_at) if burned_at is not None else _unused(snapshot, reference)
+
+
+def _is_ours(zone: ProviderZone, snapshot: ZoneSnapshot) -> bool:
+    """Return True if this zone was created for the stored token.
+
+    Some providers store no tokens. There, a zone of this domain is ours if it appeared after we stored the token: the
+    state contains an account only while a creation may have succeeded.
+    """
+    by_token = zone.token == snapshot.state.zone_token
+    by_time = not (zone.token or snapshot.dialect.traits.stores_tokens) and bool(snapshot.state.account)
+    return not zone.unfit and (by_token or (by_time and zone.private == snapshot.state.private))
+
+
+def _unused(snapshot: ZoneSnapshot, reference: str) -> StoreReference | CreateZone:
+    """Create the zone after its account and type have been stored in the state."""
+    if not snapshot.state.account or snapshot.state.private != snapshot.wants_private:
+        return StoreReference(reference)
+    return CreateZone(snapshot.unit.spec.zone.domain_name, reference, _first_network(snapshot))
+
+
+def _used_up(snapshot: ZoneSnapshot, burned_at: datetime) -> Refused | StoreReference:
+    """Wait until the zone of a used token is listed. If none appears, take the next token."""
+    if snapshot.now - burned_at >= snapshot.settings.unconfirmed_wait:
+        return StoreReference(next_reference(snapshot))
+    words = snapshot.dialect.words
+    message = f"A {words.zone} was created for this Zone and is not listed by {words.provider} yet."
+    return Refused(unprogrammed(Reason.PROVIDER_CHANGE_PENDING, message), again=True)
+
+
+def _new(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
+    if snapshot.dialect.traits.grants_zones:
+        return _granted(snapshot, sight)
+    if not _may_create(snapshot):
+        return _creation_denied(snapshot)
+    if sight.same_name is None:
+        return ListZones()
+    return _creation_refused(snapshot, sight) or StoreReference(next_reference(snapshot))
+
+
+def _granted(snapshot: ZoneSnapshot, sight: ZoneSight) -> Step:
+    """Take over the zone that the credentials were issued for."""
+    if sight.same_name is None:
+        return ListZones()
+    if snapshot.rival is not None:
+        message = f"The {snapshot.dialect.words.zone} of this name is already managed for Zone {snapshot.rival}."
+        return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
+    if sight.same_name:
+        return _known(snapshot, replace(sight, zone=sight.same_name[0]), sight.same_name[0].id)
+    words = snapshot.dialect.words
+    message = (
+        f"{words.subject} has no {words.zone} {snapshot.unit.spec.zone.domain_name} that these credentials can access."
+        f" {words.missing_zone}"
+    ).rstrip()
+    return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True)
+
+
+def _creation_refused(snapshot: ZoneSnapshot, sight: ZoneSight) -> Refused | None:
+    if not _may_create(snapshot):
+        return _creation_denied(snapshot)
+    parameters = snapshot.parameters
+    if isinstance(parameters, ZonePolicy) and parameters.twins:
+        return None
+    twins = [zone for zone in sight.same_name or () if not zone.unfit and zone.private == snapshot.wants_private]
+    if not twins and snapshot.rival is None:
+        return None
+    if not twins:
+        zone = snapshot.dialect.words.zone
+        message = f"Zone {snapshot.rival} is about to create a {zone} of the same name in this account."
+        return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
+    message = (
+        f"A {_type(private=snapshot.wants_private)} {snapshot.dialect.words.zone} of the same name exists already: "
+        f"{twins[0].id}. Adopt it with spec.adoption."
+    )
+    return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
+
+
+def next_reference(snapshot: ZoneSnapshot) -> str:
+    """Return the next token. A provider accepts each token only once, even after the zone was deleted."""
+    attempt = snapshot.state.zone_token.rpartition("-")[2]
+    number = int(attempt) + 1 if snapshot.state.zone_token and attempt.isdigit() else 1
+    return f"{snapshot.unit.metadata.uid}-{number}"
+
+
+def recreation_token(uid: str, zone_id: str) -> str:
+    """Return the one-time token that confirms the recreation of this zone."""
+    return sha256(f"recreate {uid} {zone_id}".encode()).hexdigest()[:12]
+
+
+def _creation_denied(snapshot: ZoneSnapshot) -> Refused:
+    policy, words = snapshot.parameters, snapshot.dialect.words
+    zone = words.zone
+    message = f"The ZoneClass does not allow a {zone} to be created; adopt one with spec.adoption."
+    if isinstance(policy, ZonePolicy) and policy.private and not policy.creates:
+        message = f"Private {zone}s are only adopted in this ZoneClass. Name an existing one in spec.adoption."
+    if isinstance(policy, ZonePolicy) and policy.creates and policy.private and not policy.networks:
+        message = f"The ZoneClass names no {words.network} of its own {words.account}. A private {zone} needs one."
+    return Refused(refused(Reason.DENIED_BY_POLICY, message))
+
+
+def _named(snapshot: ZoneSnapshot, zone_id: str) -> str:
+    return f"{snapshot.dialect.words.zone.capitalize()} {zone_id}"

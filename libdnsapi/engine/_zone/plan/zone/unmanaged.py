@@ -1,0 +1,137 @@
+"""The status of record sets whose zone cannot be managed: without a usable class, identity or zone."""
+
+from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model import outcomes
+from libdnsapi.engine._zone.model.items import ConditionValue, Item
+from libdnsapi.engine._zone.model.observation import RetryAfter
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome, unprogrammed
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance
+from libdnsapi.engine.failures import consequence
+
+_UNCOMPARED = "Nothing is compared with the provider until the Zone is accepted."
+
+
+def without_service(snapshot: ZoneSnapshot, acceptance: Acceptance) -> dict[ObjectKey, RecordOutcome]:
+    """Return the results while the provider cannot be asked or the zone is not accepted."""
+    accepted, programmed = acceptance.accepted, acceptance.programmed
+    results, external = {}, external_keys(snapshot)
+    for key, item in snapshot.items.items():
+        if item.leaving and key not in external:
+            results[key] = _completed(item)
+        elif programmed is not None:
+            fact = unprogrammed(item, programmed.reason, programmed.message)
+            results[key] = outcome(item, fact, mark=item.facts.mark, rejected=item.facts.rejected)
+        else:
+            results[key] = not_accepted(item, accepted)
+    return results
+
+
+def not_accepted(item: Item, zone: Verdict) -> RecordOutcome:
+    """Return the result for an item whose zone is not accepted, or not checked yet."""
+    if zone.status is ConditionStatus.FALSE:
+        fact = ConditionValue(
+            ConditionStatus.FALSE, Reason.ZONE_NOT_ACCEPTED, f"The zone: {zone.message}", item.generation
+        )
+    else:
+        fact = ConditionValue(ConditionStatus.UNKNOWN, zone.reason, f"The zone: {zone.message}", item.generation)
+    programmed = uncompared(outcomes.while_unaccepted(item))
+    if item.leaving and not item.facts.deletion_completed:
+        programmed = _waiting(item, Reason.PROVIDER_CHANGE_DEFERRED, zone)
+    return RecordOutcome(fact, programmed, item.facts.mark, item.facts.rejected, item.facts.deletion_completed)
+
+
+def uncompared(said: ConditionValue | None) -> ConditionValue | None:
+    """Return Programmed while the zone is not read. True would outlive its evidence; anything else stays."""
+    if said is None or said.status != ConditionStatus.TRUE:
+        return said
+    return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, _UNCOMPARED, said.generation)
+
+
+def _waiting(item: Item, reason: str, zone: Verdict) -> ConditionValue:
+    cause = f"The zone: {zone.message}"
+    return unprogrammed(item, reason, f"{outcomes.GIVE_UP_MESSAGE} {cause}" if item.leaving else cause)
+
+
+def disowned(snapshot: ZoneSnapshot) -> dict[ObjectKey, RecordOutcome]:
+    """Return the results when another zone replaces the unit's own: nothing in it is ours, or ours to delete."""
+    return {
+        key: _completed(item) if item.leaving else outcome(item, outcomes.reconciling(item))
+        for key, item in snapshot.items.items()
+    }
+
+
+def without_zone(snapshot: ZoneSnapshot, refusal: Verdict, *, nothing_there: bool) -> dict[ObjectKey, RecordOutcome]:
+    """Return the results while there is no usable zone.
+
+    With `nothing_there`, none of our record sets can exist, so deletions are complete. A zone that cannot be
+    found does not prove that: it may come back with its records.
+    """
+    results, external = {}, external_keys(snapshot)
+    for key, item in snapshot.items.items():
+        if item.leaving and (nothing_there or item.facts.deletion_completed or key not in external):
+            results[key] = _completed(item)
+        elif refusal.type == ConditionType.ACCEPTED:
+            results[key] = not_accepted(item, refusal)
+        else:
+            fact = _waiting(item, refusal.reason, refusal)
+            results[key] = outcome(item, fact, mark=item.facts.mark, rejected=item.facts.rejected)
+    return results
+
+
+def deferred(snapshot: ZoneSnapshot, message: str) -> dict[ObjectKey, RecordOutcome]:
+    """Return the results while the zone does not exist and may not be created."""
+    results, external = {}, external_keys(snapshot)
+    for key, item in snapshot.items.items():
+        fact = unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message)
+        waiting = outcome(item, fact, mark=item.facts.mark, rejected=item.facts.rejected)
+        results[key] = _completed(item) if item.leaving and key not in external else waiting
+    return results
+
+
+def unread(snapshot: ZoneSnapshot, hold: RetryAfter | None) -> dict[ObjectKey, RecordOutcome]:
+    """Return the results before the first complete list. A status about the current content does not change."""
+    results, external = {}, external_keys(snapshot)
+    for key, item in snapshot.items.items():
+        condition = item.facts.programmed
+        if item.leaving and key not in external:
+            results[key] = _completed(item)
+        elif (
+            condition is not None
+            and condition.generation == item.generation
+            and not outcomes.may_follow_child(item, snapshot)
+            and not (item.leaving and hold and condition.status == ConditionStatus.TRUE)
+        ):
+            results[key] = outcome(item, None, mark=item.facts.mark, rejected=item.facts.rejected)
+        else:
+            fact = outcomes.failed(item, hold.error) if hold else outcomes.reconciling(item)
+            results[key] = outcome(item, fact, mark=item.facts.mark, rejected=item.facts.rejected)
+    return results
+
+
+def external_keys(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:
+    """Return the items that may have a record set of their own at the provider, according to a mark or an intent.
+
+    Record sets of another unit that manages this zone do not count.
+    """
+    zone_id, taken = snapshot.state.zone_id, snapshot.holder_marks
+    if not zone_id:
+        return frozenset()
+    intended = snapshot.state.changing
+    return frozenset(
+        key
+        for key, item in snapshot.items.items()
+        if (item.facts.mark is not None or item.hash in intended) and item.mark_in(zone_id) not in taken
+    )
+
+
+def _completed(item: Item) -> RecordOutcome:
+    return outcome(item, outcomes.pending(item), completed=True)
+
+
+def keeps_programmed(said: ConditionValue | None, hold: RetryAfter, generation: int) -> bool:
+    """Return True if Programmed stays True after a failed read. A temporary failure changes nothing at the provider."""
+    transient = consequence(hold.error).reason in (Reason.PROVIDER_UNAVAILABLE, Reason.PROVIDER_CHANGE_PENDING)
+    return said is not None and said.status == ConditionStatus.TRUE and said.generation == generation and transient

@@ -1,0 +1,176 @@
+"""Plans the changes of all record sets in the unit's own zone."""
+
+from collections.abc import Collection
+from datetime import timedelta
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model.actions import ReadAgain
+from libdnsapi.engine._zone.model.attempts import Rejection
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.ledger import at_names
+from libdnsapi.engine._zone.model.marker_survey import is_marker
+from libdnsapi.engine._zone.model.observation import Observation, RetryAfter
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
+from libdnsapi.engine._zone.model.work import ZoneWork, is_shared
+from libdnsapi.engine._zone.plan.evidence.context import NameContext
+from libdnsapi.engine._zone.plan.evidence.markers import OwnMarkers, note_own_markers
+from libdnsapi.engine._zone.plan.evidence.proofs import in_strangers_set, store_proofs
+from libdnsapi.engine._zone.plan.evidence.stored_changes import drop_settled, read_changes
+from libdnsapi.engine._zone.plan.markers.removal import names_in_removal, work_on_markers
+from libdnsapi.engine._zone.plan.names.events import note_adoptions, note_deletions
+from libdnsapi.engine._zone.plan.names.previews import decide_previews, is_decided, without_previews
+from libdnsapi.engine._zone.plan.names.records import RecordPlan, decide_records
+from libdnsapi.engine._zone.plan.names.restores import covered_by_restore, with_restore, without_saved_consent
+from libdnsapi.engine._zone.plan.sending.choice import send
+from libdnsapi.engine._zone.plan.sending.pacing import unreported
+from libdnsapi.engine._zone.plan.warnings.neighbours import note_neighbours
+from libdnsapi.engine._zone.plan.zone.unmanaged import unread
+from libdnsapi.engine.errors import ServiceError
+from libdnsapi.engine.failures import consequence
+
+FIRST_PAUSE = timedelta(seconds=0.5)
+LONGEST_PAUSE = timedelta(minutes=1)
+"""The longest time between two reads of a name that does not show an accepted change yet."""
+
+
+def work_on_records(
+    snapshot: ZoneSnapshot,
+    observation: Observation,
+    work: ZoneWork,
+    *,
+    serving: bool,
+    leaving: frozenset[ObjectKey] = frozenset(),
+    exempt: bool = False,
+) -> None:
+    """Decide about all record sets, and choose what to send now."""
+    if observation.records is None:
+        work.items.update(unread(snapshot, observation.reading))
+        work.open_removals = any(item.leaving or key in leaving for key, item in snapshot.items.items())
+        return
+    work.state = without_saved_consent(snapshot, work.state)
+    work.state = with_restore(snapshot, work)
+    work.in_bulk, due = unreported(snapshot, observation)
+    names = _open_names(snapshot, observation, leaving, due)
+    found, previews = without_previews(at_names(names, snapshot.objects, snapshot.items))
+    items = [item for at_name in found.values() for item in at_name]
+    context = name_context(snapshot, observation, work, items, serving=serving, leaving=leaving)
+    plan = decide_records(found, context)
+    plan.outcomes.update(decide_previews(previews, context))
+    plan.open_names.update(item.name for item in previews if not is_decided(item, plan.outcomes[item.key]))
+    drop_settled(snapshot, observation, work, _needs_changes(items, plan, context))
+    work.open_names = frozenset(plan.open_names).union(snapshot.items[key].name for key in context.unseen)
+    work.items.update(plan.outcomes)
+    work.wake_at = earliest(plan.retry_at, work.rest_at)
+    note_adoptions(snapshot, context, work)
+    note_deletions(snapshot, context, work)
+    work.open_removals = _leaves_anything(snapshot, plan, leaving)
+    work.read_again = _read_again(snapshot, plan, context)
+    work_on_markers(snapshot, observation, context, plan, work)
+    send(snapshot, observation, plan, work, exempt=exempt)
+    store_proofs(items, context, work)
+    sent = {*context.intents, *(each.key for group in plan.groups for each in group.affected)}
+    note_own_markers(snapshot, items, sent, observation.records, work)
+    note_neighbours(snapshot, observation, (*items, *previews), work.items)
+
+
+def _open_names(
+    snapshot: ZoneSnapshot, observation: Observation, leaving: frozenset[ObjectKey], due: frozenset[str]
+) -> frozenset[str] | None:
+    """Return the names that may need a decision. None: all."""
+    if snapshot.open_names is None or observation.fresh is None or leaving or _denied(observation.reading):
+        return None
+    names = snapshot.open_names | observation.fresh | observation.doubtful | due
+    if len(snapshot.items) == sum(len(ledger_object.items) for ledger_object in snapshot.objects.values()):
+        return names
+    return names.union(item.name for item in snapshot.restless.values() if len(item.places) > 1)
+
+
+def _needs_changes(items: Collection[Item], plan: RecordPlan, context: NameContext) -> set[ObjectKey]:
+    """Return the items whose finished changes must stay in the state."""
+    done = {key for key, result in plan.outcomes.items() if result.deletion_completed}
+    unsure = (item.key for item in items if item.name in plan.unsure) if plan.unsure else ()
+    return {*context.unseen, *unsure, *in_strangers_set(items, context)} - done
+
+
+def _read_again(snapshot: ZoneSnapshot, plan: RecordPlan, context: NameContext) -> ReadAgain:
+    """Return the names that may have shown old or wrong data. The pause grows with the age of a change."""
+    lagging = {snapshot.items[key].name: change for key, change in context.unseen.items() if key in context.in_flight}
+    age = min((snapshot.now - change.submitted_at for change in lagging.values()), default=timedelta())
+    return ReadAgain(frozenset(lagging), min(max(age / 2, FIRST_PAUSE), LONGEST_PAUSE), frozenset(plan.unsure))
+
+
+def name_context(
+    snapshot: ZoneSnapshot,
+    observation: Observation,
+    work: ZoneWork,
+    items: Collection[Item],
+    *,
+    serving: bool,
+    leaving: frozenset[ObjectKey],
+) -> NameContext:
+    """Return the common input for decisions about these items."""
+    changes = read_changes(snapshot, observation, items)
+    return NameContext(
+        now=snapshot.now,
+        dialect=snapshot.dialect,
+        zone_id=snapshot.state.zone_id,
+        records=observation.records or {},
+        doubtful=observation.doubtful | names_in_removal(snapshot, observation, items),
+        in_flight=changes.in_flight,
+        intents=changes.intents,
+        left=changes.left,
+        rejections=_rejections(snapshot, observation),
+        repeats=observation.repeats or {},
+        covered=covered_by_restore(snapshot, work.state),
+        leaving=leaving,
+        serving=serving,
+        partial=bool(snapshot.foreign),
+        denied=_denied(observation.reading),
+        quiet=snapshot.settings.pending_quiet,
+        in_bulk=work.in_bulk,
+        written=changes.written,
+        deleted=changes.deleted,
+        unseen=changes.unseen,
+        listed=changes.listed,
+        shown=changes.shown,
+        ignored=changes.ignored,
+        is_shared=observation.zone.is_shared,
+        may_adopt=not is_shared(snapshot, observation.zone) or snapshot.allows_adoption,
+        edited_from=observation.edited_from,
+        read_again=observation.read_again,
+        terminating=snapshot.terminating,
+        zone_deleting=snapshot.zone_deleting,
+        own_markers=OwnMarkers(snapshot),
+    )
+
+
+def _rejections(snapshot: ZoneSnapshot, observation: Observation) -> dict[ObjectKey, Rejection]:
+    """Return the refusals that still count."""
+
+    def is_still_wanted(key: ObjectKey, digest: str) -> bool:
+        item = snapshot.items.get(key)
+        return is_marker(key) if item is None else item.digest == digest and not item.leaving
+
+    return {
+        key: rejection
+        for key, rejection in (observation.rejections or {}).items()
+        if all(is_still_wanted(other, digest) for other, digest in rejection.suspects)
+    }
+
+
+def _denied(reading: RetryAfter | None) -> ServiceError | None:
+    """Return the error if the credentials do not allow reading. It ends only when somebody grants the permission."""
+    if reading is None or consequence(reading.error).reason != Reason.PROVIDER_ACCESS_DENIED:
+        return None
+    return reading.error
+
+
+def _leaves_anything(snapshot: ZoneSnapshot, plan: RecordPlan, leaving: frozenset[ObjectKey]) -> bool:
+    for key, item in snapshot.unsteady((*plan.outcomes, *(leaving & snapshot.items.keys()))).items():
+        result = plan.outcomes.get(key)
+        if item.leaving and not (result.deletion_completed if result is not None else item.facts.deletion_completed):
+            return True
+        if key in leaving and not item.leaving and (result.mark if result is not None else item.facts.mark) is not None:
+            return True
+    return any(affected.key in leaving for group in plan.groups for affected in group.affected)

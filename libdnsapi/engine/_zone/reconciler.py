@@ -1,0 +1,265 @@
+"""Reconciles one zone in rounds of gather, observe, plan and apply, until nothing is left to do now."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+from typing import Any
+
+from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns.identity import IdentityKind
+from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._history.recorder import HistoryRecorder
+from libdnsapi.engine._scope import Unserved, serves_all
+from libdnsapi.engine._zone.apply.applier import Applier
+from libdnsapi.engine._zone.apply.inuse import UseKeeper
+from libdnsapi.engine._zone.apply.live_checks import LiveChecks
+from libdnsapi.engine._zone.apply.notices import ClaimEvents
+from libdnsapi.engine._zone.apply.writes import LedgerWriter
+from libdnsapi.engine._zone.gather.gatherer import Gatherer
+from libdnsapi.engine._zone.gather.removed_kinds import with_removals
+from libdnsapi.engine._zone.gather.stores import BY_UNIT, Stores
+from libdnsapi.engine._zone.memory.two_lists import TwoLists
+from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.metrics import ZoneMetrics
+from libdnsapi.engine._zone.model.actions import Plan
+from libdnsapi.engine._zone.model.ledger import LedgerReader, unit_state
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
+from libdnsapi.engine._zone.observe.dangling import DanglingRecords
+from libdnsapi.engine._zone.observe.observer import Observer
+from libdnsapi.engine._zone.observe.stale_reads import doubtful_claims, waiting_adoptions, were_read
+from libdnsapi.engine._zone.plan.cleanup import needs_provider
+from libdnsapi.engine._zone.plan.planner import make_plan
+from libdnsapi.engine._zone.plan.sending.choice import allowance, submit
+from libdnsapi.engine._zone.plan.sending.pacing import is_imminent
+from libdnsapi.engine._zone.plan.zone.acceptance import Extent, accept, in_scope
+from libdnsapi.engine.adapter import Dialect, Service, ServiceSource
+from libdnsapi.engine.errors import ServiceError
+from libdnsapi.engine.names import ControllerNames
+from libdnsapi.engine.parameters import ParametersSource
+from libdnsapi.engine.status import Recorder
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.runtime.backoff import Random
+from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.errors import NotFoundError
+from libdnsapi.runtime.kubernetes import Kubernetes
+from libdnsapi.runtime.reconciler import Result
+
+MAX_ROUNDS = 25
+SOON = timedelta(seconds=1)
+LEAST_WAIT = timedelta(milliseconds=50)
+
+
+@dataclass(frozen=True, slots=True)
+class Dependencies:
+    """The parts that the reconciler uses."""
+
+    dialect: Dialect
+    names: ControllerNames
+    identities: IdentityKind[Any]
+    kubernetes: Kubernetes
+    stores: Stores
+    services: ServiceSource[Any]
+    parameters: ParametersSource
+    recorder: Recorder
+    clock: Clock
+    random: Random
+    metrics: ZoneMetrics = field(default_factory=ZoneMetrics)
+    history: HistoryRecorder | None = field(default=None, kw_only=True)
+    unserved: Unserved = field(default=serves_all, kw_only=True)
+    enqueue: Callable[[ObjectKey], None] = field(default=lambda _: None, kw_only=True)
+    """Queues another unit, when a name that its records point to has changed."""
+
+
+class ZoneUnitReconciler:
+    """Keeps a zone and its record sets in the state that the ledger describes. Its keys are those of ZoneUnits.
+
+    Enqueue a unit after a change of the unit, its slices, its class, the class's identity or Provider, or the labels of
+    its namespace, and after the deletion of one of its RecordSets.
+    """
+
+    def __init__(self, means: Dependencies, settings: ZoneUnitSettings) -> None:
+        """Start without memory of any zone."""
+        self._kubernetes = means.kubernetes
+        self._stores = means.stores
+        self._services = means.services
+        self._clock = means.clock
+        self._dialect = means.dialect
+        self._metrics = means.metrics
+        reader = LedgerReader(means.dialect, means.names.unit_finalizer)
+        kind = means.identities.resource.kind
+        self._gatherer = Gatherer(means.stores, means.parameters, reader, kind, settings, unserved=means.unserved)
+        self._observer = Observer(means.random, self._gatherer.is_outdated)
+        self._writer = LedgerWriter(means.kubernetes, means.stores, means.names.unit_finalizer)
+        keeper = UseKeeper(means.kubernetes, means.stores, means.names, means.identities, settings.controller_name)
+        self._live_checks = LiveChecks(means.kubernetes, means.stores)
+        board = ClaimEvents(means.recorder, means.stores)
+        self._applier = Applier(
+            self._writer, self._live_checks, keeper, board, means.clock, means.random, history=means.history
+        )
+        self._history = means.history
+        self._dangling = DanglingRecords(means.stores, means.enqueue)
+        self._memories: dict[ObjectKey, ZoneMemory] = {}
+        self._asking: dict[ObjectKey, tuple[Service, str]] = {}
+
+    async def reconcile(self, key: ObjectKey) -> Result:
+        """Do everything that is possible now for one unit. The result says when to try again without an event."""
+        for _ in range(MAX_ROUNDS):
+            unit = self._stores.units.get(key)
+            if unit is None:
+                return await self._forget(key)
+            try:
+                plan, progress = await self._round(unit)
+            except NotFoundError:
+                return Result()
+            if plan is None:
+                return Result()
+            if not progress:
+                return Result(requeue_after=_wait(plan.wake_at, self._clock.now()))
+        return Result(requeue_after=SOON)
+
+    def hurry(self, key: ObjectKey) -> None:
+        """Note that a new change of this unit waits, and give its current reads the priority of user changes."""
+        if key in self._memories:
+            self._memories[key].change_arrived()
+        if key in self._asking:
+            service, zone_id = self._asking[key]
+            service.hurry(zone_id)
+
+    async def _round(self, unit: ZoneUnit) -> tuple[Plan | None, bool]:
+        memory = self._memory(unit)
+        snapshot = await self._gather(unit, memory, self._clock.now())
+        if not in_scope(snapshot):
+            self._dangling.note_unserved(snapshot)
+            self._metrics.forget(unit.key)
+            return None, False
+        if _identity_is_looked_at_again(snapshot):
+            return None, False
+        if snapshot.foreign and await self._live_checks.renew(snapshot.foreign):
+            snapshot = await self._gather(unit, memory, self._clock.now())
+        if _waits_for_core(snapshot):
+            del self._memories[unit.key]  # after a restore of etcd, it is about another ledger with this uid
+            return None, False
+        service = self._service(snapshot, memory)
+        observation = await self._observe(snapshot, memory, service)
+        snapshot = await self._newest(snapshot, memory)
+        observation = self._dangling.observe(snapshot, observation, memory)
+        plan = make_plan(snapshot, observation)
+        since = memory.imminent_since or snapshot.now
+        memory.planned(snapshot, plan)
+        plan = replace(plan, wake_at=earliest(plan.wake_at, memory.rereads.due_at))
+        if plan.waiting is not None and service is not None:
+            allowed = allowance(service.allowance, plan.waiting)
+            if is_imminent(plan, allowed, snapshot.now - since):
+                memory.batch_imminent(since)
+                return replace(plan, wake_at=snapshot.now + allowed.wait), False
+            plan = submit(plan, plan.waiting, allowed, snapshot.now)
+        self._metrics.note(snapshot, observation, plan)
+        return plan, await self._applier.apply(snapshot, plan, memory, service)
+
+    async def _gather(self, unit: ZoneUnit, memory: ZoneMemory, now: datetime) -> ZoneSnapshot:
+        snapshot = await self._gatherer.gather(unit, memory, now)
+        return await with_removals(self._kubernetes, snapshot, self._stores.zones.digest(snapshot.zone_key))
+
+    async def _newest(self, snapshot: ZoneSnapshot, memory: ZoneMemory) -> ZoneSnapshot:
+        """Return the latest snapshot after the observation, which may have taken a while.
+
+        If the change affects the observation itself, return the old snapshot. The next round then starts again.
+        """
+        unit, now = self._stores.units.get(snapshot.unit.key), self._clock.now()
+        if unit is None or not self._gatherer.is_outdated(snapshot, memory):
+            return replace(snapshot, now=now)
+        newest = await self._gather(unit, memory, now)
+        is_read = were_read(newest, snapshot, memory.records or {})
+        return newest if is_read and _basis(newest) == _basis(snapshot) else replace(snapshot, now=now)
+
+    def _memory(self, unit: ZoneUnit) -> ZoneMemory:
+        known = self._memories.get(unit.key)
+        if known is None or known.uid != unit.metadata.uid:
+            tried_at = self._clock.now() if unit_state(unit).zone_token else None
+            lists = TwoLists(self._dialect, self._clock) if self._dialect.traits.best_effort else None
+            known = self._memories[unit.key] = ZoneMemory(unit.metadata.uid, tried_at=tried_at, lists=lists)
+        return known
+
+    def _service(self, snapshot: ZoneSnapshot, memory: ZoneMemory) -> Service | None:
+        """Return the service for the unit's identity. None if the provider cannot be asked or is not needed."""
+        if snapshot.identity is None or accept(snapshot).service is Extent.NOTHING or not needs_provider(snapshot):
+            return None
+        try:
+            return self._services.service(snapshot.identity, cleanup=snapshot.unit.metadata.deleting)
+        except ServiceError as error:
+            if not memory.reading.rests(snapshot.now):
+                memory.reading.note(error, snapshot.now, snapshot.settings)
+            return None
+
+    async def _observe(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service | None) -> Observation:
+        memory.turn_to(snapshot.state.zone_id)
+        circumstances = _circumstances(snapshot)
+        if circumstances != memory.circumstances and not snapshot.state.account:
+            memory.zone_in_doubt()  # it may have been found in another account
+        if self._dialect.traits.grants_zones and snapshot.identity is not None:
+            memory.note_identity(snapshot.identity.metadata.generation)
+        memory.note_adoption(snapshot.unit.spec.zone.adoption)
+        memory.give_new_chance(circumstances)
+        memory.note_request(snapshot)
+        is_newly_allowed = snapshot.allows_adoption and not memory.allows_adoption
+        if is_newly_allowed and memory.records is not None and memory.sight().is_shared:
+            memory.names_in_doubt(waiting_adoptions(snapshot, memory.records))
+        memory.note_permission(allows_adoption=snapshot.allows_adoption)
+        if memory.records is not None:  # also while the provider cannot be read: old data must not refuse a new item
+            memory.names_in_doubt(doubtful_claims(snapshot, memory.records))
+        if service is None:
+            return memory.unasked(snapshot.now)
+        self._asking[snapshot.unit.key] = (service, memory.zone_id)
+        try:
+            return await self._observer.observe(snapshot, memory, service)
+        finally:
+            del self._asking[snapshot.unit.key]
+
+    async def _forget(self, key: ObjectKey) -> Result:
+        """Forget a deleted unit, and remove our finalizer from its slices that are being deleted."""
+        self._memories.pop(key, None)
+        self._dangling.forget(key)
+        if self._history is not None:
+            self._history.forget(key)
+        self._metrics.forget(key)
+        for slice_key in self._stores.slices.by_index(BY_UNIT, str(key)):
+            ledger_slice = self._stores.slices.get(slice_key)
+            if ledger_slice is not None and ledger_slice.metadata.deleting:
+                await self._writer.release_slice(slice_key)
+        return Result()
+
+
+def _identity_is_looked_at_again(snapshot: ZoneSnapshot) -> bool:
+    """Return True while an edited identity is not checked yet. Nothing changes until it is."""
+    return snapshot.identity is not None and snapshot.identity.is_looked_at_again and not snapshot.unserved
+
+
+def _waits_for_core(snapshot: ZoneSnapshot) -> bool:
+    """Return True while core has not marked a restored ledger. Even a status write could hide the restore from it."""
+    return any(each.from_backup for each in snapshot.objects.values())
+
+
+def _circumstances(snapshot: ZoneSnapshot) -> tuple[object, ...]:
+    """Return the data that failed calls depend on. When it changes, they are tried again at once."""
+    identity, zone_class = snapshot.identity, snapshot.zone_class
+    ready = find_condition(identity.status.conditions, ConditionType.READY) if identity else None
+    return (
+        snapshot.reconcile_request,
+        identity and (identity.metadata.uid, identity.metadata.generation),
+        ready and (ready.status, ready.last_transition_time),
+        zone_class and (zone_class.metadata.uid, zone_class.metadata.generation),
+        snapshot.namesakes,
+    )
+
+
+def _basis(snapshot: ZoneSnapshot) -> tuple[object, ...]:
+    """Return the data that decides which zone is observed, and with which identity."""
+    metadata, adoption = snapshot.unit.metadata, snapshot.unit.spec.zone.adoption
+    scope = in_scope(snapshot), snapshot.allows_adoption, _waits_for_core(snapshot)
+    return metadata.uid, metadata.deleting, scope, snapshot.state, adoption, _circumstances(snapshot)
+
+
+def _wait(wake_at: datetime | None, now: datetime) -> timedelta | None:
+    return None if wake_at is None else max(wake_at - now, LEAST_WAIT)

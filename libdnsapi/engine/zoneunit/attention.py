@@ -1,0 +1,6 @@
+"""Released names."""
+
+from libdnsapi.engine._zone.memory.dirty_names import Attention
+from libdnsapi.engine._zone.model.ledger import Objects, at_names
+
+__all__ = ["Attention", "Objects", "at_names"]
