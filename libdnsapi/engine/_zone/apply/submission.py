@@ -18,7 +18,7 @@ from libdnsapi.engine._zone.model.attempts import Rejection
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import is_marker
-from libdnsapi.engine._zone.model.state import ANSWERED, PARTLY, PendingChange, Stage, UnitState
+from libdnsapi.engine._zone.model.state import Answer, PendingChange, Stage, UnitState
 from libdnsapi.engine._zone.plan.evidence.stored_changes import without_replaced
 from libdnsapi.engine._zone.plan.names.delegations import without_orphans
 from libdnsapi.engine._zone.plan.sending.choice import intent
@@ -108,9 +108,9 @@ class Submission:
         guard = counted(state.deletion_guard, self.now, removals, self.action.managed)
         unanswered = [group for call in self.calls if not call.confirmed for group in call.batch]
         guard = after_call(guard, self.accepted, unanswered, self.now)
-        for change_id, groups in ((PARTLY, self.partly), (ANSWERED, self.answered)):
+        for answer, groups in ((Answer.REFUSED_AFTER_A_PART, self.partly), (Answer.COMPLETE, self.answered)):
             if groups:
-                self.sent.append(self._change(groups, change_id))
+                self.sent.append(self._change(groups, answer.value))
         if self.dialect.traits.reads_pending:
             others = without_replaced(others, self.sent)
         return state.with_changes((*others, *self.sent)).model_copy(update={"deletion_guard": guard})

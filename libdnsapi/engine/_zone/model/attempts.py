@@ -30,3 +30,15 @@ class Repeat:
     retry_at: datetime
     """The content is not sent again before this time."""
     forget_at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class Attempt:
+    """All that the process remembers about its tries to write one item."""
+
+    rejection: Rejection | None = None
+    repeat: Repeat | None = None
+    edited_from: str | None = None
+    """While an edit is not sent yet: the digest of what the item had published, if this process saw it."""
+    stale: int = 0
+    """How often the provider refused the change because it was planned on old data."""

@@ -7,7 +7,7 @@ earlier releases stored are still read, and so is `pendingRecordSetChange` of ot
 from base64 import b64decode, b64encode
 from collections.abc import Container, Iterable, Mapping
 from datetime import datetime
-from enum import StrEnum
+from enum import Enum, StrEnum
 from functools import cached_property, lru_cache
 from hashlib import sha256
 from struct import Struct
@@ -28,6 +28,32 @@ class Stage(StrEnum):
     """The intent is stored, and the call may have been made. The result is unknown."""
     PENDING = "PENDING"
     """The provider accepted the change. It may not have reached all name servers yet."""
+
+
+ANSWERED = "answered"
+"""The id of changes that were complete when the provider answered."""
+PARTLY = "partly"
+"""The id of refused changes that may have been applied in part. They prove ownership of that part and nothing else."""
+WITHOUT_ID = frozenset({"", ANSWERED, PARTLY})
+
+
+class Answer(Enum):
+    """What the provider said to a call. It is stored as the id of the change."""
+
+    NONE = ""
+    REFUSED_AFTER_A_PART = PARTLY
+    COMPLETE = ANSWERED
+    WITH_ID = "an id of the provider, for asking whether the change is complete"
+
+    @classmethod
+    def of(cls, change_id: str) -> "Answer":
+        """Return the answer that a stored id stands for."""
+        return cls(change_id) if change_id in WITHOUT_ID else cls.WITH_ID
+
+    @property
+    def accepts(self) -> bool:
+        """True if the provider accepted the whole change."""
+        return self in (Answer.COMPLETE, Answer.WITH_ID)
 
 
 _ITEM = Struct("8s8s")
@@ -97,6 +123,11 @@ class PendingChange(WireModel):
         return dict(_ITEM.iter_unpack(b64decode(self.items)))
 
     @property
+    def answer(self) -> Answer:
+        """What the provider said to the call."""
+        return Answer.of(self.id)
+
+    @property
     def ref(self) -> str:
         """Identifies this change among the pending ones."""
         return f"{self.submitted_at.isoformat()} {self.items[:16]}"
@@ -139,11 +170,6 @@ class PendingChange(WireModel):
         return {**stored, "items": cls.pack(contents)}
 
 
-ANSWERED = "answered"
-"""The id of changes that were complete when the provider answered."""
-PARTLY = "partly"
-"""The id of refused changes that may have been applied in part. They prove ownership of that part and nothing else."""
-WITHOUT_ID = frozenset({"", ANSWERED, PARTLY})
 ZONE_CHANGE = "zone"
 """Identifies the change of the zone itself among the pending changes."""
 
@@ -160,6 +186,11 @@ class PendingZoneChange(WireModel):
     status: str = "PENDING"
     operation: str
     submitted_at: datetime
+
+    @property
+    def answer(self) -> Answer:
+        """What the provider said to the call."""
+        return Answer.of(self.id)
 
 
 class Removals(WireModel):

@@ -7,8 +7,8 @@ from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.marker_survey import marker_key
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import (
-    WITHOUT_ID,
     ZONE_CHANGE,
+    Answer,
     PendingChange,
     PendingZoneChange,
     UnitState,
@@ -39,7 +39,7 @@ async def see_changes(
     memory.polling_began(pending=bool(pending))
     for asked, (ref, change) in enumerate(pending):
         edit_waits = memory.imminent_since is not None or (memory.unplanned and asked > 0)
-        if change.id not in WITHOUT_ID and (edit_waits or not goes_on()):
+        if change.answer is Answer.WITH_ID and (edit_waits or not goes_on()):
             memory.poll_again(snapshot.now)
             return False
         age = snapshot.now - change.submitted_at
@@ -97,7 +97,7 @@ def _count_lost_answers(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
 
 async def _is_over(change_id: str, memory: ZoneMemory, service: Service, priority: Priority) -> bool:
     """Return True if the provider has propagated a change, or no longer knows it."""
-    if change_id in WITHOUT_ID:
+    if Answer.of(change_id) is not Answer.WITH_ID:
         return True
     try:
         return await service.is_over(memory.zone_id, change_id, priority=priority)

@@ -23,7 +23,7 @@ from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
-from libdnsapi.engine._zone.model.state import WITHOUT_ID, Stage, UnitState
+from libdnsapi.engine._zone.model.state import Answer, Stage, UnitState
 from libdnsapi.engine._zone.model.work import zone_condition
 from libdnsapi.engine._zone.plan.sending.batches import least_waiting
 from libdnsapi.engine.adapter import Allowance
@@ -80,7 +80,7 @@ def answer_can_wait(stored: UnitState, after: UnitState) -> bool:
     if not after.pending_record_set_changes:
         return False
     *others, last = after.pending_record_set_changes
-    if not last.id or last.id in WITHOUT_ID or len(last.contents) > SMALL:
+    if last.answer is not Answer.WITH_ID or len(last.contents) > SMALL:
         return False
     unanswered = last.model_copy(update={"id": "", "status": Stage.SUBMITTING})
     return after.with_changes((*others, unanswered)).to_state() == stored.to_state()
