@@ -167,6 +167,12 @@ mutations: $(VENV) ## switch off one safety rule at a time; the simulation must 
 	$(call say,safety rules switched off)
 	@$(PY) -u -m tests.simulation.mutations $(if $(RULE),"$(RULE)")
 
+.PHONY: traces
+traces: $(VENV) ## the same stories must go exactly alike at BASE=commit and in the working tree; STORIES=100 SEED=n
+	$(call say,traces of $(BASE))
+	@$(PY) -u -m tests.simulation.traces.compare $(call given,BASE,base) $(call given,STORIES,stories) $(call given,SEED,seed) \
+	  $(call given,KEPT,kept) $(call given,ONLY,only) $(call given,PROCESSES,processes) $(call given,RECORD,record)
+
 served: $(VENV)
 	@$(MAKE) --no-print-directory --keep-going apiserver dns-servers charts
 
