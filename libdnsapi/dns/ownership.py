@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Generic, Protocol, TypeVar
 
+from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns._record_set_key import RecordSetKey
@@ -109,10 +110,7 @@ def displaced(claims: Iterable[C], rules: PairRules, is_published: Callable[[C],
 
 def waits_for_successor(successor: ObjectKey) -> str:
     """Return the message for a deleted RecordSet whose record stays because its successor cannot be created."""
-    return (
-        f"The record stays until RecordSet {successor} can replace it; see that RecordSet's status. To delete the "
-        "record now, delete that RecordSet too."
-    )
+    return WAITS[WaitCause.SUCCESSOR].message.format(successor)
 
 
 def group_advice(claim: NameClaim, owner: NameClaim) -> str:

@@ -57,9 +57,9 @@
   provider: route53-restores
 - rule: A restored mark proves only known content
   story: test_a_restored_mark_does_not_cover_a_strangers_record
-  function: engine.plan.evidence.ownership:_is_proven_again
-  old: ' and has_known_content(item, observed, context)'
-  new: ''
+  function: engine.plan.evidence.ownership:_known_content
+  old: return is_last or
+  new: return True or
   provider: route53-restores
 - rule: A restored RecordSet confirms nothing
   story: test_a_restore_with_velero_writes_nothing
@@ -119,54 +119,54 @@
   provider: cloudflare
 - rule: An accepted change waits for a read that shows it
   seed: 57
-  function: engine.plan.evidence.stored_changes:read_changes
-  old: if is_missing and _may_show_up
-  new: if False and _may_show_up
+  function: engine.plan.evidence.phases:Progress._not_shown
+  old: may_appear=self
+  new: may_appear=False and self
   provider: rfc2136
 
 # Proofs of ownership
 - rule: Without a proof, a record is not ours
   seed: 1
-  function: engine.plan.evidence.ownership:own_part
-  old: if is_marked(item, context) and (
-  new: if True and (
+  function: engine.plan.evidence.ownership:_mark
+  old: is_marked(state) and
+  new: True and
   provider: route53
 - rule: The mark is a proof
   function: engine.plan.evidence.ownership:is_marked
-  old: return item.facts.mark == own_mark(item, context) and
+  old: return state.has_mark and
   new: return False and
   provider: route53
 - rule: A mark stops counting with a deletion
   seed: 33
   function: engine.plan.evidence.ownership:is_marked
-  old: ' and item.key not in context.deleted'
+  old: ' and not state.evidence.has_deletion'
   new: ''
   provider: rfc2136
 - rule: An accepted change that was compared is a proof
   story: test_an_edit_by_a_stranger_while_the_creation_propagates_is_repaired
   function: engine.plan.evidence.ownership:is_marked
-  old: if context.left.get(item.key) and
+  old: if state.evidence.applied_content and
   new: if False and
   provider: route53
 - rule: The content of an intent is a proof
-  function: engine.plan.evidence.ownership:own_part
-  old: digest in intents or
-  new: ''
+  function: engine.plan.evidence.ownership:_written_content
+  old: bool(state.evidence.contents)
+  new: 'False'
   provider: rfc2136
 - rule: What an unanswered deletion names is still ours
-  function: engine.plan.evidence.ownership:own_part
-  old: ' or is_deleted_again'
-  new: ''
+  function: engine.plan.evidence.ownership:_unapplied_deletion
+  old: 'if not deleted:'
+  new: 'if True:'
   provider: route53
 - rule: The ids in the status tell our records from others
-  function: engine.plan.evidence.ownership:own_part
-  old: '*as_shown(item, observed, context), '
+  function: engine.plan.evidence.ownership:own_records
+  old: '*record_ids.in_status(state, observed), '
   new: ''
   provider: cloudflare
 - rule: The values of an intent tell our records from others
   seed: 9
-  function: engine.plan.evidence.ownership:own_part
-  old: ', *ours_within(item, observed, context)'
+  function: engine.plan.evidence.ownership:own_records
+  old: ', *record_ids.in_writes(state, observed)'
   new: ''
   provider: cloudflare
 - rule: A zone with our token is ours
@@ -213,12 +213,12 @@
   provider: no-promises
 - rule: Programmed needs equal content
   function: engine.plan.names.settled:_is_settled
-  old: not is_as_desired(item, record_sets[0], context)
-  new: 'False'
+  old: ' and state.is_as_desired'
+  new: ''
   provider: cloudflare
 - rule: One empty list does not complete a deletion
   seed: 18
-  function: engine.plan.names.records:_absence_is_unproven
+  function: engine.plan.evidence.record:RecordState.absence_is_doubtful.fget
   old: return may_exist and
   new: return False and
   provider: no-promises
@@ -355,9 +355,9 @@
   provider: cloudflare
 - rule: Retain ends a deletion that was not sent yet
   story: test_retain_ends_a_deletion_that_waits_for_a_second_read
-  function: engine.model.outcomes:unsent_deletion
-  old: PROVIDER_CHANGE_DEFERRED
-  new: PROVIDER_CHANGE_PENDING
+  function: engine.model.outcomes:wait_condition
+  old: text.reason
+  new: Reason.PROVIDER_CHANGE_PENDING if cause is WaitCause.SECOND_READ else text.reason
   provider: no-promises
 
 # Old caches
@@ -389,9 +389,9 @@
   provider: rfc2136
 - rule: A RecordSet overwrites only once
   story: test_a_record_set_that_has_overwritten_once_leaves_later_records_of_a_stranger_alone
-  function: engine.plan.names.records:_decide_owned
-  old: 'elif added is not None:'
-  new: 'elif added is not None and not item.overwrites:'
+  function: engine.plan.names.decision:_if_it_stays
+  old: return added_by_others
+  new: return Put(desired) if state.item.overwrites else added_by_others
   provider: cloudflare
 - rule: An adoption by marker needs a marker
   story: test_a_record_without_a_marker_and_the_record_of_a_preview_stay
@@ -478,7 +478,7 @@
 - rule: A pending change holds up completion
   story: test_a_record_that_returns_to_its_first_content_is_programmed_only_with_the_last_change
   function: engine.plan.names.pending:hold_completion
-  old: if item.key in context.in_flight}
+  old: if each.evidence.open}
   new: if False}
   provider: route53
 - rule: A successor waits for its predecessor's change
@@ -546,14 +546,14 @@
 # Shared zones
 - rule: In a shared zone, a mark covers only its content
   story: test_a_cluster_that_returns_from_an_outage_leaves_the_record_of_its_successor_alone
-  function: engine.plan.evidence.ownership:own_part
-  old: not context.is_shared or
+  function: engine.plan.evidence.ownership:_mark
+  old: not state.is_shared or
   new: True or
   provider: route53
 - rule: In a shared zone, adoption needs permission
   story: test_a_second_cluster_adopts_nothing_without_permission
   function: engine.plan.names.adoptions:_shared_conflict
-  old: if not context.may_adopt or
+  old: if not context.adoption.allowed or
   new: if False or
   provider: route53
 - rule: The tags of a shared zone stay
@@ -660,7 +660,7 @@
   new: return False and
   provider: route53-delegation
 - rule: The change of an earlier RecordSet of the same name is no mark
-  function: engine.plan.evidence.stored_changes:_is_of_another
+  function: engine.plan.evidence.writes:_is_of_another
   old: item.generation == 1
   new: 'False'
   provider: route53
@@ -717,9 +717,9 @@
   provider: bridge
 - rule: An ignored change proves nothing
   story: test_a_deletion_that_is_ignored_for_long_is_not_complete
-  function: engine.plan.evidence.stored_changes:read_changes
-  old: = digest, True
-  new: = digest, False
+  function: engine.plan.evidence.phases:Progress._not_shown
+  old: self._is_ignored(write.change)
+  new: 'False'
   provider: bridge
 - rule: A failed batch may be applied
   story: test_a_creation_with_a_500_and_a_raised_ttl_is_ours
@@ -729,9 +729,9 @@
   provider: bridge
 - rule: A record set with an adjusted TTL is ours
   story: test_a_creation_with_a_500_and_a_raised_ttl_is_ours
-  function: engine.plan.evidence.ownership:own_part
-  old: or _is_altered(item, observed, context)
-  new: ''
+  function: engine.plan.evidence.ownership:_altered_content
+  old: return bool(prints) and
+  new: return False and
   provider: bridge
 - rule: The rest of a deleted record set is ours
   story: test_a_deletion_that_broke_off_is_finished
@@ -741,13 +741,13 @@
   provider: bridge
 - rule: A predecessor's content with an adjusted TTL is ours
   story: test_a_successor_that_writes_the_old_content_again_owns_it
-  function: engine.plan.evidence.ownership:_is_not_taken_over
-  old: if fingerprints.alters(context.dialect)
+  function: engine.plan.evidence.ownership:_takeover_that_never_arrived
+  old: if fingerprints.alters(dialect)
   new: if False
   provider: bridge
 - rule: An edit of an adjusted TTL is sent
   story: test_an_edit_of_a_raised_ttl_is_sent
-  function: engine.plan.evidence.context:is_as_desired
+  function: engine.plan.evidence.record:RecordState.is_as_desired.fget
   old: mark.ttl == ttl
   new: 'True'
   provider: bridge
@@ -771,9 +771,9 @@
   provider: bridge
 - rule: A change that seems altered is kept while reads can lag
   story: test_an_unanswered_deletion_of_what_lagging_reads_showed_leaves_no_record_behind
-  function: engine.plan.evidence.stored_changes:read_changes
-  old: if is_missing and _may_show_up
-  new: if is_missing and not _seems_altered(item, snapshot, observation) and _may_show_up
+  function: engine.plan.evidence.phases:Progress._not_shown
+  old: may_appear=self
+  new: may_appear=not self._seems_altered() and self
   provider: rfc2136
 - rule: An unanswered deletion of replaced content ends no proof
   story: test_an_unanswered_deletion_of_what_lagging_reads_showed_leaves_no_record_behind
@@ -783,8 +783,8 @@
   provider: rfc2136
 - rule: A deletion waits for a creation that lists may still show
   story: test_the_bridge_takes_lagging_lists_for_an_ignored_write_but_leaves_no_record_behind
-  function: engine.plan.evidence.stored_changes:_is_ignored
-  old: if item.leaving and
+  function: engine.plan.evidence.phases:Progress._is_ignored
+  old: if self.item.leaving and
   new: if False and
   provider: bridge
 - rule: A split text is taken back
@@ -795,7 +795,7 @@
   provider: bridge
 - rule: An ignored change stays until a comparison
   story: test_a_write_that_counts_as_ignored_and_shows_up_later_is_ours_without_another_try
-  function: engine.plan.evidence.stored_changes:_may_show_up
+  function: engine.plan.evidence.phases:Progress._may_appear
   old: is_unread or
   new: ''
   provider: bridge

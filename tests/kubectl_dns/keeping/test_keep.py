@@ -20,7 +20,7 @@ from libdnsapi.api.names import (
     PAUSED_ANNOTATION,
     RECORDSET_FINALIZER,
 )
-from libdnsapi.engine._zone.model.outcomes import HELD_MESSAGE, PAUSED_MESSAGE
+from libdnsapi.engine.zoneunit.plan.outcomes import HELD_MESSAGE, PAUSED_MESSAGE
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import PUBLIC, SHARED_CLASS, MemoryCluster, claim

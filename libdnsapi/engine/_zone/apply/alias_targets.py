@@ -1,12 +1,11 @@
 """Looks at aliases again when our own calls have deleted or created their targets."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine._zone.plan.evidence.aliases import aliases_to
 from libdnsapi.engine._zone.plan.sending.written import Call, set_changes
 from libdnsapi.engine.adapter import Dialect
 
@@ -22,3 +21,11 @@ def follow_targets(
     waiting = [items[key] for key, each in memory.rejections.items() if each.retry_at is not None and key in items]
     for item in aliases_to(created, waiting, dialect):
         memory.item_refused(item.key, replace(memory.rejections[item.key], retry_at=calls[0].time))
+
+
+def aliases_to(names: Collection[str], items: Iterable[Item], dialect: Dialect) -> Iterator[Item]:
+    """Yield the items that refer to one of these names."""
+    for item in items if names else ():
+        desired = item.desired
+        if desired is not None and not desired.values and any(name in names for name in dialect.targets(desired)):
+            yield item

@@ -130,7 +130,7 @@ class StatusPlan:
     request: str | None = None
     """The reconcile request that was answered. None: not known yet."""
     in_bulk: frozenset[ObjectKey] = frozenset()
-    """Pending items that get no status yet (see `_pacing`)."""
+    """Pending items that get no status yet (see `sending.pacing`)."""
     markers: MarkerSurvey | None = None
     """The answer to a request about markers, if this plan has one."""
 

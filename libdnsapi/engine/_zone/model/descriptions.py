@@ -11,6 +11,11 @@ SIDE, BEFORE = 160, 20
 """The length of one side of a difference, and how much of it comes before the first differing character."""
 IN_FULL = 700
 """The maximum length of a record set's description in an Event."""
+_ALTERED = "Somebody else changes it, or the provider cannot store it unchanged."
+_IGNORED = (
+    "It may ignore this name or type (check its domain filter and its log), or list old data (turn its cache off). "
+    "Or somebody else undoes the change."
+)
 
 
 def in_full(record_set: RecordSet, dialect: Dialect) -> str:
@@ -55,3 +60,9 @@ def shown(record_set: RecordSet, dialect: Dialect) -> str:
 def refused(dialect: Dialect) -> str:
     """Return the beginning of a message about a refusal."""
     return f"{dialect.words.subject} refused this record set"
+
+
+def why_not_shown(observed: RecordSet | None, dialect: Dialect) -> str:
+    """Return the likely causes if a provider has accepted a change, and shows `observed` all the same."""
+    why = _IGNORED if dialect.traits.best_effort else _ALTERED
+    return f"{dialect.words.unlisted} {why}" if observed is None and dialect.words.unlisted else why

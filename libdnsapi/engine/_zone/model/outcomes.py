@@ -1,8 +1,9 @@
 """The possible results for one record set, and their messages."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from hashlib import sha256
 
+from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns.notices import HeldDeletions, StatusWarning
 from libdnsapi.api.meta import JsonObject, ObjectKey
@@ -15,33 +16,10 @@ from libdnsapi.engine.failures import consequence, failure_message
 
 ACCEPTED_MESSAGE = "The provider's controller accepts this record set."
 PROGRAMMED_MESSAGE = "The record set is live as it is written here."
-PENDING_MESSAGE = "The change is on its way to the provider's name servers; this takes up to a minute."
-UNCONFIRMED_MESSAGE = (
-    "The provider did not confirm the change. The controller reads the record again before it sends anything more."
-)
-LAGGING_MESSAGE = (
-    "The provider accepted the change but does not show it yet. Its reads lag, or somebody undid the change. It is "
-    "read again for up to ten minutes."
-)
 UNSEEN_PREFIX = "Whether the change has reached all name servers cannot be seen"
-DRIFT_MESSAGE = (
-    "The provider no longer has this record set as declared. Most likely somebody changed it there, or the provider "
-    "lost it. It is restored with the next change that can be sent."
-)
-LEAVING_MESSAGE = "The record set is being deleted at the provider."
-DEFERRED_MESSAGE = "Queued: this zone already has the maximum number of pending changes."
-SIZE_MESSAGE = "Queued behind a change of another record type at this name: together they are too large for one batch."
-OVERTAKEN_MESSAGE = "An earlier change of this name is still being propagated; this change is sent after it."
-PAUSED_MESSAGE = "The zone is paused: this change is not sent until the Zone is resumed."
-HELD_MESSAGE = (
-    "Deletion held: this Zone has unusually many deletions. The record stays in DNS until the Zone's owner runs "
-    "`kubectl dns confirm` to delete it or `kubectl dns keep` to keep it."
-)
-"""The message contains no count. Otherwise each further held deletion would cause a write of all the others."""
 GIVE_UP_MESSAGE = (
     f"The deletion waits, because the record may still exist. To give up, set {DELETION_POLICY_ANNOTATION}: Retain."
 )
-UNREAD_MESSAGE = "Waiting for the record sets to be read from the provider."
 
 
 _TRUE = ConditionStatus.TRUE.value
@@ -92,15 +70,25 @@ def failed(item: Item, error: ServiceError) -> ConditionValue:
     return unprogrammed(item, reason, message)
 
 
-def pending(item: Item) -> ConditionValue:
-    """Return Programmed=False while a change of the item is pending."""
-    return unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, LEAVING_MESSAGE if item.leaving else PENDING_MESSAGE)
+def wait_condition(item: Item, cause: WaitCause, about: str = "") -> ConditionValue:
+    """Return Programmed=False while the item waits. `about` fills the gap in the message."""
+    text = WAITS[cause]
+    return unprogrammed(item, text.reason, text.message.format(about))
 
 
-def unsent_deletion(item: Item) -> ConditionValue:
-    """Return Programmed=False while a deletion waits for another read. Core acts on Retain unless it is pending."""
-    message = "The deletion waits until the provider's controller has read the zone and all its RecordSets again."
-    return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message)
+def waiting(item: Item, cause: WaitCause, about: str = "") -> RecordOutcome:
+    """Return the result for an item that waits."""
+    return outcome(item, wait_condition(item, cause, about))
+
+
+def progress(item: Item) -> WaitCause:
+    """Return what an item waits for while its change is on its way."""
+    return WaitCause.DELETION if item.leaving else WaitCause.PROPAGATION
+
+
+def completed(item: Item) -> RecordOutcome:
+    """Return the result for an item that has nothing left at the provider."""
+    return replace(without_mark(waiting(item, progress(item))), deletion_completed=item.leaving)
 
 
 def under_way(item: Item) -> RecordOutcome:
@@ -109,7 +97,7 @@ def under_way(item: Item) -> RecordOutcome:
     If the status still says that this content is programmed or refused, the result corrects it at once.
     """
     corrects = bool(item.facts.rejected) or (not item.leaving and claims_programmed(item))
-    return outcome(item, pending(item), mark=item.facts.mark, minor=not corrects)
+    return replace(waiting(item, progress(item)), minor=not corrects)
 
 
 def unseen(item: Item, error: ServiceError) -> ConditionValue:
@@ -117,37 +105,28 @@ def unseen(item: Item, error: ServiceError) -> ConditionValue:
     return unprogrammed(item, consequence(error).reason, f"{UNSEEN_PREFIX}: {failure_message(error)}")
 
 
-def unconfirmed(item: Item) -> ConditionValue:
-    """Return Programmed=False while it is unknown whether a change was applied."""
-    return unprogrammed(item, Reason.PROVIDER_UNAVAILABLE, UNCONFIRMED_MESSAGE)
-
-
 def while_unaccepted(item: Item) -> ConditionValue | None:
     """Return Programmed for an item that is not accepted. It stays as it is, unless it is True and has been edited."""
     said = item.facts.programmed
     if said is None or said.status != _TRUE or said.generation == item.generation:
         return said
-    return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, "The edit is not sent until it is accepted.")
+    return wait_condition(item, WaitCause.ACCEPTANCE)
 
 
 def reconciling(item: Item) -> ConditionValue:
     """Return Programmed=Unknown for an item that was not compared with the provider yet."""
-    return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, UNREAD_MESSAGE, item.generation)
+    return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, WAITS[WaitCause.READ].message, item.generation)
 
 
-def outcome(  # noqa: PLR0913 — what an outcome may say, by keyword
-    item: Item,
-    programmed_fact: ConditionValue | None,
-    *,
-    mark: Mark | None = None,
-    rejected: str = "",
-    completed: bool = False,
-    minor: bool = False,
-    data: JsonObject | None = None,
-) -> RecordOutcome:
-    """Return the result for an accepted item."""
+def outcome(item: Item, condition: ConditionValue | None, *, rejected: str = "") -> RecordOutcome:
+    """Return the result for an accepted item with this Programmed condition. The item keeps its ownership mark."""
     accepted = ConditionValue(ConditionStatus.TRUE, Reason.ACCEPTED, ACCEPTED_MESSAGE, item.generation)
-    return RecordOutcome(accepted, programmed_fact, mark, rejected, completed, minor, data)
+    return RecordOutcome(accepted, condition, item.facts.mark, rejected)
+
+
+def without_mark(result: RecordOutcome) -> RecordOutcome:
+    """Return the same result for an item that no longer owns a record set."""
+    return replace(result, mark=None)
 
 
 def is_final(result: RecordOutcome) -> bool:

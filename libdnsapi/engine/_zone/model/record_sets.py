@@ -65,3 +65,8 @@ def picked(record_set: RecordSet, places: Sequence[int]) -> RecordSet:
     """Return the record set with only the records at these positions. Each record must have a handle."""
     values, handles = (tuple(each[place] for place in places) for each in (record_set.values, record_set.handles))
     return replace(record_set, values=values, handles=handles)
+
+
+def is_empty(record_set: RecordSet) -> bool:
+    """Return True if a record set occupies its name and type, but has neither values nor a target."""
+    return not record_set.values and record_set.extra is None

@@ -40,7 +40,7 @@ class ZoneWork:
     open_removals: bool = False
     """True if a record set that must be deleted still exists, or its deletion is pending."""
     in_bulk: frozenset[ObjectKey] = frozenset()
-    """Pending items that get no status yet (see `_pacing`)."""
+    """Pending items that get no status yet (see `sending.pacing`)."""
     read_again: ReadAgain = field(default_factory=ReadAgain)
     markers: MarkerSurvey | None = None
     """The survey of markers. None if no annotation asks for it, or if there was no decision about records."""

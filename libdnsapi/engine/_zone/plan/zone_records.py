@@ -1,22 +1,24 @@
 """Plans the changes of all record sets in the unit's own zone."""
 
-from collections.abc import Collection
-from datetime import timedelta
+from collections.abc import Collection, Iterable
+from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.actions import ReadAgain
-from libdnsapi.engine._zone.model.attempts import Rejection
+from libdnsapi.engine._zone.model.attempts import Attempt, Rejection
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.observation import Observation, RetryAfter
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import ZoneWork, is_shared
-from libdnsapi.engine._zone.plan.evidence.context import NameContext
+from libdnsapi.engine._zone.plan.evidence.context import AdoptionRules, ZoneContext
 from libdnsapi.engine._zone.plan.evidence.markers import OwnMarkers, note_own_markers
-from libdnsapi.engine._zone.plan.evidence.proofs import in_strangers_set, store_proofs
-from libdnsapi.engine._zone.plan.evidence.stored_changes import drop_settled, read_changes
+from libdnsapi.engine._zone.plan.evidence.proofs import needs_its_changes, store_proofs
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
+from libdnsapi.engine._zone.plan.evidence.stored_changes import drop_settled
+from libdnsapi.engine._zone.plan.evidence.writes import read_evidence
 from libdnsapi.engine._zone.plan.markers.removal import names_in_removal, work_on_markers
 from libdnsapi.engine._zone.plan.names.events import note_adoptions, note_deletions
 from libdnsapi.engine._zone.plan.names.previews import decide_previews, is_decided, without_previews
@@ -54,22 +56,24 @@ def work_on_records(
     names = _open_names(snapshot, observation, leaving, due)
     found, previews = without_previews(at_names(names, snapshot.objects, snapshot.items))
     items = [item for at_name in found.values() for item in at_name]
-    context = name_context(snapshot, observation, work, items, serving=serving, leaving=leaving)
+    context = zone_context(snapshot, observation, work, items, serving=serving, leaving=leaving)
+    with_writes = [context.state_of(snapshot.items[key]) for key in context.evidence]
     plan = decide_records(found, context)
     plan.outcomes.update(decide_previews(previews, context))
     plan.open_names.update(item.name for item in previews if not is_decided(item, plan.outcomes[item.key]))
-    drop_settled(snapshot, observation, work, _needs_changes(items, plan, context))
-    work.open_names = frozenset(plan.open_names).union(snapshot.items[key].name for key in context.unseen)
+    drop_settled(snapshot, observation, work, _needs_changes(with_writes, plan))
+    work.open_names = frozenset(plan.open_names).union(each.item.name for each in with_writes if each.evidence.unseen)
     work.items.update(plan.outcomes)
     work.wake_at = earliest(plan.retry_at, work.rest_at)
     note_adoptions(snapshot, context, work)
     note_deletions(snapshot, context, work)
     work.open_removals = _leaves_anything(snapshot, plan, leaving)
-    work.read_again = _read_again(snapshot, plan, context)
+    work.read_again = _read_again(with_writes, plan, snapshot.now)
     work_on_markers(snapshot, observation, context, plan, work)
     send(snapshot, observation, plan, work, exempt=exempt)
-    store_proofs(items, context, work)
-    sent = {*context.intents, *(each.key for group in plan.groups for each in group.affected)}
+    store_proofs(with_writes, work)
+    sent = {each.key for each in with_writes if each.evidence.contents}
+    sent.update(each.key for group in plan.groups for each in group.affected)
     note_own_markers(snapshot, items, sent, observation.records, work)
     note_neighbours(snapshot, observation, (*items, *previews), work.items)
 
@@ -86,21 +90,20 @@ def _open_names(
     return names.union(item.name for item in snapshot.restless.values() if len(item.places) > 1)
 
 
-def _needs_changes(items: Collection[Item], plan: RecordPlan, context: NameContext) -> set[ObjectKey]:
+def _needs_changes(states: Iterable[RecordState], plan: RecordPlan) -> set[ObjectKey]:
     """Return the items whose finished changes must stay in the state."""
     done = {key for key, result in plan.outcomes.items() if result.deletion_completed}
-    unsure = (item.key for item in items if item.name in plan.unsure) if plan.unsure else ()
-    return {*context.unseen, *unsure, *in_strangers_set(items, context)} - done
+    return {each.key for each in states if each.item.name in plan.unsure or needs_its_changes(each)} - done
 
 
-def _read_again(snapshot: ZoneSnapshot, plan: RecordPlan, context: NameContext) -> ReadAgain:
+def _read_again(states: Iterable[RecordState], plan: RecordPlan, now: datetime) -> ReadAgain:
     """Return the names that may have shown old or wrong data. The pause grows with the age of a change."""
-    lagging = {snapshot.items[key].name: change for key, change in context.unseen.items() if key in context.in_flight}
-    age = min((snapshot.now - change.submitted_at for change in lagging.values()), default=timedelta())
+    lagging = {each.item.name: each.evidence.unseen for each in states if each.evidence.unseen and each.evidence.open}
+    age = min((now - write.change.submitted_at for write in lagging.values()), default=timedelta())
     return ReadAgain(frozenset(lagging), min(max(age / 2, FIRST_PAUSE), LONGEST_PAUSE), frozenset(plan.unsure))
 
 
-def name_context(
+def zone_context(
     snapshot: ZoneSnapshot,
     observation: Observation,
     work: ZoneWork,
@@ -108,41 +111,36 @@ def name_context(
     *,
     serving: bool,
     leaving: frozenset[ObjectKey],
-) -> NameContext:
+) -> ZoneContext:
     """Return the common input for decisions about these items."""
-    changes = read_changes(snapshot, observation, items)
-    return NameContext(
+    may_adopt = not is_shared(snapshot, observation.zone) or snapshot.allows_adoption
+    return ZoneContext(
         now=snapshot.now,
         dialect=snapshot.dialect,
         zone_id=snapshot.state.zone_id,
         records=observation.records or {},
         doubtful=observation.doubtful | names_in_removal(snapshot, observation, items),
-        in_flight=changes.in_flight,
-        intents=changes.intents,
-        left=changes.left,
-        rejections=_rejections(snapshot, observation),
-        repeats=observation.repeats or {},
-        covered=covered_by_restore(snapshot, work.state),
+        evidence=read_evidence(snapshot, observation, items),
+        attempts=_attempts(snapshot, observation),
         leaving=leaving,
         serving=serving,
         partial=bool(snapshot.foreign),
         denied=_denied(observation.reading),
         quiet=snapshot.settings.pending_quiet,
         in_bulk=work.in_bulk,
-        written=changes.written,
-        deleted=changes.deleted,
-        unseen=changes.unseen,
-        listed=changes.listed,
-        shown=changes.shown,
-        ignored=changes.ignored,
         is_shared=observation.zone.is_shared,
-        may_adopt=not is_shared(snapshot, observation.zone) or snapshot.allows_adoption,
-        edited_from=observation.edited_from,
         read_again=observation.read_again,
         terminating=snapshot.terminating,
         zone_deleting=snapshot.zone_deleting,
-        own_markers=OwnMarkers(snapshot),
+        adoption=AdoptionRules(may_adopt, covered_by_restore(snapshot, work.state), OwnMarkers(snapshot)),
     )
+
+
+def _attempts(snapshot: ZoneSnapshot, observation: Observation) -> dict[ObjectKey, Attempt]:
+    rejections, repeats, edits = _rejections(snapshot, observation), observation.repeats or {}, observation.edited_from
+    return {
+        key: Attempt(rejections.get(key), repeats.get(key), edits.get(key)) for key in (*rejections, *repeats, *edits)
+    }
 
 
 def _rejections(snapshot: ZoneSnapshot, observation: Observation) -> dict[ObjectKey, Rejection]:

@@ -2,8 +2,8 @@
 
 from libdnsapi.engine._pacing_limits import A_CHANGE, COLLECTING, COLLECTING_EDITS, IMMINENT, LONGEST_HOLD, SMALL
 from libdnsapi.engine._pacing_limits import COLLECTING_END as LULL
-from libdnsapi.engine._zone.plan.sending.choice import DRIFTED, allowance, collected_until, intent, send, submit
-from libdnsapi.engine._zone.plan.sending.pacing import answer_can_wait, is_imminent
+from libdnsapi.engine._zone.plan.sending.choice import DRIFTED, allowance, intent, send, submit
+from libdnsapi.engine._zone.plan.sending.pacing import answer_can_wait, collected_until, is_imminent
 
 __all__ = [
     "A_CHANGE",

@@ -3,9 +3,9 @@
 import pytest
 
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
+from libdnsapi.engine.zoneunit.plan import outcomes
 from tests.libdnsapi.engine.zoneunit.world import World, a, cname, item, leaving
 
 ADOPTION: JsonObject = {"enabled": True}

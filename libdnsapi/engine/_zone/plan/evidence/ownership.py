@@ -1,146 +1,169 @@
 """Decides which records at the provider belong to an item. Nothing else is ever changed or deleted. Pure.
 
-There are three proofs:
-
-- The mark in the item's status. It covers whatever has the item's name and type, so an edit by somebody else is drift.
-  It stops counting when a deletion is sent: from then on, only what that deletion names is ours.
-- A stored change. It covers the content that it writes. If the provider compares contents and accepted the change, it
-  counts like a mark. If the provider alters changes, it covers any mixture of its old and new values, with any TTL.
-- The ids in the item's status, if records have ids. While one of our records exists, all others are somebody else's.
-
-In a shared zone, other content may be another cluster's. There, mark and stored changes cover only what they wrote.
-After a restore, all three cover only the content in the backup and the content that is wanted now.
+A record is ours if no rule in `DENIALS` applies, and either its id or a rule in `PROOFS` proves it.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable
 from dataclasses import replace
+from enum import Enum, auto
+from typing import NamedTuple
 
-from pydantic import JsonValue
-
-from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine._zone.model.record_sets import picked
-from libdnsapi.engine._zone.plan.evidence import fingerprints
-from libdnsapi.engine._zone.plan.evidence.aliases import is_emptied_in_deletion
-from libdnsapi.engine._zone.plan.evidence.context import NameContext, is_as_desired, own_mark
+from libdnsapi.engine._zone.model.record_sets import is_empty, others, picked
+from libdnsapi.engine._zone.plan.evidence import fingerprints, record_ids
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import Guard, RecordSet
 
 
-def is_marked(item: Item, context: NameContext) -> bool:
-    """Return True if the item owns its name and type, whatever the provider has there."""
-    if context.left.get(item.key) and context.dialect.traits.guard is Guard.CONTENT:
-        return not item.zones_own
-    return item.facts.mark == own_mark(item, context) and item.key not in context.deleted
+class Ownership(Enum):
+    """Whose records the provider shows under an item's name, type and set identifier."""
+
+    ABSENT = auto()
+    OURS = auto()
+    OURS_WITH_THEIRS = auto()
+    """Somebody has added records to our record set."""
+    THEIRS_WITH_OURS = auto()
+    """The provider has added our new records to a record set that somebody created just before."""
+    THEIRS = auto()
 
 
-def owns(item: Item, observed: RecordSet | None, context: NameContext) -> bool:
-    """Return True if the record set belongs to the item, apart from records that somebody else has added to it."""
+class OwnedRecords(NamedTuple):
+    """The kind of ownership, with our records and those of others. None: there are none."""
+
+    kind: Ownership
+    ours: RecordSet | None = None
+    theirs: RecordSet | None = None
+
+
+def ownership(state: RecordState, predecessors: Iterable[RecordState] = ()) -> OwnedRecords:
+    """Return whose records the provider shows. What the item's predecessors own counts as its own."""
+    observed = state.observed
     if observed is None:
-        return is_marked(item, context)
-    own = own_part(item, observed, context)
-    was_marked = item.facts.mark == own_mark(item, context) or is_marked(item, context)
-    return own is observed or (own is not None and was_marked)
+        return OwnedRecords(Ownership.ABSENT)
+    own = own_records(state)
+    inherited = [part for each in predecessors if owns(each) and (part := own_records(each))]
+    parts = [own, *inherited] if own else inherited
+    if not parts:
+        return OwnedRecords(Ownership.THEIRS, theirs=observed)
+    theirs = others(observed, parts)
+    if theirs is None:
+        return OwnedRecords(Ownership.OURS, observed)
+    was_ours = bool(inherited) or state.has_mark or is_marked(state)
+    kind = Ownership.OURS_WITH_THEIRS if was_ours else Ownership.THEIRS_WITH_OURS
+    return OwnedRecords(kind, others(observed, [theirs]), theirs)
 
 
-def own_part(item: Item, observed: RecordSet, context: NameContext) -> RecordSet | None:
-    """Return the item's records within a record set: `observed` itself if all are its own, None if none is."""
-    if item.zones_own or context.left.get(item.key) == "" or _is_not_taken_over(item, observed, context):
+def owns(state: RecordState) -> bool:
+    """Return True if the record set is the item's, even if it is missing or somebody has added records to it."""
+    if state.observed is None:
+        return is_marked(state)
+    return ownership(state).kind in (Ownership.OURS, Ownership.OURS_WITH_THEIRS)
+
+
+def own_records(state: RecordState) -> RecordSet | None:
+    """Return the item's records within the observed record set, or None.
+
+    While one record with a known id exists, all others are somebody else's.
+    """
+    observed = state.observed
+    if observed is None or any(denies(state, observed) for denies in DENIALS):
         return None
-    if item.restored is not None:
-        return observed if _is_proven_again(item, observed, context) else None
-    if places := sorted({*as_shown(item, observed, context), *ours_within(item, observed, context)}):
+    if state.item.restored is not None:
+        return observed if any(proves(state, observed) for proves in PROOFS_AFTER_RESTORE) else None
+    if places := sorted({*record_ids.in_status(state, observed), *record_ids.in_writes(state, observed)}):
         return observed if len(places) == len(observed.values) else picked(observed, places)
-    if is_marked(item, context) and (not context.is_shared or _is_as_marked(item, observed, context)):
-        return observed
-    intents, deleted = context.intents.get(item.key, ()), context.deleted.get(item.key, ())
-    digest = context.dialect.digest(observed) if intents or deleted else ""
-    is_deleted_again = fingerprints.replaced(digest) in deleted and not observed.handles
-    if is_deleted_again and context.is_shared and item.facts.mark is not None and not item.facts.mark.digest:
-        is_deleted_again = _is_as_marked(item, observed, context)  # before the tag, it may have been for drift
-    is_deleted_again |= is_emptied_in_deletion(item, observed, context)
-    return observed if digest in intents or is_deleted_again or _is_altered(item, observed, context) else None
+    return observed if any(proves(state, observed) for proves in PROOFS) else None
 
 
-def _is_proven_again(item: Item, observed: RecordSet, context: NameContext) -> bool:
-    """Return True if a restored item has a proof, and the record set has content that this proof can be about."""
-    intents = context.intents.get(item.key, ())
-    if context.dialect.digest(observed) in intents or _is_altered(item, observed, context):
-        return True
-    has_proof = bool(intents) or item.facts.mark == own_mark(item, context)
-    return has_proof and has_known_content(item, observed, context)
+def is_marked(state: RecordState) -> bool:
+    """Return True if the item owns its name and type. A mark stops counting when a deletion is sent.
+
+    If the provider compares contents, a write that it has accepted counts like a mark.
+    """
+    if state.evidence.applied_content and state.dialect.traits.guard is Guard.CONTENT:
+        return not state.item.zones_own
+    return state.has_mark and not state.evidence.has_deletion
 
 
-def _is_altered(item: Item, observed: RecordSet, context: NameContext) -> bool:
-    """Return True if a record set is what remains of the item's changes with another TTL, or applied in part."""
-    if not fingerprints.alters(context.dialect) or context.is_shared or fingerprints.has_ids(observed):
+def _zones_own_name_servers(state: RecordState, _: RecordSet) -> bool:
+    return state.item.zones_own
+
+
+def _applied_deletion(state: RecordState, _: RecordSet) -> bool:
+    return state.evidence.is_deleted
+
+
+def _takeover_that_never_arrived(state: RecordState, observed: RecordSet) -> bool:
+    """Deny a record set that the item never owned, if it still has what an unanswered write was meant to replace.
+
+    Values that the write would keep then prove nothing, but an earlier write of this content does.
+    """
+    evidence, dialect = state.evidence, state.dialect
+    if not evidence.written or state.item.facts.mark is not None or evidence.applied is not None:
         return False
-    prints = context.written.get(item.key, frozenset()) | context.deleted.get(item.key, frozenset())
-    return bool(prints) and fingerprints.is_made_of(observed, prints, context.dialect)
+    if fingerprints.alters(dialect) and fingerprints.has_old_values(observed, evidence.written, dialect):
+        return False  # a predecessor's content, which a later change may have written again with an adjusted TTL
+    digest = dialect.digest(observed)
+    return fingerprints.replaced(digest) in evidence.written and digest not in evidence.contents
 
 
-def _is_as_marked(item: Item, observed: RecordSet, context: NameContext) -> bool:
+def _mark(state: RecordState, observed: RecordSet) -> bool:
+    """Prove any content, so that a manual edit is drift. In a shared zone, other content may be another cluster's."""
+    return is_marked(state) and (not state.is_shared or _is_as_marked(state, observed))
+
+
+def _written_content(state: RecordState, observed: RecordSet) -> bool:
+    """Prove exactly what a stored write names, with or without an answer."""
+    return bool(state.evidence.contents) and state.dialect.digest(observed) in state.evidence.contents
+
+
+def _unapplied_deletion(state: RecordState, observed: RecordSet) -> bool:
+    """Prove exactly what an unconfirmed deletion names, or the alias that was emptied because its target went."""
+    item, deleted = state.item, state.evidence.unapplied_deletions
+    if not deleted:
+        return False
+    is_alias = item.desired is not None and not item.desired.values
+    if is_alias and is_empty(observed) and fingerprints.replaced(item.digest) in deleted:
+        return True
+    if observed.handles or fingerprints.replaced(state.dialect.digest(observed)) not in deleted:
+        return False
+    may_be_drift = state.is_shared and item.facts.mark is not None and not item.facts.mark.digest  # before the tag
+    return not may_be_drift or _is_as_marked(state, observed)
+
+
+def _altered_content(state: RecordState, observed: RecordSet) -> bool:
+    """Prove any mixture of our writes' old and new values, if the provider alters writes. Not in a shared zone."""
+    if not fingerprints.alters(state.dialect) or state.is_shared or fingerprints.has_ids(observed):
+        return False
+    prints = state.evidence.written | state.evidence.unapplied_deletions
+    return bool(prints) and fingerprints.is_made_of(observed, prints, state.dialect)
+
+
+def _known_content(state: RecordState, observed: RecordSet) -> bool:
+    """Prove what a restored item wrote last, had in the backup, or wants today. The backup must have a proof."""
+    item, mark = state.item, state.item.facts.mark
+    if not (state.has_mark or state.evidence.contents):
+        return False
+    saved = replace(state, item=replace(item, desired=item.restored.saved if item.restored else None))
+    is_last = mark is not None and mark.digest == state.dialect.digest(observed)
+    return is_last or state.is_as_desired or saved.is_as_desired
+
+
+def _is_as_marked(state: RecordState, observed: RecordSet) -> bool:
     """Return True if a record set has the content that the item wrote last.
 
-    A mark from before the zone was shared has no digest. It covers the declared content, and the content before an
-    edit.
+    A mark from before the zone was shared has no digest. It covers the declared content, and that before an edit.
     """
-    mark, dialect = item.facts.mark, context.dialect
-    if mark is None or item.key in context.left:
+    mark, desired, dialect = state.item.facts.mark, state.item.desired, state.dialect
+    if mark is None or state.evidence.applied is not None:
         return False
     if mark.digest:
         return dialect.digest(observed) == mark.digest
-    is_declared = item.desired is not None and dialect.matches(item.desired, observed)
-    return is_declared or dialect.digest(observed) == context.edited_from.get(item.key)
+    is_declared = desired is not None and dialect.matches(desired, observed)
+    return is_declared or dialect.digest(observed) == state.attempt.edited_from
 
 
-def _is_not_taken_over(item: Item, observed: RecordSet, context: NameContext) -> bool:
-    """Return True if a record set still has the content that an unanswered change was meant to replace.
-
-    This applies only if the item never owned it. Values that the change would keep then prove nothing, but an earlier
-    change that wrote this content does.
-    """
-    written = context.written.get(item.key)
-    if not written or item.facts.mark is not None or item.key in context.left:
-        return False
-    if fingerprints.alters(context.dialect) and fingerprints.has_old_values(observed, written, context.dialect):
-        return False  # a predecessor's content, which a later change may have written again with an adjusted TTL
-    digest = context.dialect.digest(observed)
-    return fingerprints.replaced(digest) in written and digest not in context.intents.get(item.key, ())
-
-
-def as_shown(item: Item, observed: RecordSet, context: NameContext) -> tuple[int, ...]:
-    """Return the positions of the records whose ids are in the item's status."""
-    del context
-    ids = set(_leaves(item.facts.data)) if fingerprints.has_ids(observed) else ()
-    return tuple(place for place, handle in enumerate(observed.handles) if handle in ids)
-
-
-def ours_within(item: Item, observed: RecordSet, context: NameContext) -> tuple[int, ...]:
-    """Return the positions of the records that a stored change of the item writes, or deletes without an answer."""
-    written, deleted = context.written.get(item.key), context.deleted.get(item.key, ())
-    if not (written or deleted) or not fingerprints.has_ids(observed):
-        return ()
-    # An accepted record is ours even if the provider altered its TTL. Among mixed TTLs, that of one record is unknown.
-    value_only = item.key in context.left or observed.ttl is None
-    return tuple(
-        place
-        for place, (handle, value) in enumerate(zip(observed.handles, observed.values, strict=True))
-        if fingerprints.deleted(handle) in deleted
-        or (written and fingerprints.written(observed, value, context.dialect, value_only=value_only) in written)
-    )
-
-
-def _leaves(data: JsonValue) -> Iterator[str]:
-    """Yield all plain values of JSON data. Each provider has its own form for the ids."""
-    if isinstance(data, dict | list):
-        for child in data.values() if isinstance(data, dict) else data:
-            yield from _leaves(child)
-    elif data is not None:
-        yield str(data)
-
-
-def has_known_content(item: Item, observed: RecordSet, context: NameContext) -> bool:
-    """Return True if a record set is what a restored item had in the backup, wrote last, or wants today."""
-    mark, saved = item.facts.mark, item.restored.saved if item.restored else None
-    if mark is not None and mark.digest == context.dialect.digest(observed):
-        return True
-    return any(is_as_desired(each, observed, context) for each in (item, replace(item, desired=saved)))
+Rules = tuple[Callable[[RecordState, RecordSet], bool], ...]
+DENIALS: Rules = (_zones_own_name_servers, _applied_deletion, _takeover_that_never_arrived)
+PROOFS: Rules = (_mark, _written_content, _unapplied_deletion, _altered_content)
+PROOFS_AFTER_RESTORE: Rules = (_written_content, _altered_content, _known_content)
+"""Since the backup, somebody else may have got the name. Marks and ids alone prove nothing then."""

@@ -18,7 +18,7 @@ from libdnsapi.engine._zone.model.outcomes import short_hash
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import item_hash
 from libdnsapi.engine._zone.model.work import ZoneWork, paused, zone_notice
-from libdnsapi.engine._zone.plan.evidence.context import NameContext
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.markers.changes import (
     MarkerRemoval,
     has_marker,
@@ -49,11 +49,11 @@ class _Decisions:
 
 
 def work_on_markers(
-    snapshot: ZoneSnapshot, observation: Observation, context: NameContext, plan: RecordPlan, work: ZoneWork
+    snapshot: ZoneSnapshot, observation: Observation, context: ZoneContext, plan: RecordPlan, work: ZoneWork
 ) -> None:
     """Put the survey into `work`, and add the removals that may be sent now to `plan`."""
     request = marker_request(snapshot.unit.metadata.annotations)
-    if request is None or context.partial or (context.covered and work.state.restore is None):
+    if request is None or context.partial or (context.adoption.restored and work.state.restore is None):
         return  # in an incomplete ledger, an item that is not visible may own or need any marker
     known, owner = observation.markers, request.settings.txt_owner_id
     if known is None or observation.fresh is None or not request.is_answered_by(known.report):
@@ -93,7 +93,7 @@ def _is_held(known: MarkerSurvey, snapshot: ZoneSnapshot) -> bool:
     return set(guard.held).issuperset(short_hash(marker_key(name)) for name in known.due)
 
 
-def _obstacle(snapshot: ZoneSnapshot, context: NameContext) -> str | None:
+def _obstacle(snapshot: ZoneSnapshot, context: ZoneContext) -> str | None:
     if paused(snapshot):
         return "The Zone is paused or a preview, so nothing is written at the provider."
     if not context.serving or snapshot.zone_deleting or snapshot.unit.metadata.deleting:
@@ -102,11 +102,11 @@ def _obstacle(snapshot: ZoneSnapshot, context: NameContext) -> str | None:
 
 
 def _decide(
-    known: MarkerSurvey, owner: str, snapshot: ZoneSnapshot, context: NameContext, plan: RecordPlan, work: ZoneWork
+    known: MarkerSurvey, owner: str, snapshot: ZoneSnapshot, context: ZoneContext, plan: RecordPlan, work: ZoneWork
 ) -> _Decisions:
     found = _Decisions()
     needed = needed_keys(snapshot, owner) if known.open_names else set()
-    own, changing = context.own_markers, work.state.changing
+    own, changing = context.adoption.own_markers, work.state.changing
     items = at_names(known.open_names, snapshot.objects, snapshot.items)
     busy = context.doubtful.union(group.name for group in plan.groups)
     for name in sorted(known.open_names):
@@ -131,9 +131,9 @@ def _decide(
     return found
 
 
-def _send_or_wait(group: ChangeGroup, context: NameContext, found: _Decisions) -> None:
-    key = marker_key(group.name)
-    refusal, repeat = context.rejections.get(key), context.repeats.get(key)
+def _send_or_wait(group: ChangeGroup, context: ZoneContext, found: _Decisions) -> None:
+    attempt = context.attempt(marker_key(group.name))
+    refusal, repeat = attempt.rejection, attempt.repeat
     if refusal is not None and (refusal.retry_at is None or context.now < refusal.retry_at):
         found.kept += ((each.key, KeptReason.REFUSED, refusal.message) for each in group.before)
     elif repeat is not None and context.now < repeat.retry_at:
@@ -158,7 +158,7 @@ def _waiting(known: MarkerSurvey, why: str | None) -> MarkerSurvey:
 
 
 def _follow_up(
-    found: _Decisions, before: int, owner: str, snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork
+    found: _Decisions, before: int, owner: str, snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork
 ) -> None:
     """Report the markers that are gone, and set the times for another try and another read."""
     if gone := before - _count(found.left):
@@ -166,7 +166,9 @@ def _follow_up(
         note = f"{gone} TXT markers of ExternalDNS's owner {owner} are removed; {more} more will follow."
         work.notices.append(zone_notice(snapshot, "ExternalResourceDeleted", note, "Delete"))
     refused = (marker_key(key.name) for key, reason, _ in found.kept if reason is KeptReason.REFUSED)
-    work.wake_at = earliest(work.wake_at, *(context.rejections[key].retry_at for key in refused))
+    work.wake_at = earliest(
+        work.wake_at, *(each.rejection.retry_at for each in map(context.attempt, refused) if each.rejection)
+    )
     if found.lagging:
         again = work.read_again
         pause = again.pause if again.lagging else LAG_PAUSE

@@ -1,84 +1,86 @@
 """Decides about a record set that exists at an item's name but does not belong to the item. Pure."""
 
-from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine._zone.model.actions import Notice
-from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.decisions import Decision, Keep, Put, Refuse, Wait
 from libdnsapi.engine._zone.model.descriptions import difference, in_full, shown
-from libdnsapi.engine._zone.model.items import ConditionValue, Item
-from libdnsapi.engine._zone.model.outcomes import UNREAD_MESSAGE, short_hash, unprogrammed
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.outcomes import short_hash
+from libdnsapi.engine._zone.model.record_sets import is_empty
 from libdnsapi.engine._zone.model.ttls import adjusted
-from libdnsapi.engine._zone.plan.evidence.aliases import is_empty
-from libdnsapi.engine._zone.plan.evidence.context import NameContext, programmed_outcome
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.markers import marker_of, needed_markers, proves
 from libdnsapi.engine._zone.plan.evidence.ownership import is_marked
-from libdnsapi.engine._zone.plan.names.draft import NameDraft
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
+from libdnsapi.engine._zone.plan.names import restores
 from libdnsapi.engine.adapter import RecordSet
 
 OWNER_SHOWN = 64
 
 
-def decide_foreign(item: Item, desired: RecordSet, observed: RecordSet, draft: NameDraft, context: NameContext) -> None:
+def decide_foreign(state: RecordState, desired: RecordSet, observed: RecordSet, context: ZoneContext) -> Decision:
     """Take the record set over as it is, replace exactly what was read, or say why it is left alone."""
+    item = state.item
+    if item.restored and state.has_mark and not restores.may_overwrite(item):
+        return restores.conflict(item, observed, context.dialect)
     same = _is_same(item, desired, observed, context)
-    is_restored = same and _is_meant(item, observed) and short_hash(item.key) in context.covered
-    if not is_restored and (conflict := _shared_conflict(item, observed, context, same=same)):
-        draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, conflict), item.facts.mark)
-    elif not is_restored and (obstacle := _obstacle(item, desired, observed, context)):
-        draft.say(item, obstacle)
-    elif same:
-        draft.outcomes[item.key] = programmed_outcome(item, observed, context)
-    else:
-        draft.delete(item, observed)
-        draft.create(item, desired, overwrites=in_full(observed, context.dialect))
+    if same and _is_meant(item, observed) and short_hash(item.key) in context.adoption.restored:
+        return Keep(observed)
+    if conflict := _shared_conflict(state, observed, context, same=same):
+        return Refuse(Reason.PROVIDER_CONFLICT, conflict)
+    if obstacle := _obstacle(item, desired, observed, context):
+        return replace(obstacle, drops_mark=True)
+    return Keep(observed) if same else Put(desired, overwrites=in_full(observed, context.dialect))
 
 
-def _is_same(item: Item, desired: RecordSet, observed: RecordSet, context: NameContext) -> bool:
+def nothing_to_adopt(state: RecordState) -> Refuse | None:
+    """Refuse to create a missing record set for an adoption, unless it has whenMissing: Create or succeeded before."""
+    item = state.item
+    if not item.adopts or item.creates_missing or item.facts.mark is not None or is_marked(state):
+        return None
+    message = f"{state.dialect.words.subject} has no record set of this name and type to adopt."
+    return Refuse(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message)
+
+
+def _is_same(item: Item, desired: RecordSet, observed: RecordSet, context: ZoneContext) -> bool:
     """Return True if a record set can be taken over as it is. An adjusted TTL may be one that no item can ask for."""
     is_adjusted = (item.keeps_ttl or not item.overwrites) and adjusted(item, observed, context.dialect) is not None
     return is_adjusted or context.dialect.matches(desired, observed)
 
 
-def overwrite_notices(batch: Iterable[ChangeGroup]) -> Iterator[Notice]:
-    """Yield an Event for each record set that a batch takes over and corrects. Nothing else keeps its old content."""
-    for group in batch:
-        for each in (each for each in group.affected if each.overwrites):
-            note = f"Taking over {group.name} and correcting it. Until now it was {each.overwrites}."
-            yield Notice("RecordSet", each.key, "ExternalResourceOverwritten", note, "Adopt")
-
-
-def _shared_conflict(item: Item, observed: RecordSet, context: NameContext, *, same: bool) -> str:
+def _shared_conflict(state: RecordState, observed: RecordSet, context: ZoneContext, *, same: bool) -> str:
     """Return why a record set in a shared zone may be another cluster's, or "".
 
     An item that had the record set before never overwrites it: that would undo its successor's takeover.
     """
-    if context.may_adopt and not context.is_shared:
+    if context.adoption.allowed and not context.is_shared:
         return ""
     there = f"{context.dialect.words.subject} has {shown(observed, context.dialect)}"
     permission = f'the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}: "true", in one cluster at a time'
-    if context.is_shared and is_marked(item, context) and not (same and item.adopts):
+    if context.is_shared and is_marked(state) and not (same and state.item.adopts):
         return (
             f"{there}, which this RecordSet did not write. The zone is shared, so it may be another cluster's, and is "
             f"not overwritten or deleted. If it is a manual edit, undo it. To adopt it as it is, {permission}."
         )
-    if not context.may_adopt or (context.is_shared and not item.adopts):
+    if not context.adoption.allowed or (context.is_shared and not state.item.adopts):
         return f"{there}. The zone is shared, so it may be another cluster's. To adopt it, {permission}."
     return ""
 
 
-def _obstacle(item: Item, desired: RecordSet, observed: RecordSet, context: NameContext) -> ConditionValue | None:
+def _obstacle(item: Item, desired: RecordSet, observed: RecordSet, context: ZoneContext) -> Wait | Refuse | None:
     dialect, provider = context.dialect, context.dialect.words.subject
     if is_empty(observed):
         message = f"{provider} has a record set without values here, which no RecordSet owns. Delete it there."
-        return unprogrammed(item, Reason.PROVIDER_CONFLICT, message)
+        return Refuse(Reason.PROVIDER_CONFLICT, message)
     if not item.adopts:
         message = (
             f"{provider} already has {shown(observed, dialect)}, which no RecordSet of this Zone owns; this one asks "
             f"for {shown(desired, dialect)}. Remove the other one, or adopt it."
         )
-        return unprogrammed(item, Reason.PROVIDER_CONFLICT, message)
+        return Refuse(Reason.PROVIDER_CONFLICT, message)
     if unproven := _unproven(item, observed, context):
         return unproven
     if not item.overwrites and not _is_same(item, desired, observed, context):
@@ -88,22 +90,22 @@ def _obstacle(item: Item, desired: RecordSet, observed: RecordSet, context: Name
         message = f"{provider} has {shown(observed, dialect)} in other records than spec.adoption names."
     else:
         return None
-    return unprogrammed(item, Reason.EXTERNAL_RESOURCE_MISMATCH, message)
+    return Refuse(Reason.EXTERNAL_RESOURCE_MISMATCH, message)
 
 
 def _is_meant(item: Item, observed: RecordSet) -> bool:
     return not item.adopted_handles or set(item.adopted_handles) == set(observed.handles)
 
 
-def _unproven(item: Item, observed: RecordSet, context: NameContext) -> ConditionValue | None:
+def _unproven(item: Item, observed: RecordSet, context: ZoneContext) -> Wait | Refuse | None:
     """Return why no marker proves that the record set belongs to the owner that the item takes over from."""
     settings, dialect = item.marker, context.dialect
     if settings is None:
         return None
     if not context.doubtful.isdisjoint(needed_markers(item, context.records, dialect)):
-        return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, UNREAD_MESSAGE)
+        return Wait(WaitCause.READ)
     marker = marker_of(observed, settings, context.records, dialect)
-    if proves(marker, settings, context.own_markers):
+    if proves(marker, settings, context.adoption.own_markers):
         return None
     if marker is None:
         why = "It has no marker of ExternalDNS with this prefix and suffix"
@@ -112,4 +114,4 @@ def _unproven(item: Item, observed: RecordSet, context: NameContext) -> Conditio
     else:
         why = f"Its marker {marker.name} proves nothing, because a RecordSet may have written it"
     message = f"{dialect.words.subject} has {shown(observed, dialect)}. {why}, so it is left alone."
-    return unprogrammed(item, Reason.EXTERNAL_RESOURCE_NOT_MARKED, message)
+    return Refuse(Reason.EXTERNAL_RESOURCE_NOT_MARKED, message)

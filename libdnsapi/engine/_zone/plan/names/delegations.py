@@ -5,41 +5,34 @@ BIND accepts a DS without NS and removes it in the same update. Other providers 
 
 from collections.abc import Iterable, Sequence
 
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.engine._zone.model.changes import ChangeGroup
-from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine._zone.model.outcomes import unprogrammed
-from libdnsapi.engine._zone.plan.evidence.context import NameContext
+from libdnsapi.engine._zone.model.decisions import Wait
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
-from libdnsapi.engine._zone.plan.names.refusals import leaves
 from libdnsapi.engine._zone.plan.names.successors import wait_for_successors
 from libdnsapi.engine.adapter import RecordSet
 
-NO_DELEGATION = (
-    "Waiting for an NS record at this name: a DS record is published only with its delegation. "
-    "Create the NS RecordSet, or check its status."
-)
 
-
-def wait_for_delegation(free: Sequence[Item], busy: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
+def wait_for_delegation(
+    free: Sequence[RecordState], busy: Sequence[RecordState], draft: NameDraft, context: ZoneContext
+) -> None:
     """Cancel the creation or edit of a DS if its name has no NS after the change.
 
     `busy` are the name's items with a pending change. The deletion of an NS never waits for a DS.
     """
-    signers = [item for item in free if item.type == "DS" and item.key in draft.creates]
-    if not signers or _stays_delegated(busy, draft, context):
+    signers = [each.item for each in free if each.item.type == "DS" and each.key in draft.creates]
+    if not signers or _stays_delegated(busy, draft):
         return
     for item in signers:
-        draft.keep(item)
-        draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, NO_DELEGATION), item.facts.mark)
-    leaving = [item for item in free if leaves(item, context)]
-    wait_for_successors(leaving, [item for item in free if item not in leaving], draft, context)
+        draft.cancel(item, Wait(WaitCause.DELEGATION))
+    wait_for_successors(free, draft, context)
 
 
-def _stays_delegated(busy: Iterable[Item], draft: NameDraft, context: NameContext) -> bool:
+def _stays_delegated(busy: Iterable[RecordState], draft: NameDraft) -> bool:
     # Reads can still show an NS whose deletion was sent.
-    pending = (context.in_flight.get(item.key) for item in busy if item.type == "NS")
-    if any(entry is not None and not entry[1] for entry in pending):
+    if any(each.item.type == "NS" and each.evidence.open and each.evidence.open.deletes for each in busy):
         return False
     return _has("NS", (*draft.remaining, *draft.creates.values()))
 

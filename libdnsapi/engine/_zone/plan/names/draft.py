@@ -4,10 +4,14 @@ from dataclasses import dataclass, field
 from datetime import datetime
 
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
-from libdnsapi.engine._zone.model.items import ConditionValue, Item, Mark
-from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome
-from libdnsapi.engine._zone.model.record_sets import Seen, blocked_by, same_set, standby_advice
+from libdnsapi.engine._zone.model.decisions import Complete, Decision, Delete, HandOver, Keep, Put, Refuse, Wait
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome, unprogrammed, without_mark
+from libdnsapi.engine._zone.model.record_sets import Seen, blocked_by, others, same_set, standby_advice
+from libdnsapi.engine._zone.model.snapshot import earliest
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
 
 
@@ -42,9 +46,39 @@ class NameDraft:
         """Return the record set at the provider that can be this item's."""
         return same_set(item, self.seen)
 
-    def say(self, item: Item, fact: ConditionValue | None, mark: Mark | None = None) -> None:
-        """Store the result for an item in the draft."""
-        self.outcomes[item.key] = outcome(item, fact, mark=mark)
+    def take(self, state: RecordState, decision: Decision) -> None:
+        """Turn the decision about an item into its result and its changes."""
+        item = state.item
+        match decision:
+            case Keep(observed):
+                self.outcomes[item.key] = state.programmed(observed)
+            case Put(desired, overwrites, again):
+                self.deletes.update({state.observed.key: state.observed} if state.observed else {})
+                self.create(item, desired, again=again, overwrites=overwrites)
+            case Delete():
+                self._delete_ours(item, decision)
+            case HandOver(observed):
+                self.report(item, Wait(outcomes.progress(item)))
+                self.delete(item, observed)
+            case Complete():
+                if item.leaving or item.facts.mark is not None:
+                    self.outcomes[item.key] = outcomes.completed(item)
+            case Wait() | Refuse():
+                self.report(item, decision)
+
+    def report(self, item: Item, why: Wait | Refuse) -> None:
+        """Say why an item is not programmed."""
+        if isinstance(why, Wait):
+            result = outcomes.waiting(item, why.cause, why.about)
+        else:
+            result = outcome(item, unprogrammed(item, why.reason, why.message), rejected=why.rejected)
+            self.retry_at = earliest(why.until, self.retry_at)
+        self.outcomes[item.key] = without_mark(result) if why.drops_mark else result
+
+    def cancel(self, item: Item, why: Wait | Refuse) -> None:
+        """Take an item's changes back, and say why."""
+        self.keep(item)
+        self.report(item, why)
 
     def create(self, item: Item, desired: RecordSet, *, again: bool = False, overwrites: str = "") -> None:
         """Plan to create an item's record set, after the deletions at its name."""
@@ -55,6 +89,16 @@ class NameDraft:
         """Plan to delete an observed record set for an item."""
         self.deletes[observed.key] = observed
         self.affected.setdefault(item.key, _affected(item, "", again=again))
+
+    def _delete_ours(self, item: Item, deletion: Delete) -> None:
+        """Plan to delete the item's own records. Several items can have records in one record set."""
+        observed = deletion.observed
+        earlier = next((owner for owner, rest in self.kept.items() if rest.key == observed.key), None)
+        remaining = observed if earlier is None else self.kept.pop(earlier)
+        is_deleted_whole = earlier is None and observed.key in self.deletes
+        self.delete(item, observed, again=deletion.again)
+        if not is_deleted_whole and (rest := others(remaining, [deletion.ours])) is not None:
+            self.kept[item.key] = rest
 
     def keep(self, item: Item) -> None:
         """Cancel the changes for an item. A deletion that another item needs stays."""

@@ -1,24 +1,28 @@
 """The Events about record sets that were adopted, deleted or left at the provider. Pure."""
 
+from collections.abc import Iterable, Iterator
+
 from libdnsapi.engine._zone.model.actions import Notice
+from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.record_sets import in_place_of, same_set
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import ZoneWork
-from libdnsapi.engine._zone.plan.evidence.context import NameContext
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.plan.evidence.writes import NO_EVIDENCE
 
 
-def note_adoptions(snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork) -> None:
+def note_adoptions(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork) -> None:
     for key, result in work.items.items():
         item = snapshot.items[key]
-        known = item.facts.mark is not None or key in context.intents
+        known = item.facts.mark is not None or bool(context.evidence.get(key, NO_EVIDENCE).contents)
         if result.mark is not None and not known and not item.leaving and item.adopts:
             note = f"The existing record set {item.name} {item.type} is managed from now on."
             work.notices.append(Notice("RecordSet", key, "ExternalResourceAdopted", note, "Adopt"))
 
 
-def note_deletions(snapshot: ZoneSnapshot, context: NameContext, work: ZoneWork) -> None:
+def note_deletions(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork) -> None:
     """Emit Events about deleted record sets, and about those that stay because they are no longer ours alone.
 
     A record set that another RecordSet took over causes no Event.
@@ -47,3 +51,11 @@ def _has_heir(item: Item, snapshot: ZoneSnapshot) -> bool:
 def _retained(item: Item, why: str) -> Notice:
     note = f"The record set {item.name} {item.type} {why}: it stays at the provider and is not managed any more."
     return Notice("RecordSet", item.key, "ExternalResourceRetained", note, "Retain", "Warning")
+
+
+def overwrite_notices(batch: Iterable[ChangeGroup]) -> Iterator[Notice]:
+    """Yield an Event for each record set that a batch takes over and corrects. Nothing else keeps its old content."""
+    for group in batch:
+        for each in (each for each in group.affected if each.overwrites):
+            note = f"Taking over {group.name} and correcting it. Until now it was {each.overwrites}."
+            yield Notice("RecordSet", each.key, "ExternalResourceOverwritten", note, "Adopt")

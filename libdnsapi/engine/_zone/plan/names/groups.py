@@ -6,12 +6,13 @@ Record sets of one name and type with set identifiers are a group, and each is a
 from collections.abc import Iterable, Sequence
 
 from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model.decisions import Refuse
 from libdnsapi.engine._zone.model.descriptions import shown
 from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine._zone.model.outcomes import unprogrammed
 from libdnsapi.engine._zone.model.record_sets import blocked_by, clash
-from libdnsapi.engine._zone.plan.evidence.context import NameContext
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.ownership import owns
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine.adapter import Dialect, RecordSet
 
@@ -29,8 +30,7 @@ def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect) -> 
         item, other = refused
         message = _misfit_message(draft.creates[item.key], other, live, draft, dialect)
         coming = [each for each in coming if each.key != item.key]
-        draft.keep(item)
-        draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
+        draft.cancel(item, Refuse(Reason.PROVIDER_CONFLICT, message))
 
 
 def _rank(item: Item, draft: NameDraft, dialect: Dialect) -> tuple[bool, bool]:
@@ -65,12 +65,12 @@ def _misfit_message(
     return f"{there} {shown(other, dialect)} at this name, and {clash(desired, other, dialect)}. {advice}"
 
 
-def refuse_joining(items: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
+def refuse_joining(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
     """Cancel our first members of somebody else's group, unless the zone is shared. They would take its traffic."""
-    new = [item for item in items if item.set_identifier and item.key in draft.creates]
+    new = [each.item for each in states if each.item.set_identifier and each.key in draft.creates]
     for type_ in () if context.is_shared else {item.type for item in new}:
         theirs = next((each for each in draft.of_type(type_) if each.key.set_identifier), None)
-        if theirs is None or any(_is_member(item, draft, context) for item in items if item.type == type_):
+        if theirs is None or any(_is_member(each, draft) for each in states if each.item.type == type_):
             continue
         message = (
             f"{context.dialect.words.subject} has {shown(theirs, context.dialect)}, which no RecordSet of this Zone "
@@ -78,14 +78,13 @@ def refuse_joining(items: Sequence[Item], draft: NameDraft, context: NameContext
             "and run `kubectl dns reconcile`."
         )
         for item in (item for item in new if item.type == type_):
-            draft.keep(item)
-            draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
+            draft.cancel(item, Refuse(Reason.PROVIDER_CONFLICT, message))
 
 
-def _is_member(item: Item, draft: NameDraft, context: NameContext) -> bool:
+def _is_member(state: RecordState, draft: NameDraft) -> bool:
     """Return True if the item owns a member, restores one that somebody has deleted, or takes one over now."""
-    observed, result = draft.observed(item), draft.outcomes.get(item.key)
+    item, observed, result = state.item, state.observed, draft.outcomes.get(state.key)
     if observed is None and item.key not in draft.creates:
         return False
     is_taken = observed is not None and (observed.key in draft.deletes or (result is not None and bool(result.mark)))
-    return bool(item.set_identifier) and (is_taken or owns(item, observed, context))
+    return bool(item.set_identifier) and (is_taken or owns(state))

@@ -1,122 +1,107 @@
-"""Decides what must wait for a pending change at its name. Pure.
+"""Decides what must wait for an open write at its name. Pure.
 
-Completion always waits: while a change of a record set is pending, no item of that record set is programmed or deleted.
-The next change also waits, unless the pending one is `listed`: accepted by a provider that shows it at once.
+Completion always waits: while a write of a record set is open, no item of that record set is programmed or deleted.
+The next change also waits, unless the open one is `LISTED`.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.engine._pacing_limits import BETWEEN_EDITS
 from libdnsapi.engine._zone.model import outcomes
+from libdnsapi.engine._zone.model.decisions import Wait
 from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine._zone.model.outcomes import unprogrammed
-from libdnsapi.engine._zone.model.record_sets import Seen
+from libdnsapi.engine._zone.model.outcomes import outcome
 from libdnsapi.engine._zone.model.snapshot import earliest
-from libdnsapi.engine._zone.plan.evidence.context import NameContext, is_as_desired
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.plan.evidence.phases import Phase, Write
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
-from libdnsapi.engine._zone.plan.names.refusals import leaves
 
 
-def busy(items: Sequence[Item], seen: Seen, context: NameContext) -> Sequence[Item]:
-    """Return the items of a name that get no decision now, because a change of their type is pending.
+def busy(states: Sequence[RecordState], context: ZoneContext) -> Sequence[RecordState]:
+    """Return the items of a name that get no decision now, because a write of their type is open.
 
-    All items wait if the name must be read again, or if its types exclude each other, as a CNAME does. Otherwise the
-    pending change does not affect the other types.
+    All items wait if the name must be read again, or if its types exclude each other, as a CNAME does.
     """
-    if items[0].name in context.doubtful:
-        return items
-    pending = {item.type for item in items if _holds_up(item, context)}
-    types = {*(item.type for item in items), *(record_set.key.type for record_set in seen)} if pending else ()
+    if states[0].item.name in context.doubtful:
+        return states
+    pending = {each.item.type for each in states if each.evidence.open and _holds_up(each.evidence.open, context)}
+    types = {*(each.item.type for each in states), *(each.key.type for each in states[0].seen)} if pending else ()
     excluding = any(one != other and context.dialect.excludes(one, other) for one in pending for other in types)
-    return items if excluding else [item for item in items if item.type in pending]
+    return states if excluding else [each for each in states if each.item.type in pending]
 
 
-def decide_busy(items: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
-    """Set the status of waiting items: a change is pending, or the name must be read again."""
-    pending = [item for item in items if item.key in context.in_flight]
-    for item in items:
-        if item.key in context.in_flight and context.denied is not None:
-            draft.say(item, outcomes.unseen(item, context.denied), item.facts.mark)
-        elif item.key in context.in_flight and not context.in_flight[item.key][0].id:
-            draft.say(item, outcomes.unconfirmed(item), item.facts.mark)
-        elif _is_on_its_way(item, context):
-            _say_on_its_way(item, draft, context)
-        elif item.key in context.in_flight or not _says_of_present(item, draft, context):
-            _say_waiting(item, pending, draft, context)
-        else:
-            draft.retry_at = earliest(_free_at(pending, context), draft.retry_at)
+def decide_busy(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
+    """Set the status of these waiting items."""
+    writes = [each.evidence.open for each in states if each.evidence.open]
+    for state in states:
+        item = state.item
+        match state.evidence.open:
+            case Write() if context.denied is not None:
+                draft.outcomes[item.key] = outcome(item, outcomes.unseen(item, context.denied))
+            case Write(phase=Phase.UNANSWERED):
+                draft.report(item, Wait(WaitCause.LOST_ANSWER))
+            case Write(content=state.wanted) as write:
+                _report_on_its_way(state, write, draft, context)
+            case None if _status_is_current(state, context):
+                draft.retry_at = earliest(_free_at(writes, context), draft.retry_at)
+            case _:
+                _report_queued(item, writes, draft, context)
 
 
-def hold_completion(items: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
-    """Withdraw the results that are true only after the pending changes are complete. Call this after all decisions."""
-    pending = {item.set_key for item in items if item.key in context.in_flight}
-    for item in (item for item in items if item.set_key in pending and item.key not in draft.affected):
-        result = draft.outcomes.get(item.key)
-        if _is_on_its_way(item, context):
-            draft.outcomes.pop(item.key, None)
-            _say_on_its_way(item, draft, context)
+def hold_completion(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
+    """Withdraw the results that are true only after the open writes are over. Call this after all decisions."""
+    pending = {each.item.set_key for each in states if each.evidence.open}
+    for state in (each for each in states if each.item.set_key in pending and each.key not in draft.affected):
+        result, write = draft.outcomes.get(state.key), state.evidence.open
+        if write and write.content == state.wanted:
+            draft.outcomes.pop(state.key, None)
+            _report_on_its_way(state, write, draft, context)
         elif result is not None and outcomes.is_final(result):
-            draft.say(item, outcomes.pending(item), item.facts.mark)
+            draft.report(state.item, Wait(outcomes.progress(state.item)))
 
 
-def _holds_up(item: Item, context: NameContext) -> bool:
-    if item.key not in context.in_flight:
-        return False
-    return item.key not in context.listed or context.denied is not None or _free_at([item], context) is not None
+def _holds_up(write: Write, context: ZoneContext) -> bool:
+    return write.phase is not Phase.LISTED or context.denied is not None or _free_at([write], context) is not None
 
 
-def _free_at(items: Sequence[Item], context: NameContext) -> datetime | None:
-    """Return when the next change may follow these items' listed changes, or None if it waits for something else."""
-    sent = (context.in_flight[item.key][0].submitted_at for item in items if item.key in context.listed)
+def _free_at(writes: Iterable[Write], context: ZoneContext) -> datetime | None:
+    """Return when the next change may follow the listed ones of these writes, or None if that time is over."""
+    sent = (write.change.submitted_at for write in writes if write.phase is Phase.LISTED)
     return max((at + BETWEEN_EDITS for at in sent if timedelta() <= context.now - at < BETWEEN_EDITS), default=None)
 
 
-def _is_on_its_way(item: Item, context: NameContext) -> bool:
-    """Return True if the item's pending change is the one that it wants."""
-    entry = context.in_flight.get(item.key)
-    return entry is not None and entry[1] == ("" if leaves(item, context) else item.digest)
-
-
-def _say_on_its_way(item: Item, draft: NameDraft, context: NameContext) -> None:
-    if item.key in context.in_bulk:
+def _report_on_its_way(state: RecordState, write: Write, draft: NameDraft, context: ZoneContext) -> None:
+    if state.key in context.in_bulk:
         return
-    change, _ = context.in_flight[item.key]
-    age = context.now - change.submitted_at
-    if item.key in context.unseen and age >= context.quiet and not context.dialect.traits.best_effort:
-        draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, outcomes.LAGGING_MESSAGE), item.facts.mark)
+    item, age = state.item, context.now - write.change.submitted_at
+    if state.reads_lag and age >= context.quiet:
+        draft.report(item, Wait(WaitCause.LAGGING_READS))
     elif timedelta() <= age < context.quiet:
         draft.outcomes[item.key] = outcomes.under_way(item)
-        draft.retry_at = earliest(change.submitted_at + context.quiet, draft.retry_at)
+        draft.retry_at = earliest(write.change.submitted_at + context.quiet, draft.retry_at)
     else:
-        draft.say(item, outcomes.pending(item), item.facts.mark)
+        draft.report(item, Wait(outcomes.progress(item)))
 
 
-def _say_waiting(item: Item, pending: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
-    if free_at := _free_at(pending, context):
+def _report_queued(item: Item, writes: Sequence[Write], draft: NameDraft, context: ZoneContext) -> None:
+    if free_at := _free_at(writes, context):
         draft.outcomes[item.key] = outcomes.under_way(item)
         draft.retry_at = earliest(free_at, draft.retry_at)
-    elif any(other.key not in context.listed for other in pending):
-        draft.say(
-            item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.OVERTAKEN_MESSAGE), item.facts.mark
-        )
+    elif any(write.phase is not Phase.LISTED for write in writes):
+        draft.report(item, Wait(WaitCause.EARLIER_CHANGE))
     elif context.denied is not None:
-        draft.say(item, outcomes.failed(item, context.denied), item.facts.mark)
+        draft.outcomes[item.key] = outcome(item, outcomes.failed(item, context.denied))
     else:
-        draft.say(item, unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.UNREAD_MESSAGE), item.facts.mark)
+        draft.report(item, Wait(WaitCause.READ))
 
 
-def _says_of_present(item: Item, draft: NameDraft, context: NameContext) -> bool:
-    """Return True if the item's status is about its current content.
-
-    The content can change without a new generation.
-    """
-    condition, desired = item.facts.programmed, item.desired
+def _status_is_current(state: RecordState, context: ZoneContext) -> bool:
+    """Return True if the item's status is about its current content. That can change without a new generation."""
+    item, condition = state.item, state.item.facts.programmed
     if condition is None or condition.generation != item.generation:
         return False
     served = context.serving and item.allowed and not item.leaving
-    if desired is None or not served or not outcomes.claims_programmed(item):
-        return True
-    observed = draft.observed(item)
-    return observed is not None and is_as_desired(item, observed, context)
+    return item.desired is None or not served or not outcomes.claims_programmed(item) or state.is_as_desired

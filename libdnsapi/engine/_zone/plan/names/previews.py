@@ -12,7 +12,7 @@ from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.descriptions import difference, same_answers, shown
 from libdnsapi.engine._zone.model.items import ConditionValue, Item, ItemFacts
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome, unprogrammed
-from libdnsapi.engine._zone.plan.evidence.context import NameContext
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine._zone.plan.names.records import decide_name
 
@@ -28,18 +28,18 @@ def without_previews(found: ByName) -> tuple[ByName, list[Item]]:
     return {name: at_name for name, at_name in others.items() if at_name}, previews
 
 
-def decide_previews(previews: Iterable[Item], context: NameContext) -> dict[ObjectKey, RecordOutcome]:
+def decide_previews(previews: Iterable[Item], context: ZoneContext) -> dict[ObjectKey, RecordOutcome]:
     """Return the result of each preview. A deleted one has nothing to clean up."""
     results: dict[ObjectKey, RecordOutcome] = {}
     names: dict[str, list[Item]] = {}
     for item in previews:
         if item.leaving:
-            results[item.key] = outcome(item, outcomes.pending(item), completed=True)
+            results[item.key] = outcomes.completed(item)
         else:
             names.setdefault(item.name, []).append(replace(item, facts=ItemFacts()))
     blank = _without_history(context)
     for name, items in names.items():
-        draft = decide_name(items, NameDraft(name, context.records.get(name, ())), blank)
+        draft = decide_name(list(map(blank.state_of, items)), NameDraft(name, context.records.get(name, ())), blank)
         results.update((item.key, _result(item, draft, context)) for item in items)
     return results
 
@@ -50,30 +50,29 @@ def is_decided(item: Item, result: RecordOutcome) -> bool:
     return not is_waiting and outcomes.says_nothing_new(item, result)
 
 
-def _without_history(context: NameContext) -> NameContext:
+def _without_history(context: ZoneContext) -> ZoneContext:
     """Return the context without the state that earlier items with the same keys have left in it."""
-    return NameContext(
+    return ZoneContext(
         context.now,
         context.dialect,
         context.zone_id,
         context.records,
-        context.doubtful,
+        doubtful=context.doubtful,
         serving=context.serving,
         denied=context.denied,
-        own_markers=context.own_markers,
         is_shared=context.is_shared,
-        may_adopt=context.may_adopt,
+        adoption=replace(context.adoption, restored=frozenset()),
     )
 
 
-def _result(item: Item, draft: NameDraft, context: NameContext) -> RecordOutcome:
+def _result(item: Item, draft: NameDraft, context: ZoneContext) -> RecordOutcome:
     decided = draft.outcomes.get(item.key)
     if decided is not None and decided.mark is None:
         return decided
     return outcome(item, _prediction(item, draft, context))
 
 
-def _prediction(item: Item, draft: NameDraft, context: NameContext) -> ConditionValue:
+def _prediction(item: Item, draft: NameDraft, context: ZoneContext) -> ConditionValue:
     dialect, provider = context.dialect, context.dialect.words.provider
     desired, observed = draft.creates.get(item.key), draft.observed(item)
     if desired is None:

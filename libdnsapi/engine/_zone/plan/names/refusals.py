@@ -1,144 +1,84 @@
-"""Finds record sets that cannot be written, now or ever. Their status says why, and their changes are not sent."""
+"""Why a record set cannot be written, now or ever. Pure."""
 
 from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime
 
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model import outcomes
-from libdnsapi.engine._zone.model.attempts import Rejection
-from libdnsapi.engine._zone.model.changes import ChangeGroup
-from libdnsapi.engine._zone.model.descriptions import refused, shown
+from libdnsapi.engine._zone.model.decisions import Refuse
+from libdnsapi.engine._zone.model.descriptions import refused, shown, why_not_shown
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
-from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome, unprogrammed
-from libdnsapi.engine._zone.model.record_sets import fits
-from libdnsapi.engine._zone.model.snapshot import earliest
-from libdnsapi.engine._zone.plan.evidence.context import NameContext
-from libdnsapi.engine._zone.plan.names.draft import NameDraft
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome
+from libdnsapi.engine._zone.model.record_sets import in_place_of
+from libdnsapi.engine._zone.plan.evidence.ownership import owns
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import Dialect, RecordSet
 
-_TOO_LARGE = (
-    "The provider's records at this name are too large to change in one batch. Remove some values at the provider."
-)
-_ALTERED = "Somebody else changes it, or the provider cannot store it unchanged."
-_IGNORED = (
-    "It may ignore this name or type (check its domain filter and its log), or list old data (turn its cache off). "
-    "Or somebody else undoes the change."
-)
+
+def invalid_adoption(item: Item) -> RecordOutcome:
+    """Return the result for an item whose adoption does not fit the schema."""
+    accepted = ConditionValue("False", Reason.INVALID_ADOPTION, item.invalid_adoption, item.generation)
+    return replace(outcome(item, outcomes.while_unaccepted(item)), accepted=accepted)
 
 
-def leaves(item: Item, context: NameContext) -> bool:
-    """Return True if the item's record set is to be deleted, alone or with its zone."""
-    return item.leaving or item.key in context.leaving
-
-
-def _wanted(item: Item, context: NameContext) -> str:
-    return "" if leaves(item, context) else item.digest
-
-
-def refuse_content(item: Item, draft: NameDraft, dialect: Dialect) -> None:
-    """Report why the provider cannot store this content, or why the adoption is invalid."""
-    if item.invalid_adoption:
-        fact = ConditionValue("False", Reason.INVALID_ADOPTION, item.invalid_adoption, item.generation)
-        draft.outcomes[item.key] = RecordOutcome(fact, outcomes.while_unaccepted(item), item.facts.mark)
-        return
+def unwritable(item: Item, dialect: Dialect) -> Refuse:
+    """Refuse content that the provider cannot store."""
     message = f"{dialect.words.subject} cannot store this record set: {item.problem}."
-    draft.say(item, unprogrammed(item, Reason.PROVIDER_INVALID_REQUEST, message), item.facts.mark)
+    return Refuse(Reason.PROVIDER_INVALID_REQUEST, message)
 
 
-def is_rejected(item: Item, draft: NameDraft, context: NameContext) -> bool:
-    """Return True if the provider refused this content and it must not be sent now. The item's status then says so."""
-    digest = _wanted(item, context)
-    rejection = context.rejections.get(item.key)
+def rejected(state: RecordState, now: datetime) -> Refuse | None:
+    """Refuse a change that the provider has refused, until it may be tried again."""
+    digest, rejection, said = state.wanted, state.attempt.rejection, state.item.facts.programmed
     if rejection is not None and rejection.digest == digest:
-        if rejection.retry_at is not None and rejection.retry_at <= context.now:
-            return False
-        _say_rejected(item, rejection, draft)
-        return True
-    if digest and item.facts.rejected == digest:
-        draft.outcomes[item.key] = outcome(
-            item, _refused_before(item, context.dialect), mark=item.facts.mark, rejected=digest
-        )
-        return True
-    return False
+        if rejection.retry_at is None:
+            return Refuse(rejection.reason, rejection.message, rejected=digest)
+        return Refuse(rejection.reason, rejection.message, rejection.retry_at) if now < rejection.retry_at else None
+    if not digest or state.item.facts.rejected != digest:
+        return None
+    if said is not None and said.reason in (Reason.PROVIDER_INVALID_REQUEST, Reason.PROVIDER_CONFLICT):
+        return Refuse(said.reason, said.message, rejected=digest)
+    message = f"{refused(state.dialect)} earlier, and it has not changed since. Edit it to try again."
+    return Refuse(Reason.PROVIDER_INVALID_REQUEST, message, rejected=digest)
 
 
-def _refused_before(item: Item, dialect: Dialect) -> ConditionValue:
-    """Return the earlier message about the refusal. If the status has another message now, return a general one."""
-    condition = item.facts.programmed
-    if condition is not None and condition.reason in (Reason.PROVIDER_INVALID_REQUEST, Reason.PROVIDER_CONFLICT):
-        return condition._replace(generation=item.generation)
-    message = f"{refused(dialect)} earlier, and it has not changed since. Edit it to try again."
-    return unprogrammed(item, Reason.PROVIDER_INVALID_REQUEST, message)
-
-
-def _say_rejected(item: Item, rejection: Rejection, draft: NameDraft) -> None:
-    fact = unprogrammed(item, rejection.reason, rejection.message)
-    kept = "" if rejection.retry_at else rejection.digest
-    draft.outcomes[item.key] = outcome(item, fact, mark=item.facts.mark, rejected=kept)
-    draft.retry_at = earliest(rejection.retry_at, draft.retry_at)
-
-
-def comes_again(item: Item, context: NameContext) -> bool:
-    """Return True if the provider accepted this same change before but does not show it."""
-    repeat = context.repeats.get(item.key)
-    accepted = (context.left.get(item.key), context.ignored.get(item.key), repeat.digest if repeat else None)
-    return _wanted(item, context) in accepted
-
-
-def is_repeated(item: Item, observed: RecordSet | None, draft: NameDraft, context: NameContext) -> bool:
-    """Return True if this change was accepted several times and must not be sent again yet.
-
-    The item's status then says so.
-    """
-    repeat = context.repeats.get(item.key)
-    if repeat is None or repeat.digest != _wanted(item, context) or repeat.retry_at <= context.now:
-        return False
-    found = "nothing" if observed is None else shown(observed, context.dialect)
+def repeated(state: RecordState, now: datetime) -> Refuse | None:
+    """Refuse a change that the provider has accepted several times without an effect, until it may be tried again."""
+    repeat, observed, dialect = state.attempt.repeat, state.observed, state.dialect
+    if repeat is None or repeat.digest != state.wanted or repeat.retry_at <= now:
+        return None
+    found = "nothing" if observed is None else shown(observed, dialect)
     what = "this record set" if repeat.digest else "the deletion"
-    why = _IGNORED if context.dialect.traits.best_effort else _ALTERED
-    if observed is None and context.dialect.words.unlisted:
-        why = f"{context.dialect.words.unlisted} {why}"
     message = (
-        f"{context.dialect.words.provider} accepted {what} but shows {found}. {why} It is sent again from time to time."
+        f"{dialect.words.provider} accepted {what} but shows {found}. {why_not_shown(observed, dialect)} It is sent "
+        "again from time to time."
     )
-    draft.say(item, unprogrammed(item, Reason.PROVIDER_CONFLICT, message), item.facts.mark)
-    draft.retry_at = earliest(repeat.retry_at, draft.retry_at)
-    return True
+    return Refuse(Reason.PROVIDER_CONFLICT, message, repeat.retry_at)
 
 
-def refuse_oversized(items: Sequence[Item], draft: NameDraft, dialect: Dialect) -> None:
-    """Limit the changes of a name to the size of one batch.
-
-    If each record type fits alone, the types are sent one after the other. If types exclude each other, the deletion
-    goes first. If the existing record set is too large for any batch, the change is refused.
-    """
-    group = draft.group(dialect)
-    if group is None or fits(dialect.load(group.record_sets), dialect):
-        return
-    going: tuple[RecordSet, ...] = ()
-    blocked, too_large = False, False
-    for part in group.steps:
-        alone = fits(dialect.load(part.record_sets), dialect)
-        if alone and not blocked and fits(dialect.load((*going, *part.record_sets)), dialect):
-            going = (*going, *part.record_sets)
-            continue
-        too_large = not alone or (blocked and too_large)
-        blocked = blocked or group.bound or not group.shifts.isdisjoint(part.types)
-        _leave_out(part, items, draft, "" if too_large else outcomes.SIZE_MESSAGE)
+def in_the_way(state: RecordState, leaving: Sequence[RecordState]) -> Refuse | None:
+    """Refuse an item if a record set that it cannot own occupies its name and type."""
+    for other in in_place_of(state.item, state.seen):
+        if other.foreign:
+            return Refuse(Reason.PROVIDER_CONFLICT, routed_message(other))
+        owners = (each for each in leaving if each.item.set_key == other.key.set_key)
+        if other.key.set_key != state.item.set_key and not any(map(owns, owners)):
+            message = (
+                f"{state.dialect.words.subject} has {shown(other, state.dialect)} at this name. Record sets of "
+                "one type cannot exist with and without a set identifier. Delete that one, or adopt it as it is."
+            )
+            return Refuse(Reason.PROVIDER_CONFLICT, message)
+    return None
 
 
-def _leave_out(part: ChangeGroup, items: Sequence[Item], draft: NameDraft, deferred: str) -> None:
-    """Remove a part from the changes of a name.
-
-    It waits with the message `deferred`, or is refused if that is empty.
-    """
-    keys = {affected.key for affected in part.affected}
-    if deferred:
-        draft.later.append(part)
-    reason = Reason.PROVIDER_CHANGE_DEFERRED if deferred else Reason.PROVIDER_INVALID_REQUEST
-    for item in items:
-        if item.key in keys:
-            draft.say(item, unprogrammed(item, reason, deferred or _TOO_LARGE), item.facts.mark)
-            draft.keep(item)
+def added_by_others(added: RecordSet, dialect: Dialect) -> Refuse:
+    """Refuse to edit a record set to which somebody else has added these records."""
+    message = (
+        f"{dialect.words.provider} has {shown(added, dialect)} in this record set, and no RecordSet owns that value. "
+        "Remove it there, or add it to this RecordSet, which then owns it. Until then, edits wait."
+    )
+    return Refuse(Reason.PROVIDER_CONFLICT, message)
 
 
 def routed_message(record_set: RecordSet) -> str:

@@ -4,22 +4,21 @@ Since the backup, a record may have been edited, deleted, retained, or replaced 
 """
 
 from libdnsapi.api import names as api_names
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.names import RESTORE_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.decisions import Refuse, Wait
 from libdnsapi.engine._zone.model.descriptions import shown
-from libdnsapi.engine._zone.model.items import ConditionValue, Item
-from libdnsapi.engine._zone.model.outcomes import short_hash, unprogrammed
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome, short_hash
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import DeletionGuard, Restore, UnitState
 from libdnsapi.engine._zone.model.work import ZoneWork
+from libdnsapi.engine._zone.plan.evidence.ownership import owns
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import Dialect, RecordSet
-
-WAITS = "Waits for `kubectl dns restore`."
-HELD_MESSAGE = (
-    "Deletion held: after a restore it needs a confirmation, as unusually many deletions do. The Zone's owner runs "
-    "`kubectl dns confirm` to delete the record or `kubectl dns keep` to keep it."
-)
 
 
 def may_overwrite(item: Item) -> bool:
@@ -27,29 +26,30 @@ def may_overwrite(item: Item) -> bool:
     return item.overwrites and not (item.facts.mark and item.restored and item.restored.overwrote)
 
 
-def conflict(item: Item, observed: RecordSet, dialect: Dialect) -> ConditionValue:
-    """Return Programmed=False for a restored item whose record set is not proven to be ours."""
+def conflict(item: Item, observed: RecordSet, dialect: Dialect) -> Refuse:
+    """Refuse a restored item whose record set is not proven to be ours."""
     remedy = "Make the RecordSet equal" if item.facts.mark else "Adopt it"
     message = (
         f"{dialect.words.subject} has {shown(observed, dialect)}. The restored ledger does not prove that this "
         f"RecordSet wrote it, so it is left alone. {remedy}, or remove the record there."
     )
-    return unprogrammed(item, Reason.PROVIDER_CONFLICT, message)
+    return Refuse(Reason.PROVIDER_CONFLICT, message)
 
 
-def unconfirmed(item: Item, observed: RecordSet | None, dialect: Dialect, *, is_ours: bool) -> ConditionValue:
-    """Return Programmed=False for an item from the backup. It is deferred if its confirmation may cause a write."""
-    if observed is not None and not is_ours and not may_overwrite(item):
-        return conflict(item, observed, dialect)
+def unconfirmed(state: RecordState) -> Wait | Refuse:
+    """Decide about an item that only the backup asks for. It waits if its confirmation may cause a write."""
+    observed, dialect = state.observed, state.dialect
+    if observed is not None and not owns(state) and not may_overwrite(state.item):
+        return conflict(state.item, observed, dialect)
     there = shown(observed, dialect) if observed else "no such record, so it may have been deleted since the backup"
-    return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, f"{dialect.words.subject} has {there}. {WAITS}")
+    return Wait(WaitCause.RESTORE, f"{dialect.words.subject} has {there}")
 
 
-def in_review(item: Item, group: ChangeGroup, dialect: Dialect) -> ConditionValue:
-    """Return Programmed=False with what the item's change would replace."""
+def in_review(item: Item, group: ChangeGroup, dialect: Dialect) -> RecordOutcome:
+    """Return a result that says what the item's change would replace."""
     before = next((each for each in group.before if each.key.set_key == item.set_key), None)
     there = shown(before, dialect) if before else "no such record"
-    return unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, f"{dialect.words.subject} has {there}. {WAITS}")
+    return outcomes.waiting(item, WaitCause.RESTORE, f"{dialect.words.subject} has {there}")
 
 
 def without_saved_consent(snapshot: ZoneSnapshot, state: UnitState) -> UnitState:

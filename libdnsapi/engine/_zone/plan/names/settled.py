@@ -1,38 +1,29 @@
-"""Finds the names that need no decision. Pure."""
+"""Finds the names that need no decision. This is fast, because most names need none. Pure."""
 
 from collections.abc import Sequence
 
 from libdnsapi.engine._zone.model import outcomes
-from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine._zone.model.record_sets import Seen, in_place_of
+from libdnsapi.engine._zone.model.record_sets import in_place_of
 from libdnsapi.engine._zone.model.ttls import adjusted
-from libdnsapi.engine._zone.plan.evidence.context import NameContext, is_as_desired
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
 
 
-def is_settled(items: Sequence[Item], seen: Seen, context: NameContext) -> bool:
-    """Return True if the name needs no decision: all items are programmed, and the provider shows the same.
-
-    This check is fast, because most names pass it.
-    """
-    if not seen or (len(items) > 1 and len({item.set_key for item in items}) < len(items)):
+def is_settled(states: Sequence[RecordState], context: ZoneContext) -> bool:
+    """Return True if all items of a name are programmed, and the provider shows the same."""
+    if len(states) > 1 and len({each.item.set_key for each in states}) < len(states):
         return False
-    return all(_is_settled(item, seen, context) for item in items)
+    return all(_is_settled(each, context) for each in states)
 
 
-def _is_settled(item: Item, seen: Seen, context: NameContext) -> bool:
-    desired = item.desired
-    if desired is None or item.leaving or not item.allowed or not outcomes.says_programmed(item):
+def _is_settled(state: RecordState, context: ZoneContext) -> bool:
+    item, observed, mark = state.item, state.observed, state.item.facts.mark
+    if observed is None or mark is None or state.leaves or state.evidence.open or item.name in context.doubtful:
         return False
-    if item.key in context.in_flight or item.key in context.leaving or item.name in context.doubtful:
+    if not (item.allowed and outcomes.says_programmed(item) and state.has_mark and state.is_as_desired):
         return False
-    mark = item.facts.mark
-    if mark is None or mark.zone_id != context.zone_id or mark.record_name != item.name:
+    if state.is_shared and mark.digest != item.digest:
         return False
-    if context.is_shared and mark.digest != item.digest:
-        return False
-    record_sets = seen if len(seen) == 1 else in_place_of(item, seen)
-    is_there = mark.set_key == item.set_key and len(record_sets) == 1 and record_sets[0].key == desired.key
-    if not is_there or not is_as_desired(item, record_sets[0], context):
-        return False
-    has_ttl = mark.ttl == adjusted(item, record_sets[0], context.dialect)
-    return has_ttl and context.dialect.record_set_data(record_sets[0]) in (None, item.facts.data)
+    is_alone = len(state.seen) == 1 or len(in_place_of(item, state.seen)) == 1
+    has_ttl = mark.ttl == adjusted(item, observed, state.dialect)
+    return is_alone and has_ttl and state.dialect.record_set_data(observed) in (None, item.facts.data)

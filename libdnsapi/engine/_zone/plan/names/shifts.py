@@ -5,74 +5,64 @@ Half of a shift gives a group that nobody asked for, such as only zero weights, 
 
 from collections.abc import Sequence
 
-from libdnsapi.api.reasons import Reason
-from libdnsapi.dns._members import waits_for_member
-from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine._zone.model.outcomes import unprogrammed
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.engine._zone.model.decisions import Wait
 from libdnsapi.engine._zone.model.record_sets import standby_advice
-from libdnsapi.engine._zone.plan.evidence.context import NameContext, is_as_desired
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
-from libdnsapi.engine._zone.plan.names.refusals import leaves
 
 
-def wait_for_members(items: Sequence[Item], draft: NameDraft, context: NameContext) -> None:
+def wait_for_members(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
     """Cancel the shift of each group that has a member which cannot be written."""
-    groups: dict[tuple[str, str], list[Item]] = {}
-    for item in items:
-        if item.set_identifier and item.key.namespace not in context.terminating and not context.zone_deleting:
-            groups.setdefault((item.type, item.key.namespace), []).append(item)
+    groups: dict[tuple[str, str], list[RecordState]] = {}
+    for state in states:
+        if state.item.set_identifier and state.key.namespace not in context.terminating and not context.zone_deleting:
+            groups.setdefault((state.item.type, state.key.namespace), []).append(state)
     for members in groups.values():
-        blocked = [item for item in members if _is_blocked(item, draft, context)]
-        if not blocked or not _is_shift(members, blocked, draft, context):
+        blocked = [each for each in members if _is_blocked(each, draft, context)]
+        if not blocked or not _is_shift(members, blocked, draft):
             continue
-        cause = min(blocked, key=lambda item: (item.key not in context.rejections, item.key))
-        for item in [item for item in members if _moves_traffic(item, draft, context)]:
-            draft.keep(item)
-            waits = unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, waits_for_member(cause.key))
-            draft.say(item, waits, item.facts.mark)
+        cause = min(blocked, key=lambda each: (each.attempt.rejection is None, each.key))
+        for member in [each for each in members if _moves_traffic(each, draft)]:
+            draft.cancel(member.item, Wait(WaitCause.MEMBER, str(cause.key)))
 
 
-def _is_blocked(item: Item, draft: NameDraft, context: NameContext) -> bool:
+def _is_blocked(member: RecordState, draft: NameDraft, context: ZoneContext) -> bool:
     """Return True if the provider will not have this member's content after the batch."""
-    if leaves(item, context) or not (item.allowed and context.serving) or item.key in draft.creates:
-        return False
-    observed = draft.observed(item)
-    return observed is None or not is_as_desired(item, observed, context)
+    is_wanted = member.item.allowed and context.serving and not member.leaves
+    return is_wanted and member.key not in draft.creates and not member.is_as_desired
 
 
-def _is_shift(members: Sequence[Item], blocked: Sequence[Item], draft: NameDraft, context: NameContext) -> bool:
+def _is_shift(members: Sequence[RecordState], blocked: Sequence[RecordState], draft: NameDraft) -> bool:
     """Return True if a published member is to go or to get other routing, or if only standbys would answer.
 
     Otherwise the waiting changes are new members and new values, which do not depend on each other.
     """
-    planned = (item for item in members if leaves(item, context) or item.key in draft.creates)
-    waiting = (*planned, *(item for item in blocked if item.facts.mark is not None))
-    if any(_gives_up_its_share(item, draft, context) for item in waiting):
-        return True
-    return _leaves_standbys(members[0].type, draft, context)
+    planned = (each for each in members if each.leaves or each.key in draft.creates)
+    published = (each for each in blocked if each.item.facts.mark is not None)
+    return any(map(_gives_up_its_share, (*planned, *published))) or _leaves_standbys(members[0], draft)
 
 
-def _leaves_standbys(type_: str, draft: NameDraft, context: NameContext) -> bool:
-    return bool(standby_advice(type_, (*draft.remaining, *draft.creates.values()), context.dialect))
+def _leaves_standbys(member: RecordState, draft: NameDraft) -> bool:
+    return bool(standby_advice(member.item.type, (*draft.remaining, *draft.creates.values()), member.dialect))
 
 
-def _gives_up_its_share(item: Item, draft: NameDraft, context: NameContext) -> bool:
-    observed = draft.observed(item)
-    if observed is None:
-        return False
-    return leaves(item, context) or item.desired is None or item.desired.routing != observed.routing
+def _gives_up_its_share(member: RecordState) -> bool:
+    desired, observed = member.item.desired, member.observed
+    return observed is not None and (member.leaves or desired is None or desired.routing != observed.routing)
 
 
-def _moves_traffic(item: Item, draft: NameDraft, context: NameContext) -> bool:
-    """Return True if the item's planned change is part of a shift.
+def _moves_traffic(member: RecordState, draft: NameDraft) -> bool:
+    """Return True if the member's planned change is part of a shift.
 
     New values never wait, because the old ones may be dead. Neither does a member that somebody else has deleted.
     Members are taken over one by one, because some may belong to another owner for good.
     """
-    if item.key not in draft.affected:
+    if member.key not in draft.affected:
         return False
-    if draft.observed(item) is None:
-        return item.facts.mark is None
-    if draft.affected[item.key].overwrites and not _leaves_standbys(item.type, draft, context):
+    if member.observed is None:
+        return member.item.facts.mark is None
+    if draft.affected[member.key].overwrites and not _leaves_standbys(member, draft):
         return False
-    return _gives_up_its_share(item, draft, context)
+    return _gives_up_its_share(member)

@@ -7,19 +7,19 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import Notice, Plan, SubmitChanges, Waiting
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.observation import Observation
-from libdnsapi.engine._zone.model.outcomes import outcome, unprogrammed
+from libdnsapi.engine._zone.model.outcomes import outcome
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import STORED_ITEM, PendingChange, Stage
 from libdnsapi.engine._zone.model.work import ZoneWork, managed_count, paused
 from libdnsapi.engine._zone.plan.evidence.fingerprints import with_fingerprints
 from libdnsapi.engine._zone.plan.names import restores
-from libdnsapi.engine._zone.plan.names.adoptions import overwrite_notices
+from libdnsapi.engine._zone.plan.names.events import overwrite_notices
 from libdnsapi.engine._zone.plan.names.records import RecordPlan
 from libdnsapi.engine._zone.plan.sending.batches import first, in_order, pack
 from libdnsapi.engine._zone.plan.sending.halving import next_changes
@@ -36,33 +36,31 @@ def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, wor
     """Set the status of waiting changes, and choose the next batch."""
     drifted = _drifted(plan.groups, snapshot)
     work.notices.extend(
-        Notice("RecordSet", item.key, DRIFTED, outcomes.DRIFT_MESSAGE, "Restore", "Warning") for item in drifted
+        Notice("RecordSet", item.key, DRIFTED, WAITS[WaitCause.REPAIR].message, "Restore", "Warning")
+        for item in drifted
     )
     if is_in_review(snapshot.unit):
         _show_changes(plan.groups, snapshot, work)
         return
     if paused(snapshot):
-        report_waiting(plan.groups, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.PAUSED_MESSAGE)
+        report_waiting(plan.groups, snapshot, work, WaitCause.RESUME)
         return
     groups = guarded(snapshot, plan, work, exempt=exempt)
     if observation.writing is not None:
         for item in items_of(groups, snapshot):
-            work.items[item.key] = outcome(item, outcomes.failed(item, observation.writing.error), mark=item.facts.mark)
+            work.items[item.key] = outcome(item, outcomes.failed(item, observation.writing.error))
         return
     for item in items_of(groups, snapshot):
         work.items[item.key] = outcomes.under_way(item)
     for item in drifted:
-        condition = unprogrammed(item, Reason.PROVIDER_CHANGE_PENDING, outcomes.DRIFT_MESSAGE)
-        work.items[item.key] = outcome(item, condition, mark=item.facts.mark)
+        work.items[item.key] = outcomes.waiting(item, WaitCause.REPAIR)
     _choose_batch(groups, snapshot, observation, work)
 
 
 def _show_changes(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: ZoneWork) -> None:
     for group in groups:
         for item in items_of([group], snapshot):
-            work.items[item.key] = outcome(
-                item, restores.in_review(item, group, snapshot.dialect), mark=item.facts.mark
-            )
+            work.items[item.key] = restores.in_review(item, group, snapshot.dialect)
 
 
 def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> None:
@@ -72,7 +70,7 @@ def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation
     together = next_changes(queue, observation.rejections or {}, suspects_first=observation.suspects_first)
     batch = pack(together, _room(snapshot, work), snapshot.dialect)
     if queue and not batch:
-        report_waiting(queue, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, outcomes.DEFERRED_MESSAGE)
+        report_waiting(queue, snapshot, work, WaitCause.QUEUE)
     due_at = collected_until(queue, observation.sent_at, snapshot.arrived_at)
     if due_at is not None and due_at > snapshot.now:
         work.wake_at = earliest(due_at, work.wake_at)

@@ -4,18 +4,17 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from libdnsapi.api import names as api_names
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.notices import HeldDeletions
-from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import Notice
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import is_marker, marker_key
-from libdnsapi.engine._zone.model.outcomes import outcome, short_hash, unprogrammed
+from libdnsapi.engine._zone.model.outcomes import short_hash
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import NOTHING, DeletionGuard
 from libdnsapi.engine._zone.model.work import ZoneWork, managed_count
-from libdnsapi.engine._zone.plan.names import restores
 from libdnsapi.engine._zone.plan.names.records import RecordPlan
 from libdnsapi.engine._zone.plan.sending import deletions
 
@@ -35,8 +34,8 @@ def guarded(snapshot: ZoneSnapshot, plan: RecordPlan, work: ZoneWork, *, exempt:
         since = guard.held_since.replace(microsecond=0)
         deleted = {"already_deleted": guard.deleted} if guard.deleted else {}
         work.held = HeldDeletions(count=len(guard.held), since=since, token=verdict.token, **deleted)
-        message = outcomes.HELD_MESSAGE if case.restored.isdisjoint(guard.held) else restores.HELD_MESSAGE
-        report_waiting(verdict.held, snapshot, work, Reason.PROVIDER_CHANGE_DEFERRED, message)
+        cause = WaitCause.CONFIRMATION if case.restored.isdisjoint(guard.held) else WaitCause.RESTORED_DELETION
+        report_waiting(verdict.held, snapshot, work, cause)
         _tell_of_held(snapshot, guard, outcomes.held_message(work.held), work)
     held_groups = {group.name: group for group in verdict.held if group not in later}
     rests = (_without(group, held_groups[group.name]) if group.name in held_groups else group for group in plan.groups)
@@ -115,12 +114,12 @@ def _without(group: ChangeGroup, removal: ChangeGroup) -> ChangeGroup:
     return replace(group, before=tuple(before), after=tuple(after), affected=affected, beside=beside)
 
 
-def report_waiting(
-    groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: ZoneWork, reason: Reason, message: str
-) -> None:
+def report_waiting(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: ZoneWork, cause: WaitCause) -> None:
+    """Give the items of these changes the status for a cause."""
     for item in items_of(groups, snapshot):
-        work.items[item.key] = outcome(item, unprogrammed(item, reason, message), mark=item.facts.mark)
+        work.items[item.key] = outcomes.waiting(item, cause)
 
 
 def items_of(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot) -> Iterable[Item]:
+    """Return the items that these changes affect."""
     return (snapshot.items[each.key] for group in groups for each in group.affected if not is_marker(each.key))

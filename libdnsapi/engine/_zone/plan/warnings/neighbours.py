@@ -42,7 +42,7 @@ def note_neighbours(
         warnings += target_warnings(item, None if deleted is None else deleted.get(item.name, {}).get(item.key, ()))
         warnings += ttl_warnings(item, (result or item.facts).mark, snapshot.dialect)
         if result is None and (rival or warnings != item.facts.warnings) and says_programmed(item):
-            result = outcome(item, item.facts.programmed, mark=item.facts.mark)
+            result = outcome(item, item.facts.programmed)
         if result is None:
             continue
         if rival and result.programmed is not None and result.programmed.reason == Reason.PROGRAMMED:

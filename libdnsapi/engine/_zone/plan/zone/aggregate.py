@@ -5,18 +5,21 @@ It is True if the zone and all records are programmed; False wins over Unknown.
 
 from collections.abc import Iterator, Mapping
 
+from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import ZONE_UNIT_REASONS, Reason, is_known
 from libdnsapi.engine._zone.model.actions import ZoneOutcome
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
-from libdnsapi.engine._zone.model.outcomes import PENDING_MESSAGE, RecordOutcome
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 
 _TRUE = ConditionStatus.TRUE.value
 _ZONE = ObjectKey("", "")
 """The key for the zone itself. It sorts before all record sets."""
 _OPEN = ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, "not known yet.", 0)
-_PENDING = ConditionValue(ConditionStatus.FALSE, Reason.PROVIDER_CHANGE_PENDING, PENDING_MESSAGE, 0)
+_PENDING = ConditionValue(
+    ConditionStatus.FALSE, Reason.PROVIDER_CHANGE_PENDING, WAITS[WaitCause.PROPAGATION].message, 0
+)
 ALL_MESSAGE = "The zone and all its record sets are live as desired."
 
 

@@ -1,12 +1,14 @@
 """The status of record sets whose zone cannot be managed: without a usable class, identity or zone."""
 
+from dataclasses import replace
+
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.observation import RetryAfter
-from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome, unprogrammed
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome, unprogrammed, without_mark
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance
 from libdnsapi.engine.failures import consequence
@@ -20,10 +22,10 @@ def without_service(snapshot: ZoneSnapshot, acceptance: Acceptance) -> dict[Obje
     results, external = {}, external_keys(snapshot)
     for key, item in snapshot.items.items():
         if item.leaving and key not in external:
-            results[key] = _completed(item)
+            results[key] = outcomes.completed(item)
         elif programmed is not None:
             fact = unprogrammed(item, programmed.reason, programmed.message)
-            results[key] = outcome(item, fact, mark=item.facts.mark, rejected=item.facts.rejected)
+            results[key] = outcome(item, fact, rejected=item.facts.rejected)
         else:
             results[key] = not_accepted(item, accepted)
     return results
@@ -40,7 +42,8 @@ def not_accepted(item: Item, zone: Verdict) -> RecordOutcome:
     programmed = uncompared(outcomes.while_unaccepted(item))
     if item.leaving and not item.facts.deletion_completed:
         programmed = _waiting(item, Reason.PROVIDER_CHANGE_DEFERRED, zone)
-    return RecordOutcome(fact, programmed, item.facts.mark, item.facts.rejected, item.facts.deletion_completed)
+    result = outcome(item, programmed, rejected=item.facts.rejected)
+    return replace(result, accepted=fact, deletion_completed=item.facts.deletion_completed)
 
 
 def uncompared(said: ConditionValue | None) -> ConditionValue | None:
@@ -58,7 +61,7 @@ def _waiting(item: Item, reason: str, zone: Verdict) -> ConditionValue:
 def disowned(snapshot: ZoneSnapshot) -> dict[ObjectKey, RecordOutcome]:
     """Return the results when another zone replaces the unit's own: nothing in it is ours, or ours to delete."""
     return {
-        key: _completed(item) if item.leaving else outcome(item, outcomes.reconciling(item))
+        key: outcomes.completed(item) if item.leaving else without_mark(outcome(item, outcomes.reconciling(item)))
         for key, item in snapshot.items.items()
     }
 
@@ -72,12 +75,12 @@ def without_zone(snapshot: ZoneSnapshot, refusal: Verdict, *, nothing_there: boo
     results, external = {}, external_keys(snapshot)
     for key, item in snapshot.items.items():
         if item.leaving and (nothing_there or item.facts.deletion_completed or key not in external):
-            results[key] = _completed(item)
+            results[key] = outcomes.completed(item)
         elif refusal.type == ConditionType.ACCEPTED:
             results[key] = not_accepted(item, refusal)
         else:
             fact = _waiting(item, refusal.reason, refusal)
-            results[key] = outcome(item, fact, mark=item.facts.mark, rejected=item.facts.rejected)
+            results[key] = outcome(item, fact, rejected=item.facts.rejected)
     return results
 
 
@@ -86,8 +89,8 @@ def deferred(snapshot: ZoneSnapshot, message: str) -> dict[ObjectKey, RecordOutc
     results, external = {}, external_keys(snapshot)
     for key, item in snapshot.items.items():
         fact = unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message)
-        waiting = outcome(item, fact, mark=item.facts.mark, rejected=item.facts.rejected)
-        results[key] = _completed(item) if item.leaving and key not in external else waiting
+        waiting = outcome(item, fact, rejected=item.facts.rejected)
+        results[key] = outcomes.completed(item) if item.leaving and key not in external else waiting
     return results
 
 
@@ -97,17 +100,17 @@ def unread(snapshot: ZoneSnapshot, hold: RetryAfter | None) -> dict[ObjectKey, R
     for key, item in snapshot.items.items():
         condition = item.facts.programmed
         if item.leaving and key not in external:
-            results[key] = _completed(item)
+            results[key] = outcomes.completed(item)
         elif (
             condition is not None
             and condition.generation == item.generation
             and not outcomes.may_follow_child(item, snapshot)
             and not (item.leaving and hold and condition.status == ConditionStatus.TRUE)
         ):
-            results[key] = outcome(item, None, mark=item.facts.mark, rejected=item.facts.rejected)
+            results[key] = outcome(item, None, rejected=item.facts.rejected)
         else:
             fact = outcomes.failed(item, hold.error) if hold else outcomes.reconciling(item)
-            results[key] = outcome(item, fact, mark=item.facts.mark, rejected=item.facts.rejected)
+            results[key] = outcome(item, fact, rejected=item.facts.rejected)
     return results
 
 
@@ -125,10 +128,6 @@ def external_keys(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:
         for key, item in snapshot.items.items()
         if (item.facts.mark is not None or item.hash in intended) and item.mark_in(zone_id) not in taken
     )
-
-
-def _completed(item: Item) -> RecordOutcome:
-    return outcome(item, outcomes.pending(item), completed=True)
 
 
 def keeps_programmed(said: ConditionValue | None, hold: RetryAfter, generation: int) -> bool:

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import ZoneOutcome
 from libdnsapi.engine._zone.model.items import ConditionValue, Item, ItemFacts
 from libdnsapi.engine._zone.plan.zone.aggregate import aggregate
+from libdnsapi.engine.zoneunit.plan import outcomes
 from tests.libdnsapi.engine.zoneunit.plan.builders import item
 
 YES, NO = ConditionValue("True", "Accepted", "", 1), ConditionValue("False", "DeniedByPolicy", "no", 1)

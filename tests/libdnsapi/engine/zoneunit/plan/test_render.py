@@ -5,8 +5,8 @@ import pytest
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome, pending
 from libdnsapi.engine._zone.plan.render import item_statuses, slice_status
+from libdnsapi.engine.zoneunit.plan.outcomes import RecordOutcome, outcome, pending
 from tests.libdnsapi.engine.zoneunit.plan.builders import NOW, item
 
 KEY = ObjectKey("app", "www")

@@ -1,0 +1,112 @@
+"""Everything that the change of a record set can wait for. It imports no models, so that commands start quickly."""
+
+from collections.abc import Mapping
+from enum import StrEnum
+from typing import NamedTuple
+
+from libdnsapi.api.reasons import Reason
+
+
+class WaitCause(StrEnum):
+    """What a change waits for."""
+
+    PROPAGATION = "Propagation"
+    DELETION = "Deletion"
+    REPAIR = "Repair"
+    LAGGING_READS = "LaggingReads"
+    LOST_ANSWER = "LostAnswer"
+    READ = "Read"
+    SECOND_READ = "SecondRead"
+    EARLIER_CHANGE = "EarlierChange"
+    QUEUE = "Queue"
+    NEXT_BATCH = "NextBatch"
+    SUCCESSOR = "Successor"
+    MEMBER = "Member"
+    DELEGATION = "Delegation"
+    DUPLICATE = "Duplicate"
+    POLICY = "Policy"
+    ACCEPTANCE = "Acceptance"
+    RESUME = "Resume"
+    CONFIRMATION = "Confirmation"
+    RESTORE = "Restore"
+    RESTORED_DELETION = "RestoredDeletion"
+
+
+class WaitText(NamedTuple):
+    """The Programmed condition for a cause. `message` is a template for `str.format`."""
+
+    reason: Reason
+    message: str
+
+
+_PENDING, _DEFERRED = Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED
+
+WAITS: Mapping[WaitCause, WaitText] = {
+    WaitCause.PROPAGATION: WaitText(
+        _PENDING, "The change is on its way to the provider's name servers; this takes up to a minute."
+    ),
+    WaitCause.DELETION: WaitText(_PENDING, "The record set is being deleted at the provider."),
+    WaitCause.REPAIR: WaitText(
+        _PENDING,
+        "The provider no longer has this record set as declared. Most likely somebody changed it there, or the "
+        "provider lost it. It is restored with the next change that can be sent.",
+    ),
+    WaitCause.LAGGING_READS: WaitText(
+        _PENDING,
+        "The provider accepted the change but does not show it yet. Its reads lag, or somebody undid the change. It is "
+        "read again for up to ten minutes.",
+    ),
+    WaitCause.LOST_ANSWER: WaitText(
+        Reason.PROVIDER_UNAVAILABLE,
+        "The provider did not confirm the change. The controller reads the record again before it sends anything more.",
+    ),
+    WaitCause.READ: WaitText(_DEFERRED, "Waiting for the record sets to be read from the provider."),
+    WaitCause.SECOND_READ: WaitText(
+        _DEFERRED, "The deletion waits until the provider's controller has read the zone and all its RecordSets again."
+    ),
+    WaitCause.EARLIER_CHANGE: WaitText(
+        _DEFERRED, "An earlier change of this name is still being propagated; this change is sent after it."
+    ),
+    WaitCause.QUEUE: WaitText(_DEFERRED, "Queued: this zone already has the maximum number of pending changes."),
+    WaitCause.NEXT_BATCH: WaitText(
+        _DEFERRED,
+        "Queued behind a change of another record type at this name: together they are too large for one batch.",
+    ),
+    WaitCause.SUCCESSOR: WaitText(
+        _DEFERRED,
+        "The record stays until RecordSet {} can replace it; see that RecordSet's status. To delete the record now, "
+        "delete that RecordSet too.",
+    ),
+    WaitCause.MEMBER: WaitText(
+        _DEFERRED,
+        "This change moves traffic in its group, so it waits until RecordSet {} can be published too. Correct or "
+        "delete that RecordSet; see its status.",
+    ),
+    WaitCause.DELEGATION: WaitText(
+        _DEFERRED,
+        "Waiting for an NS record at this name: a DS record is published only with its delegation. Create the NS "
+        "RecordSet, or check its status.",
+    ),
+    WaitCause.DUPLICATE: WaitText(
+        _DEFERRED,
+        "Another RecordSet of this Zone is recorded with this name and type: nothing is sent until one of the two is "
+        "deleted.",
+    ),
+    WaitCause.POLICY: WaitText(
+        _DEFERRED, "Policy does not allow this record set now: it is neither created nor changed."
+    ),
+    WaitCause.ACCEPTANCE: WaitText(_DEFERRED, "The edit is not sent until it is accepted."),
+    WaitCause.RESUME: WaitText(_DEFERRED, "The zone is paused: this change is not sent until the Zone is resumed."),
+    # With a count in the message, each further held deletion would cause a write of all the others.
+    WaitCause.CONFIRMATION: WaitText(
+        _DEFERRED,
+        "Deletion held: this Zone has unusually many deletions. The record stays in DNS until the Zone's owner runs "
+        "`kubectl dns confirm` to delete it or `kubectl dns keep` to keep it.",
+    ),
+    WaitCause.RESTORE: WaitText(_DEFERRED, "{}. Waits for `kubectl dns restore`."),
+    WaitCause.RESTORED_DELETION: WaitText(
+        _DEFERRED,
+        "Deletion held: after a restore it needs a confirmation, as unusually many deletions do. The Zone's owner runs "
+        "`kubectl dns confirm` to delete the record or `kubectl dns keep` to keep it.",
+    ),
+}

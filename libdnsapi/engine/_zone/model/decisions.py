@@ -1,0 +1,70 @@
+"""What can be decided about one record set. Pure."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.engine.adapter import RecordSet
+
+
+@dataclass(frozen=True, slots=True)
+class Keep:
+    """The record set is right as it is. The item owns it, and is Programmed."""
+
+    observed: RecordSet
+
+
+@dataclass(frozen=True, slots=True)
+class Put:
+    """Write this record set, in place of exactly what was read."""
+
+    desired: RecordSet
+    overwrites: str = ""
+    """If it replaces somebody else's record set: a description of that one."""
+    again: bool = False
+    """True if the provider accepted the same change before, but does not show it."""
+
+
+@dataclass(frozen=True, slots=True)
+class Delete:
+    """Delete our records within the observed record set. Those of others stay."""
+
+    observed: RecordSet
+    ours: RecordSet
+    again: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class HandOver:
+    """Another item replaces the record set in the same batch."""
+
+    observed: RecordSet
+
+
+@dataclass(frozen=True, slots=True)
+class Complete:
+    """The item leaves, and has nothing left at the provider."""
+
+
+@dataclass(frozen=True, slots=True)
+class Wait:
+    """Nothing is sent until the cause is gone. `about` fills the gap in the cause's message."""
+
+    cause: WaitCause
+    about: str = ""
+    drops_mark: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Refuse:
+    """The record set cannot be written as it is. `until` is the time of the next try, if there is one."""
+
+    reason: str
+    message: str
+    until: datetime | None = None
+    rejected: str = ""
+    """The digest of content that the provider will never accept."""
+    drops_mark: bool = False
+
+
+Decision = Keep | Put | Delete | HandOver | Complete | Wait | Refuse

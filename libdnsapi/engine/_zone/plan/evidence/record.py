@@ -1,0 +1,101 @@
+"""The state of one record set: all that a decision may know about it. Pure."""
+
+from dataclasses import dataclass, replace
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model import outcomes
+from libdnsapi.engine._zone.model.attempts import Attempt
+from libdnsapi.engine._zone.model.items import Item, Mark
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome
+from libdnsapi.engine._zone.model.record_sets import Seen
+from libdnsapi.engine._zone.model.ttls import adjusted
+from libdnsapi.engine._zone.plan.evidence.phases import Phase
+from libdnsapi.engine._zone.plan.evidence.writes import Evidence
+from libdnsapi.engine.adapter import Dialect, Guard, RecordSet
+
+
+@dataclass(slots=True, eq=False)
+class RecordState:
+    """Four facts, and what follows directly from them. It is built for one plan, and never changed."""
+
+    item: Item
+    """What is wanted, and in `item.facts` what was proven: the mark and the ids of records."""
+    evidence: Evidence
+    """What was sent."""
+    seen: Seen
+    """What the last read showed at the item's name."""
+    observed: RecordSet | None
+    """The record set among these that can be the item's."""
+    attempt: Attempt
+    leaves: bool
+    """True if the record set is to be deleted, alone or with its zone."""
+    dialect: Dialect
+    zone_id: str
+    is_shared: bool
+
+    @property
+    def key(self) -> ObjectKey:
+        """The item's key."""
+        return self.item.key
+
+    @property
+    def wanted(self) -> str:
+        """The digest of the wanted content, or "" for none."""
+        return "" if self.leaves else self.item.digest
+
+    @property
+    def has_mark(self) -> bool:
+        """True if the status has a mark for this zone, name and type."""
+        return self.item.facts.mark == self.item.mark_in(self.zone_id)
+
+    @property
+    def is_as_desired(self) -> bool:
+        """True if the provider shows what the item asks for, or what it made of that request."""
+        item, observed, last = self.item, self.observed, self.evidence.last
+        if observed is None:
+            return False
+        if item.desired is not None and self.dialect.matches(item.desired, observed):
+            return True
+        ttl, mark = adjusted(item, observed, self.dialect), item.facts.mark
+        is_result = last is not None and last.shows_values and last.content == item.digest
+        return ttl is not None and (is_result or (mark is not None and mark.ttl == ttl))
+
+    @property
+    def was_accepted_before(self) -> bool:
+        """True if the provider has already accepted the wanted change."""
+        applied, last, repeat = self.evidence.applied, self.evidence.last, self.attempt.repeat
+        ignored = last.content if last and last.phase is Phase.IGNORED else None
+        return self.wanted in (applied and applied.content, ignored, repeat and repeat.digest)
+
+    @property
+    def survived_refusal(self) -> bool:
+        """True if a refused batch may have been applied in part, and the wanted record set is there."""
+        return self.dialect.traits.bulk and self.is_as_desired
+
+    @property
+    def reads_lag(self) -> bool:
+        """True if the last write is missing in reads, and the provider does not simply ignore writes."""
+        return self.evidence.unseen is not None and not self.dialect.traits.best_effort
+
+    @property
+    def absence_is_doubtful(self) -> bool:
+        """True if a record set is missing which we may not have deleted, and one read does not prove that.
+
+        A provider without a guard may answer with an empty list instead of an error.
+        """
+        if any(each.key.set_key == self.item.set_key for each in self.seen):
+            return False
+        may_exist = self.item.facts.mark is not None or bool(self.evidence.contents)
+        return may_exist and not self.evidence.is_deleted and self.dialect.traits.guard is Guard.NONE
+
+    def mark_for(self, content: RecordSet | None) -> Mark:
+        """Return the ownership mark that the item gets for this content."""
+        mark = self.item.mark_in(self.zone_id)
+        needs_content = self.is_shared or self.item.restored is not None
+        return replace(mark, digest=self.dialect.digest(content)) if content and needs_content else mark
+
+    def programmed(self, observed: RecordSet) -> RecordOutcome:
+        """Return the item's result if this record set is its own and needs no change."""
+        mark = replace(self.mark_for(observed), ttl=adjusted(self.item, observed, self.dialect))
+        result = outcome(self.item, outcomes.programmed(self.item))
+        return replace(result, mark=mark, data=self.dialect.record_set_data(observed))

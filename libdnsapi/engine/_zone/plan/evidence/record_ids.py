@@ -1,0 +1,39 @@
+"""Tells our records from others within one record set, at a provider where each record has an id. Pure."""
+
+from collections.abc import Iterator
+
+from pydantic import JsonValue
+
+from libdnsapi.engine._zone.plan.evidence import fingerprints
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
+from libdnsapi.engine.adapter import RecordSet
+
+
+def in_status(state: RecordState, observed: RecordSet) -> tuple[int, ...]:
+    """Return the positions of the records whose ids are in the item's status."""
+    ids = set(_leaves(state.item.facts.data)) if fingerprints.has_ids(observed) else ()
+    return tuple(place for place, handle in enumerate(observed.handles) if handle in ids)
+
+
+def in_writes(state: RecordState, observed: RecordSet) -> tuple[int, ...]:
+    """Return the positions of the records that a stored change of the item writes, or deletes without an answer."""
+    written, deleted = state.evidence.written, state.evidence.unapplied_deletions
+    if not (written or deleted) or not fingerprints.has_ids(observed):
+        return ()
+    # An accepted record is ours even if the provider altered its TTL. Among mixed TTLs, that of one record is unknown.
+    value_only = state.evidence.applied is not None or observed.ttl is None
+    return tuple(
+        place
+        for place, (handle, value) in enumerate(zip(observed.handles, observed.values, strict=True))
+        if fingerprints.deleted(handle) in deleted
+        or (written and fingerprints.written(observed, value, state.dialect, value_only=value_only) in written)
+    )
+
+
+def _leaves(data: JsonValue) -> Iterator[str]:
+    """Yield all plain values of JSON data. Each provider has its own form for the ids."""
+    if isinstance(data, dict | list):
+        for child in data.values() if isinstance(data, dict) else data:
+            yield from _leaves(child)
+    elif data is not None:
+        yield str(data)

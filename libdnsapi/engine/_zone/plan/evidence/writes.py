@@ -1,0 +1,98 @@
+"""What all stored writes of an item prove together. Planners read this, never the single changes. Pure."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+from functools import reduce
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.record_sets import same_set
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.plan.evidence import fingerprints
+from libdnsapi.engine._zone.plan.evidence.phases import CERTAIN, OPEN, Progress, Write
+
+
+@dataclass(frozen=True, slots=True)
+class Evidence:
+    """The writes of one item, folded in order of time."""
+
+    last: Write | None = None
+    open: Write | None = None
+    """The last write in an open phase."""
+    applied: Write | None = None
+    """The last write that counts as applied. None if a later one may have created or deleted the record set since."""
+    contents: frozenset[str] = frozenset()
+    """The digests of all writes since the last deletion, whether they were applied or not."""
+    written: frozenset[bytes] = frozenset()
+    """The fingerprints of these writes."""
+    has_deletion: bool = False
+    unapplied_deletions: frozenset[bytes] = frozenset()
+    """The fingerprints of the deletions that may not have been applied."""
+    accepted: frozenset[bytes] | None = None
+    """The fingerprints of the last write that counted as applied, whatever followed it."""
+
+    @property
+    def applied_content(self) -> str:
+        """The digest of what we certainly wrote last, or ""."""
+        return self.applied.content if self.applied else ""
+
+    @property
+    def is_deleted(self) -> bool:
+        """True if we certainly deleted the record set."""
+        return self.applied is not None and self.applied.deletes
+
+    @property
+    def unseen(self) -> Write | None:
+        """The last write, if it is over and may still appear in reads."""
+        return self.last if self.last and self.last.may_appear else None
+
+    @property
+    def is_finished(self) -> bool:
+        """True if there are writes, and none is open."""
+        return (self.has_deletion or bool(self.contents)) and self.open is None
+
+    def after(self, write: Write) -> "Evidence":
+        """Return the evidence with one more write."""
+        is_certain = write.phase in CERTAIN
+        contents, written, unapplied = self.contents, self.written, self.unapplied_deletions
+        if not write.deletes:
+            contents, written = contents | {write.content}, written | write.prints
+        else:
+            unapplied = frozenset() if is_certain else unapplied | write.prints
+            # A deletion that followed a lagging read names what an accepted write replaced, so it ends no proof.
+            if is_certain or not fingerprints.replace_the_same(write.prints, self.accepted or frozenset()):
+                contents, written = frozenset(), frozenset()
+        earlier = self.applied if self.applied and self.applied.deletes == write.deletes else None
+        return Evidence(
+            last=write,
+            open=write if write.phase in OPEN else self.open,
+            applied=write if is_certain else earlier,
+            contents=contents,
+            written=written,
+            has_deletion=self.has_deletion or write.deletes,
+            unapplied_deletions=unapplied,
+            accepted=write.prints if is_certain else self.accepted,
+        )
+
+
+NO_EVIDENCE = Evidence()
+
+
+def read_evidence(snapshot: ZoneSnapshot, observation: Observation, items: Iterable[Item]) -> dict[ObjectKey, Evidence]:
+    """Return the evidence of each of these items that has stored changes."""
+    found, changes, records = {}, snapshot.state.pending_record_set_changes, observation.records or {}
+    for item in items if changes else ():
+        if own := [change for change in changes if item.hash in change.contents]:
+            progress = Progress(item, same_set(item, records.get(item.name, ())), snapshot, observation)
+            known = reduce(Evidence.after, (progress.of(each, is_last=each is own[-1]) for each in own), NO_EVIDENCE)
+            found[item.key] = replace(known, applied=None) if _is_of_another(item, known.applied_content) else known
+    return found
+
+
+def _is_of_another(item: Item, written: str) -> bool:
+    """Return True if a RecordSet that was never edited has not asked for this content.
+
+    Changes know their items by namespace and name. An earlier RecordSet of that name may have had another DNS name.
+    """
+    return item.generation == 1 and item.facts.mark is None and written not in ("", item.digest)
