@@ -186,7 +186,7 @@
   story: test_a_reconcile_request_finds_an_edit_without_a_new_serial
   function: engine.observe.observer:_read_on
   old: whole=_needs_all(snapshot, memory)
-  new: whole=not memory.list_at or snapshot.now >= memory.list_at
+  new: whole=not memory.comparison.list_at or snapshot.now >= memory.comparison.list_at
   provider: rfc2136
 - rule: A name is read right before a write without a guard
   seed: 9

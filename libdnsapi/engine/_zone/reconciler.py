@@ -19,6 +19,8 @@ from libdnsapi.engine._zone.apply.writes import LedgerWriter
 from libdnsapi.engine._zone.gather.gatherer import Gatherer
 from libdnsapi.engine._zone.gather.removed_kinds import with_removals
 from libdnsapi.engine._zone.gather.stores import BY_UNIT, Stores
+from libdnsapi.engine._zone.memory.content import ZoneContent
+from libdnsapi.engine._zone.memory.lookup import ZoneLookup
 from libdnsapi.engine._zone.memory.two_lists import TwoLists
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.metrics import ZoneMetrics
@@ -122,7 +124,7 @@ class ZoneUnitReconciler:
     def hurry(self, key: ObjectKey) -> None:
         """Note that a new change of this unit waits, and give its current reads the priority of user changes."""
         if key in self._memories:
-            self._memories[key].change_arrived()
+            self._memories[key].ledger_cache.change_arrived()
         if key in self._asking:
             service, zone_id = self._asking[key]
             service.hurry(zone_id)
@@ -146,13 +148,13 @@ class ZoneUnitReconciler:
         snapshot = await self._newest(snapshot, memory)
         observation = self._dangling.observe(snapshot, observation, memory)
         plan = make_plan(snapshot, observation)
-        since = memory.imminent_since or snapshot.now
+        since = memory.ledger_cache.imminent_since or snapshot.now
         memory.planned(snapshot, plan)
-        plan = replace(plan, wake_at=earliest(plan.wake_at, memory.rereads.due_at))
+        plan = replace(plan, wake_at=earliest(plan.wake_at, memory.content.rereads.due_at))
         if plan.waiting is not None and service is not None:
             allowed = allowance(service.allowance, plan.waiting)
             if is_imminent(plan, allowed, snapshot.now - since):
-                memory.batch_imminent(since)
+                memory.ledger_cache.batch_imminent(since)
                 return replace(plan, wake_at=snapshot.now + allowed.wait), False
             plan = submit(plan, plan.waiting, allowed, snapshot.now)
         self._metrics.note(snapshot, observation, plan)
@@ -171,7 +173,7 @@ class ZoneUnitReconciler:
         if unit is None or not self._gatherer.is_outdated(snapshot, memory):
             return replace(snapshot, now=now)
         newest = await self._gather(unit, memory, now)
-        is_read = were_read(newest, snapshot, memory.records or {})
+        is_read = were_read(newest, snapshot, memory.content.records or {})
         return newest if is_read and _basis(newest) == _basis(snapshot) else replace(snapshot, now=now)
 
     def _memory(self, unit: ZoneUnit) -> ZoneMemory:
@@ -179,7 +181,9 @@ class ZoneUnitReconciler:
         if known is None or known.uid != unit.metadata.uid:
             tried_at = self._clock.now() if unit_state(unit).zone_token else None
             lists = TwoLists(self._dialect, self._clock) if self._dialect.traits.best_effort else None
-            known = self._memories[unit.key] = ZoneMemory(unit.metadata.uid, tried_at=tried_at, lists=lists)
+            known = self._memories[unit.key] = ZoneMemory(
+                unit.metadata.uid, lookup=ZoneLookup(tried_at=tried_at), content=ZoneContent(lists=lists)
+            )
         return known
 
     def _service(self, snapshot: ZoneSnapshot, memory: ZoneMemory) -> Service | None:
@@ -189,26 +193,27 @@ class ZoneUnitReconciler:
         try:
             return self._services.service(snapshot.identity, cleanup=snapshot.unit.metadata.deleting)
         except ServiceError as error:
-            if not memory.reading.rests(snapshot.now):
-                memory.reading.note(error, snapshot.now, snapshot.settings)
+            if not memory.backoffs.reading.rests(snapshot.now):
+                memory.backoffs.reading.note(error, snapshot.now, snapshot.settings)
             return None
 
     async def _observe(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service | None) -> Observation:
         memory.turn_to(snapshot.state.zone_id)
         circumstances = _circumstances(snapshot)
-        if circumstances != memory.circumstances and not snapshot.state.account:
-            memory.zone_in_doubt()  # it may have been found in another account
+        if circumstances != memory.backoffs.circumstances and not snapshot.state.account:
+            memory.lookup.zone_in_doubt()  # it may have been found in another account
         if self._dialect.traits.grants_zones and snapshot.identity is not None:
             memory.note_identity(snapshot.identity.metadata.generation)
         memory.note_adoption(snapshot.unit.spec.zone.adoption)
         memory.give_new_chance(circumstances)
         memory.note_request(snapshot)
-        is_newly_allowed = snapshot.allows_adoption and not memory.allows_adoption
-        if is_newly_allowed and memory.records is not None and memory.sight().is_shared:
-            memory.names_in_doubt(waiting_adoptions(snapshot, memory.records))
+        is_newly_allowed = snapshot.allows_adoption and not memory.ledger_cache.allows_adoption
+        if is_newly_allowed and memory.content.records is not None and memory.content.is_shared:
+            memory.content.names_in_doubt(waiting_adoptions(snapshot, memory.content.records))
         memory.note_permission(allows_adoption=snapshot.allows_adoption)
-        if memory.records is not None:  # also while the provider cannot be read: old data must not refuse a new item
-            memory.names_in_doubt(doubtful_claims(snapshot, memory.records))
+        # Also while the provider cannot be read: old data must not refuse a new item.
+        if memory.content.records is not None:
+            memory.content.names_in_doubt(doubtful_claims(snapshot, memory.content.records))
         if service is None:
             return memory.unasked(snapshot.now)
         self._asking[snapshot.unit.key] = (service, memory.zone_id)

@@ -16,11 +16,12 @@ def follow_targets(
     """Read the aliases to deleted record sets again, and end the wait of refused aliases to new ones."""
     changes = [(each, call) for call in calls for group in call.batch for each in set_changes(group)]
     deleted = {each.key.name for each, _ in changes if each.new is None}
-    memory.names_in_doubt(item.name for item in aliases_to(deleted, items.values(), dialect))
+    memory.content.names_in_doubt(item.name for item in aliases_to(deleted, items.values(), dialect))
     created = {each.key.name for each, call in changes if each.old is None and call.confirmed}
-    waiting = [items[key] for key, each in memory.rejections.items() if each.retry_at is not None and key in items]
+    rejections = memory.attempts.rejections()
+    waiting = [items[key] for key, each in rejections.items() if each.retry_at is not None and key in items]
     for item in aliases_to(created, waiting, dialect):
-        memory.item_refused(item.key, replace(memory.rejections[item.key], retry_at=calls[0].time))
+        memory.attempts.item_refused(item.key, replace(rejections[item.key], retry_at=calls[0].time))
 
 
 def aliases_to(names: Collection[str], items: Iterable[Item], dialect: Dialect) -> Iterator[Item]:

@@ -142,7 +142,7 @@ class Applier:
             await self._writer.write_unit(snapshot, with_intent)
         except TooLargeError:
             error = ServiceError(Failure.LEDGER_FULL, "the ZoneUnit is too large to store the change")
-            memory.writing.note(error, snapshot.now, snapshot.settings)
+            memory.backoffs.writing.note(error, snapshot.now, snapshot.settings)
             return
         memory.state_stored(with_intent.state, snapshot.items)
         sent, written = await asyncio.gather(
@@ -158,8 +158,8 @@ class Applier:
         if isinstance(written, BaseException):
             await self._store_answer(snapshot, with_intent, _beside(plan.status, state, over), memory)
             raise written
-        if memory.unplanned and answer_can_wait(with_intent.state, state):
-            memory.answer_deferred(with_intent.state, state)
+        if memory.ledger_cache.unplanned and answer_can_wait(with_intent.state, state):
+            memory.ledger_cache.answer_deferred(with_intent.state, state)
         else:
             await self._store_answer(snapshot, with_intent, replace(plan.status, state=state), memory)
 
@@ -170,7 +170,7 @@ class Applier:
         try:
             await self._writer.write_unit(snapshot, answered)
         except KubernetesError:
-            memory.answer_deferred(with_intent.state, answered.state)
+            memory.ledger_cache.answer_deferred(with_intent.state, answered.state)
             raise
 
     def _post(self, snapshot: ZoneSnapshot, notices: Iterable[Notice]) -> None:
@@ -257,7 +257,8 @@ class Applier:
             memory.creation_failed(action.reference, error, snapshot.now, snapshot.settings)
             # A refusal can mean that an earlier call without an answer has just created the zone.
             is_open = (
-                memory.tried_at is not None and snapshot.now <= memory.tried_at + snapshot.settings.unconfirmed_wait
+                memory.lookup.tried_at is not None
+                and snapshot.now <= memory.lookup.tried_at + snapshot.settings.unconfirmed_wait
             )
             return state if is_open else _without_reservation(state, error), []
         memory.take_created(created.zone, snapshot, self._random)
@@ -278,17 +279,17 @@ async def _change_tags(
     action: ChangeTags, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
 ) -> tuple[UnitState, list[Notice]]:
     try:
-        if memory.tagging.failures:  # the failed call may have made the zone a shared one
-            memory.tags_read(await service.tags(action.zone_id))
-            if memory.sight().is_shared:
-                memory.tagging.clear()
+        if memory.backoffs.tagging.failures:  # the failed call may have made the zone a shared one
+            memory.content.tags_read(await service.tags(action.zone_id))
+            if memory.content.is_shared:
+                memory.backoffs.tagging.clear()
                 return state, []
         await service.change_tags(action.zone_id, dict(action.add), action.remove)
     except ServiceError as error:
         if error.failure is Failure.NO_SUCH_ZONE:
-            memory.zone_in_doubt()
+            memory.lookup.zone_in_doubt()
         else:
-            memory.tagging.note(error, snapshot.now, snapshot.settings)
+            memory.backoffs.tagging.note(error, snapshot.now, snapshot.settings)
         return state, []
     memory.tags_changed(action.add, action.remove)
     return state.model_copy(update={"tag_keys": action.tag_keys}), []
@@ -303,12 +304,12 @@ async def _delete(
         change_id = await service.delete_zone(action.zone_id)
     except ServiceError as error:
         if error.failure is not Failure.NO_SUCH_ZONE:
-            memory.writing.note(error, snapshot.now, snapshot.settings)
+            memory.backoffs.writing.note(error, snapshot.now, snapshot.settings)
         # After a lost answer, the zone may be deleted already.
         if error.failure is Failure.NO_SUCH_ZONE or consequence(error).maybe_applied:
-            memory.zone_in_doubt()
+            memory.lookup.zone_in_doubt()
         return state, []
-    memory.deletion_accepted(snapshot.now, snapshot.settings)
+    memory.polling.deletion_accepted(snapshot.now, snapshot.settings)
     change = PendingZoneChange(id=change_id or ANSWERED, operation="DELETE", submitted_at=snapshot.now)
     return state.model_copy(update={"pending_zone_change": change}), [_submitted(snapshot, change, action.zone_id)]
 

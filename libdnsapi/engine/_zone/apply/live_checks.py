@@ -45,7 +45,7 @@ class LiveChecks:
 
     async def stand(self, snapshot: ZoneSnapshot, plan: Plan, memory: ZoneMemory) -> bool:
         """Return True if the live ledger still has the items of a plan. If not, the caches are updated."""
-        rests_on = _rests_on(snapshot, plan, memory.checked)
+        rests_on = _rests_on(snapshot, plan, memory.ledger_cache.checked)
         slots = asyncio.Semaphore(CONCURRENT_LOOKS)
 
         async def look(place: ObjectKey, keys: set[ObjectKey]) -> bool:
@@ -53,7 +53,7 @@ class LiveChecks:
                 return await self._stands(snapshot, place, keys)
 
         results = await asyncio.gather(*(look(place, keys) for place, keys in rests_on.items()))
-        memory.ledger_checked(place for place, stands in zip(rests_on, results, strict=True) if stands)
+        memory.ledger_cache.note_checked(place for place, stands in zip(rests_on, results, strict=True) if stands)
         return all(results) and not await self._finds_successors(snapshot, plan)
 
     async def _finds_successors(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:

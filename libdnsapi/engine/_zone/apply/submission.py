@@ -128,17 +128,17 @@ class Submission:
         names = {group.name for group in batch if not is_guarded or _begins_group(group)}
         if not names:
             return batch
-        size = len(self.memory.records or ()) if is_guarded else len(names)
-        if self.memory.lists is None:
+        size = len(self.memory.content.records or ()) if is_guarded else len(names)
+        if self.memory.content.lists is None:
             found = await service.look_up(self.action.zone_id, names, size, lambda: True, Priority.USER)
         else:
-            found = await self.memory.lists.before_write(service, self.action.zone_id, names)
+            found = await self.memory.content.lists.before_write(service, self.action.zone_id, names)
         fresh = tuple(
             group
             for group in batch
             if group.name not in names or set(found.get(group.name, ())) == {*group.before, *group.beside}
         )
-        self.memory.names_in_doubt(names - {group.name for group in fresh})
+        self.memory.content.names_in_doubt(names - {group.name for group in fresh})
         return fresh
 
     async def _may_go_on(self, batch: Batch, service: Service) -> bool:
@@ -187,7 +187,7 @@ class Submission:
             self.answered.extend(batch)
         self.memory.batch_accepted(batch, change_id, self.now, self.settings)
         if self.dialect.traits.reads_pending:
-            self.memory.batch_listed(batch)
+            self.memory.content.batch_listed(batch)
         self.accepted.extend(batch)
         words = self.dialect.words
         note = (
@@ -213,11 +213,11 @@ class Submission:
         else:
             self._note_partly(batch, error)
         if error.failure is Failure.NO_SUCH_ZONE:
-            self.memory.zone_in_doubt()
+            self.memory.lookup.zone_in_doubt()
             return False
         if batch and consequence(error).maybe_applied:
             self.sent.append(intent(batch, self.now))
-        self.memory.writing.note(error, self.now, self.settings)
+        self.memory.backoffs.writing.note(error, self.now, self.settings)
         return False
 
     def _bulk_failed(self, batch: Batch, error: ServiceError) -> None:
@@ -225,19 +225,19 @@ class Submission:
         now, names = self.clock.now(), {group.name for group in batch}
         if self._may_be_partly_applied(error) and not error.wrote_nothing:
             self.partly.extend(batch)
-            self.memory.names_changed(names)
+            self.memory.content.names_changed(names)
         if consequence(error).maybe_applied:  # slow lists may have made the call much later than its intent
-            self.memory.answer_missing(intent(batch, self.now).ref, now + self.settings.unconfirmed_wait)
+            self.memory.polling.answer_missing(intent(batch, self.now).ref, now + self.settings.unconfirmed_wait)
         named = [refusal for refusal in error.refusals if refusal.name in names]
         if named and (isolation := isolate(batch, named, self.dialect)).offences:
             self._note_all(isolation)
         elif error.failure in _REFUSALS or is_denied(error) or error.failure is Failure.UNKNOWN_OUTCOME:
-            self.memory.bulk_failed(batch, error, now, self.settings)
+            self.memory.attempts.bulk_failed(batch, error, now, self.settings)
 
     def _note_partly(self, batch: Batch, error: ServiceError) -> None:
         if self._may_be_partly_applied(error):
             self.partly.extend(batch)
-            self.memory.names_changed(group.name for group in batch)
+            self.memory.content.names_changed(group.name for group in batch)
 
     def _refused(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> bool:
         self.refusals += 1
@@ -281,17 +281,17 @@ class Submission:
     def _note(self, offence: Offence) -> None:
         """Store why a group was removed from its batch: its data was old, or its content is wrong."""
         if offence.cause in _DOUBTFUL:
-            self.memory.names_in_doubt([offence.group.name])
+            self.memory.content.names_in_doubt([offence.group.name])
         at_fault = list(_at_fault(offence))
         suspects = tuple((each.key, each.digest) for each in at_fault if each.digest) if len(at_fault) > 1 else ()
         for affected in at_fault:
-            if offence.cause is Cause.STALE and self.memory.item_stale(affected.key) < STALE_LIMIT:
+            if offence.cause is Cause.STALE and self.memory.attempts.item_stale(affected.key) < STALE_LIMIT:
                 continue
             rejection = self._rejection(affected.key, affected.digest, offence)
-            self.memory.item_refused(affected.key, replace(rejection, suspects=suspects))
+            self.memory.attempts.item_refused(affected.key, replace(rejection, suspects=suspects))
 
     def _rejection(self, key: ObjectKey, digest: str, offence: Offence) -> Rejection:
-        before = self.memory.rejections.get(key)
+        before = self.memory.attempts.of(key).rejection
         failures = before.failures + 1 if before is not None and before.digest == digest else 1
         wait = doubled(self.settings.later_first, failures, self.settings.drift_interval)
         if offence.cause is Cause.UNPROVEN:

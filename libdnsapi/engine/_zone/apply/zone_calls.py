@@ -14,11 +14,11 @@ async def is_shared_now(zone_id: str, snapshot: ZoneSnapshot, memory: ZoneMemory
     """Read the tags again, and return True if the zone is shared. Raises ServiceError if they cannot be read."""
     if snapshot.dialect.traits.tags_zones:
         try:
-            memory.tags_read(await service.tags(zone_id))
+            memory.content.tags_read(await service.tags(zone_id))
         except ServiceError as error:
             why = f"nothing is removed until the tags show that the {snapshot.dialect.words.zone} is not shared"
             raise replace(error, message=f"{why}: {error.message}") from None
-    return memory.sight().is_shared
+    return memory.content.is_shared
 
 
 async def change_network(
@@ -32,22 +32,22 @@ async def change_network(
             return state
         await service.change_network(change.zone_id, change.action, network)
     except ServiceError as error:
-        memory.networks.failed(network, error, snapshot.now, snapshot.settings)
+        memory.content.networks.failed(network, error, snapshot.now, snapshot.settings)
         return state
-    memory.networks.changed(network)
+    memory.content.networks.changed(network)
     match change.action:
         case NetworkAction.ASSOCIATE | NetworkAction.DISASSOCIATE:
             _note_association(memory, network, exists=not removes)
         case NetworkAction.AUTHORIZE:
-            memory.networks.granted(network)
+            memory.content.networks.granted(network)
         case NetworkAction.REVOKE:
-            memory.networks.doubt()  # the other account may have used the authorization since the last read
+            memory.content.networks.doubt()  # the other account may have used the authorization since the last read
             left = tuple(key for key in state.authorizations if key != network.key)
             return state.model_copy(update={"authorizations": left})
     return state
 
 
 def _note_association(memory: ZoneMemory, network: Network, *, exists: bool) -> None:
-    if memory.zone is not None:
-        others = tuple(other for other in memory.zone.networks if other != network)
-        memory.zone_read(replace(memory.zone, networks=(*others, network) if exists else others))
+    if memory.lookup.zone is not None:
+        others = tuple(other for other in memory.lookup.zone.networks if other != network)
+        memory.zone_read(replace(memory.lookup.zone, networks=(*others, network) if exists else others))

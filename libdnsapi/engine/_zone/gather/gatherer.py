@@ -60,7 +60,7 @@ class Gatherer:
         require_whole_ledger(self._stores.slices, unit.key)
         objects = await self._objects(unit, memory, now)
         items, restless = merge(objects.values())
-        state = memory.state_of(unit.metadata.resource_version, lambda: unit_state(unit))
+        state = memory.ledger_cache.state_of(unit.metadata.resource_version, lambda: unit_state(unit))
         zone_class = self._stores.classes.get(unit.spec.zone.zone_class_ref.key)
         parameters = await self._read_parameters(zone_class)
         zone = self._stores.zones.digest(unit.spec.zone.ref.key)
@@ -91,8 +91,8 @@ class Gatherer:
             holder_marks=self._marks(holder) if holder else frozenset(),
             zone_deleting=zone is not None and zone.leaving,
             live_claims=self._live_claims(items) if unit.metadata.deleting else frozenset(),
-            arrived_at=memory.arrived_at,
-            open_names=memory.attention.open_names(objects),
+            arrived_at=memory.ledger_cache.arrived_at,
+            open_names=memory.content.attention.open_names(objects),
             terminating=terminating,
             doomed=self._doomed(items, terminating) if terminating else frozenset(),
         )
@@ -102,7 +102,7 @@ class Gatherer:
         unit, slices = snapshot.unit.key, self._stores.slices
         present = self._stores.slices.by_index(BY_UNIT, str(unit))
         versions = {unit: self._stores.units.version(unit), **{key: slices.version(key) for key in present}}
-        return versions != {key: version for key, (version, _) in memory.ledger.items()}
+        return versions != {key: version for key, (version, _) in memory.ledger_cache.objects.items()}
 
     async def _objects(self, unit: ZoneUnit, memory: ZoneMemory, now: datetime) -> dict[ObjectKey, LedgerObject]:
         domain = unit.spec.zone.domain_name
@@ -111,13 +111,13 @@ class Gatherer:
         if unit_facts is not None:
             found[unit.key] = unit_facts
         for key in self._stores.slices.by_index(BY_UNIT, str(unit.key)):
-            known = key in memory.ledger
+            known = key in memory.ledger_cache.objects
             facts = _facts(self._stores.slices, key, domain, self._reader, memory, now)
             if facts is not None:
                 found[key] = facts
             if not known:
                 await asyncio.sleep(0)
-        memory.ledger_gathered(found)
+        memory.ledger_cache.keep_only(found)
         return found
 
     async def _read_parameters(self, zone_class: ZoneClass | None) -> Parameters:
@@ -214,13 +214,13 @@ def _facts(
     store: Store[L], key: ObjectKey, domain: str, reader: LedgerReader, memory: ZoneMemory, now: datetime
 ) -> LedgerObject | None:
     version = store.version(key)
-    known = memory.ledger.get(key)
+    known = memory.ledger_cache.objects.get(key)
     if known is not None and known[0] == version:
         return known[1]
     model = store.get(key)
     if model is None:
         return None
-    facts = read_object(model, domain, reader, memory.records or NOTHING_SEEN, memory.uid)
+    facts = read_object(model, domain, reader, memory.content.records or NOTHING_SEEN, memory.uid)
     memory.note_edits(facts, reader.dialect)
-    memory.ledger_object_read(version, facts, now)
+    memory.ledger_cache.object_read(version, facts, now)
     return facts

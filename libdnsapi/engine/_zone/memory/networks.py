@@ -17,7 +17,7 @@ from libdnsapi.runtime.backoff import doubled
 
 @dataclass(slots=True)
 class NetworkMemory:
-    """The associations themselves are part of the zone, in `ZoneMemory.zone`."""
+    """The associations themselves are part of the zone, in `ZoneLookup.zone`."""
 
     authorized: frozenset[Network] | None = None
     """The networks that other accounts may associate. None: not read, because no association is awaited."""

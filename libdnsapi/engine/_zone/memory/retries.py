@@ -1,13 +1,16 @@
 """Counts the failures of one kind of call, and decides when to try again."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime
 
 from libdnsapi.engine._zone.model.observation import RetryAfter
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import Recovery, consequence
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.backoff import doubled
+
+AT_ONCE = datetime.min.replace(tzinfo=UTC)
+"""A time that is always in the past."""
 
 
 @dataclass(slots=True)

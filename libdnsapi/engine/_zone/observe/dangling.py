@@ -39,20 +39,20 @@ class DanglingRecords:
 
     def observe(self, snapshot: ZoneSnapshot, observation: Observation, memory: ZoneMemory) -> Observation:
         """Return the observation with the deleted targets. The names whose result has changed get a decision."""
-        records = observation.records if memory.within else None
-        unit = self._note(replace(_zone(snapshot), records=records, lost=memory.losses.types))
-        self._mark(unit.zone.key, memory.losses.take_changed())
+        records = observation.records if memory.lookup.is_managed else None
+        unit = self._note(replace(_zone(snapshot), records=records, lost=memory.content.losses.types))
+        self._mark(unit.zone.key, memory.content.losses.take_changed())
         if records is None:
             return replace(observation, deleted_targets=None)
         fresh, edited = observation.fresh, snapshot.open_names
         names = None if fresh is None or edited is None else edited | unit.due
         items = at_names(names, snapshot.objects, snapshot.items)
         for item in (item for there in items.values() for item in there if item.leaving and item.facts.mark):
-            memory.note_loss(item.name, item.type)  # an earlier process may have deleted it
+            memory.content.losses.add(item.name, [item.type])  # an earlier process may have deleted it
         checked = {*items, *self._referrers.names(unit.zone.key)} if names is None else names
         news = [name for name in checked if self._check(unit, name, items.get(name, ()))]
         unit.due.clear()
-        memory.attention.note_read(news)
+        memory.content.attention.note_read(news)
         return replace(observation, deleted_targets=unit.deleted, fresh=None if fresh is None else fresh.union(news))
 
     def note_unserved(self, snapshot: ZoneSnapshot) -> None:

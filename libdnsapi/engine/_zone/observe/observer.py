@@ -36,12 +36,12 @@ class Observer:
 
     async def observe(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> Observation:
         """Read what is due and return everything that is known. After a failure, reading pauses for a while."""
-        if not memory.reading.rests(snapshot.now):
+        if not memory.backoffs.reading.rests(snapshot.now):
             try:
                 await self._read_surely(snapshot, memory, service)
-                memory.reading.clear()
+                memory.backoffs.reading.clear()
             except ServiceError as error:
-                memory.reading.note(error, snapshot.now, snapshot.settings)
+                memory.backoffs.reading.note(error, snapshot.now, snapshot.settings)
         return memory.observation(snapshot.now)
 
     async def _read_surely(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
@@ -49,47 +49,47 @@ class Observer:
         try:
             await self._read(snapshot, memory, service)
         except ServiceError as error:
-            if error.failure is not Failure.NO_SUCH_ZONE or memory.zone is None:
+            if error.failure is not Failure.NO_SUCH_ZONE or memory.lookup.zone is None:
                 raise
-            memory.zone_in_doubt()
+            memory.lookup.zone_in_doubt()
             await self._read(snapshot, memory, service)
 
     async def _read(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
         step = await _see_zone(snapshot, memory, service)
-        memory.zone_decided(managed=isinstance(step, Managed) and bool(snapshot.state.zone_id))
-        if memory.within:
+        memory.lookup.zone_decided(managed=isinstance(step, Managed) and bool(snapshot.state.zone_id))
+        if memory.lookup.is_managed:
             await see_sharing(snapshot, memory, service)
             await self._read_content(snapshot, memory, service)
             await see_networks(snapshot, memory, service)
 
     async def _read_content(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
         look = Look(lambda: self._is_outdated(snapshot, memory))
-        memory.names_in_doubt(memory.rereads.take_due(snapshot.now))
-        needs_reading = bool(memory.doubtful) or memory.records is None
+        memory.content.names_in_doubt(memory.content.rereads.take_due(snapshot.now))
+        needs_reading = bool(memory.content.doubtful) or memory.content.records is None
         if not await see_changes(snapshot, memory, service, look.goes_on, self._random) and not needs_reading:
             return
         if _is_due(snapshot, memory):
             await self._refresh(snapshot, memory, service, look)
-        elif memory.doubtful and memory.records is not None:
+        elif memory.content.doubtful and memory.content.records is not None:
             await _see_doubtful(snapshot, memory, service, look)
 
     async def _refresh(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: "Look") -> None:
         """Read the whole zone. The first read has the priority of users, later ones have the lowest priority."""
-        first = memory.records is None
+        first = memory.content.records is None
         priority = Priority.USER if first else Priority.DRIFT
         if await _is_unchanged(snapshot, memory, service):
-            memory.schedule(snapshot, self._random)
+            memory.comparison.schedule(snapshot, self._random)
             return
         try:
-            while (look.goes_on() or first) and not (memory.listing and memory.listing.complete):
+            while (look.goes_on() or first) and not (memory.comparison.listing and memory.comparison.listing.complete):
                 await _read_on(snapshot, memory, service, priority)
         except ServiceError:
-            memory.list_failed()
+            memory.comparison.list_failed()
             raise
-        if memory.listing is not None and memory.listing.complete:
-            share(snapshot.items.values(), memory.listing.found)
-            memory.take_list(memory.listing, snapshot.now)
-            memory.schedule(snapshot, self._random)
+        if memory.comparison.listing is not None and memory.comparison.listing.complete:
+            share(snapshot.items.values(), memory.comparison.listing.found)
+            memory.take_list(memory.comparison.listing, snapshot.now)
+            memory.comparison.schedule(snapshot, self._random)
 
 
 class Look:
@@ -113,57 +113,60 @@ class Look:
 
 async def _read_on(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, priority: Priority) -> None:
     """Read the next page of the current list. If there is none, begin one by reading version, zone and tags."""
-    if memory.listing is not None and memory.lists is not None:
-        expected = None if memory.doubtful or memory.changed else memory.records
-        memory.listing.found = await memory.lists.whole(service, memory.zone_id, priority, expected)
-        memory.listing.complete = True
+    listing, content = memory.comparison.listing, memory.content
+    if listing is not None and content.lists is not None:
+        expected = None if content.doubtful or content.changed else content.records
+        listing.found = await content.lists.whole(service, memory.zone_id, priority, expected)
+        listing.complete = True
         return
-    if memory.listing is not None:
-        start, is_whole = memory.listing.start, memory.listing.whole or memory.listing.start is not None
+    if listing is not None:
+        start, is_whole = listing.start, listing.whole or listing.start is not None
         page = service.page(memory.zone_id, start, priority=priority) if is_whole else service.catch_up(memory.zone_id)
-        memory.listing.take(await page)
+        listing.take(await page)
         return
-    listing = RecordListing(snapshot.reconcile_request, frozenset(memory.doubtful), whole=_needs_all(snapshot, memory))
+    listing = RecordListing(
+        snapshot.reconcile_request, frozenset(memory.content.doubtful), whole=_needs_all(snapshot, memory)
+    )
     if snapshot.dialect.traits.versions:
         listing.version = await service.version(memory.zone_id, priority=priority)
-    if memory.records is not None:
+    if memory.content.records is not None:
         memory.zone_read(await service.zone(memory.zone_id, priority=priority))
     if snapshot.dialect.traits.tags_zones:
-        memory.tags_read(await service.tags(memory.zone_id, priority=priority))
-    memory.list_began(listing)
+        memory.content.tags_read(await service.tags(memory.zone_id, priority=priority))
+    memory.comparison.list_began(listing)
 
 
 async def _is_unchanged(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> bool:
     """Return True if only the zone's version is due, and it is the same as at the last list."""
-    if memory.listing is not None or _needs_all(snapshot, memory):
+    if memory.comparison.listing is not None or _needs_all(snapshot, memory):
         return False
-    return await service.version(memory.zone_id) == memory.version
+    return await service.version(memory.zone_id) == memory.comparison.version
 
 
 def _needs_all(snapshot: ZoneSnapshot, memory: ZoneMemory) -> bool:
     """Return True if the whole zone must be read. A version only says when to look sooner."""
-    is_time = memory.list_at is None or snapshot.now >= memory.list_at
-    return is_time or not memory.version or memory.request != snapshot.reconcile_request
+    is_time = memory.comparison.list_at is None or snapshot.now >= memory.comparison.list_at
+    return is_time or not memory.comparison.version or memory.comparison.request != snapshot.reconcile_request
 
 
 def _is_due(snapshot: ZoneSnapshot, memory: ZoneMemory) -> bool:
-    if memory.records is None or memory.refresh_at is None:
+    if memory.content.records is None or memory.comparison.refresh_at is None:
         return True
-    return snapshot.now >= memory.refresh_at or memory.request != snapshot.reconcile_request
+    return snapshot.now >= memory.comparison.refresh_at or memory.comparison.request != snapshot.reconcile_request
 
 
 async def _see_zone(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> Step:
     memory.turn_to(snapshot.state.zone_id)
-    memory.drop_old_list(snapshot.now, snapshot.settings)
+    memory.lookup.drop_old_list(snapshot.now, snapshot.settings)
     step = await _read_zone(snapshot, memory, service)
     if not isinstance(step, Refused) or not step.again:
-        memory.zone_needs_no_look()
+        memory.lookup.zone_needs_no_look()
         return step
-    is_due = memory.look_again_at is not None and snapshot.now >= memory.look_again_at
-    if is_due and memory.listed_at != snapshot.now:
+    is_due = memory.lookup.look_again_at is not None and snapshot.now >= memory.lookup.look_again_at
+    if is_due and memory.lookup.listed_at != snapshot.now:
         memory.zones_in_doubt()
         step = await _read_zone(snapshot, memory, service)
-    memory.zone_unusable(snapshot.now, snapshot.settings)
+    memory.lookup.zone_unusable(snapshot.now, snapshot.settings)
     return step
 
 
@@ -171,7 +174,7 @@ async def _read_zone(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Servic
     step = zone_step(snapshot, memory.sight())
     while isinstance(step, GetZone | ListZones):
         if isinstance(step, ListZones):
-            memory.zones_listed(await service.zones_of(snapshot.unit.spec.zone.domain_name), snapshot.now)
+            memory.lookup.zones_listed(await service.zones_of(snapshot.unit.spec.zone.domain_name), snapshot.now)
         else:
             await _get_zone(step.zone_id, snapshot, memory, service)
         step = zone_step(snapshot, memory.sight())
@@ -197,15 +200,19 @@ async def _check_account(snapshot: ZoneSnapshot, service: Service) -> None:
 
 
 async def _see_doubtful(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look) -> None:
-    priority, size = verifying(snapshot), len(memory.records or ())
-    if memory.lists is None:
-        found = dict(await service.look_up(memory.zone_id, memory.doubtful, size, look.goes_on, priority))
+    priority, size = verifying(snapshot), len(memory.content.records or ())
+    if memory.content.lists is None:
+        found = dict(await service.look_up(memory.zone_id, memory.content.doubtful, size, look.goes_on, priority))
     else:
-        found = await memory.lists.look_up(service, memory.zone_id, priority, memory.doubtful) if look.goes_on() else {}
+        found = (
+            await memory.content.lists.look_up(service, memory.zone_id, priority, memory.content.doubtful)
+            if look.goes_on()
+            else {}
+        )
     there = at_names(found, snapshot.objects, snapshot.items)
     share((item for items in there.values() for item in items), found)
-    markers = outdated_markers(snapshot, memory.records or {}, found)
-    memory.names_read(found)
-    memory.names_in_doubt(markers)
-    if memory.version and memory.outdated:
-        memory.version_read(await service.version(memory.zone_id, priority=priority))
+    markers = outdated_markers(snapshot, memory.content.records or {}, found)
+    memory.content.names_read(found)
+    memory.content.names_in_doubt(markers)
+    if memory.comparison.version and memory.comparison.outdated:
+        memory.comparison.version_read(await service.version(memory.zone_id, priority=priority))

@@ -32,24 +32,24 @@ async def see_changes(
     Return False if polling stopped early because an edit waits. An edit waits for one poll at most.
     """
     _count_lost_answers(snapshot, memory)
-    if memory.ask_at is not None and snapshot.now < memory.ask_at:
+    if memory.polling.ask_at is not None and snapshot.now < memory.polling.ask_at:
         return True
     settings = snapshot.settings
-    pending = [(ref, change) for ref, change in _in_flight(snapshot.state) if ref not in memory.settled]
-    memory.polling_began(pending=bool(pending))
+    pending = [(ref, change) for ref, change in _in_flight(snapshot.state) if ref not in memory.polling.settled]
+    memory.polling.began(pending=bool(pending))
     for asked, (ref, change) in enumerate(pending):
-        edit_waits = memory.imminent_since is not None or (memory.unplanned and asked > 0)
+        edit_waits = memory.ledger_cache.imminent_since is not None or (memory.ledger_cache.unplanned and asked > 0)
         if change.answer is Answer.WITH_ID and (edit_waits or not goes_on()):
-            memory.poll_again(snapshot.now)
+            memory.polling.poll_again(snapshot.now)
             return False
         age = snapshot.now - change.submitted_at
         if await _is_over(change.id, memory, service, verifying(snapshot)):
             memory.change_completed(ref, _names(change, snapshot, memory), age)
             continue
-        pause = pause_after(age, snapshot.now - pending[-1][1].submitted_at, memory.took, settings)
+        pause = pause_after(age, snapshot.now - pending[-1][1].submitted_at, memory.polling.took, settings)
         if pause == settings.change_poll_limit:
             pause *= 1 - JITTER * random()
-        memory.poll_again(snapshot.now + pause)
+        memory.polling.poll_again(snapshot.now + pause)
         if age < settings.propagation:
             break
     return True
@@ -85,13 +85,13 @@ def _in_flight(state: UnitState) -> Iterator[tuple[str, PendingChange | PendingZ
 def _count_lost_answers(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
     """Mark changes without an answer as decided when their calls can no longer take effect."""
     for change in snapshot.state.pending_record_set_changes:
-        if change.id or change.ref in memory.settled:
-            memory.answer_not_needed(change.ref)
+        if change.id or change.ref in memory.polling.settled:
+            memory.polling.answer_not_needed(change.ref)
             continue
         # Another process with another clock may have sent it.
         over_at = min(change.submitted_at, snapshot.now) + snapshot.settings.unconfirmed_wait
         over_at = max(over_at, snapshot.now + snapshot.settings.longest_call)
-        if snapshot.now >= memory.answer_missing(change.ref, over_at):
+        if snapshot.now >= memory.polling.answer_missing(change.ref, over_at):
             memory.settle(change.ref, _names(change, snapshot, memory), confirmed=False)
 
 
@@ -117,7 +117,7 @@ def _names(change: PendingChange | PendingZoneChange, snapshot: ZoneSnapshot, me
         waiting = (item.name for item in snapshot.restless.values() if item.type == "TXT")
         names += (
             name
-            for name in {*memory.changed, *memory.marker_names, *waiting}
+            for name in {*memory.content.changed, *memory.content.marker_names, *waiting}
             if item_hash(marker_key(name)) in contents
         )
     return frozenset(names)

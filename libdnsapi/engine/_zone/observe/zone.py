@@ -13,18 +13,18 @@ async def see_sharing(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Servi
     """Read the tags for a new generation of the Zone. It may be the deletion, and core then relies on the status."""
     said = zone_condition(snapshot, ConditionType.ACCEPTED)
     is_new = said is not None and said.generation != snapshot.zone_generation
-    if is_new and snapshot.dialect.traits.tags_zones and memory.tags is not None:
-        memory.tags_read(await service.tags(memory.zone_id))
+    if is_new and snapshot.dialect.traits.tags_zones and memory.content.tags is not None:
+        memory.content.tags_read(await service.tags(memory.zone_id))
 
 
 async def see_networks(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
     """Read associations and authorizations if they are due. A failure does not hold up the records."""
-    policy, known, zone = snapshot.parameters, memory.networks, memory.zone
+    policy, known, zone = snapshot.parameters, memory.content.networks, memory.lookup.zone
     if not isinstance(policy, ZonePolicy) or zone is None or not zone.private:
         return
     if not known.circumstances and not set(map(Network.of, snapshot.state.networks)) <= set(zone.networks):
         known.unanswered_until = snapshot.now + snapshot.settings.unconfirmed_wait  # a call of an earlier process
-    known.follow((*memory.circumstances, policy.networks, policy.authorized), snapshot.now)
+    known.follow((*memory.backoffs.circumstances, policy.networks, policy.authorized), snapshot.now)
     if known.reading.rests(snapshot.now):
         return
     try:

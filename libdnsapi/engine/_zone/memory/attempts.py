@@ -1,0 +1,136 @@
+"""Remembers what became of the tries to write each item of a zone."""
+
+from collections.abc import Container, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.memory.bulk import BulkMemory
+from libdnsapi.engine._zone.memory.retries import AT_ONCE
+from libdnsapi.engine._zone.model.attempts import Attempt, Rejection, Repeat
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.items import Item, LedgerObject
+from libdnsapi.engine._zone.model.marker_survey import is_marker
+from libdnsapi.engine._zone.model.record_sets import same_set
+from libdnsapi.engine._zone.plan.sending.halving import batch_limit
+from libdnsapi.engine.adapter import Dialect
+from libdnsapi.engine.errors import ServiceError
+from libdnsapi.engine.records import Records
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.runtime.backoff import doubled
+
+_NOTHING = Attempt()
+
+
+@dataclass(slots=True)
+class Attempts:
+    """Lives as long as the unit uses the same zone at the provider."""
+
+    by_item: dict[ObjectKey, Attempt] = field(default_factory=dict)
+    """Most items have no entry. Markers that are being removed can have one too."""
+    bulk: BulkMemory = field(default_factory=BulkMemory)
+    """With `Traits.bulk`: the search for the wrong record sets of failed batches."""
+    sent_at: datetime | None = None
+    """When the last batch was sent."""
+
+    def of(self, key: ObjectKey) -> Attempt:
+        """Return what is known about an item."""
+        return self.by_item.get(key, _NOTHING)
+
+    def put(self, key: ObjectKey, attempt: Attempt) -> None:
+        """Replace what is known about an item."""
+        is_empty = attempt == _NOTHING
+        if is_empty or self.of(key).rejection is None:  # a first rejection goes to the end
+            self.by_item.pop(key, None)
+        if not is_empty:
+            self.by_item[key] = attempt
+
+    def keep_only(self, items: Container[ObjectKey], marker_names: Container[str]) -> None:
+        """Forget the items and markers that are gone."""
+        self.by_item = {
+            key: each
+            for key, each in self.by_item.items()
+            if key in items or (is_marker(key) and key.name in marker_names)
+        }
+
+    def rejections(self) -> dict[ObjectKey, Rejection]:
+        """Return the refused items, the earliest first. The Zone's status reports the first one."""
+        return {key: each.rejection for key, each in self.by_item.items() if each.rejection is not None}
+
+    def repeats(self, now: datetime) -> dict[ObjectKey, Repeat]:
+        """Return the contents that the provider has recently accepted more than once."""
+        return {key: each.repeat for key, each in self.by_item.items() if each.repeat and each.repeat.forget_at > now}
+
+    def edited_from(self) -> dict[ObjectKey, str]:
+        """Return the digest of the published content for each item whose edit is not sent yet."""
+        return {key: each.edited_from for key, each in self.by_item.items() if each.edited_from is not None}
+
+    def note_edits(self, before: LedgerObject, after: LedgerObject, records: Records, dialect: Dialect) -> None:
+        """Remember the old content of each edited item, if the records show it."""
+        for old in before.items:
+            new = after.by_key.get(old.key)
+            if new is not None and new.digest != old.digest:
+                observed = same_set(old, records.get(old.name, ()))
+                if observed is not None and dialect.digest(observed) == old.digest:
+                    self.put(old.key, replace(self.of(old.key), edited_from=old.digest))
+
+    def batch_sent(self, now: datetime) -> None:
+        """Note that the calls for a batch begin."""
+        self.sent_at = now
+
+    def call_began(self, batch: Sequence[ChangeGroup]) -> None:
+        """Note whether a call contains suspects, so that they take turns with the other changes."""
+        keys = (each.key for group in batch for each in group.affected)
+        refused = {key: rejection for key in keys if (rejection := self.of(key).rejection)}
+        self.bulk.suspects_first = not any(batch_limit(group, refused) for group in batch)
+
+    def batch_accepted(self, batch: Sequence[ChangeGroup], now: datetime, settings: ZoneUnitSettings) -> None:
+        """Forget everything about the items of an accepted batch, except how often they were repeated."""
+        self.bulk.failures = 0
+        for affected in (affected for group in batch for affected in group.affected):
+            if repeat := self.by_item.pop(affected.key, _NOTHING).repeat:
+                self.put(affected.key, Attempt(repeat=repeat))
+            self.note_accepted(affected.key, affected.digest, now, settings, again=affected.again)
+
+    def bulk_failed(
+        self, batch: Sequence[ChangeGroup], error: ServiceError, now: datetime, settings: ZoneUnitSettings
+    ) -> None:
+        """Note that a call failed at a provider with `Traits.bulk`, and that no record set was named."""
+        for key, rejection in self.bulk.failed(batch, error, self.rejections(), now, settings).items():
+            self.item_refused(key, rejection)
+
+    def note_accepted(
+        self, key: ObjectKey, digest: str, now: datetime, settings: ZoneUnitSettings, *, again: bool
+    ) -> None:
+        """Count how often in a row the provider accepted this content without showing it afterwards."""
+        known, repeat = self.of(key).repeat, None
+        if again:
+            count = known.count + 1 if known is not None and known.digest == digest else 1
+            retry_at = now + doubled(settings.later_first, count, settings.drift_interval)
+            repeat = Repeat(digest, count, retry_at, forget_at=retry_at + settings.drift_interval)
+        if repeat != known:
+            self.put(key, replace(self.of(key), repeat=repeat))
+
+    def item_stale(self, key: ObjectKey) -> int:
+        """Count a write that failed because the record had changed. Return how many there were in a row."""
+        known = self.of(key)
+        self.put(key, replace(known, stale=known.stale + 1))
+        return known.stale + 1
+
+    def item_refused(self, key: ObjectKey, rejection: Rejection) -> None:
+        """Note that the provider refused an item's content."""
+        self.put(key, replace(self.of(key), rejection=rejection))
+
+    def end_waits(self) -> None:
+        """Forget the rejections that only wait for their next try."""
+        for key, rejection in self.rejections().items():
+            if rejection.retry_at not in (None, AT_ONCE):
+                self.put(key, replace(self.of(key), rejection=None))
+
+    def retry_all(self, items: Mapping[ObjectKey, Item]) -> None:
+        """Give every item another try, also one whose refusal is stored in its status."""
+        for key, each in list(self.by_item.items()):
+            self.put(key, replace(each, rejection=None, repeat=None))
+        for key, item in items.items():
+            if item.facts.rejected:
+                self.item_refused(key, Rejection(item.facts.rejected, "", "", AT_ONCE, failures=0))

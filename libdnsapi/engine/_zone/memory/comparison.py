@@ -1,0 +1,74 @@
+"""Remembers the last complete list of a zone, the one in progress, and when the next one is due."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import datetime
+
+from libdnsapi.engine._zone.memory.listing import RecordListing
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine.adapter import ZonePolicy
+from libdnsapi.runtime.backoff import Random
+
+
+@dataclass(slots=True)
+class Comparison:
+    """Lives as long as the unit uses the same zone at the provider."""
+
+    version: str = ""
+    """The zone's version that the known record sets belong to. Empty if the provider has no versions."""
+    outdated: bool = False
+    """True if we have changed the zone since we read its version."""
+    refresh_at: datetime | None = None
+    """When to look at the zone's version or, at `list_at`, to compare the whole zone."""
+    list_at: datetime | None = None
+    """When to read the whole zone, whatever its version says. Not every change at a provider raises the version."""
+    listing: RecordListing | None = None
+    """The complete list that is being read. Changes of the ledger may interrupt it."""
+    request: str | None = None
+    """The last reconcile request (annotation reconcile-request) that was answered."""
+    compared_at: datetime | None = None
+    """When the last complete list was read."""
+
+    def version_read(self, version: str) -> None:
+        """Store the zone's version after our own change, so that this change alone does not cause a complete list."""
+        self.version, self.outdated = version, False
+
+    def list_began(self, listing: RecordListing) -> None:
+        """Keep a complete list while its pages are read."""
+        self.listing = listing
+
+    def list_failed(self) -> None:
+        """Drop the pages that were read so far."""
+        self.listing = None
+
+    def schedule(self, snapshot: ZoneSnapshot, random: Random) -> None:
+        """Set the times of the next checks: the interval plus a random part, so that zones are spread over time."""
+        settings, policy = snapshot.settings, snapshot.parameters
+        stretch = 1 + settings.drift_jitter * random()
+        self.refresh_at = self.list_at = self.list_at or snapshot.now + settings.drift_interval * stretch
+        if snapshot.dialect.traits.versions and (not isinstance(policy, ZonePolicy) or policy.shared):
+            self.refresh_at = min(self.list_at, snapshot.now + settings.version_interval * stretch)
+
+    def list_ended(self, listing: RecordListing, now: datetime | None) -> None:
+        """Note that a list is complete."""
+        self.compared_at, self.listing, self.request = now, None, listing.request
+        self.version, self.list_at = listing.version, None if listing.whole else self.list_at
+
+    def make_due(self) -> None:
+        """Compare the whole zone at the next observation."""
+        self.refresh_at = self.list_at = None
+
+    def batch_sent(self, names: Iterable[str]) -> None:
+        """Note that our calls outdate the version, and these names in the list in progress."""
+        if self.listing is not None:
+            self.listing.touched.update(names)
+        self.outdated = True
+
+    def zone_created(self, snapshot: ZoneSnapshot, random: Random) -> None:
+        """Schedule the first comparison of a new zone. It needs none now, even on request."""
+        self.request = snapshot.reconcile_request
+        self.schedule(snapshot, random)
+
+    def zone_lost(self) -> None:
+        """Forget the list in progress and the version of a zone that is missing."""
+        self.listing, self.version = None, ""

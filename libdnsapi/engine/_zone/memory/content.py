@@ -1,0 +1,127 @@
+"""Remembers the record sets, tags and networks of a zone, and which names must be read again."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+
+from libdnsapi.engine._zone.memory.dirty_names import Attention
+from libdnsapi.engine._zone.memory.listing import RecordListing
+from libdnsapi.engine._zone.memory.losses import Losses
+from libdnsapi.engine._zone.memory.networks import NetworkMemory
+from libdnsapi.engine._zone.memory.rereads import Rereads
+from libdnsapi.engine._zone.memory.two_lists import TwoLists
+from libdnsapi.engine._zone.model.actions import Plan
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
+from libdnsapi.engine._zone.model.observation import ZoneSight
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine.records import Records
+
+
+@dataclass(slots=True)
+class ZoneContent:
+    """Lives as long as the unit uses the same zone at the provider."""
+
+    lost: str = ""
+    """The id of the unit's own zone if that is missing."""
+    tags: dict[str, str] | None = None
+    """The zone's tags. None before they were read."""
+    networks: NetworkMemory = field(default_factory=NetworkMemory)
+    """What is known about the networks of a private zone."""
+    records: Records | None = None
+    """The zone's record sets by name. None before the first complete list."""
+    losses: Losses = field(default_factory=Losses)
+    """What has disappeared from `records`."""
+    doubtful: set[str] = field(default_factory=set)
+    """Names that must be read again, because their record sets may have changed."""
+    changed: set[str] = field(default_factory=set)
+    """Names that we have changed since they were read."""
+    rereads: Rereads = field(default_factory=Rereads)
+    """Names that may have shown old or wrong data, and when to read them again."""
+    attention: Attention = field(default_factory=Attention)
+    """Finds the names that need a decision."""
+    lists: TwoLists | None = None
+    """With `Traits.best_effort`, all record sets are read through this."""
+    markers: MarkerSurvey | None = None
+    """What the last decision about records knew about ExternalDNS's markers. None unless the Zone's owner asks."""
+
+    @property
+    def is_shared(self) -> bool:
+        """True if the zone's tag says that several clusters write to it."""
+        return ZoneSight(tags=self.tags).is_shared
+
+    @property
+    def marker_names(self) -> frozenset[str]:
+        """The names whose markers a removal would still remove."""
+        return frozenset() if self.markers is None else self.markers.open_names
+
+    def tags_read(self, tags: dict[str, str]) -> None:
+        """Store the zone's tags. All names get a new decision if the zone becomes shared, or stops being so."""
+        was_shared, self.tags = self.is_shared, tags
+        if self.is_shared != was_shared:
+            self.attention.forget()
+
+    def names_in_doubt(self, names: Iterable[str]) -> None:
+        """Schedule a new read of these names."""
+        self.doubtful.update(names)
+
+    def names_changed(self, names: Iterable[str]) -> None:
+        """Note that a call of ours has, or may have, changed these names."""
+        self.changed.update(names)
+
+    def names_read(self, found: Records) -> None:
+        """Store the record sets of these names. A name without any is removed."""
+        self._store(found)
+        self.doubtful.difference_update(found)
+        self.changed.difference_update(found)
+
+    def batch_listed(self, batch: Sequence[ChangeGroup]) -> None:
+        """Store the result of an accepted batch as the provider lists it now, so that the next change needs no read."""
+        for group in batch:
+            gone = {record_set.key for record_set in group.record_sets}
+            staying = (each for each in (self.records or {}).get(group.name, ()) if each.key not in gone)
+            self._store({group.name: (*staying, *group.after)})
+
+    def _store(self, found: Records) -> None:
+        records = self.records if self.records is not None else {}
+        self.losses.note_read(records, found)
+        for name, record_sets in found.items():
+            if record_sets:
+                records[name] = record_sets
+            else:
+                records.pop(name, None)
+        self.attention.note_read(found)
+
+    def take_list(self, listing: RecordListing) -> None:
+        """Replace the record sets by those of a complete list."""
+        self.losses.note_list(self.records, listing.found)
+        self.records = listing.found
+        self.attention.forget()
+        self.changed.clear()
+        self.doubtful = listing.left_in_doubt(self.doubtful)
+
+    def change_ended(self, names: frozenset[str], *, confirmed: bool) -> None:
+        """Schedule the read after a change. If a confirmed one needs a read, all names that we changed share it."""
+        if not confirmed:
+            self.doubtful |= names
+        elif not names.isdisjoint(self.changed):
+            self.doubtful |= self.changed
+            self.changed.clear()
+
+    def planned(self, snapshot: ZoneSnapshot, plan: Plan) -> None:
+        """Note which names need another decision or another read."""
+        self.attention.note_decided(snapshot.objects, plan.open_names)
+        if plan.open_names is not None:
+            self.markers = plan.status.markers
+        self.rereads.schedule(plan.read_again, snapshot.now, snapshot.settings.unconfirmed_wait)
+
+    def zone_created(self) -> None:
+        """Note that the zone is new. It has no tags, and no records except its own NS and SOA."""
+        self.tags, self.records = {}, {}
+
+    def zone_lost(self, zone_id: str) -> None:
+        """Note that the zone is missing. If it comes back, it may have other records."""
+        self.lost, self.records = zone_id, None
+
+    def zone_may_exist(self) -> None:
+        """Stop treating the zone as missing."""
+        self.lost = ""

@@ -1,0 +1,83 @@
+"""Remembers the parsed ledger of a unit, and whether its latest change has a plan yet."""
+
+from collections.abc import Callable, Container, Iterable
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.memory.member_edits import MemberEdits
+from libdnsapi.engine._zone.model.items import LedgerObject
+from libdnsapi.engine._zone.model.state import UnitState
+
+
+@dataclass(slots=True)
+class LedgerCache:
+    """Lives as long as the unit."""
+
+    objects: dict[ObjectKey, tuple[int, LedgerObject]] = field(default_factory=dict)
+    """Ledger objects in short form, each with its resource version."""
+    state: tuple[str, UnitState] | None = None
+    """The stored state of the unit, with its resource version. It is parsed once per version."""
+    unsaved: tuple[UnitState, UnitState] | None = None
+    """The stored state with an intent, and the same with the provider's answer, which the next write stores."""
+    checked: set[ObjectKey] = field(default_factory=set)
+    """Ledger objects that this process has already compared with the live ledger."""
+    arrived_at: datetime | None = None
+    """When the ledger's spec last changed."""
+    member_edits: MemberEdits = field(default_factory=MemberEdits)
+    """The names whose members have just changed."""
+    unplanned: bool = False
+    """True from a change of the ledger's spec, or any other event that queues the unit, until the next plan."""
+    imminent_since: datetime | None = None
+    """Since when statuses and polling wait for a small change that the budget is about to allow."""
+    allows_adoption: bool = False
+    """Whether the Zone allowed adoption at the last decision."""
+
+    def change_arrived(self) -> None:
+        """Note an event that the next plan must look at."""
+        self.unplanned = True
+
+    def object_read(self, version: int, facts: LedgerObject, now: datetime) -> None:
+        """Store a new version of a ledger object."""
+        known = self.objects.get(facts.key)
+        if known is None or (known[1].generation, known[1].foreign) != (facts.generation, facts.foreign):
+            self.arrived_at, self.unplanned = now, True
+            self.member_edits.note(known[1] if known else None, facts, now)
+        self.objects[facts.key] = (version, facts)
+
+    def keep_only(self, present: Container[ObjectKey]) -> None:
+        """Forget the ledger objects that are gone."""
+        self.objects = {key: known for key, known in self.objects.items() if key in present}
+
+    def note_checked(self, places: Iterable[ObjectKey]) -> None:
+        """Note that these ledger objects match the live ledger."""
+        self.checked.update(places)
+
+    def state_of(self, version: str, parse: Callable[[], UnitState]) -> UnitState:
+        """Return the unit's state at this resource version, with an answer that is not stored yet."""
+        if self.state is None or self.state[0] != version:
+            self.state = version, parse()
+        return self.with_answer(self.state[1])
+
+    def with_answer(self, stored: UnitState) -> UnitState:
+        """Return the stored state plus the unsaved change id. If the stored state has changed, forget that id."""
+        if self.unsaved is not None and self.unsaved[0].to_state() == stored.to_state():
+            return self.unsaved[1]
+        self.unsaved = None
+        return stored
+
+    def answer_deferred(self, stored: UnitState, after: UnitState) -> None:
+        """Keep the provider's answer to an intent for the next write."""
+        self.unsaved = stored, after
+
+    def batch_imminent(self, since: datetime) -> None:
+        """Note that the budget is about to allow a small change."""
+        self.imminent_since = since
+
+    def planned(self) -> None:
+        """Note that all changes so far have a plan."""
+        self.unplanned, self.imminent_since = False, None
+
+    def note_permission(self, *, allows_adoption: bool) -> None:
+        """Store whether the Zone allows adoption."""
+        self.allows_adoption = allows_adoption

@@ -1,0 +1,73 @@
+"""Remembers which pending changes of a zone are complete, and when to ask about the others."""
+
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+
+from libdnsapi.engine._zone.model.snapshot import earliest
+from libdnsapi.engine._zone.model.state import ZONE_CHANGE, UnitState
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
+
+
+@dataclass(slots=True)
+class Polling:
+    """Lives as long as the unit uses the same zone at the provider."""
+
+    settled: dict[str, frozenset[str]] = field(default_factory=dict)
+    """Changes that are complete at the provider, with the names that must be read again."""
+    ask_at: datetime | None = None
+    """When to ask about the oldest pending change. None: now, if there is one."""
+    took: timedelta | None = None
+    """The shortest time after which a change was found complete, since the zone last had no pending change."""
+    decided_at: dict[str, datetime] = field(default_factory=dict)
+    """For changes without an answer: when the provider has certainly applied or dropped them."""
+
+    def began(self, *, pending: bool) -> None:
+        """Note that the time to ask about pending changes has come, and whether there are any."""
+        self.ask_at = None
+        if not pending:
+            self.took = None
+
+    def poll_again(self, at: datetime) -> None:
+        """Ask about pending changes at this time, or earlier."""
+        self.ask_at = earliest(self.ask_at, at)
+
+    def deletion_accepted(self, now: datetime, settings: ZoneUnitSettings) -> None:
+        """Note that the provider is deleting the zone."""
+        self.settled.pop(ZONE_CHANGE, None)
+        self.ask_at = now + settings.change_poll_first
+
+    def answer_missing(self, ref: str, over_at: datetime) -> datetime:
+        """Note a change without an answer, and return when it can no longer take effect.
+
+        The first time given is kept.
+        """
+        return self.decided_at.setdefault(ref, over_at)
+
+    def answer_not_needed(self, ref: str) -> None:
+        """Stop waiting for the answer to a change."""
+        self.decided_at.pop(ref, None)
+
+    def zone_created(self, now: datetime, settings: ZoneUnitSettings) -> None:
+        """Schedule the first poll for the creation of the zone."""
+        self.ask_at = now + settings.change_poll_first
+
+    def batch_accepted(self, change_id: str, now: datetime, settings: ZoneUnitSettings) -> None:
+        """Schedule the first poll for a batch. Without a change id, it is complete."""
+        self.ask_at = (self.ask_at or now + settings.change_poll_first) if change_id else now
+
+    def settle(self, ref: str, names: frozenset[str]) -> None:
+        """Note that a change of these names is complete."""
+        self.settled[ref] = names
+        self.decided_at.pop(ref, None)
+
+    def note_duration(self, age: timedelta) -> None:
+        """Note that a change was found complete after this time."""
+        self.took = min(age, self.took or age)
+
+    def keep_only(self, state: UnitState) -> None:
+        """Forget the changes that are no longer stored."""
+        refs = {change.ref for change in state.pending_record_set_changes}
+        if state.pending_zone_change is not None:
+            refs.add(ZONE_CHANGE)
+        self.settled = {ref: names for ref, names in self.settled.items() if ref in refs}
+        self.decided_at = {ref: at for ref, at in self.decided_at.items() if ref in refs}
