@@ -563,7 +563,7 @@
   provider: route53-shared
 - rule: The tags are read before a zone is deleted
   story: test_a_zone_stays_that_got_its_tag_while_its_deletion_waited
-  function: engine.apply.applier:_delete
+  function: engine.apply.zone_calls:delete_zone
   old: if await is_shared_now(
   new: if False and await is_shared_now(
   provider: route53

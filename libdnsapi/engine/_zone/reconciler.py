@@ -5,7 +5,6 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.identity import IdentityKind
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectKey
@@ -29,8 +28,9 @@ from libdnsapi.engine._zone.model.ledger import LedgerReader, unit_state
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.observe.dangling import DanglingRecords
+from libdnsapi.engine._zone.observe.invalidation import circumstances_of, invalidate
 from libdnsapi.engine._zone.observe.observer import Observer
-from libdnsapi.engine._zone.observe.stale_reads import doubtful_claims, waiting_adoptions, were_read
+from libdnsapi.engine._zone.observe.stale_reads import were_read
 from libdnsapi.engine._zone.plan.cleanup import needs_provider
 from libdnsapi.engine._zone.plan.planner import make_plan
 from libdnsapi.engine._zone.plan.sending.choice import allowance, submit
@@ -198,22 +198,7 @@ class ZoneUnitReconciler:
             return None
 
     async def _observe(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service | None) -> Observation:
-        memory.turn_to(snapshot.state.zone_id)
-        circumstances = _circumstances(snapshot)
-        if circumstances != memory.backoffs.circumstances and not snapshot.state.account:
-            memory.lookup.zone_in_doubt()  # it may have been found in another account
-        if self._dialect.traits.grants_zones and snapshot.identity is not None:
-            memory.note_identity(snapshot.identity.metadata.generation)
-        memory.note_adoption(snapshot.unit.spec.zone.adoption)
-        memory.give_new_chance(circumstances)
-        memory.note_request(snapshot)
-        is_newly_allowed = snapshot.allows_adoption and not memory.ledger_cache.allows_adoption
-        if is_newly_allowed and memory.content.records is not None and memory.content.is_shared:
-            memory.content.names_in_doubt(waiting_adoptions(snapshot, memory.content.records))
-        memory.note_permission(allows_adoption=snapshot.allows_adoption)
-        # Also while the provider cannot be read: old data must not refuse a new item.
-        if memory.content.records is not None:
-            memory.content.names_in_doubt(doubtful_claims(snapshot, memory.content.records))
+        invalidate(snapshot, memory)
         if service is None:
             return memory.unasked(snapshot.now)
         self._asking[snapshot.unit.key] = (service, memory.zone_id)
@@ -246,24 +231,11 @@ def _waits_for_core(snapshot: ZoneSnapshot) -> bool:
     return any(each.from_backup for each in snapshot.objects.values())
 
 
-def _circumstances(snapshot: ZoneSnapshot) -> tuple[object, ...]:
-    """Return the data that failed calls depend on. When it changes, they are tried again at once."""
-    identity, zone_class = snapshot.identity, snapshot.zone_class
-    ready = find_condition(identity.status.conditions, ConditionType.READY) if identity else None
-    return (
-        snapshot.reconcile_request,
-        identity and (identity.metadata.uid, identity.metadata.generation),
-        ready and (ready.status, ready.last_transition_time),
-        zone_class and (zone_class.metadata.uid, zone_class.metadata.generation),
-        snapshot.namesakes,
-    )
-
-
 def _basis(snapshot: ZoneSnapshot) -> tuple[object, ...]:
     """Return the data that decides which zone is observed, and with which identity."""
     metadata, adoption = snapshot.unit.metadata, snapshot.unit.spec.zone.adoption
     scope = in_scope(snapshot), snapshot.allows_adoption, _waits_for_core(snapshot)
-    return metadata.uid, metadata.deleting, scope, snapshot.state, adoption, _circumstances(snapshot)
+    return metadata.uid, metadata.deleting, scope, snapshot.state, adoption, circumstances_of(snapshot)
 
 
 def _wait(wake_at: datetime | None, now: datetime) -> timedelta | None:

@@ -11,7 +11,7 @@ from libdnsapi.engine._zone.apply.live_checks import LiveChecks
 from libdnsapi.engine._zone.apply.notices import ClaimEvents, outside_bulks
 from libdnsapi.engine._zone.apply.submission import Submission
 from libdnsapi.engine._zone.apply.writes import LedgerWriter
-from libdnsapi.engine._zone.apply.zone_calls import change_network, is_shared_now
+from libdnsapi.engine._zone.apply.zone_calls import change_network, change_tags, create_zone, delete_zone
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import (
     Action,
@@ -27,12 +27,10 @@ from libdnsapi.engine._zone.model.actions import (
 )
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
-from libdnsapi.engine._zone.model.state import ANSWERED, PendingChange, PendingZoneChange, UnitState, named
-from libdnsapi.engine._zone.model.work import zone_notice
+from libdnsapi.engine._zone.model.state import PendingChange, UnitState
 from libdnsapi.engine._zone.plan.sending.pacing import answer_can_wait, status_can_wait
 from libdnsapi.engine.adapter import Service
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import Recovery, consequence
 from libdnsapi.runtime.backoff import Random
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import KubernetesError, TooLargeError
@@ -220,15 +218,15 @@ class Applier:
             return state, []
         match action:
             case CreateProviderZone():
-                return await self._create(action, snapshot, state, memory, service)
+                return await create_zone(action, snapshot, state, memory, service, self._random)
             case ChangeTags():
-                return await _change_tags(action, snapshot, state, memory, service)
+                return await change_tags(action, snapshot, state, memory, service)
             case ChangeNetwork():
                 return await change_network(action, snapshot, state, memory, service), []
             case SubmitChanges():
                 return await self._submit(action, snapshot, state, memory, service)
             case DeleteProviderZone():
-                return await _delete(action, snapshot, state, memory, service)
+                return await delete_zone(action, snapshot, state, memory, service)
 
     async def _release(self, snapshot: ZoneSnapshot) -> None:
         """Store the history first: without the ledger, nothing would show what a crash has lost."""
@@ -244,80 +242,6 @@ class Applier:
         )
         with self._history.recording(snapshot, submission.calls) if self._history else nullcontext():
             return await submission.run(service, state), submission.notices
-
-    async def _create(
-        self, action: CreateProviderZone, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
-    ) -> tuple[UnitState, list[Notice]]:
-        try:
-            if action.network is None:
-                created = await service.create_zone(action.domain, action.reference)
-            else:
-                created = await service.create_private_zone(action.domain, action.reference, action.network)
-        except ServiceError as error:
-            memory.creation_failed(action.reference, error, snapshot.now, snapshot.settings)
-            # A refusal can mean that an earlier call without an answer has just created the zone.
-            is_open = (
-                memory.lookup.tried_at is not None
-                and snapshot.now <= memory.lookup.tried_at + snapshot.settings.unconfirmed_wait
-            )
-            return state if is_open else _without_reservation(state, error), []
-        memory.take_created(created.zone, snapshot, self._random)
-        change = PendingZoneChange(id=created.change_id or ANSWERED, operation="CREATE", submitted_at=snapshot.now)
-        after = state.model_copy(update={"zone_id": created.zone.id, "pending_zone_change": change})
-        return after, [_submitted(snapshot, change, f"{created.zone.id} for {action.domain}")]
-
-
-def _without_reservation(state: UnitState, error: ServiceError) -> UnitState:
-    """Return the state after a failed creation. If no zone can exist, the state no longer names an account."""
-    means = consequence(error)
-    if means.maybe_applied or means.mends is Recovery.SOON:
-        return state
-    return state.model_copy(update={"account": ""})
-
-
-async def _change_tags(
-    action: ChangeTags, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
-) -> tuple[UnitState, list[Notice]]:
-    try:
-        if memory.backoffs.tagging.failures:  # the failed call may have made the zone a shared one
-            memory.content.tags_read(await service.tags(action.zone_id))
-            if memory.content.is_shared:
-                memory.backoffs.tagging.clear()
-                return state, []
-        await service.change_tags(action.zone_id, dict(action.add), action.remove)
-    except ServiceError as error:
-        if error.failure is Failure.NO_SUCH_ZONE:
-            memory.lookup.zone_in_doubt()
-        else:
-            memory.backoffs.tagging.note(error, snapshot.now, snapshot.settings)
-        return state, []
-    memory.tags_changed(action.add, action.remove)
-    return state.model_copy(update={"tag_keys": action.tag_keys}), []
-
-
-async def _delete(
-    action: DeleteProviderZone, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
-) -> tuple[UnitState, list[Notice]]:
-    try:
-        if await is_shared_now(action.zone_id, snapshot, memory, service):
-            return state, []
-        change_id = await service.delete_zone(action.zone_id)
-    except ServiceError as error:
-        if error.failure is not Failure.NO_SUCH_ZONE:
-            memory.backoffs.writing.note(error, snapshot.now, snapshot.settings)
-        # After a lost answer, the zone may be deleted already.
-        if error.failure is Failure.NO_SUCH_ZONE or consequence(error).maybe_applied:
-            memory.lookup.zone_in_doubt()
-        return state, []
-    memory.polling.deletion_accepted(snapshot.now, snapshot.settings)
-    change = PendingZoneChange(id=change_id or ANSWERED, operation="DELETE", submitted_at=snapshot.now)
-    return state.model_copy(update={"pending_zone_change": change}), [_submitted(snapshot, change, action.zone_id)]
-
-
-def _submitted(snapshot: ZoneSnapshot, change: PendingZoneChange, zone: str) -> Notice:
-    words = snapshot.dialect.words
-    note = f"{named(change.id)} ({change.operation}) of {words.zone} {zone} was submitted."
-    return zone_notice(snapshot, words.zone_event("ChangeSubmitted"), note, words.zone_action(change.operation.title()))
 
 
 def _over(snapshot: ZoneSnapshot, plan: Plan) -> tuple[PendingChange, ...]:

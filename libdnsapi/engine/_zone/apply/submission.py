@@ -6,16 +6,16 @@ until the names have been read. With `Traits.bulk`, that is so after each failur
 """
 
 from collections import deque
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.apply.alias_targets import follow_targets
+from libdnsapi.engine._zone.apply.rejections import note_offence
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import Notice, SubmitChanges
-from libdnsapi.engine._zone.model.attempts import Rejection
-from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
+from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.state import Answer, PendingChange, Stage, UnitState
@@ -25,7 +25,6 @@ from libdnsapi.engine._zone.plan.sending.choice import intent
 from libdnsapi.engine._zone.plan.sending.deletions import counted, unconfirmed
 from libdnsapi.engine._zone.plan.sending.isolation import (
     Isolation,
-    Offence,
     all_wait,
     denied,
     give_up,
@@ -38,7 +37,6 @@ from libdnsapi.engine.adapter import Dialect, Guard, Priority, Service
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
-from libdnsapi.runtime.backoff import doubled
 from libdnsapi.runtime.clock import Clock
 
 SHORTEST = timedelta(milliseconds=10)
@@ -51,9 +49,6 @@ MAX_REFUSALS = 30
 """After this number of refused calls in one submission, the remaining refused batches wait."""
 MAX_DENIALS = 10
 """After this number of denied calls without a success, the rest waits, if at least one denied part has been found."""
-STALE_LIMIT = 3
-FIRST_REST, LONGEST_REST = timedelta(minutes=5), timedelta(hours=1)
-"""The waits after a change that was undone. Each try leaves its name empty for a moment."""
 _REFUSALS = frozenset(
     {
         Failure.BATCH_REFUSED,
@@ -61,7 +56,6 @@ _REFUSALS = frozenset(
         Failure.LIMIT_EXCEEDED,
     }
 )
-_DOUBTFUL = frozenset({Cause.STALE, Cause.MALFORMED, Cause.OTHER})
 Batch = tuple[ChangeGroup, ...]
 
 
@@ -249,7 +243,7 @@ class Submission:
 
     def _note_all(self, isolation: Isolation) -> None:
         for offence in isolation.offences:
-            self._note(offence)
+            note_offence(offence, self.memory, self.now, self.settings)
 
     def _isolation(self, batch: Batch, error: ServiceError, queue: deque[Batch]) -> Isolation:
         """Return which groups to remove from a refused batch, and what to send next.
@@ -277,46 +271,6 @@ class Submission:
         if not self.accepted and not found.batches:
             queue.rotate()
         return found
-
-    def _note(self, offence: Offence) -> None:
-        """Store why a group was removed from its batch: its data was old, or its content is wrong."""
-        if offence.cause in _DOUBTFUL:
-            self.memory.content.names_in_doubt([offence.group.name])
-        at_fault = list(_at_fault(offence))
-        suspects = tuple((each.key, each.digest) for each in at_fault if each.digest) if len(at_fault) > 1 else ()
-        for affected in at_fault:
-            if offence.cause is Cause.STALE and self.memory.attempts.item_stale(affected.key) < STALE_LIMIT:
-                continue
-            rejection = self._rejection(affected.key, affected.digest, offence)
-            self.memory.attempts.item_refused(affected.key, replace(rejection, suspects=suspects))
-
-    def _rejection(self, key: ObjectKey, digest: str, offence: Offence) -> Rejection:
-        before = self.memory.attempts.of(key).rejection
-        failures = before.failures + 1 if before is not None and before.digest == digest else 1
-        wait = doubled(self.settings.later_first, failures, self.settings.drift_interval)
-        if offence.cause is Cause.UNPROVEN:
-            wait /= 2  # earlier than the record sets with a proven cause, so that it is soon sent without them
-        elif offence.cause is Cause.UNDONE:
-            wait = doubled(FIRST_REST, failures, LONGEST_REST)
-        retry_at = (
-            None if offence.cause is Cause.MALFORMED and digest else self.now + wait
-        )  # nobody can edit a deletion
-        return Rejection(digest, offence.reason, offence.message, retry_at, failures)
-
-
-def _at_fault(offence: Offence) -> Iterable[Affected]:
-    """Return the items that caused the refusal.
-
-    If new content is wrong, a deletion in the same group is not at fault and may be sent alone.
-    """
-    affected = offence.group.affected
-    if offence.group.removal or (offence.cause not in (Cause.MALFORMED, Cause.UNDONE) and not _blames_members(offence)):
-        return affected
-    return (each for each in affected if each.digest and (not offence.culprits or each.set_key in offence.culprits))
-
-
-def _blames_members(offence: Offence) -> bool:
-    return offence.cause is Cause.OTHER and any(key.set_identifier for key in offence.culprits)
 
 
 def _begins_group(group: ChangeGroup) -> bool:

@@ -1,13 +1,22 @@
-"""The calls for the networks of a private zone, and the check for a shared zone before anything is removed."""
+"""The calls that change the zone itself: creation, tags, networks and deletion. Failures are stored in the memory."""
 
 from dataclasses import replace
 
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
-from libdnsapi.engine._zone.model.actions import ChangeNetwork
+from libdnsapi.engine._zone.model.actions import (
+    ChangeNetwork,
+    ChangeTags,
+    CreateProviderZone,
+    DeleteProviderZone,
+    Notice,
+)
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
-from libdnsapi.engine._zone.model.state import UnitState
+from libdnsapi.engine._zone.model.state import ANSWERED, PendingZoneChange, UnitState, named
+from libdnsapi.engine._zone.model.work import zone_notice
 from libdnsapi.engine.adapter import Network, NetworkAction, Service
-from libdnsapi.engine.errors import ServiceError
+from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.runtime.backoff import Random
 
 
 async def is_shared_now(zone_id: str, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> bool:
@@ -51,3 +60,86 @@ def _note_association(memory: ZoneMemory, network: Network, *, exists: bool) -> 
     if memory.lookup.zone is not None:
         others = tuple(other for other in memory.lookup.zone.networks if other != network)
         memory.zone_read(replace(memory.lookup.zone, networks=(*others, network) if exists else others))
+
+
+async def create_zone(
+    action: CreateProviderZone,
+    snapshot: ZoneSnapshot,
+    state: UnitState,
+    memory: ZoneMemory,
+    service: Service,
+    random: Random,
+) -> tuple[UnitState, list[Notice]]:
+    """Create the zone. Return the state afterwards, and the Events to emit."""
+    try:
+        if action.network is None:
+            created = await service.create_zone(action.domain, action.reference)
+        else:
+            created = await service.create_private_zone(action.domain, action.reference, action.network)
+    except ServiceError as error:
+        memory.creation_failed(action.reference, error, snapshot.now, snapshot.settings)
+        # A refusal can mean that an earlier call without an answer has just created the zone.
+        is_open = (
+            memory.lookup.tried_at is not None
+            and snapshot.now <= memory.lookup.tried_at + snapshot.settings.unconfirmed_wait
+        )
+        return state if is_open else _without_reservation(state, error), []
+    memory.take_created(created.zone, snapshot, random)
+    change = PendingZoneChange(id=created.change_id or ANSWERED, operation="CREATE", submitted_at=snapshot.now)
+    after = state.model_copy(update={"zone_id": created.zone.id, "pending_zone_change": change})
+    return after, [_submitted(snapshot, change, f"{created.zone.id} for {action.domain}")]
+
+
+def _without_reservation(state: UnitState, error: ServiceError) -> UnitState:
+    """Return the state after a failed creation. If no zone can exist, the state no longer names an account."""
+    means = consequence(error)
+    if means.maybe_applied or means.mends is Recovery.SOON:
+        return state
+    return state.model_copy(update={"account": ""})
+
+
+async def change_tags(
+    action: ChangeTags, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
+) -> tuple[UnitState, list[Notice]]:
+    """Change the zone's tags. Return the state afterwards, and the Events to emit."""
+    try:
+        if memory.backoffs.tagging.failures:  # the failed call may have made the zone a shared one
+            memory.content.tags_read(await service.tags(action.zone_id))
+            if memory.content.is_shared:
+                memory.backoffs.tagging.clear()
+                return state, []
+        await service.change_tags(action.zone_id, dict(action.add), action.remove)
+    except ServiceError as error:
+        if error.failure is Failure.NO_SUCH_ZONE:
+            memory.lookup.zone_in_doubt()
+        else:
+            memory.backoffs.tagging.note(error, snapshot.now, snapshot.settings)
+        return state, []
+    memory.tags_changed(action.add, action.remove)
+    return state.model_copy(update={"tag_keys": action.tag_keys}), []
+
+
+async def delete_zone(
+    action: DeleteProviderZone, snapshot: ZoneSnapshot, state: UnitState, memory: ZoneMemory, service: Service
+) -> tuple[UnitState, list[Notice]]:
+    """Delete the zone, unless it is shared. Return the state afterwards, and the Events to emit."""
+    try:
+        if await is_shared_now(action.zone_id, snapshot, memory, service):
+            return state, []
+        change_id = await service.delete_zone(action.zone_id)
+    except ServiceError as error:
+        if error.failure is not Failure.NO_SUCH_ZONE:
+            memory.backoffs.writing.note(error, snapshot.now, snapshot.settings)
+        # After a lost answer, the zone may be deleted already.
+        if error.failure is Failure.NO_SUCH_ZONE or consequence(error).maybe_applied:
+            memory.lookup.zone_in_doubt()
+        return state, []
+    memory.polling.deletion_accepted(snapshot.now, snapshot.settings)
+    change = PendingZoneChange(id=change_id or ANSWERED, operation="DELETE", submitted_at=snapshot.now)
+    return state.model_copy(update={"pending_zone_change": change}), [_submitted(snapshot, change, action.zone_id)]
+
+
+def _submitted(snapshot: ZoneSnapshot, change: PendingZoneChange, zone: str) -> Notice:
+    words = snapshot.dialect.words
+    note = f"{named(change.id)} ({change.operation}) of {words.zone} {zone} was submitted."
+    return zone_notice(snapshot, words.zone_event("ChangeSubmitted"), note, words.zone_action(change.operation.title()))

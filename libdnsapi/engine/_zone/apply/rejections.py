@@ -1,0 +1,59 @@
+"""Stores which items caused a refusal, and when each may be sent again."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.attempts import Rejection
+from libdnsapi.engine._zone.model.changes import Affected
+from libdnsapi.engine._zone.plan.sending.isolation import Offence
+from libdnsapi.engine.errors import Cause
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.runtime.backoff import doubled
+
+STALE_LIMIT = 3
+FIRST_REST, LONGEST_REST = timedelta(minutes=5), timedelta(hours=1)
+"""The waits after a change that was undone. Each try leaves its name empty for a moment."""
+_DOUBTFUL = frozenset({Cause.STALE, Cause.MALFORMED, Cause.OTHER})
+
+
+def note_offence(offence: Offence, memory: ZoneMemory, now: datetime, settings: ZoneUnitSettings) -> None:
+    """Store why a group was removed from its batch: its data was old, or its content is wrong."""
+    if offence.cause in _DOUBTFUL:
+        memory.content.names_in_doubt([offence.group.name])
+    at_fault = list(_at_fault(offence))
+    suspects = tuple((each.key, each.digest) for each in at_fault if each.digest) if len(at_fault) > 1 else ()
+    for affected in at_fault:
+        if offence.cause is Cause.STALE and memory.attempts.item_stale(affected.key) < STALE_LIMIT:
+            continue
+        rejection = _rejection(memory.attempts.of(affected.key).rejection, affected.digest, offence, now, settings)
+        memory.attempts.item_refused(affected.key, replace(rejection, suspects=suspects))
+
+
+def _rejection(
+    before: Rejection | None, digest: str, offence: Offence, now: datetime, settings: ZoneUnitSettings
+) -> Rejection:
+    failures = before.failures + 1 if before is not None and before.digest == digest else 1
+    wait = doubled(settings.later_first, failures, settings.drift_interval)
+    if offence.cause is Cause.UNPROVEN:
+        wait /= 2  # earlier than the record sets with a proven cause, so that it is soon sent without them
+    elif offence.cause is Cause.UNDONE:
+        wait = doubled(FIRST_REST, failures, LONGEST_REST)
+    retry_at = None if offence.cause is Cause.MALFORMED and digest else now + wait  # nobody can edit a deletion
+    return Rejection(digest, offence.reason, offence.message, retry_at, failures)
+
+
+def _at_fault(offence: Offence) -> Iterable[Affected]:
+    """Return the items that caused the refusal.
+
+    If new content is wrong, a deletion in the same group is not at fault and may be sent alone.
+    """
+    affected = offence.group.affected
+    if offence.group.removal or (offence.cause not in (Cause.MALFORMED, Cause.UNDONE) and not _blames_members(offence)):
+        return affected
+    return (each for each in affected if each.digest and (not offence.culprits or each.set_key in offence.culprits))
+
+
+def _blames_members(offence: Offence) -> bool:
+    return offence.cause is Cause.OTHER and any(key.set_identifier for key in offence.culprits)

@@ -1,0 +1,39 @@
+"""Marks what the memory knows as outdated when the Zone, its class, its identity or its items change."""
+
+from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.observe.stale_reads import doubtful_claims, waiting_adoptions
+
+
+def invalidate(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
+    """Schedule the reads and retries that this snapshot calls for. It makes no call."""
+    memory.turn_to(snapshot.state.zone_id)
+    circumstances = circumstances_of(snapshot)
+    if circumstances != memory.backoffs.circumstances and not snapshot.state.account:
+        memory.lookup.zone_in_doubt()  # it may have been found in another account
+    if snapshot.dialect.traits.grants_zones and snapshot.identity is not None:
+        memory.note_identity(snapshot.identity.metadata.generation)
+    memory.note_adoption(snapshot.unit.spec.zone.adoption)
+    memory.give_new_chance(circumstances)
+    memory.note_request(snapshot)
+    is_newly_allowed = snapshot.allows_adoption and not memory.ledger_cache.allows_adoption
+    if is_newly_allowed and memory.content.records is not None and memory.content.is_shared:
+        memory.content.names_in_doubt(waiting_adoptions(snapshot, memory.content.records))
+    memory.note_permission(allows_adoption=snapshot.allows_adoption)
+    # Also while the provider cannot be read: old data must not refuse a new item.
+    if memory.content.records is not None:
+        memory.content.names_in_doubt(doubtful_claims(snapshot, memory.content.records))
+
+
+def circumstances_of(snapshot: ZoneSnapshot) -> tuple[object, ...]:
+    """Return the data that failed calls depend on. When it changes, they are tried again at once."""
+    identity, zone_class = snapshot.identity, snapshot.zone_class
+    ready = find_condition(identity.status.conditions, ConditionType.READY) if identity else None
+    return (
+        snapshot.reconcile_request,
+        identity and (identity.metadata.uid, identity.metadata.generation),
+        ready and (ready.status, ready.last_transition_time),
+        zone_class and (zone_class.metadata.uid, zone_class.metadata.generation),
+        snapshot.namesakes,
+    )
