@@ -229,7 +229,7 @@ class Applier:
                 return await delete_zone(action, snapshot, state, memory, service)
 
     async def _release(self, snapshot: ZoneSnapshot) -> None:
-        """Store the history first: without the ledger, nothing would show what a crash has lost."""
+        """Store the history, then remove our finalizers. Once the ledger is gone, lost entries cannot be noticed."""
         if self._history is not None:
             await self._history.flush(snapshot.unit.key)
         await self._writer.release(snapshot)

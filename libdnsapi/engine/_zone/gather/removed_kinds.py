@@ -1,4 +1,4 @@
-"""Asks the API server whether a Zone or its ledger only goes with a CRD. That is no wish to delete anything."""
+"""Asks the API server whether a Zone or its ledger is deleted only because its CRD is. Then no record is deleted."""
 
 from dataclasses import replace
 

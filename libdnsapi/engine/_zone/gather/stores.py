@@ -29,7 +29,7 @@ _LONGEST_SOURCE = 350
 """Enough for kind, namespace and name. A tenant can write anything into the annotation."""
 
 DELETING = "true"
-"""The value in the index BY_DELETING forevery unit that is being deleted. Other units are not in that index."""
+"""The value in the index BY_DELETING for every unit that is being deleted. Other units are not in that index."""
 
 
 def _zone_of(unit: ZoneUnit) -> Iterable[str]:
@@ -56,7 +56,7 @@ class Claim:
     uid: str
     leaving: bool
     retains: bool = False
-    """True if its record does not simply go with it: core keeps it, or waits for a valid deletion policy."""
+    """True if its record is not deleted with it: core keeps it, or waits for a valid deletion policy."""
     source: str = ""
     """The pipeline that made it, for the history."""
     life: tuple[datetime | None, datetime | None] | None = field(default=None, compare=False, kw_only=True)

@@ -20,7 +20,7 @@ class Attention:
         self._fresh: set[str] | None = None
 
     def forget(self) -> None:
-        """Treat all names as changed, because the zone is another one or was read completely."""
+        """Treat all names as changed, because the zone was read completely or the rules for it have changed."""
         self._objects, self._fresh = None, None
 
     def note_read(self, names: Iterable[str]) -> None:

@@ -10,7 +10,7 @@ from libdnsapi.dns._targets import CUTS
 from libdnsapi.engine.adapter import RecordSet
 
 KEPT = 1000
-"""How many losses of a zone outlast a comparison. A record set that has its warning no longer needs them."""
+"""How many losses of a zone are kept after a comparison. A warning that is already set does not need them."""
 Records = Mapping[str, tuple[RecordSet, ...]]
 
 

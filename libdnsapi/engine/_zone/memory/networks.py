@@ -17,7 +17,7 @@ from libdnsapi.runtime.backoff import doubled
 
 @dataclass(slots=True)
 class NetworkMemory:
-    """The associations themselves are part of the zone, in `ZoneLookup.zone`."""
+    """Authorizations and failed calls. The associations themselves are in `ZoneLookup.zone`."""
 
     authorized: frozenset[Network] | None = None
     """The networks that other accounts may associate. None: not read, because no association is awaited."""

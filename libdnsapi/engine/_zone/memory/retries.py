@@ -21,10 +21,7 @@ class RetryState:
     failures: int = 0
 
     def note(self, error: ServiceError, now: datetime, settings: ZoneUnitSettings) -> None:
-        """Count a failure and double the wait. It starts at some seconds for temporary failures, else at a minute.
-
-        The wait doubles, from some seconds if the failure may pass soon, otherwise from a minute.
-        """
+        """Count a failure and double the wait. It starts at a few seconds for temporary failures, else at a minute."""
         self.failures += 1
         soon = consequence(error).mends is Recovery.SOON
         first, limit = (

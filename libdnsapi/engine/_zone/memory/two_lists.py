@@ -1,6 +1,6 @@
 """Reads a provider whose lists may lack records without an error (`Traits.best_effort`).
 
-What a list shows is there. What it lacks is believed only if the list before it lacked that too. One list is enough if
+A record in a list exists. A record counts as absent only if two lists in a row lack it. One list is enough if
 it shows exactly what is expected, because nothing then follows from an absence.
 """
 

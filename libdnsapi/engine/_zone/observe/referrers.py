@@ -10,7 +10,7 @@ Referrer = tuple[ObjectKey, str]
 
 
 class Referrers:
-    """Finds the names that a change at a target concerns, without looking at any other."""
+    """Finds the names that point to a changed target, without a scan of all names."""
 
     def __init__(self) -> None:
         """Start empty."""
