@@ -47,11 +47,9 @@ class Attempts:
 
     def keep_only(self, items: Container[ObjectKey], marker_names: Container[str]) -> None:
         """Forget the items and markers that are gone."""
-        self.by_item = {
-            key: each
-            for key, each in self.by_item.items()
-            if key in items or (is_marker(key) and key.name in marker_names)
-        }
+        for key in [key for key in self.by_item if key not in items]:
+            if not (is_marker(key) and key.name in marker_names):
+                del self.by_item[key]
 
     def rejections(self) -> dict[ObjectKey, Rejection]:
         """Return the refused items, the earliest first. The Zone's status reports the first one."""
