@@ -18,7 +18,6 @@ from libdnsapi.engine._zone.memory.lookup import ZoneLookup
 from libdnsapi.engine._zone.memory.polling import Polling
 from libdnsapi.engine._zone.memory.two_lists import TwoLists
 from libdnsapi.engine._zone.model.actions import Plan
-from libdnsapi.engine._zone.model.attempts import Attempt
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import LedgerObject
 from libdnsapi.engine._zone.model.observation import Observation, ZoneSight
@@ -69,14 +68,10 @@ class ZoneMemory:
         """Replace the parts that belong to the provider's zone if the unit now uses another one."""
         if zone_id == self.zone_id:
             return
-        content, last, attempts = self.content, self.comparison, self.attempts
-        lists = content.lists and TwoLists(content.lists.dialect, content.lists.clock)
-        stale = {key: Attempt(stale=each.stale) for key, each in attempts.by_item.items() if each.stale}
+        lists = self.content.lists
         self.zone_id = zone_id
-        self.content = ZoneContent(lists=lists, losses=content.losses, markers=content.markers)
-        self.comparison = Comparison(outdated=last.outdated, request=last.request, compared_at=last.compared_at)
-        self.polling = Polling(took=self.polling.took)
-        self.attempts = Attempts(stale, attempts.bulk, attempts.sent_at)
+        self.content = ZoneContent(lists=lists and TwoLists(lists.dialect, lists.clock))
+        self.comparison, self.polling, self.attempts = Comparison(), Polling(), Attempts()
 
     def give_new_chance(self, circumstances: tuple[object, ...]) -> None:
         """Retry failed calls now if the identity, the class or the reconcile request has changed.

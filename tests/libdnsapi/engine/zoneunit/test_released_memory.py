@@ -62,6 +62,15 @@ def test_another_zone_starts_without_records_and_rejections() -> None:
     assert (memory.zone_id, memory.checked) == ("Z2", {ONE})
 
 
+def test_another_zone_inherits_no_counts_and_times() -> None:
+    memory = ZoneMemory("uid", "Z1", stale={ONE: 2}, sent_at=NOW, compared_at=NOW, request="1")
+    memory.bulk.failures = 4
+    memory.turn_to("Z2")
+
+    assert (memory.stale, memory.bulk.failures) == ({}, 0)
+    assert memory.observation(NOW) == ZoneMemory("uid", "Z2").observation(NOW)
+
+
 async def test_all_steps_of_a_pass_work_with_it() -> None:
     world = World()
     await world.run()
