@@ -72,7 +72,7 @@ $(VENV): pyproject.toml uv.lock | $(UV)
 .PHONY: demo up down status binaries programs promtool
 demo: $(VENV) ## from nothing to records in Route 53 (emulated): the quickstart example; KEEP=1 leaves it running, PROVIDER=name is another provider, such as cloudflare or bridge
 	$(call say,demo: manifests in and records out)
-	@$(PY) -m $(if $(filter-out route53,$(PROVIDER)),e2e.$(PROVIDER).demo,e2e.stack demo) $(if $(KEEP),--keep)
+	@$(PY) -m e2e.stack demo $(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(KEEP),--keep)
 
 up: $(VENV) ## the same stack without the example; .local/env says where everything is
 	$(call say,local stack up)

@@ -27,9 +27,9 @@ from e2e.kube import Document, Kube
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.knot import Knot
 from e2e.nameservers.powerdns import PowerDns
+from e2e.nameservers.queries import ask
 from e2e.nameservers.server import ZONE, NameServer, running
-from e2e.rfc2136 import controller
-from e2e.rfc2136.demo import ask
+from e2e.stack.providers import rfc2136
 from e2e.stack.stack import Stack
 from e2e.suite.manifests import namespace
 from e2e.toolchain.endings import make_orderly
@@ -81,7 +81,7 @@ class ServerBench:
     def adopt(self, text: str) -> None:
         """Import the server's zone file, and apply all manifests."""
         command = [sys.executable, "-m", "dnsapi", "import", "-", f"--zone={NAMESPACE}/zone", f"--domain={DOMAIN}"]
-        command += [f"--provider={controller.RFC2136}", "--output=json"]
+        command += [f"--provider={rfc2136.RFC2136}", "--output=json"]
         started = time.monotonic()
         documents = json.loads(subprocess.check_output(command, input=text, text=True))["recordSets"]  # noqa: S603 — ours
         self._row(f"{len(documents):,} record sets imported", 10, seconds=round(time.monotonic() - started, 1))
@@ -110,7 +110,7 @@ class ServerBench:
 
 
 def _on_server(document: Document, **spec: object) -> Document:
-    return {**document, "spec": {**document["spec"], "provider": controller.PROVIDER, **spec}}
+    return {**document, "spec": {**document["spec"], "provider": rfc2136.PROVIDER, **spec}}
 
 
 def zone_file(records: int) -> str:
@@ -122,14 +122,14 @@ def zone_file(records: int) -> str:
 @contextmanager
 def serving(kind: str, text: str) -> Iterator[ServerBench]:
     """Run a stack, and a server with this zone file, until the Zone is Programmed."""
-    with stack() as found, controller.controller(found) as health:
+    with stack() as found, rfc2136.controller(found) as health:
         folder, kube = found.layout.directory / kind, found.kube()
         folder.mkdir()
         (folder / f"{DOMAIN}.zone").write_text(text)
         with running(SERVERS[kind](folder, zones=[DOMAIN])) as server:
-            zone_class = {"namespace": controller.NAMESPACE, "name": controller.CLASS}
+            zone_class = {"namespace": rfc2136.NAMESPACE, "name": rfc2136.CLASS}
             zone = _on_server(zone_of("zone", DOMAIN), zoneClassRef=zone_class)
-            kube.apply_all([namespace(NAMESPACE), *controller.platform(server), zone])
+            kube.apply_all([namespace(NAMESPACE), *rfc2136.platform(server), zone])
             await_programmed(kube, "Zone")
             yield ServerBench(found, kube, server, health)
 

@@ -6,7 +6,6 @@ They listen on the loopback address of the cluster's network namespace. Pods rea
 import sys
 from base64 import b64encode
 
-from e2e.cloudflare import demo as cloudflare
 from e2e.cluster.layout import ADDRESS, BIND_PORT, CLOUDFLARE_PORT, HTTPS_PORT, ROUTE53_PORT, Layout
 from e2e.emulators import client
 from e2e.emulators.cloudflare.app import ROOT as CLOUDFLARE_API
@@ -14,8 +13,8 @@ from e2e.kube import Document
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.programs import find_server
 from e2e.nameservers.server import Key
-from e2e.rfc2136 import controller as rfc2136
 from e2e.stack.layout import ACCOUNT_ID, DUMMY_CREDENTIALS
+from e2e.stack.providers import cloudflare, rfc2136
 from e2e.stack.stack import endpoints
 
 NAMES = ("route53-emulator", "cloudflare-emulator", "named", "forwarder")

@@ -13,7 +13,6 @@ from pathlib import Path
 
 import pytest
 
-from e2e.cloudflare import demo as cloudflare
 from e2e.cluster import backends, images
 from e2e.cluster.layout import ADDRESS, BIND_PORT, CLOUDFLARE_PORT, SYSTEM, Layout
 from e2e.cluster.release import DEPLOYED, kubectl
@@ -21,10 +20,11 @@ from e2e.conditions import has_condition
 from e2e.emulators.cloudflare.remote import Remote
 from e2e.emulators.program import HOST
 from e2e.kube import Document, Kube
+from e2e.nameservers.queries import ask
 from e2e.polling import eventually
-from e2e.rfc2136 import controller as dns_servers
-from e2e.rfc2136.demo import ask
 from e2e.stack import demo
+from e2e.stack.providers import cloudflare
+from e2e.stack.providers import rfc2136 as dns_servers
 from e2e.suite import manifests
 
 HEALTH_PORT, UNUSED_PORT = 8080, 8099

@@ -7,7 +7,7 @@ import sys
 from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 from urllib.parse import urlsplit
 
 from e2e.polling import DeadlineError, eventually
@@ -64,3 +64,9 @@ def control(url: str, method: str, path: str, body: object = None) -> bytes:
     if response.status >= 400:
         raise ControlError(f"{method} {path}: {response.status} {answer.decode(errors='replace')}")
     return answer
+
+
+def state(url: str) -> dict[str, Any]:
+    """Return the zones, records and call counts of the emulator for Azure, Google or the bridge."""
+    found: dict[str, Any] = json.loads(control(url, "GET", "/state"))
+    return found

@@ -3,6 +3,8 @@
 import os
 import subprocess
 import sys
+from importlib import import_module
+from importlib.util import find_spec
 from pathlib import Path
 from typing import Annotated
 
@@ -14,10 +16,12 @@ from e2e.polling import DeadlineError
 from e2e.stack import SERVICES, Stack, StackError, demo, up
 from e2e.stack.charts import ChartError
 from e2e.stack.layout import ROOT, Layout
+from e2e.stack.providers import route53
 from e2e.stack.services import log_tail
 from e2e.stack.tables import console, print_hints, print_result, print_status
 from e2e.toolchain import endings
 from e2e.toolchain.helm import HelmMissingError
+from libdnsapi.api._providers import BUILT_IN
 
 app = typer.Typer(add_completion=False, no_args_is_help=True, pretty_exceptions_enable=False, help=__doc__)
 
@@ -26,6 +30,7 @@ BesideOption = Annotated[
     Path | None, typer.Option(help="Use the Route 53 emulator of the stack in this directory, as a second cluster.")
 ]
 DEFAULT = ROOT / ".local"
+DEMOS = [row.name for row in BUILT_IN if find_spec(f"e2e.stack.providers.{row.name}")]
 
 EXPECTED_ERRORS = (
     BinariesMissingError,
@@ -46,7 +51,8 @@ def _say(text: str) -> None:
 @app.command("up")
 def up_command(directory: DirectoryOption = DEFAULT, beside: BesideOption = None) -> None:
     """Start the stack, or find the one that runs."""
-    print_hints(up(directory.absolute(), _say, beside=beside and beside.absolute()), example=False)
+    stack = up(directory.absolute(), _say, beside=beside and beside.absolute())
+    print_hints(stack, route53.hints(stack.emulator))
 
 
 @app.command("down")
@@ -63,15 +69,18 @@ def status_command(directory: DirectoryOption = DEFAULT) -> None:
 
 
 @app.command("demo")
-def demo_command(directory: DirectoryOption = DEFAULT, *, keep: bool = False) -> None:
-    """Run the quickstart example; exit code 0 only if every record is in Route 53."""
+def demo_command(directory: DirectoryOption = DEFAULT, provider: str = "route53", *, keep: bool = False) -> None:
+    """Run a provider's example. The exit code is 0 only if the provider has every record."""
+    if provider not in DEMOS:
+        raise StackError(f"there is no demo for {provider!r}: choose one of {', '.join(DEMOS)}")
+    module = import_module(f"e2e.stack.providers.{provider}")
     path = directory.absolute()
     ran_before = Layout(path).env.exists()  # what `down` removes
     stack = up(path, _say)
     kube = stack.kube()
     try:
-        result = demo.run(kube, stack.emulator, _say)
-        print_result(result)
+        result, hints = module.demonstrate(stack, kube, _say)
+        print_result(result, module.TITLE)
     except (demo.DemoError, DeadlineError):
         _print_logs(stack)
         raise
@@ -80,7 +89,7 @@ def demo_command(directory: DirectoryOption = DEFAULT, *, keep: bool = False) ->
         if not (keep or ran_before):
             Stack.down(path)
     if keep or ran_before:
-        print_hints(stack, example=True)
+        print_hints(stack, hints)
     if result.missing:
         raise typer.Exit(1)
 

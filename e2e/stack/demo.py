@@ -1,16 +1,15 @@
-"""The quickstart example on the local stack: apply it, watch until all is Programmed, read it back from Route 53."""
+"""Applies an example, waits until it is Programmed, and reads it back from its provider."""
 
 import time
-from collections.abc import Callable
+from collections import Counter
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
-from e2e.claims import DNS, is_true, owner_name, summary
-from e2e.emulators.route53.remote import Remote
+from e2e.claims import DNS, is_true, summary
 from e2e.kube import Document, Kube, load_documents
 from e2e.polling import eventually
-from e2e.route53_records import Route53Reader
 from e2e.stack.layout import ROOT
 from libdnsapi.api._providers import BUILT_IN
 
@@ -21,11 +20,13 @@ _POLL_SECONDS = 0.05
 
 Key = tuple[str, str, str]
 Say = Callable[[str], None]
+Answer = tuple[str, tuple[str, ...]]
+"""A claim's DNS name and its values at the provider. The values of a Zone are its name servers."""
 
 
 @dataclass(frozen=True)
 class Row:
-    """One claim: where it is published, what Route 53 returns for it, seconds from its apply to Programmed."""
+    """One claim: its DNS name and type, its values at the provider, and the seconds from its apply to Programmed."""
 
     name: str
     type: str
@@ -35,7 +36,7 @@ class Row:
 
 @dataclass(frozen=True)
 class Result:
-    """What the demo found. `missing` names claims that Route 53 does not answer for."""
+    """The result of a demo. `missing` names the claims that the provider does not have."""
 
     rows: tuple[Row, ...]
     missing: tuple[str, ...]
@@ -52,18 +53,31 @@ def documents(folder: Path = QUICKSTART) -> list[Document]:
     return [one for file in sorted(folder.glob("*.yaml")) for one in load_documents(file.read_text())]
 
 
-def run(kube: Kube, emulator: Remote, say: Say) -> Result:
-    """Apply the example anew and wait until all of it is Programmed. Raises DemoError."""
-    manifests = documents()
-    remove(kube, manifests, say)
-    emulator.reset_counters()
+def publish(
+    kube: Kube,
+    manifests: list[Document],
+    read: Callable[[Document], Answer | None],
+    calls: Callable[[], Mapping[str, int]] = dict,
+) -> Result:
+    """Apply manifests, wait until they are Programmed, and read each claim back. Raises DemoError.
+
+    `read` returns None for a claim that the provider cannot show. `calls` returns the provider's call counters.
+    """
+    before = Counter(calls())
     applied, programmed = apply_and_wait(kube, manifests)
-    calls = emulator.calls()
-    claims = {_key(one): _get(kube, one) for one in manifests if one["kind"] in _CLAIMS}
-    seconds = {key: programmed[key] - applied[key] for key in programmed}
-    rows, missing = _read_back(emulator, claims, seconds)
-    total = max(programmed.values()) - min(applied.values())
-    return Result(rows, missing, calls, total)
+    used = Counter(calls()) - before
+    rows = []
+    for claim in (_get(kube, one) for kind in _CLAIMS for one in manifests if one["kind"] == kind):
+        if answer := read(claim):
+            name, values = answer
+            type_ = "zone" if claim["kind"] == "Zone" else claim["spec"]["type"]
+            rows.append(Row(name, type_, values, programmed[_key(claim)] - applied[_key(claim)]))
+    return Result(
+        rows=tuple(row for row in rows if row.values),
+        missing=tuple(f"{row.name} {row.type}" for row in rows if not row.values),
+        calls=dict(used),
+        seconds=max(programmed.values()) - min(applied.values()),
+    )
 
 
 def remove(kube: Kube, manifests: list[Document], say: Say) -> None:
@@ -106,29 +120,6 @@ def apply_and_wait(kube: Kube, manifests: list[Document]) -> tuple[dict[Key, flo
             raise DemoError("not Programmed in time:\n" + "\n".join(f"  {summary(one)}" for one in seen))
         time.sleep(_POLL_SECONDS)
     return {key: applied[key] for key in waiting}, programmed
-
-
-def _read_back(
-    emulator: Remote, claims: dict[Key, Document], seconds: dict[Key, float]
-) -> tuple[tuple[Row, ...], tuple[str, ...]]:
-    (zone_key, zone), *_ = [item for item in claims.items() if item[0][0] == "Zone"]
-    domain, zone_id = zone["spec"]["domainName"], zone["status"]["provider"]["data"]["hostedZoneID"]
-    reader = Route53Reader(emulator.http)
-    try:
-        answers = reader.records(zone_id)
-        servers = tuple(reader.name_servers(zone_id))
-    finally:
-        reader.close()
-    rows, missing = [Row(f"{domain}.", "zone", servers, seconds[zone_key])], []
-    for key, claim in claims.items():
-        if key[0] == "RecordSet":
-            identity = (owner_name(claim, domain), claim["spec"]["type"])
-            answer = answers.get(identity)
-            if answer:
-                rows.append(Row(*identity, answer.shown(), seconds[key]))
-            else:
-                missing.append(" ".join(identity))
-    return tuple(rows), tuple(missing)
 
 
 def _list(kube: Kube, kind: str) -> list[Document]:

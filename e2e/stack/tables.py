@@ -14,7 +14,7 @@ from e2e.toolchain import daemons
 console = Console(highlight=False, soft_wrap=True)
 
 
-def print_result(result: Result, provider: str = "Route 53") -> None:
+def print_result(result: Result, provider: str) -> None:
     """Print the demo's table and the API calls below it."""
     table = Table(title=f"Records as {provider} returns them", title_justify="left")
     table.add_column("name", no_wrap=True)
@@ -32,17 +32,12 @@ def print_result(result: Result, provider: str = "Route 53") -> None:
         console.print(f"[red]not at {provider}: {name}[/red]")
 
 
-def print_hints(stack: Stack, *, example: bool) -> None:
+def print_hints(stack: Stack, provider_hints: list[str]) -> None:
     """Say how to look at a running stack."""
-    emulator = stack.emulator
-    host, _, port = emulator.dns.rpartition(":")
-    name = "www.quickstart.example.com"
     lines = [
         f"source {stack.layout.env}",
         "kubectl get dns-all -A                  # or: kubectl explain recordset.spec",
-        "aws route53 list-hosted-zones           # the emulator answers",
-        f"curl -s {emulator.http}/_control/counters",
-        f"dig @{host} -p {port} {name}" if example else f"dig @{host} -p {port} NAME",
+        *provider_hints,
         _ending(stack),
     ]
     console.print("\nThe stack is running. In a shell:")

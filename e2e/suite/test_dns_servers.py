@@ -17,12 +17,12 @@ from e2e.kube import Document, load_documents
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.knot import Knot
 from e2e.nameservers.powerdns import PowerDns
+from e2e.nameservers.queries import ask
 from e2e.nameservers.server import HOST, Key, NameServer, running
 from e2e.polling import eventually
-from e2e.rfc2136 import controller as dns_servers
-from e2e.rfc2136 import demo as dns_demo
-from e2e.rfc2136.controller import NAMESPACE, PROVIDER, RFC2136
 from e2e.stack import Stack, demo
+from e2e.stack.providers import rfc2136 as dns_servers
+from e2e.stack.providers.rfc2136 import NAMESPACE, PROVIDER, RFC2136
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION, RECREATE_ZONE_ANNOTATION
@@ -77,7 +77,7 @@ def record(namespace: str, zone_name: str, name: str, address: str) -> Document:
 
 def answers(server: NameServer, name: str, type_: str = "A") -> tuple[str, ...]:
     """Return what the server answers for a name of the zone."""
-    return dns_demo.ask(server, f"{name}.{DOMAIN}.", type_)
+    return ask(server, f"{name}.{DOMAIN}.", type_)
 
 
 def edit(server: NameServer, name: str, address: str) -> None:
@@ -93,10 +93,10 @@ def edit(server: NameServer, name: str, address: str) -> None:
 def test_the_quickstart_works_on_a_real_dns_server(cluster: Cluster, tmp_path: Path) -> None:
     (example,) = (one for one in demo.documents() if one["kind"] == "Zone")
     with running(Bind(tmp_path / "bind", zones=[example["spec"]["domainName"]])) as started:
-        result = dns_demo.run(cluster.kube, started, print)
+        result = dns_servers.run(cluster.kube, started, print)
         assert result.missing == ()
         assert {row.type for row in result.rows} == {"zone", "A", "AAAA", "TXT", "CNAME", "MX", "CAA", "NS"}
-        demo.remove(cluster.kube, dns_demo.documents(started), print)
+        demo.remove(cluster.kube, dns_servers.documents(started), print)
 
 
 def test_records_follow_their_claims_and_strangers_keep_theirs(
@@ -252,7 +252,7 @@ def test_the_delegation_of_the_example_follows_its_zone_at_route_53(
         cluster.apply(*platform, delegation, parent, child)
         cluster.programmed(child, delegation)
         first = tuple(sorted(cluster.route53.name_servers(cluster.hosted_zone_id(child))))
-        assert dns_demo.ask(server, f"{name}.", "NS") == absolute(first)
+        assert ask(server, f"{name}.", "NS") == absolute(first)
 
         cluster.emulator.delete_zone(cluster.hosted_zone_id(child))
         cluster.apply(annotated(child, RECONCILE_REQUEST_ANNOTATION, "1"))
@@ -262,11 +262,11 @@ def test_the_delegation_of_the_example_follows_its_zone_at_route_53(
         cluster.programmed(child)
         second = tuple(sorted(cluster.route53.name_servers(cluster.hosted_zone_id(child))))
         assert second != first
-        eventually(lambda: dns_demo.ask(server, f"{name}.", "NS") == absolute(second), what="the new name servers")
+        eventually(lambda: ask(server, f"{name}.", "NS") == absolute(second), what="the new name servers")
         cluster.programmed(delegation)
 
         cluster.delete(child)
-        assert (dns_demo.ask(server, f"{name}.", "NS"), cluster.zone_ids(name)) == ((), [])
+        assert (ask(server, f"{name}.", "NS"), cluster.zone_ids(name)) == ((), [])
         cluster.having(delegation, "Accepted", "Unknown/ZoneNotResolved")
         cluster.delete(delegation, parent)
         cluster.delete(*reversed(platform))

@@ -4,11 +4,12 @@
 import pytest
 
 from e2e.emulators import client
+from e2e.emulators.client import state
 from e2e.emulators.google.tokens import key_file
 from e2e.emulators.google.world import PROJECT, TOKEN_PREFIX
-from e2e.google import demo as google
 from e2e.leaks import leaks_in
 from e2e.stack import Stack, demo
+from e2e.stack.providers import google
 from e2e.suite.cluster import Cluster
 from e2e.suite.test_sources_managed import ADDRESS, DOMAIN, NAME, published
 
@@ -22,14 +23,14 @@ def test_the_example_and_a_pipeline_publish_at_cloud_dns_and_leave_nothing(clust
         assert (len(result.rows), result.missing) == (4, ())
         claims = [one for one in demo.documents(google.EXAMPLE) if one["kind"] != "Namespace"]
         demo.remove(cluster.kube, claims, print)
-        assert google.state(url)["zones"] == []
+        assert state(url)["zones"] == []
 
         client.control(url, "POST", "/zones", {"name": "internal", "domain": DOMAIN, "visibility": "private"})
-        before = google.state(url)["zones"]
+        before = state(url)["zones"]
         spec = {"type": "google", "config": {"google-project": PROJECT, "google-zone-visibility": "private"}}
         with published(cluster, google.NAMESPACE, spec, {"key.json": key_file()}):
-            (zone,) = google.state(url)["zones"]
+            (zone,) = state(url)["zones"]
             assert [one["rrdatas"] for one in zone["rrsets"] if one["name"] == f"{NAME}."] == [[ADDRESS]]
-        assert google.state(url)["zones"] == before
+        assert state(url)["zones"] == before
     log = stack.layout.log(google.CONTROLLER).read_text()
     assert leaks_in(log) + leaks_in(log, {"the project": PROJECT, "a token": TOKEN_PREFIX}) == []

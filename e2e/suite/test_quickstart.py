@@ -10,6 +10,7 @@ import pytest
 
 from e2e.pace import slowness
 from e2e.stack import demo
+from e2e.stack.providers import route53
 from e2e.suite.cluster import Cluster
 
 PROMISED_SECONDS = 5.0
@@ -38,7 +39,7 @@ def result(cluster: Cluster, paces: list[float]) -> Iterator[demo.Result]:
     """Apply the example once for this file, and remove it afterwards."""
     manifests = demo.documents()
     paces.append(slowness())
-    found = demo.run(cluster.kube, cluster.emulator, print)
+    found = route53.run(cluster.kube, cluster.emulator, print)
     paces.append(slowness())
     yield found
     demo.remove(cluster.kube, manifests, print)

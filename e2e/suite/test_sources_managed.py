@@ -8,15 +8,15 @@ from pathlib import Path
 import pytest
 
 from e2e.claims import DNS
-from e2e.cloudflare import demo as cloudflare
 from e2e.emulators.cloudflare.remote import Remote
 from e2e.kube import Document
 from e2e.nameservers.bind import Bind
+from e2e.nameservers.queries import ask
 from e2e.nameservers.server import HOST, running
 from e2e.polling import eventually
-from e2e.rfc2136 import controller as dns_servers
-from e2e.rfc2136.demo import ask
 from e2e.stack import Stack
+from e2e.stack.providers import cloudflare
+from e2e.stack.providers import rfc2136 as dns_servers
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources import EXTERNAL_DNS, document
 from e2e.suite.sources_examples import withdraw_managed

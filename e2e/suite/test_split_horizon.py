@@ -12,9 +12,9 @@ from e2e.kube import Document, load_documents
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.server import HOST, running
 from e2e.polling import eventually
-from e2e.rfc2136 import controller as dns_servers
 from e2e.stack import Stack
 from e2e.stack.layout import ROOT
+from e2e.stack.providers import rfc2136 as dns_servers
 from e2e.suite import sources_examples
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources_examples import Answer, Applied, Records, load, promised, zone

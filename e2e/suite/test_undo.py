@@ -11,14 +11,14 @@ from pathlib import Path
 import pytest
 
 from e2e.claims import DNS, is_true
-from e2e.cloudflare import demo as cloudflare_demo
 from e2e.kube import Document
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.server import running
 from e2e.polling import eventually
-from e2e.rfc2136 import controller as dns_servers
 from e2e.stack import Stack, demo
 from e2e.stack.layout import ROOT
+from e2e.stack.providers import cloudflare as cloudflare_demo
+from e2e.stack.providers import rfc2136 as dns_servers
 from e2e.suite import manifests
 from e2e.suite.cluster import WITHIN, Cluster
 from e2e.suite.provider import Provider

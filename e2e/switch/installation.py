@@ -6,10 +6,10 @@ Source of the records' form: what ExternalDNS 0.21.0 wrote at these providers, a
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from e2e.cloudflare.demo import TOKEN
 from e2e.kube import Document
 from e2e.nameservers.server import HOST
 from e2e.stack.layout import ACCOUNT_ID
+from e2e.stack.providers.cloudflare import TOKEN
 from e2e.switch.zones import BindZone, CloudflareZone, ProviderZone, Record, Records, Route53Zone
 
 NAME = NAMESPACE = "external-dns"

@@ -5,11 +5,11 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from e2e.claims import DNS
-from e2e.cloudflare import demo
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.server import running
-from e2e.rfc2136 import controller as dns_servers
 from e2e.stack import Stack
+from e2e.stack.providers import cloudflare as cloudflare_demo
+from e2e.stack.providers import rfc2136 as dns_servers
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources import EXTERNAL_DNS, hosted_zone
@@ -35,7 +35,7 @@ def route53(cluster: Cluster, domain: str) -> Iterator[Installation]:
 @contextmanager
 def cloudflare(cluster: Cluster, stack: Stack, domain: str) -> Iterator[Installation]:
     """Yield an installation with an empty zone, and run emulator and controller for it."""
-    with demo.running(stack, cluster.kube, [HOME]) as emulator:
+    with cloudflare_demo.running(stack, cluster.kube, [HOME]) as emulator:
         yield at_cloudflare(CloudflareZone(domain, emulator, emulator.add_zone(domain)))
 
 

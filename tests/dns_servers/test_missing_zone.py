@@ -4,8 +4,8 @@ from datetime import timedelta
 from pathlib import Path
 
 from e2e.nameservers.bind import Bind
+from e2e.nameservers.queries import ask
 from e2e.nameservers.server import running
-from e2e.rfc2136.demo import ask
 from libdnsapi.testing.items import a, leaving
 from tests.dns_servers.client import zone_on
 from tests.rfc2136_controller.records import DOMAIN

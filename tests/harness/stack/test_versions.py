@@ -6,7 +6,8 @@ from pathlib import Path
 import pytest
 
 from e2e.controlplane import BinariesMissingError, find_binaries
-from e2e.stack import Stack, demo, up
+from e2e.stack import Stack, up
+from e2e.stack.providers import route53
 from e2e.toolchain import conda
 
 VERSIONS = os.environ.get("KUBERNETES", "1.31 1.32 1.33 1.34").split()
@@ -32,7 +33,7 @@ def test_the_quickstart_is_programmed(version: str, tmp_path: Path) -> None:
     kube = stack.kube()
     try:
         told = kube.request("GET", "/version")
-        result = demo.run(kube, stack.emulator, print)
+        result = route53.run(kube, stack.emulator, print)
     finally:
         kube.close()
         Stack.down(tmp_path)

@@ -1,1 +1,0 @@
-"""The demo of the Azure provider."""

@@ -1,1 +1,0 @@
-"""The bridge beside a local stack, and its example on a fake webhook provider."""

@@ -1,1 +1,0 @@
-"""The controller for DNS servers beside a local stack, and its example on a BIND."""
