@@ -1,4 +1,4 @@
-"""What `kubectl dns check` finds out beside the API's own objects: delegations, versions and certificates."""
+"""`kubectl dns check` also checks delegations, versions and certificates."""
 
 import base64
 from collections.abc import Sequence

@@ -1,4 +1,4 @@
-"""What is checked before an installation is what the charts install."""
+"""The check before an installation matches the charts."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Whatever names and texts a record set has, it comes back from other tools' files as it went."""
+"""An export followed by an import keeps every name and text."""
 
 import string
 

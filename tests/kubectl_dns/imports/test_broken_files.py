@@ -1,4 +1,4 @@
-"""No file ends in a fault of the program, and none changes its meaning in silence: a message names file and cause."""
+"""A broken file never crashes the program or silently changes its meaning. The error names the file and the cause."""
 
 import json
 import os

@@ -1,4 +1,4 @@
-"""What `kubectl dns import` makes of files: record sets as they stand, and a reason for each that is left out."""
+"""`kubectl dns import` keeps record sets unchanged, and gives a reason for each one that it skips."""
 
 import json
 from collections.abc import Callable

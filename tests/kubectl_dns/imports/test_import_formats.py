@@ -1,4 +1,4 @@
-"""`import` reads a file as the program does that it was written for."""
+"""`import` reads each format as its own tool does."""
 
 from pathlib import Path
 from typing import Any

@@ -1,4 +1,4 @@
-"""Which namespace a command is about, as kubectl has it."""
+"""A command chooses its namespace as kubectl does."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""What users or the server wrote stays text in the comment for a pull request, as a parser of Markdown reads it."""
+"""Text from users or the server cannot add Markdown to the comment for a pull request."""
 
 import re
 from dataclasses import replace

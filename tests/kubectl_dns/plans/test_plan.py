@@ -1,4 +1,4 @@
-"""A plan says of each change what becomes of it, and what only all changes together show."""
+"""A plan shows the result of each change, and conflicts between changes."""
 
 from dataclasses import replace
 from pathlib import Path

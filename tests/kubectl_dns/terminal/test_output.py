@@ -1,4 +1,4 @@
-"""What is printed does nothing on a terminal, and errors are one line with their cause."""
+"""Output cannot control a terminal. An error is one line with its cause."""
 
 import os
 import pty
