@@ -41,7 +41,7 @@ class ImportRules:
         ):
             raise ValueError(f"its name {problem}")
         written = content.to_json()
-        unknown = next((one for one in misread(spec, written) if one.endswith("no such field")), "")
+        unknown = next(misread(spec, written, only_unknown=True), "")
         if problem := unknown or self._problem(content, written, namespace) or new_value_problem(written):
             raise ValueError(problem)
         groups, identifier = self._names.setdefault(content.name, {}), members.identifier(written)

@@ -65,7 +65,7 @@ def new_value_problem(spec: Mapping[str, Any], before: Mapping[str, Any] | None 
     return next((str(one.at("spec")) for one in new_value_problems(RecordContent.model_validate(spec), stored)), "")
 
 
-def misread(given: object, read: object, path: str = "spec") -> Iterator[str]:
+def misread(given: object, read: object, path: str = "spec", *, only_unknown: bool = False) -> Iterator[str]:
     """Yield where the API server is stricter than a model: fields that it does not know, and numbers written as text.
 
     `read` is what the model made of `given`.
@@ -73,13 +73,13 @@ def misread(given: object, read: object, path: str = "spec") -> Iterator[str]:
     if isinstance(given, Mapping) and isinstance(read, Mapping):
         for name, value in given.items():
             if name in read:
-                yield from misread(value, read[name], f"{path}.{name}")
+                yield from misread(value, read[name], f"{path}.{name}", only_unknown=only_unknown)
             elif value is not None:
                 yield f"{path}.{name}: there is no such field"
     elif isinstance(given, list) and isinstance(read, list):
         for number, (value, other) in enumerate(zip(given, read, strict=False)):
-            yield from misread(value, other, f"{path}[{number}]")
-    elif problem := _converted(given, read):
+            yield from misread(value, other, f"{path}[{number}]", only_unknown=only_unknown)
+    elif not only_unknown and (problem := _converted(given, read)):
         yield f"{path}: {problem}"
 
 
