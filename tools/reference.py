@@ -8,6 +8,7 @@ from typing import cast
 import yaml
 
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api._waits import WAITS
 from libdnsapi.api.advice import ACTORS, ADVICE, Advice
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.meta import JsonObject
@@ -116,7 +117,7 @@ def conditions_page() -> str:
     for kind, table in TABLES.items():
         parts.append(f"\n### {kind}\n\n| condition | status | reasons |\n| --- | --- | --- |\n")
         parts += [f"| {type_} | {status} | {_names(reasons)} |\n" for type_, status, reasons in _rows(table)]
-    return "".join((*parts, *_advice(), *_further()))
+    return "".join((*parts, *_advice(), *_waits(), *_further()))
 
 
 def _advice() -> Iterator[str]:
@@ -127,6 +128,21 @@ def _advice() -> Iterator[str]:
     for reason in sorted(Reason):
         advice = ADVICE[reason]
         yield f"| {reason.value} | {advice.meaning} | {ACTORS[reason]} | {advice.action} |\n"
+
+
+def _waits() -> Iterator[str]:
+    """Yield the causes in `status.waitsFor`."""
+    yield (
+        "\n## What a change waits for\n\n"
+        "`status.waitsFor` has a `cause` and `needsPerson`. It describes the Programmed condition, so check that "
+        "condition's `observedGeneration`. It comes with every `ProviderChangeDeferred` of a RecordSet, unless the "
+        "condition was written with a controller or CRD older than 0.4.0. Failed calls have only a reason. If the zone "
+        "is missing at the provider, the cause `Zone` comes with the Zone's reason.\n\n"
+        "| cause | reason | a person must act | meaning |\n| --- | --- | --- | --- |\n"
+    )
+    for cause, text in sorted(WAITS.items()):
+        meaning = text.meaning or text.message.format("…")
+        yield f"| {cause} | {text.reason} | {'yes' if text.needs_person else 'no'} | {meaning} |\n"
 
 
 def _further() -> Iterator[str]:

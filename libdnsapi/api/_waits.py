@@ -1,14 +1,19 @@
-"""Everything that the change of a record set can wait for. It imports no models, so that commands start quickly."""
+"""Everything that the change of a record set can wait for, deletions included.
+
+A status publishes the cause as `waitsFor`. A call that failed or was refused has no cause here: the reason of the
+condition describes it. This module imports no models, so that commands start quickly.
+"""
 
 from collections.abc import Mapping
 from enum import StrEnum
 from typing import NamedTuple
 
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 
 
 class WaitCause(StrEnum):
-    """What a change waits for."""
+    """What a change waits for. The values are part of the API."""
 
     PROPAGATION = "Propagation"
     DELETION = "Deletion"
@@ -30,6 +35,15 @@ class WaitCause(StrEnum):
     CONFIRMATION = "Confirmation"
     RESTORE = "Restore"
     RESTORED_DELETION = "RestoredDeletion"
+    ZONE = "Zone"
+    SHARED_ZONE = "SharedZone"
+    LEDGER_SPACE = "LedgerSpace"
+    SMALLER_BATCH = "SmallerBatch"
+    CONTROLLER = "Controller"
+    HANDOVER = "Handover"
+    DELETION_POLICY = "DeletionPolicy"
+    LEDGER = "Ledger"
+    COMPARISON = "Comparison"
 
 
 class WaitText(NamedTuple):
@@ -37,9 +51,17 @@ class WaitText(NamedTuple):
 
     reason: Reason
     message: str
+    needs_person: bool = False
+    """False if the wait ends without help."""
+    meaning: str = ""
+    """For the reference, if the message does not explain the cause."""
 
 
 _PENDING, _DEFERRED = Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED
+_UNDECIDED = "The record set stays published until it is clear whether to delete or retain it."
+GIVE_UP_MESSAGE = (
+    f"The deletion waits, because the record may still exist. To give up, set {DELETION_POLICY_ANNOTATION}: Retain."
+)
 
 WAITS: Mapping[WaitCause, WaitText] = {
     WaitCause.PROPAGATION: WaitText(
@@ -76,37 +98,75 @@ WAITS: Mapping[WaitCause, WaitText] = {
         _DEFERRED,
         "The record stays until RecordSet {} can replace it; see that RecordSet's status. To delete the record now, "
         "delete that RecordSet too.",
+        needs_person=True,
     ),
     WaitCause.MEMBER: WaitText(
         _DEFERRED,
         "This change moves traffic in its group, so it waits until RecordSet {} can be published too. Correct or "
         "delete that RecordSet; see its status.",
+        needs_person=True,
     ),
     WaitCause.DELEGATION: WaitText(
         _DEFERRED,
         "Waiting for an NS record at this name: a DS record is published only with its delegation. Create the NS "
         "RecordSet, or check its status.",
+        needs_person=True,
     ),
     WaitCause.DUPLICATE: WaitText(
         _DEFERRED,
         "Another RecordSet of this Zone is recorded with this name and type: nothing is sent until one of the two is "
         "deleted.",
+        needs_person=True,
     ),
     WaitCause.POLICY: WaitText(
-        _DEFERRED, "Policy does not allow this record set now: it is neither created nor changed."
+        _DEFERRED, "Policy does not allow this record set now: it is neither created nor changed.", needs_person=True
     ),
-    WaitCause.ACCEPTANCE: WaitText(_DEFERRED, "The edit is not sent until it is accepted."),
-    WaitCause.RESUME: WaitText(_DEFERRED, "The zone is paused: this change is not sent until the Zone is resumed."),
+    WaitCause.ACCEPTANCE: WaitText(_DEFERRED, "The edit is not sent until it is accepted.", needs_person=True),
+    # `kubectl dns keep` of 0.3.0 looks for "paused" here, and for "unusually many" in both kinds of held deletion.
+    WaitCause.RESUME: WaitText(
+        _DEFERRED, "The zone is paused: this change is not sent until the Zone is resumed.", needs_person=True
+    ),
     # With a count in the message, each further held deletion would cause a write of all the others.
     WaitCause.CONFIRMATION: WaitText(
         _DEFERRED,
         "Deletion held: this Zone has unusually many deletions. The record stays in DNS until the Zone's owner runs "
         "`kubectl dns confirm` to delete it or `kubectl dns keep` to keep it.",
+        needs_person=True,
     ),
-    WaitCause.RESTORE: WaitText(_DEFERRED, "{}. Waits for `kubectl dns restore`."),
+    WaitCause.RESTORE: WaitText(_DEFERRED, "{}. Waits for `kubectl dns restore`.", needs_person=True),
     WaitCause.RESTORED_DELETION: WaitText(
         _DEFERRED,
         "Deletion held: after a restore it needs a confirmation, as unusually many deletions do. The Zone's owner runs "
         "`kubectl dns confirm` to delete the record or `kubectl dns keep` to keep it.",
+        needs_person=True,
+    ),
+    # If the zone is missing at the provider, the condition has the Zone's reason instead.
+    WaitCause.ZONE: WaitText(_DEFERRED, GIVE_UP_MESSAGE + " The zone: {}", needs_person=True),
+    WaitCause.SHARED_ZONE: WaitText(
+        Reason.PROVIDER_CONFLICT, "{}", needs_person=True, meaning="The record may belong to another cluster."
+    ),
+    WaitCause.LEDGER_SPACE: WaitText(
+        _DEFERRED, "{}", needs_person=True, meaning="The ZoneUnit is too large to store the change."
+    ),
+    WaitCause.SMALLER_BATCH: WaitText(_DEFERRED, "A batch with this change failed, so smaller ones are sent. {}"),
+    # Core reports the next four, and also SUCCESSOR and MEMBER if it refuses the other RecordSet itself.
+    WaitCause.CONTROLLER: WaitText(_PENDING, "Waiting for the provider controller to delete it from DNS."),
+    WaitCause.HANDOVER: WaitText(_DEFERRED, "The record stays until RecordSet {} replaces it."),
+    WaitCause.DELETION_POLICY: WaitText(
+        _PENDING,
+        _UNDECIDED,
+        needs_person=True,
+        meaning="The deletion policy is misspelt or not permitted; see Accepted.",
+    ),
+    WaitCause.LEDGER: WaitText(
+        _PENDING,
+        _UNDECIDED,
+        needs_person=True,
+        meaning="The ledger object of a deleted RecordSet is missing; see Accepted.",
+    ),
+    WaitCause.COMPARISON: WaitText(
+        Reason.PROGRAMMED,
+        "The zone cannot be compared with its provider now. {}",
+        meaning="Only for Zones: reads of the provider keep failing. That changes no record, so Programmed stays True.",
     ),
 }

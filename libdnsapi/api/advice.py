@@ -156,7 +156,8 @@ ADVICE: dict[Reason, Advice] = {
     _R.PROVIDER_CHANGE_DEFERRED: Advice(
         "The change is queued, or it waits for a confirmation of many deletions, a successor or the end of a pause. "
         "A DS waits for the NS record set of its name.",
-        "Wait, or follow the message. For held deletions, the Zone's owner runs `kubectl dns confirm` or "
+        "If `status.waitsFor` needs no person, wait. Otherwise follow the message. "
+        "For held deletions, the Zone's owner runs `kubectl dns confirm` or "
         "`kubectl dns keep`.",
     ),
     _R.PROVIDER_IDENTITY_NOT_READY: Advice(

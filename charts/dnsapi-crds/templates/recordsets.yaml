@@ -511,6 +511,21 @@ spec:
                 maxItems: 16
                 type: array
                 description: Likely mistakes that no condition reports, such as a delegation that hides this name.
+              waitsFor:
+                description: What the Programmed condition waits for, and whether a person must act.
+                properties:
+                  cause:
+                    description: A CamelCase word for machines, such as Confirmation. Later releases may add causes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  needsPerson:
+                    description: True if somebody must act; false if the wait ends without help.
+                    type: boolean
+                required:
+                - cause
+                - needsPerson
+                type: object
             type: object
         required:
         - spec

@@ -482,6 +482,22 @@ spec:
                 type: array
                 description: 'For a public zone: the domains of the Zones below it, each with its delegation at
                   the provider.'
+              waitsFor:
+                description: Present with the cause Comparison while the Zone stays Programmed although its provider
+                  cannot be read.
+                properties:
+                  cause:
+                    description: A CamelCase word for machines, such as Confirmation. Later releases may add causes.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  needsPerson:
+                    description: True if somebody must act; false if the wait ends without help.
+                    type: boolean
+                required:
+                - cause
+                - needsPerson
+                type: object
             type: object
         required:
         - spec

@@ -733,6 +733,23 @@ spec:
                     type: boolean
                     description: True if other clusters use the zone. Core then keeps its delegation when the Zone
                       is deleted.
+                  waitsFor:
+                    description: Present while the zone stays Programmed although it cannot be read; core copies
+                      it to the Zone.
+                    properties:
+                      cause:
+                        description: A CamelCase word for machines, such as Confirmation. Later releases may add
+                          causes.
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      needsPerson:
+                        description: True if somebody must act; false if the wait ends without help.
+                        type: boolean
+                    required:
+                    - cause
+                    - needsPerson
+                    type: object
                 type: object
               recordSets:
                 description: Results for the record sets of this object.
@@ -839,6 +856,22 @@ spec:
                       type: array
                       description: Warnings that only the provider controller can find, such as a DNAME above the
                         name. Core copies them.
+                    waitsFor:
+                      description: What the Programmed condition waits for; core copies it to the RecordSet.
+                      properties:
+                        cause:
+                          description: A CamelCase word for machines, such as Confirmation. Later releases may add
+                            causes.
+                          maxLength: 128
+                          minLength: 1
+                          type: string
+                        needsPerson:
+                          description: True if somebody must act; false if the wait ends without help.
+                          type: boolean
+                      required:
+                      - cause
+                      - needsPerson
+                      type: object
                   required:
                   - recordSetNamespace
                   - recordSetName

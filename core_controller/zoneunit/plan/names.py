@@ -44,7 +44,7 @@ def decide_name(
         if facts.claim.key in evicted:
             decisions.append(decide_evicted(name, facts))
         elif facts.claim.key in handovers:
-            decisions.append(handovers[facts.claim.key].waiting(facts))
+            decisions.append(handovers[facts.claim.key].waiting(facts, refused_entry(entering, decisions)))
         else:
             refused = refused_entry(entering, decisions) if facts.claim.metadata.deleting else {}
             decisions.append(

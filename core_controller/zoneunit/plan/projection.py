@@ -10,11 +10,12 @@ from enum import Enum
 
 from core_controller.zoneunit.plan.adoption import as_permitted
 from core_controller.zoneunit.plan.ownership import desired_item
+from core_controller.zoneunit.plan.waits import as_verdict, published_wait, waiting
 from core_controller.zoneunit.plan.zone_acceptance import keeps, zone_target
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import (
     Condition,
-    ConditionStatus,
     ConditionType,
     Verdict,
     find_condition,
@@ -29,10 +30,11 @@ from libdnsapi.api.verdicts import pending, reconciling, undecided
 
 WAITING = "Waiting for the provider controller."
 HELD_BACK = "The last accepted version stays published until this one is accepted."
-UNTOUCHED = "The record set stays published until it is clear whether to delete or retain it."
 UNDER_WAY = frozenset({Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING})
 """The reasons of a Programmed condition that mean "no result yet"."""
 _NO_ZONE = frozenset({Reason.ZONE_NOT_RESOLVED, Reason.INVALID_ZONE_REF})
+_ABOUT_POLICY = frozenset({Reason.DENIED_BY_POLICY, Reason.NOT_ALLOWED_BY_ZONE, Reason.ZONE_NOT_RESOLVED})
+"""The reasons with which `retention.fate` leaves a deletion undecided."""
 
 
 class ItemResult(Enum):
@@ -128,18 +130,22 @@ def record_set_status(
         composed = compose(verdict, provider, find_condition(conditions, ConditionType.ACCEPTED))
         if composed is not None:
             conditions = with_verdict(conditions, composed, generation, now)
+    wanted, waits_for = None, claim.status.waits_for
     if not isinstance(result, ItemResult):
         wanted = blocked or _programmed_record_set(claim, status, conditions, verdict)
-        conditions = with_verdict(conditions, wanted, generation, now)
     elif result is ItemResult.NONE:
-        conditions = tuple(c for c in conditions if c.type != ConditionType.PROGRAMMED)
+        conditions, waits_for = tuple(c for c in conditions if c.type != ConditionType.PROGRAMMED), None
     elif claim.metadata.deleting:  # without an item, nothing is held, and nobody compares the record
-        conditions = with_verdict(conditions, pending(UNTOUCHED), generation, now)
+        wanted = _undecided_deletion(verdict, WaitCause.LEDGER)
+    if wanted is not None:
+        conditions = with_verdict(conditions, wanted, generation, now)
+        waits_for = published_wait(wanted, conditions, claim.status)
     return RecordSetStatus(
         observed_generation=generation,
         zone=resolved_zone(claim) if verdict is None or verdict.reason not in _NO_ZONE else None,
         provider=_public(status.provider) if status is not None else None,
         conditions=conditions,
+        waits_for=waits_for,
     )
 
 
@@ -147,9 +153,9 @@ def _programmed_record_set(
     claim: RecordSet, status: RecordSetItemStatus | None, conditions: Sequence[Condition], core: Verdict | None
 ) -> Verdict:
     if claim.metadata.deleting and core is not None and not core.is_true:
-        return pending(UNTOUCHED)
+        return _undecided_deletion(core, WaitCause.CONTROLLER)
     if claim.metadata.deleting:
-        return removal(find_condition(status.conditions, ConditionType.PROGRAMMED) if status is not None else None)
+        return removal(status)
     reported = _item_verdict(status, ConditionType.PROGRAMMED, claim.metadata.generation)
     return _programmed(reported, find_condition(conditions, ConditionType.PROGRAMMED), core)
 
@@ -159,7 +165,7 @@ def _item_verdict(status: RecordSetItemStatus | None, type_: ConditionType, gene
     if status is None or status.observed_generation != generation:
         return None
     condition = find_condition(status.conditions, type_)
-    return _as_verdict(condition) if condition is not None else None
+    return as_verdict(condition, status.waits_for) if condition is not None else None
 
 
 def resolved_zone(claim: RecordSet) -> ResolvedZone:
@@ -185,21 +191,22 @@ def zone_status(
     if unit is not None or blocked is not None:
         wanted = blocked or _programmed_zone(zone, unit, conditions, verdict)
         conditions = with_verdict(conditions, wanted, generation, now)
+        waits_for = published_wait(wanted, conditions, zone.status) if wanted.is_true else None
     else:
-        conditions = tuple(c for c in conditions if c.type != ConditionType.PROGRAMMED)
+        conditions, waits_for = tuple(c for c in conditions if c.type != ConditionType.PROGRAMMED), None
     return ZoneStatus(
         observed_generation=generation,
         name_servers=target.name_servers,
         visibility=target.visibility,
         provider=_public(target.provider),
         conditions=conditions,
+        waits_for=waits_for,
     )
 
 
 def _programmed_zone(zone: Zone, unit: ZoneUnit | None, conditions: Sequence[Condition], core: Verdict) -> Verdict:
     if zone.metadata.deleting:
-        target = unit.status.zone if unit is not None else None
-        return removal(find_condition(target.conditions, ConditionType.PROGRAMMED) if target is not None else None)
+        return removal(unit.status.zone if unit is not None else None)
     reported = _zone_verdict(unit, ConditionType.PROGRAMMED, zone.metadata.generation)
     return _programmed(reported, find_condition(conditions, ConditionType.PROGRAMMED), core)
 
@@ -214,9 +221,9 @@ def _zone_verdict(unit: ZoneUnit | None, type_: ConditionType, generation: int) 
     """Return the provider's verdict on the Zone at this generation, or None."""
     target = unit.status.zone if unit is not None else None
     condition = find_condition(target.conditions, type_) if target is not None else None
-    if condition is None or condition.observed_generation != generation:
+    if target is None or condition is None or condition.observed_generation != generation:
         return None
-    return _as_verdict(condition)
+    return as_verdict(condition, target.waits_for)
 
 
 def compose(core: Verdict, provider: Verdict | None, current: Condition | None) -> Verdict | None:
@@ -244,23 +251,19 @@ def _programmed(provider: Verdict | None, current: Condition | None, core: Verdi
     return (pending if was_published else reconciling)(message)
 
 
-def removal(condition: Condition | None) -> Verdict:
+def removal(status: RecordSetItemStatus | ZoneTargetStatus | None) -> Verdict:
     """Return Programmed for a deleted claim: the provider's reason for not deleting it yet, or else "pending".
 
-    `condition` is the provider's, of any generation: the deletion raises the generation, but not that of the item.
+    `status` is the provider's, of any generation: the deletion raises the generation, but not that of the item.
     """
-    if condition is None or condition.is_true:
-        return pending("Waiting for the provider controller to delete it from DNS.")
-    return _as_verdict(condition)
+    condition = find_condition(status.conditions, ConditionType.PROGRAMMED) if status is not None else None
+    if status is None or condition is None or condition.is_true:
+        return waiting(WaitCause.CONTROLLER)
+    return as_verdict(condition, status.waits_for)
 
 
-def _as_verdict(condition: Condition) -> Verdict:
-    return Verdict(
-        type=condition.type,
-        status=ConditionStatus(condition.status),
-        reason=condition.reason,
-        message=condition.message,
-    )
+def _undecided_deletion(core: Verdict | None, otherwise: WaitCause) -> Verdict:
+    return waiting(WaitCause.DELETION_POLICY if core is not None and core.reason in _ABOUT_POLICY else otherwise)
 
 
 def known(conditions: Sequence[Condition]) -> tuple[Condition, ...]:

@@ -13,17 +13,15 @@ from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
 from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item, name_conflict
 from core_controller.zoneunit.plan.record_acceptance import zone_admits
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
+from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.reasons import Reason
-from libdnsapi.api.verdicts import unprogrammed
-from libdnsapi.dns._members import waits_for_member
 from libdnsapi.dns.exclusions import dns_excludes
-from libdnsapi.dns.ownership import waits_for_successor
 
 Refused = Mapping[ObjectKey, ClaimDecision]
 
@@ -72,12 +70,12 @@ def wait_for_refused(
     successors = {other.claim.key for other in _successors(name, item, group)}
     awaited = successors if successors <= refused.keys() else successors & _faulty_members(refused.values())
     if awaited:
-        message = waits_for_successor(min(awaited))
+        wait = waiting(WaitCause.SUCCESSOR, min(awaited))
     elif sibling := name.refused_sibling(facts.claim):
-        message = waits_for_member(sibling)
+        wait = waiting(WaitCause.MEMBER, sibling)
     else:
         return None
-    return ClaimDecision(facts, None, place, programmed=unprogrammed(Reason.PROVIDER_CHANGE_DEFERRED, message))
+    return ClaimDecision(facts, None, place, programmed=wait)
 
 
 def replaced_by(name: NameState, place: PlacedItem, item: RecordSetItem, group: NameGroup) -> str | None:

@@ -15,7 +15,7 @@ from core_controller.zoneunit.plan.projection import removal
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate, fate_in
 from core_controller.zoneunit.plan.shared_children import is_shared
 from core_controller.zoneunit.snapshot import ClaimFacts, ParentClaim, PlacedItem
-from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
+from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import ZoneUnit
@@ -42,11 +42,10 @@ def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> 
         Reason.ZONE_NOT_RESOLVED,
         f"The delegation is being withdrawn. It is published again when Zone {child} exists and has name servers.",
     )
-    reported = find_condition(place.status.conditions if place.status is not None else (), ConditionType.PROGRAMMED)
     is_over = item is place.item and place.is_clean and len(facts.placed) == 1
     finalizers = without_finalizer(facts, unplaced=False) if is_over else None
     marked = PlacedItem(place.ref, item, place.status, place.foreign, place.unobserved)
-    return ClaimDecision(facts, verdict, marked, finalizers, programmed=removal(reported))
+    return ClaimDecision(facts, verdict, marked, finalizers, programmed=removal(place.status))
 
 
 def awaited(child: Zone, unit: ZoneUnit | None, parents: Iterable[ParentClaim]) -> ParentClaim | None:

@@ -4,21 +4,20 @@ An item yields if it has outlived its namespace, or if its deleted claim names t
 deletion is requested only when the successors are in the ledger. The provider then replaces it in one change.
 """
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
 from core_controller.zoneunit.plan.ownership import ItemOwner, age, desired_item, leaving, name_conflict, newest_places
 from core_controller.zoneunit.plan.record_acceptance import zone_admits
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
+from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.externaldns.names import POLICY_ANNOTATION, TAKES_KEPT_ANNOTATION, YIELDS_TO_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.reasons import Reason
-from libdnsapi.api.verdicts import unprogrammed
-from libdnsapi.dns.ownership import waits_for_successor
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,10 +28,12 @@ class Handover:
     item: RecordSetItem
     heirs: tuple[ClaimFacts, ...]
 
-    def waiting(self, facts: ClaimFacts) -> ClaimDecision:
-        """Return the decision for the item's deleted claim."""
-        message = waits_for_successor(self.heirs[0].claim.key)
-        return ClaimDecision(facts, None, self.place, programmed=unprogrammed(Reason.PROVIDER_CHANGE_DEFERRED, message))
+    def waiting(self, facts: ClaimFacts, refused: Container[ObjectKey]) -> ClaimDecision:
+        """Return the decision for the item's deleted claim. Only a refused successor needs a person."""
+        keys = [heir.claim.key for heir in self.heirs]
+        blocked = [key for key in keys if key in refused]
+        wait = waiting(WaitCause.SUCCESSOR, blocked[0]) if blocked else waiting(WaitCause.HANDOVER, keys[0])
+        return ClaimDecision(facts, None, self.place, programmed=wait)
 
 
 def make_room(name: NameState, group: NameGroup) -> dict[ObjectKey, Handover]:

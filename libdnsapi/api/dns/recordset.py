@@ -4,6 +4,7 @@ from pydantic import ConfigDict, Field
 
 from libdnsapi.api._references import immutable_reference
 from libdnsapi.api.conditions import Condition
+from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import MAX_VALUES, TYPES_WITH_OWN_BODY, DomainName, RecordContent, RecordType
 from libdnsapi.api.dns.notices import MAX_WARNINGS, Delegation, StatusWarning
 from libdnsapi.api.dns.references import FullRef, LocalRef, ProviderPublic, ProviderRef
@@ -103,6 +104,8 @@ class RecordSetStatus(WireModel):
     """Accepted (the object is valid and allowed) and Programmed (the provider matches it)."""
     warnings: tuple[StatusWarning, ...] | None = Field(default=None, max_length=MAX_WARNINGS)
     """Likely mistakes that no condition reports, such as a delegation that hides this name."""
+    waits_for: WaitsFor | None = None
+    """What the Programmed condition waits for, and whether a person must act."""
 
 
 class RecordSet(KubernetesObject):

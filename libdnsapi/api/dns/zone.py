@@ -8,6 +8,7 @@ from libdnsapi.api._references import immutable_reference
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
 from libdnsapi.api.dns._marker_report import MarkerReport
+from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, Pause, StatusWarning
 from libdnsapi.api.dns.references import LocalRef, ProviderPublic, ProviderRef, ZoneDomain
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType, WireModel
@@ -107,6 +108,8 @@ class ZoneStatus(WireModel):
     """Likely mistakes that no condition reports, such as an annotation without effect."""
     child_zones: tuple[ChildReport, ...] | None = Field(default=None, max_length=MAX_CHILDREN)
     """For a public zone: the domains of the Zones below it, each with its delegation at the provider."""
+    waits_for: WaitsFor | None = None
+    """Present with the cause Comparison while the Zone stays Programmed although its provider cannot be read."""
 
 
 class Zone(KubernetesObject):

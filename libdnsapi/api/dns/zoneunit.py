@@ -8,6 +8,7 @@ from pydantic import ConfigDict, Field
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
 from libdnsapi.api.dns._marker_report import MarkerReport
+from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import RecordContent, RecordType, ResolvedNSBody
 from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, StatusWarning
 from libdnsapi.api.dns.references import FullRef, ProviderOutput, ProviderRef, ZoneDomain
@@ -142,6 +143,8 @@ class ZoneTargetStatus(WireModel):
     """The delegations of the Zones below a public zone; core copies them to the Zone."""
     shared: bool | None = None
     """True if other clusters use the zone. Core then keeps its delegation when the Zone is deleted."""
+    waits_for: WaitsFor | None = None
+    """Present while the zone stays Programmed although it cannot be read; core copies it to the Zone."""
 
 
 class RecordSetItemStatus(WireModel):
@@ -161,6 +164,8 @@ class RecordSetItemStatus(WireModel):
     """True: the external record set is gone, or was never ours; core may remove the item."""
     warnings: tuple[StatusWarning, ...] | None = Field(default=None, max_length=MAX_WARNINGS)
     """Warnings that only the provider controller can find, such as a DNAME above the name. Core copies them."""
+    waits_for: WaitsFor | None = None
+    """What the Programmed condition waits for; core copies it to the RecordSet."""
 
     @property
     def key(self) -> ObjectKey:

@@ -80,9 +80,10 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "childZones",
         "warnings",
         "visibility",
+        "waitsFor",
     },
     (RecordSet, "spec.ns"): {"fromZone"},
-    (RecordSet, "status"): {"fqdn", "delegation", "nameServers", "warnings"},
+    (RecordSet, "status"): {"fqdn", "delegation", "nameServers", "warnings", "waitsFor"},
     (ZoneUnit, "status.zone"): {
         "heldDeletions",
         "handledReconcileRequest",
@@ -90,8 +91,9 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "childZones",
         "visibility",
         "shared",
+        "waitsFor",
     },
-    (ZoneUnit, "status.recordSets[]"): {"warnings"},
+    (ZoneUnit, "status.recordSets[]"): {"warnings", "waitsFor"},
     (ZoneUnit, "spec.recordSets[]"): {
         "replacedBy",
         "kept",

@@ -16,6 +16,7 @@ from tests.simulation.judge.objects import Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.propagation import Propagation
 from tests.simulation.judge.shifts import half_shifts
+from tests.simulation.judge.waits import false_waits
 from tests.simulation.judge.writes import Finding, KeyWrite
 from tests.simulation.judge.zones import ZoneJudge
 from tests.simulation.world.network import Network
@@ -147,6 +148,7 @@ class Judge:
     def object_changed(self, kind: str, event: str, document: Document) -> None:
         self._count_change(kind, document)
         self.history.object_changed(kind, document)
+        self._found(false_waits(kind, document))
         if self.delegation.takes(kind, document, gone=event == "DELETED"):
             return
         match kind:

@@ -3,6 +3,7 @@
 from dataclasses import dataclass, field
 from datetime import datetime
 
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
 
 
@@ -19,6 +20,7 @@ class Rejection:
     """The items and digests that were refused together. An edit or deletion of one of them ends the wait of all."""
     batch_limit: int = field(default=0, kw_only=True)
     """With `Traits.bulk`: the size of the largest batch that may contain it next. 0: any."""
+    cause: WaitCause | None = field(default=None, kw_only=True)
 
 
 @dataclass(frozen=True, slots=True)

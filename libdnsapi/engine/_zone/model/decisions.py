@@ -65,6 +65,7 @@ class Refuse:
     rejected: str = ""
     """The digest of content that the provider will never accept."""
     drops_mark: bool = False
+    cause: WaitCause | None = None
 
 
 Decision = Keep | Put | Delete | HandOver | Complete | Wait | Refuse

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import NamedTuple
 
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns.notices import StatusWarning
@@ -34,6 +35,23 @@ class ConditionValue(NamedTuple):
         if other is None or self == other:
             return other is not None
         return self.status == _TRUE and self._replace(message="") == other._replace(message="")
+
+    @property
+    def cause(self) -> WaitCause | None:
+        """What the condition waits for. Comparisons ignore it, so it is never the only reason for a write."""
+        return None
+
+    def because(self, cause: WaitCause | None) -> "ConditionValue":
+        """Return an equal condition with this cause."""
+        found = _ConditionWithCause(*self)
+        found.cause = cause
+        return found
+
+
+class _ConditionWithCause(ConditionValue):
+    """Keeps the cause outside of the tuple, whose four fields are released. `_replace` drops it."""
+
+    cause: WaitCause | None = None
 
 
 class AdjustedTtl(NamedTuple):

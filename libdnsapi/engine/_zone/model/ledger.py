@@ -11,8 +11,11 @@ from functools import lru_cache
 from types import MappingProxyType
 from typing import NamedTuple
 
+from libdnsapi.api._released_waits import released_cause
+from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns._adoption import CommonAdoption, is_preview
+from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
@@ -126,7 +129,7 @@ def item_facts(status: RecordSetItemStatus) -> ItemFacts:
     return ItemFacts(
         observed_generation=status.observed_generation or 0,
         accepted=fact(status.conditions, ConditionType.ACCEPTED),
-        programmed=fact(status.conditions, ConditionType.PROGRAMMED),
+        programmed=fact(status.conditions, ConditionType.PROGRAMMED, status.waits_for),
         mark=_mark(state),
         rejected=str(state.get(REJECTED_KEY) or ""),
         deletion_completed=bool(status.deletion_completed),
@@ -135,17 +138,21 @@ def item_facts(status: RecordSetItemStatus) -> ItemFacts:
     )
 
 
-def fact(conditions: Sequence[Condition], type_: ConditionType) -> ConditionValue | None:
-    """Return one of these conditions in short form."""
+def fact(
+    conditions: Sequence[Condition], type_: ConditionType, waits_for: WaitsFor | None = None
+) -> ConditionValue | None:
+    """Return one of these conditions in short form. `waits_for` is the field beside them."""
     found = find_condition(conditions, type_)
     if found is None:
         return None
-    return _shared_fact(found.status, found.reason, found.message, found.observed_generation or 0)
+    cause = waits_for.cause if waits_for and type_ == ConditionType.PROGRAMMED else ""
+    return _shared_fact(found.status, found.reason, found.message, found.observed_generation or 0, cause)
 
 
 @lru_cache(maxsize=256)
-def _shared_fact(status: str, reason: str, message: str, generation: int) -> ConditionValue:
-    return ConditionValue(status, reason, message, generation)
+def _shared_fact(status: str, reason: str, message: str, generation: int, cause: str) -> ConditionValue:
+    known = WaitCause(cause) if cause in WAITS else released_cause(reason, message)
+    return ConditionValue(status, reason, message, generation).because(known)
 
 
 def _mark(state: JsonObject) -> Mark | None:

@@ -3,23 +3,20 @@
 from dataclasses import dataclass, replace
 from hashlib import sha256
 
-from libdnsapi.api._waits import WAITS, WaitCause
+from libdnsapi.api._waits import GIVE_UP_MESSAGE, WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns.notices import HeldDeletions, StatusWarning
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, DELETION_POLICY_ANNOTATION
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.items import ConditionValue, Item, Mark
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
-from libdnsapi.engine.errors import ServiceError
+from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import consequence, failure_message
 
 ACCEPTED_MESSAGE = "The provider's controller accepts this record set."
 PROGRAMMED_MESSAGE = "The record set is live as it is written here."
 UNSEEN_PREFIX = "Whether the change has reached all name servers cannot be seen"
-GIVE_UP_MESSAGE = (
-    f"The deletion waits, because the record may still exist. To give up, set {DELETION_POLICY_ANNOTATION}: Retain."
-)
 
 
 _TRUE = ConditionStatus.TRUE.value
@@ -65,6 +62,8 @@ def unprogrammed(item: Item, reason: Reason | str, message: str) -> ConditionVal
 def failed(item: Item, error: ServiceError) -> ConditionValue:
     """Return Programmed=False after a failed call."""
     reason, message = consequence(error).reason, failure_message(error)
+    if error.failure is Failure.LEDGER_FULL:
+        return wait_condition(item, WaitCause.LEDGER_SPACE, message)
     if item.leaving and error.advice and reason != Reason.PROVIDER_CHANGE_PENDING:  # it lasts until a person acts
         message = f"{message.removesuffix('.')}. {GIVE_UP_MESSAGE}"
     return unprogrammed(item, reason, message)
@@ -73,7 +72,7 @@ def failed(item: Item, error: ServiceError) -> ConditionValue:
 def wait_condition(item: Item, cause: WaitCause, about: str = "") -> ConditionValue:
     """Return Programmed=False while the item waits. `about` fills the gap in the message."""
     text = WAITS[cause]
-    return unprogrammed(item, text.reason, text.message.format(about))
+    return unprogrammed(item, text.reason, text.message.format(about)).because(cause)
 
 
 def waiting(item: Item, cause: WaitCause, about: str = "") -> RecordOutcome:

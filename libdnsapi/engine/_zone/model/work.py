@@ -91,7 +91,7 @@ def override_live(snapshot: ZoneSnapshot, work: ZoneWork, said: dict[ObjectKey, 
 def zone_condition(snapshot: ZoneSnapshot, type_: ConditionType) -> ConditionValue | None:
     """Return a condition from the zone's current status."""
     status = snapshot.unit.status.zone
-    return fact(status.conditions, type_) if status is not None else None
+    return fact(status.conditions, type_, status.waits_for) if status is not None else None
 
 
 def zone_notice(snapshot: ZoneSnapshot, reason: str, note: str, action: str) -> Notice:

@@ -9,8 +9,9 @@ from datetime import datetime
 
 from pydantic import JsonValue
 
-from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict, with_verdict
+from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict, find_condition, with_verdict
 from libdnsapi.api.dns._marker_report import marker_request
+from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
 from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
@@ -83,6 +84,7 @@ def _item_status(
         "recordSetName": item.record_set_name,
         "observedGeneration": result.accepted.generation,
         "conditions": _documents(conditions),
+        **_waits_for(before, conditions, result.programmed),
     }
     output: JsonObject = {}
     known = before.provider.data if before is not None and before.provider is not None else None
@@ -100,6 +102,18 @@ def _item_status(
     return entry
 
 
+def _waits_for(
+    before: RecordSetItemStatus | ZoneTargetStatus | None, conditions: tuple[Condition, ...], new: ConditionValue | None
+) -> JsonObject:
+    """Return the field `waitsFor`. It changes only together with the Programmed condition."""
+    type_ = ConditionType.PROGRAMMED
+    if before is not None and find_condition(before.conditions, type_) == find_condition(conditions, type_):
+        found = before.waits_for
+    else:
+        found = WaitsFor.of(new.cause) if new and new.cause else None
+    return {"waitsFor": found.to_json()} if found else {}
+
+
 def _item_state(result: RecordOutcome) -> JsonObject:
     state = {} if result.mark is None else mark_state(result.mark)
     return {**state, REJECTED_KEY: result.rejected} if result.rejected else state
@@ -110,7 +124,11 @@ def _zone_status(old: ZoneTargetStatus, plan: StatusPlan, now: datetime) -> Json
     conditions = _with_fact(old.conditions, ConditionType.ACCEPTED, result.accepted, now)
     if result.programmed is not None:
         conditions = _with_fact(conditions, ConditionType.PROGRAMMED, result.programmed, now, always=result.has_news)
-    status: JsonObject = {"conditions": _documents(conditions), **_children(old, plan)}
+    status: JsonObject = {
+        "conditions": _documents(conditions),
+        **_waits_for(old, conditions, result.programmed),
+        **_children(old, plan),
+    }
     is_private = old.visibility is not None if result.private is None else result.private
     if is_private:
         status["visibility"] = "Private"

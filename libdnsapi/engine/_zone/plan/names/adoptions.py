@@ -30,7 +30,7 @@ def decide_foreign(state: RecordState, desired: RecordSet, observed: RecordSet, 
     if same and _is_meant(item, observed) and short_hash(item.key) in context.adoption.restored:
         return Keep(observed)
     if conflict := _shared_conflict(state, observed, context, same=same):
-        return Refuse(Reason.PROVIDER_CONFLICT, conflict)
+        return Refuse(Reason.PROVIDER_CONFLICT, conflict, cause=WaitCause.SHARED_ZONE)
     if obstacle := _obstacle(item, desired, observed, context):
         return replace(obstacle, drops_mark=True)
     return Keep(observed) if same else Put(desired, overwrites=in_full(observed, context.dialect))

@@ -71,7 +71,9 @@ class NameDraft:
         if isinstance(why, Wait):
             result = outcomes.waiting(item, why.cause, why.about)
         else:
-            result = outcome(item, unprogrammed(item, why.reason, why.message), rejected=why.rejected)
+            result = outcome(
+                item, unprogrammed(item, why.reason, why.message).because(why.cause), rejected=why.rejected
+            )
             self.retry_at = earliest(why.until, self.retry_at)
         self.outcomes[item.key] = without_mark(result) if why.drops_mark else result
 

@@ -34,7 +34,8 @@ def rejected(state: RecordState, now: datetime) -> Refuse | None:
     if rejection is not None and rejection.digest == digest:
         if rejection.retry_at is None:
             return Refuse(rejection.reason, rejection.message, rejected=digest)
-        return Refuse(rejection.reason, rejection.message, rejection.retry_at) if now < rejection.retry_at else None
+        refusal = Refuse(rejection.reason, rejection.message, rejection.retry_at, cause=rejection.cause)
+        return refusal if now < rejection.retry_at else None
     if not digest or state.item.facts.rejected != digest:
         return None
     if said is not None and said.reason in (Reason.PROVIDER_INVALID_REQUEST, Reason.PROVIDER_CONFLICT):

@@ -9,6 +9,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.attempts import Rejection
@@ -55,8 +56,9 @@ def failed_together(
     parts: Sequence[ChangeGroup], error: ServiceError, known: Rejections, now: datetime, wait: timedelta
 ) -> Rejections:
     """Return the new rejections after a call with several changes has failed. All suspects wait for `wait`."""
-    message = f"A batch with this change failed, so smaller ones are sent. {failure_message(error)}"[:MESSAGE_LIMIT]
-    suspect = Rejection("", Reason.PROVIDER_CHANGE_DEFERRED, message, now + wait, 0, batch_limit=(len(parts) + 1) // 2)
+    cause, half = WaitCause.SMALLER_BATCH, (len(parts) + 1) // 2
+    message = WAITS[cause].message.format(failure_message(error))[:MESSAGE_LIMIT]
+    suspect = Rejection("", WAITS[cause].reason, message, now + wait, 0, batch_limit=half, cause=cause)
     earlier = (each for each in known.items() if each[1].batch_limit and not each[1].failures)
     return {
         **{key: replace(rejection, retry_at=now + wait) for key, rejection in earlier},

@@ -4,7 +4,7 @@ from collections.abc import Container, Iterator, Mapping
 from datetime import datetime
 from typing import NamedTuple
 
-from libdnsapi.api._waits import WAITS, WaitCause
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._zonehistory import WriteCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
@@ -67,7 +67,7 @@ def cause_of(change: SetChange, snapshot: ZoneSnapshot, drifted: Container[Objec
 
 def _says_drifted(item: Item) -> bool:
     said = item.facts.programmed
-    return said is not None and (said.message, said.generation) == (WAITS[WaitCause.REPAIR].message, item.generation)
+    return said is not None and (said.cause, said.generation) == (WaitCause.REPAIR, item.generation)
 
 
 def event_sentences(group: ChangeGroup, items: Mapping[ObjectKey, Item], dialect: Dialect) -> dict[ObjectKey, str]:

@@ -3,10 +3,10 @@
 from dataclasses import replace
 from datetime import datetime
 
+from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import UNREAD_PREFIX
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, ZoneOutcome
 from libdnsapi.engine._zone.model.items import ConditionValue
@@ -38,7 +38,8 @@ def zone_failed(snapshot: ZoneSnapshot, hold: RetryAfter) -> ConditionValue | No
     message = failure_message(hold.error)
     if condition is None or not keeps_programmed(condition, hold, snapshot.zone_generation):
         return zone_unprogrammed(snapshot, consequence(hold.error).reason, message)
-    return condition._replace(message=f"{UNREAD_PREFIX} {message}") if hold.failures >= LASTING else None
+    unread = condition._replace(message=WAITS[WaitCause.COMPARISON].message.format(message))
+    return unread.because(WaitCause.COMPARISON) if hold.failures >= LASTING else None
 
 
 def is_unread_news(snapshot: ZoneSnapshot, new: ConditionValue | None) -> bool:
@@ -46,7 +47,7 @@ def is_unread_news(snapshot: ZoneSnapshot, new: ConditionValue | None) -> bool:
     old = zone_condition(snapshot, ConditionType.PROGRAMMED)
     if old is None or new is None or old.message.startswith(new.message):
         return False
-    return any(each.message.startswith(UNREAD_PREFIX) for each in (old, new))
+    return WaitCause.COMPARISON in (old.cause, new.cause)
 
 
 def zone_programmed(snapshot: ZoneSnapshot, zone: ProviderZone) -> ConditionValue:
@@ -57,7 +58,9 @@ def zone_programmed(snapshot: ZoneSnapshot, zone: ProviderZone) -> ConditionValu
 
 def with_held(said: ConditionValue, held: HeldDeletions | None) -> ConditionValue:
     """Return the zone's Programmed condition with a message about held deletions, if there are any."""
-    return said if held is None else said._replace(message=f"{said.message} {outcomes.held_message(held)}".lstrip())
+    if held is None:
+        return said
+    return said._replace(message=f"{said.message} {outcomes.held_message(held)}".lstrip()).because(said.cause)
 
 
 def assemble(

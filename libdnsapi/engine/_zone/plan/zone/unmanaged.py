@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
@@ -41,7 +42,7 @@ def not_accepted(item: Item, zone: Verdict) -> RecordOutcome:
         fact = ConditionValue(ConditionStatus.UNKNOWN, zone.reason, f"The zone: {zone.message}", item.generation)
     programmed = uncompared(outcomes.while_unaccepted(item))
     if item.leaving and not item.facts.deletion_completed:
-        programmed = _waiting(item, Reason.PROVIDER_CHANGE_DEFERRED, zone)
+        programmed = outcomes.wait_condition(item, WaitCause.ZONE, zone.message)
     result = outcome(item, programmed, rejected=item.facts.rejected)
     return replace(result, accepted=fact, deletion_completed=item.facts.deletion_completed)
 
@@ -53,9 +54,11 @@ def uncompared(said: ConditionValue | None) -> ConditionValue | None:
     return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, _UNCOMPARED, said.generation)
 
 
-def _waiting(item: Item, reason: str, zone: Verdict) -> ConditionValue:
-    cause = f"The zone: {zone.message}"
-    return unprogrammed(item, reason, f"{outcomes.GIVE_UP_MESSAGE} {cause}" if item.leaving else cause)
+def _waiting(item: Item, zone: Verdict) -> ConditionValue:
+    if not item.leaving:
+        return unprogrammed(item, zone.reason, f"The zone: {zone.message}")
+    said = unprogrammed(item, zone.reason, WAITS[WaitCause.ZONE].message.format(zone.message))
+    return said if zone.reason == Reason.PROVIDER_CHANGE_PENDING else said.because(WaitCause.ZONE)
 
 
 def disowned(snapshot: ZoneSnapshot) -> dict[ObjectKey, RecordOutcome]:
@@ -79,16 +82,16 @@ def without_zone(snapshot: ZoneSnapshot, refusal: Verdict, *, nothing_there: boo
         elif refusal.type == ConditionType.ACCEPTED:
             results[key] = not_accepted(item, refusal)
         else:
-            fact = _waiting(item, refusal.reason, refusal)
+            fact = _waiting(item, refusal)
             results[key] = outcome(item, fact, rejected=item.facts.rejected)
     return results
 
 
 def deferred(snapshot: ZoneSnapshot, message: str) -> dict[ObjectKey, RecordOutcome]:
-    """Return the results while the zone does not exist and may not be created."""
+    """Return the results while the zone does not exist and a pause forbids its creation."""
     results, external = {}, external_keys(snapshot)
     for key, item in snapshot.items.items():
-        fact = unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message)
+        fact = unprogrammed(item, Reason.PROVIDER_CHANGE_DEFERRED, message).because(WaitCause.RESUME)
         waiting = outcome(item, fact, rejected=item.facts.rejected)
         results[key] = outcomes.completed(item) if item.leaving and key not in external else waiting
     return results

@@ -1,0 +1,40 @@
+"""Carries the cause of a wait with its Programmed verdict, up to the claim's `status.waitsFor`."""
+
+from libdnsapi.api._waits import WAITS, WaitCause
+from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict
+from libdnsapi.api.dns._waits_for import WaitsFor
+from libdnsapi.api.dns.recordset import RecordSetStatus
+from libdnsapi.api.dns.zone import ZoneStatus
+
+
+class _WaitVerdict(Verdict):
+    waits_for: WaitsFor
+
+
+def waiting(cause: WaitCause, about: object = "") -> Verdict:
+    """Return Programmed=False for one of core's own waits. `about` fills the gap in the message."""
+    return _WaitVerdict(
+        type=ConditionType.PROGRAMMED,
+        status=ConditionStatus.FALSE,
+        reason=WAITS[cause].reason,
+        message=WAITS[cause].message.format(about),
+        waits_for=WaitsFor.of(cause),
+    )
+
+
+def as_verdict(condition: Condition, waits_for: WaitsFor | None) -> Verdict:
+    """Return a condition of the provider as a verdict. `waits_for` is the field beside it."""
+    status = ConditionStatus(condition.status)
+    verdict = Verdict(type=condition.type, status=status, reason=condition.reason, message=condition.message)
+    if waits_for is None or condition.type != ConditionType.PROGRAMMED:
+        return verdict
+    return _WaitVerdict(**dict(verdict), waits_for=waits_for)
+
+
+def published_wait(
+    programmed: Verdict, conditions: tuple[Condition, ...], stored: RecordSetStatus | ZoneStatus
+) -> WaitsFor | None:
+    """Return `waitsFor` for a status with these conditions. It is never added alone: an older CRD would drop it."""
+    if not isinstance(programmed, _WaitVerdict) or (stored.waits_for is None and conditions == stored.conditions):
+        return None
+    return programmed.waits_for

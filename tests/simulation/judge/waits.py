@@ -1,0 +1,27 @@
+"""Promise 6 for `waitsFor`: it agrees with the Programmed condition beside it."""
+
+from collections.abc import Iterator
+
+from libdnsapi.api._waits import WAITS
+from tests.simulation.judge.objects import Document, condition
+from tests.simulation.judge.writes import Finding
+
+
+def false_waits(kind: str, document: Document) -> Iterator[Finding]:
+    status = document.get("status", {})
+    parts = [status] if kind in {"RecordSet", "Zone"} else []
+    if kind in {"ZoneUnit", "ZoneUnitSlice"}:
+        parts = [status.get("zone", {}), *status.get("recordSets", ())]
+    for part in parts:
+        said, wait = condition(part, "Programmed"), part.get("waitsFor")
+        if not _agrees(wait, said):
+            yield "The status is true", f"a {kind} waits for {wait}, but says {said['reason']}: {said['message']}"
+
+
+def _agrees(wait: Document | None, said: Document) -> bool:
+    if wait is None:
+        return said["reason"] != "ProviderChangeDeferred"
+    text = WAITS[wait["cause"]]
+    has_reason = said["status"] == "False" if wait["cause"] == "Zone" else said["reason"] == text.reason
+    beginning = text.message.partition("{}")[0].partition(":")[0]
+    return has_reason and said["message"].startswith(beginning) and wait["needsPerson"] == text.needs_person
