@@ -16,6 +16,7 @@ from kubectl_dns.objects.zone_actions import annotate, patch
 from kubectl_dns.objects.zone_facts import allows
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, DELETION_POLICY_ANNOTATION
 from libdnsapi.api.states import State, summarise
 
@@ -99,7 +100,7 @@ def _finish(cluster: Cluster, moves: Sequence[Move], patience: float) -> int:
     until = time.monotonic() + patience
     for one in moves:
         while (summary := summarise(claim := cluster.get("recordsets", *one.new[::-1]))).state is not State.LIVE:
-            if ALLOW_ADOPTION_ANNOTATION in summary.message:
+            if summary.waits_for == WaitCause.SHARED_ZONE:
                 _check_adoption(cluster, claim)
             if time.monotonic() > until:
                 return _late(one.new, summary.message)

@@ -14,10 +14,11 @@ from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import CONDITIONS, UNREAD_PREFIX, State, summarise
+from libdnsapi.api.states import CONDITIONS, State, summarise
 
 PAUSE_SECONDS = 1.0
 SETTLE_SECONDS = 2.0
@@ -124,8 +125,8 @@ def _is_troubled(zone: Document) -> bool:
 
 def _unread(zone: Document) -> str:
     """Return why the provider of a live Zone cannot be read, "" if it can."""
-    message: str = conditions(zone).get(ConditionType.PROGRAMMED, {}).get("message", "")
-    return message.removeprefix(UNREAD_PREFIX).strip() if message.startswith(UNREAD_PREFIX) else ""
+    is_unread = summarise(zone, [ConditionType.PROGRAMMED]).waits_for == WaitCause.COMPARISON
+    return str(conditions(zone)[ConditionType.PROGRAMMED]["message"]) if is_unread else ""
 
 
 def _state(zone: Document) -> str:

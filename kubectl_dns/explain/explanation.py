@@ -8,7 +8,7 @@ from typing import Any
 from kubectl_dns.objects import problems, zone_facts
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, ClaimedRecord
 from kubectl_dns.objects.claims import Document
-from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, ZONE_OWNER
+from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, ZONE_OWNER
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import CONDITIONS, State, state_of_condition, summarise
@@ -75,6 +75,8 @@ class Explanation:
         stops = [step for step in self.steps if step.stops]
         if not stops or self.record.deleted or any(step.id not in {"zone", "policy", "provider"} for step in stops):
             return False
+        if self._is_queued(stops[0]):
+            return False
         return problems.needs_somebody(stops[0].reason) if self.answered else stops[0].reason in problems.NO_ACCESS
 
     @property
@@ -87,10 +89,15 @@ class Explanation:
             return [Action(ZONE_OWNER, self._after_an_edit)]
         if stopped is None or stopped.reason not in set(Reason):
             return []
+        if self._is_queued(stopped):
+            return [Action(NOBODY, "Wait. The change is sent without help.")]
         failed = (step.reason for step in self.steps if step.result is ExplanationResult.FAIL)
         own = (Reason(each) for each in failed if each in set(Reason) and ACTORS[Reason(each)] == AUTHOR)
         reasons = dict.fromkeys((Reason(stopped.reason), *own))
         return [Action(ACTORS[reason], ADVICE[reason].action) for reason in reasons]
+
+    def _is_queued(self, step: Step) -> bool:
+        return step.id == "provider" and problems.is_queued(self.record.summary)
 
     @property
     def _after_an_edit(self) -> str:

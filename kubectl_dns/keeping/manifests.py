@@ -63,9 +63,9 @@ def blocked_remarks(hold: Hold) -> Iterator[str]:
 def _remarks_on(claim: Document) -> Iterator[str]:
     namespace, name = claims.key_of(claim)
     accepted = conditions(claim).get(ConditionType.ACCEPTED, {})
-    if accepted.get("status") == ConditionStatus.FALSE and DELETION_POLICY_ANNOTATION not in accepted.get(
-        "message", ""
-    ):
+    # A deletion raises the generation, and after it only the deletion policy is refused.
+    is_about_spec = accepted.get("observedGeneration") != claim["metadata"].get("generation")
+    if accepted.get("status") == ConditionStatus.FALSE and is_about_spec:
         yield f"RecordSet {namespace}/{name} was refused, so its manifest may differ from the record. Check it."
     if child := claims.child_of(claim["spec"], namespace):
         yield (

@@ -9,13 +9,15 @@ from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.states import summarise
 
 PAUSE_SECONDS = 2.0
-HELD, PAUSED = "unusually many", "paused"
-"""Words in the messages of the reason ProviderChangeDeferred, in every release."""
+_HELD = {WaitCause.CONFIRMATION, WaitCause.RESTORED_DELETION}
+_HELD_OR_PAUSED = {*_HELD, WaitCause.RESUME}
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +74,7 @@ def held_among(record_sets: Sequence[Document], count: int) -> list[Document] | 
     if it includes markers, withdrawn delegations or RecordSets that the user may not list. Then the statuses decide.
     """
     found = waiting(record_sets)
-    is_clear = len(found) == count or (len(found) < count and all(_says(one, HELD) for one in found))
+    is_clear = len(found) == count or (len(found) < count and all(_cause(one) in _HELD for one in found))
     return found if is_clear else None
 
 
@@ -94,21 +96,20 @@ def _is_deleted(claim: Document) -> bool:
 def _is_blocked(claim: Document, zone: Document) -> bool:
     """Return True if a deletion waits for the permission to retain. A Retain that came later does not stop it."""
     is_refused = claims.deletion_policy(claim) == "Retain" and not may_retain(claim, zone)
-    return _is_deleted(claim) and is_refused and not (_says(claim, HELD) or _says(claim, PAUSED))
+    return _is_deleted(claim) and is_refused and _cause(claim) not in _HELD_OR_PAUSED
 
 
 def _waits_for_something_else(claim: Document) -> bool:
     """Return True if the deletion waits for a successor, a permission or the provider, and not for a confirmation."""
     accepted, programmed = (_current(claim, type_) for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED))
-    if _says(claim, HELD) or _says(claim, PAUSED):
+    if _cause(claim) in _HELD_OR_PAUSED:
         return False
     is_undecided = accepted.get("status", ConditionStatus.TRUE) != ConditionStatus.TRUE
     return is_undecided or programmed.get("reason") not in {None, Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING}
 
 
-def _says(claim: Document, words: str) -> bool:
-    programmed = _current(claim, ConditionType.PROGRAMMED)
-    return programmed.get("reason") == Reason.PROVIDER_CHANGE_DEFERRED and words in programmed.get("message", "")
+def _cause(claim: Document) -> str:
+    return summarise(claim, [ConditionType.PROGRAMMED]).waits_for
 
 
 def _current(claim: Document, type_: ConditionType) -> Document:

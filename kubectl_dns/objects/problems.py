@@ -24,6 +24,11 @@ def needs_somebody(reason: str) -> bool:
     return reason in _NEED_SOMEBODY
 
 
+def is_queued(summary: Summary) -> bool:
+    """Return True if a change is deferred, and goes out without help."""
+    return summary.reason == Reason.PROVIDER_CHANGE_DEFERRED and summary.state.passes
+
+
 def hides(reason: str, zone: zone_facts.Zone | None) -> bool:
     """Return True if a warning means that resolvers do not see a record set. Only private Zones need no delegation."""
     is_covered = reason == WarningReason.BELONGS_TO_OTHER_ZONE and zone_facts.is_private(zone)
@@ -36,7 +41,8 @@ def problem(
     """Return the reason why a RecordSet needs a person, or ""."""
     if claim.get(UNCLAIMED) == ORPHANED:
         return WarningReason.RECORD_SETS_MISSING.value
-    if summary.state is not State.LIVE and (not summary.state.passes or needs_somebody(summary.reason)):
+    needs_help = needs_somebody(summary.reason) and not is_queued(summary)
+    if summary.state is not State.LIVE and (not summary.state.passes or needs_help):
         return summary.reason or summary.state.value
     if zone is not None and summary.state is State.LIVE:
         if zone_facts.is_gone(zone):
@@ -50,7 +56,7 @@ def problem(
 def summary_of(claim: Claim, zone: zone_facts.Zone | None) -> Summary:
     """Return the state of a RecordSet. A Zone reports a hold before the status of each deleted RecordSet does."""
     summary = summarise(claim)
-    if summary.state is not State.LEAVING or needs_somebody(summary.reason):
+    if summary.state is not State.LEAVING or (needs_somebody(summary.reason) and not is_queued(summary)):
         return summary
     if (programmed := summarise(claim, [ConditionType.PROGRAMMED])).state is State.HELD:
         return programmed

@@ -38,6 +38,7 @@ def _of(ledger: ledgers.Ledger) -> Iterator[Document]:
             claim = ledger.as_claim(item)
             name = claims.record(claim, ledger.domains).name
             status = {"fqdn": name, "conditions": [_ACCEPTED, *_programmed(entry)], "warnings": entry.get("warnings")}
+            status["waitsFor"] = entry.get("waitsFor")
             yield claim | {"status": status, UNCLAIMED: KEPT if item.get(KEPT) else ORPHANED}
 
 

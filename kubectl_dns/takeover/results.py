@@ -6,6 +6,7 @@ from enum import StrEnum
 
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.problems import is_queued
 from kubectl_dns.takeover.pipelines import annotations
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
@@ -146,4 +147,6 @@ def result_of(summary: Summary, *, lacks_permission: bool) -> Result:
         return Result.LIVE
     if summary.reason == Reason.NOT_ALLOWED_BY_ZONE and lacks_permission:
         return Result.UNKNOWN
+    if is_queued(summary):
+        return Result.PENDING
     return _BY_REASON.get(summary.reason, Result.PENDING if summary.state.passes else Result.BLOCKED)

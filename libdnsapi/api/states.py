@@ -5,15 +5,17 @@ plain JSON and imports no models, so that command line tools start quickly.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Any
 
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api._released_waits import released_cause
+from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 
-UNREAD_PREFIX = "The zone cannot be compared with its provider now."
+UNREAD_PREFIX = WAITS[WaitCause.COMPARISON].message.format("").rstrip()
 """Begins the message of a Zone that stays Programmed while reads fail, because that changes no record."""
 
 
@@ -25,7 +27,7 @@ class State(StrEnum):
     PENDING = "Pending"
     """A change is in progress. The object becomes Live without help."""
     HELD = "Held"
-    """A change waits for a person, because of a pause, a preview or the guard against mass deletion."""
+    """A change waits for a person, for example because of a pause, a preview or the guard against mass deletion."""
     REFUSED = "Refused"
     """A policy or a check refuses the object."""
     CONFLICT = "Conflict"
@@ -79,6 +81,8 @@ class Summary:
     state: State
     reason: str = ""
     message: str = ""
+    waits_for: str = field(default="", kw_only=True)
+    """The cause in `status.waitsFor`, if Programmed is current and Accepted did not decide."""
 
 
 def state_of_condition(type_: str, status: str, reason: str) -> State:
@@ -103,7 +107,22 @@ def summarise(obj: Mapping[str, Any], wanted: Sequence[str] = CONDITIONS["Record
         state = state_of_condition(type_, condition.get("status", ""), condition.get("reason", ""))
         if state is not State.LIVE:
             summary = Summary(state, condition.get("reason", ""), condition.get("message", ""))
+        if type_ == ConditionType.PROGRAMMED:
+            summary = _with_wait(summary, condition, obj["status"].get("waitsFor"))
+        if state is not State.LIVE:
             break
     if metadata.get("deletionTimestamp") and summary.state is not State.HELD:
-        return Summary(State.LEAVING, summary.reason, summary.message)
+        return replace(summary, state=State.LEAVING)
     return summary
+
+
+def _with_wait(summary: Summary, programmed: Mapping[str, Any], waits_for: Mapping[str, Any] | None) -> Summary:
+    """Add the cause of a wait. A deferred change that goes out without help is Pending."""
+    if waits_for:
+        cause, needs_person = waits_for["cause"], waits_for["needsPerson"]
+    elif released := released_cause(programmed.get("reason", ""), programmed.get("message", "")):
+        cause, needs_person = released.value, WAITS[released].needs_person
+    else:
+        return summary
+    passes = summary.state is State.HELD and not needs_person
+    return replace(summary, state=State.PENDING if passes else summary.state, waits_for=cause)

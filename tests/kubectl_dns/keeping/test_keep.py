@@ -32,7 +32,13 @@ STATUSES = {
     "paused": ("Programmed", "ProviderChangeDeferred", PAUSED_MESSAGE, 2),
     "late": ("Programmed", "ProviderConflict", "said before the deletion", 1),
     "pending": ("Programmed", "ProviderChangePending", "", 2),
-    "replaced": ("Programmed", "ProviderChangeDeferred", "It waits for its successor.", 2),
+    "replaced": (
+        "Programmed",
+        "ProviderChangeDeferred",
+        "The record stays until RecordSet a/paused-cname can replace it.",
+        2,
+    ),
+    "nonsense": ("Programmed", "ProviderChangeDeferred", "Blah.", 2),
     "retaining": ("Accepted", "NotAllowedByZone", "", 2),
 }
 
@@ -101,6 +107,17 @@ def test_the_held_record_sets_are_known_by_their_number_or_their_statuses(
     held = selection.held_among([claim("live"), released, *(deleted(one, one) for one in statuses.split())], number)
 
     assert (held if held is None else " ".join(one["metadata"]["name"] for one in held)) == found
+
+
+def test_the_cause_decides_and_not_the_message(monkeypatch: pytest.MonkeyPatch) -> None:
+    causes = {"a": ("nonsense", "Confirmation"), "b": ("nonsense", "RestoredDeletion"), "c": ("held", "Successor")}
+    waiting = (
+        deleted(name, words, status__waitsFor={"cause": cause, "needsPerson": True})
+        for name, (words, cause) in causes.items()
+    )
+    with_core(MemoryCluster(monkeypatch, holding(3), *waiting))
+
+    assert names(called(*KEEP, "--yes").out) == ["a", "b"]
 
 
 def test_exactly_the_held_records_are_kept_and_nothing_stays_on_the_zone(monkeypatch: pytest.MonkeyPatch) -> None:

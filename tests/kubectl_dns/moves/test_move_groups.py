@@ -90,7 +90,8 @@ def test_in_a_shared_zone_the_owner_can_permit_a_move(monkeypatch: pytest.Monkey
 
 
 def test_a_tag_that_only_the_provider_shows_ends_the_wait(monkeypatch: pytest.MonkeyPatch) -> None:
-    refused = condition("Programmed", "False", "ProviderConflict", f"the Zone needs the annotation {ADOPTION}")
+    released = f'To adopt it, the Zone needs the annotation {ADOPTION}: "true", in one cluster at a time.'
+    refused = condition("Programmed", "False", "ProviderConflict", released)
     cluster_with(monkeypatch, BLUE, conditions=[LIVE[0], refused])
     done = move()
 
