@@ -15,6 +15,11 @@
   old: get(ALLOW_RETAIN_ANNOTATION)
   new: get(ALLOW_RETAIN_ANNOTATION, PERMITTED)
   provider: rules
+- rule: The field waitsFor ends with its condition
+  function: engine.plan.render:_waits_for
+  old: if new and new.cause else None
+  new: if new and new.cause else before and before.waits_for
+  provider: google
 - rule: The guard counts the deletions of the last ten minutes
   function: engine.plan.sending.deletions:_too_many
   old: ' + sum(entry.count for entry in guard.removals)'

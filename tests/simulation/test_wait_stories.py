@@ -1,6 +1,7 @@
 """A status says what it waits for. No decision needs the message, and no write is made for `waitsFor` alone."""
 
 from collections.abc import Callable
+from itertools import groupby
 from typing import Any
 
 import pytest
@@ -10,6 +11,7 @@ from kubectl_dns.objects.problems import summary_of
 from libdnsapi.api._waits import WAITS
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import ObjectKey, ResourceType
+from libdnsapi.api.states import summarise
 from tests.simulation.judge import waits
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_stories import WWW, answers, publish
@@ -61,6 +63,18 @@ def paused_and_repaired(s: Simulation) -> None:
     assert (shown(s), answers(s)) == ("Live", ["192.0.1.1"])
 
 
+def unreadable_zone(s: Simulation) -> None:
+    publish(s, "www")
+    for _ in range(5):
+        s.provider.lose_call("read")
+    s.owner.ask_for_comparison()
+    causes = []
+    for _ in range(120):
+        s.time.wait(1)
+        causes.append(summarise(s.world.judge.objects.zone).waits_for)
+    assert [cause for cause, _ in groupby(causes)] == ["", "Comparison", ""]
+
+
 def play(story: Story) -> object:
     """Return the numbers of writes, and the history of the zone."""
     with Simulation("google") as s:
@@ -70,7 +84,7 @@ def play(story: Story) -> object:
         return api.writes(), [api.read(ZONE_HISTORIES, key) for key in api.keys(ZONE_HISTORIES)]
 
 
-stories = pytest.mark.parametrize("story", [second_edit, held_and_kept, paused_and_repaired])
+stories = pytest.mark.parametrize("story", [second_edit, held_and_kept, paused_and_repaired, unreadable_zone])
 
 
 @stories
