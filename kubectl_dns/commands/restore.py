@@ -3,12 +3,14 @@
 import sys
 import time
 from collections import Counter
+from collections.abc import Collection
 from functools import partial
 
 import click
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, seconds
+from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.restores import finishing, ledgers, next_steps, review
 from kubectl_dns.restores.review import Review
 from kubectl_dns.terminal import output
@@ -57,20 +59,32 @@ def command(  # noqa: PLR0913 — one argument an option
         raise CommandError("without a terminal, use --dry-run or --yes")
     with connection.open() as cluster:
         found = _compared(cluster, connection.namespace, patience)
-        ready = [one for one in found if not one.lacks_zone and one.is_complete]
+        ready = [one for one in found if one.is_ready]
         code = _show(found, adopts=adopt_matching)
         for text in next_steps.for_conflicts(cluster, connection.namespace) if adopt_matching or not found else ():
             output.say(text)
         if dry_run or not ready:
             return code
-        zones = output.count(len(ready), "Zone")
-        if not (yes or click.confirm(f"Finish the restore of {zones}?", err=True)):
+        if not (yes or click.confirm(f"Finish the restore of {output.count(len(ready), 'Zone')}?", err=True)):
             output.say("Nothing was changed.")
             return ExitCode.NO
-        for one in ready:
-            finishing.finish(cluster, one, patience, adopts=adopt_matching)
-    output.say(f"Finished the restore of {zones}. To see what is left to do: kubectl dns records -A --problems")
-    return code
+        now = ready if yes else _compared(cluster, connection.namespace, patience, {one.ledger.key for one in ready})
+        return max(code, _finish(cluster, ready, now, patience, adopts=adopt_matching))
+
+
+def _finish(cluster: Cluster, shown: list[Review], now: list[Review], patience: float, *, adopts: bool) -> ExitCode:
+    """Finish the Zones whose list is still the one that was shown. The question may have been open for hours."""
+    current, done = {one.ledger.key: one for one in now if one.is_ready}, 0
+    for old in shown:
+        new = current.get(old.ledger.key)
+        if new is None or _listed(new, adopts=adopts) != _listed(old, adopts=adopts):
+            output.say(f"Zone {'/'.join(old.ledger.key)} is left out: it changed meanwhile. Run the command again.")
+            continue
+        finishing.finish(cluster, new, patience, adopts=adopts)
+        done += 1
+    rest = "To see what is left to do: kubectl dns records -A --problems"
+    output.say(f"Finished the restore of {output.count(done, 'Zone')}. {rest}" if done else "Nothing was changed.")
+    return ExitCode.DONE if done == len(shown) else ExitCode.NO
 
 
 def _begin(connection: ConnectionOptions, file: str | None, *, dry_run: bool) -> ExitCode:
@@ -104,10 +118,10 @@ def _content(file: str) -> bytes:
         raise CommandError(f"cannot read {file}: {error.strerror}") from None
 
 
-def _compared(cluster: Cluster, namespace: str, patience: float) -> list[Review]:
+def _compared(cluster: Cluster, namespace: str, patience: float, only: Collection[ZoneKey] = ()) -> list[Review]:
     until, is_first = time.monotonic() + patience, True
     while True:
-        found = review.read(cluster, namespace)
+        found = [one for one in review.read(cluster, namespace) if not only or one.ledger.key in only]
         if all(one.lacks_zone or one.is_complete for one in found) or time.monotonic() >= until:
             return found
         if is_first:
@@ -129,8 +143,7 @@ def _show(found: list[Review], *, adopts: bool) -> ExitCode:
             output.say(f"{called} is left out: it is not compared with the provider yet. {finishing.AGAIN}")
             code = ExitCode.TIMEOUT
         else:
-            rows = one.rows(adopts=adopts)
-            _show_rows(called, sorted(rows, key=lambda row: (ACTIONS.index(row.action), row.record.name)))
+            _show_rows(called, _listed(one, adopts=adopts))
         if state is not None and state.state is not State.LIVE:
             output.line(f"{called} is {state.state}: {state.message}")
     if not found:
@@ -138,6 +151,11 @@ def _show(found: list[Review], *, adopts: bool) -> ExitCode:
     elif adopts:
         output.say("RecordSets that are newer than the backup will adopt the records that equal them.")
     return code
+
+
+def _listed(one: Review, *, adopts: bool) -> list[review.Row]:
+    rows = one.rows(adopts=adopts)
+    return sorted(rows, key=lambda row: (ACTIONS.index(row.action), row.record.name, row.record.owner))
 
 
 def _show_rows(called: str, rows: list[review.Row]) -> None:

@@ -53,6 +53,11 @@ class Review:
         seen = all(map(_is_observed, (*self.ledger.objects, *self.record_sets.values())))
         return seen and all(self._is_compared(item, entry) for item, entry in self.ledger.pairs())
 
+    @property
+    def is_ready(self) -> bool:
+        """True if its restore can be finished."""
+        return not self.lacks_zone and self.is_complete
+
     def rows(self, *, adopts: bool) -> Iterator[Row]:
         """Yield all record sets that are not simply live."""
         placed = set()

@@ -142,3 +142,33 @@ def test_a_record_that_may_be_adopted_is_not_listed_as_left(
 
     assert (f"1 to {action}" in counts, row.split()[0]) == (True, action)
     assert ("It has X." in note, "Remove" in note) == (True, action == "leave")
+
+
+EDITED = unit(a={"addresses": ["192.0.2.2"]})
+
+
+@pytest.mark.parametrize(
+    ("shown", "meanwhile", "status"),
+    [
+        (unit(), [PUBLIC, changed(unit(), metadata__resourceVersion="9"), WWW], 0),
+        (unit("Programmed"), [PUBLIC, EDITED, WWW], 1),
+        (unit(), [PUBLIC, EDITED, WWW], 1),
+        (unit(), [PUBLIC, unit(), changed(WWW, metadata__generation=2)], 1),
+        (unit(), [PUBLIC, unit(deletionRequested=True), DELETED], 1),
+        (unit(), [unit(), WWW], 1),
+    ],
+    ids=["same list", "new edit", "other value", "edit that core has not seen", "deletion", "no Zone"],
+)
+def test_the_answer_counts_only_for_the_list_that_was_shown(
+    shown: Document, meanwhile: list, status: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    later = MemoryCluster(monkeypatch, *meanwhile).objects
+    cluster = MemoryCluster(monkeypatch, PUBLIC, shown, WWW)
+
+    def agree(*_: object, **__: object) -> bool:
+        cluster.objects = later
+        return True
+
+    monkeypatch.setattr("sys.stdin.isatty", lambda: True)
+    monkeypatch.setattr("click.confirm", agree)
+    assert (called("restore", "--timeout=0").status, cluster.writes) == (status, [] if status else ["PUT dns/public"])
