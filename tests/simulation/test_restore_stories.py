@@ -143,3 +143,18 @@ def restore_a_record_set_that_core_had_not_seen(way: str) -> None:
         s.time.wait(60)
         s.backups.finish()
         assert published(s).keys() == {"www"}
+
+
+def test_pruning_after_a_restore_of_etcd_deletes_no_retained_record_and_no_strangers() -> None:
+    with Simulation("route53") as s:
+        publish(s, "handed", "reused")
+        s.backups.back_up()
+        s.tenants.abandon("team-a/handed-a")
+        s.tenants.delete("team-a/reused-a")
+        s.time.wait(120)
+        s.stranger.write("put", "reused", "A")
+        s.backups.restore("etcd", engine_after=60)
+        s.backups.apply_manifests()
+        s.time.wait(120)
+        s.backups.finish()
+    assert published(s) == {"handed": "192.0.1.1", "reused": "192.0.9.1"}
