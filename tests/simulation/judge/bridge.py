@@ -6,12 +6,11 @@ The usual rules see no TTLs here, because the provider may change them. `_check_
 from collections.abc import Container
 from copy import deepcopy
 from dataclasses import replace
-from math import inf
 from typing import Any
 
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.history import _seconds
-from tests.simulation.judge.objects import Claim, Document, condition
+from tests.simulation.judge.objects import Claim, Document
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.put_backs import PutBackJudge
 from tests.simulation.judge.splits import PUT_BACK, SplitJudge
@@ -50,19 +49,11 @@ class BridgeJudge(PutBackJudge):
         self._splits = SplitJudge(self.objects, self.ownership, self.broken)
         self._ttls: dict[str, int] = {}
         self._pages: dict[str, list[Document]] = {}
-        self._deleted_while_refused: set[Claim] = set()
 
     @property
     def stored_entries(self) -> list[Document]:
         """The history as users see it."""
         return [entry for page in self._pages.values() for entry in page]
-
-    def broken(self, promise: str, what: str) -> None:
-        """A Zone that is not accepted admits no successor."""
-        going = (claim for claim in self._deleted_while_refused if claim.gone_at == inf)
-        is_their_gap = promise == "No gap" and any(what.startswith(f"{claim.key} ") for claim in going)
-        if not Excuse.DELETED_WHILE_ZONE_REFUSED.covers(is_their_gap):
-            super().broken(promise, what)
 
     def written(self, write: Write) -> None:
         if write.ours and WITNESS in changed_keys(write):
@@ -154,9 +145,6 @@ class BridgeJudge(PutBackJudge):
             self._pages[document["metadata"]["name"]] = document["spec"]["entries"]
             document = self._page_without_ttls(document)
         super().object_changed(kind, event, document)
-        statuses = self._unit.get("status", {}).get("zone", {}), self.objects.zone.get("status", {})
-        if any(condition(status, "Accepted")["status"] == "False" for status in statuses):
-            self._deleted_while_refused.update(claim for claim in self.objects.claims.values() if claim.deleting)
 
     def _first_programmed(self, claim: Claim) -> None:
         if claim.key == WITNESS:

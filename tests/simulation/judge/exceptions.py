@@ -70,7 +70,6 @@ class Excuse(Enum):
     SECOND_SUCCESSOR_REFUSED = "Core cannot take back a deletion when the accepted successor is deleted."
     SUCCESSOR_BARRED = "Core cannot take back a deletion when the Zone stops allowing the accepted successor."
     RETAIN_WITHDRAWN = "Core cannot take a record back that it has just let go."
-    DELETED_WHILE_ZONE_REFUSED = "Core cannot take back a deletion that it requested while the Zone was not accepted."
     SUCCESSOR_IS_DELETED = "A deletion waits for a deleted successor whose deletion policy is undecided."
     RETAINED_COMES_BACK = "An intent has no uid, so a new RecordSet of the same name gets a retained record."
     MARK_WITHOUT_DIGEST = "A mark from before the zone was shared does not name its content."
@@ -78,7 +77,6 @@ class Excuse(Enum):
     TWIN_OF_NEW_VALUE = "Ids are learnt from a read, which can show a stranger's copy of our new value."
     KEPT_VALUE_DELETED = "A batch does not name the values that stay, and a stranger can have replaced them."
     GAP_OF_KEPT_VALUE = "A batch does not name the values that a successor keeps, and a stranger can have deleted them."
-    SIBLING_NOT_READ = "The last member goes without a new read of its sibling."
 
     def covers(self, applies: object = True) -> bool:
         """Return whether the exception applies, and count it if so."""

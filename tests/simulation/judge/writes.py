@@ -5,7 +5,7 @@ from math import inf
 
 from libdnsapi.engine.adapter import Guard
 from tests.simulation.judge.exceptions import Excuse
-from tests.simulation.judge.objects import COMPARISON, PREPARATION, Claim, Content, Objects
+from tests.simulation.judge.objects import PREPARATION, Claim, Content, Objects
 from tests.simulation.judge.ownership import Ownership, content
 from tests.simulation.world.process import MOST_DELETIONS
 from tests.simulation.world.providers import SimulatedProvider
@@ -209,15 +209,8 @@ class KeyWrite:
             or Excuse.GAP_AT_THE_END.covers(objects.zone_deleted_at < inf or new.namespace in objects.terminating)
             or Excuse.MEMBERS_DELETED_UNSEEN.covers(self.key.member and self._had_other_members())
             or Excuse.GAP_OF_KEPT_VALUE.covers(self._spares(new))
-            or Excuse.SIBLING_NOT_READ.covers(self._lost_its_member(new))
             or self._is_refused_second(new)
         )
-
-    def _lost_its_member(self, new: Claim) -> bool:
-        """Return True if a stranger has deleted another member of ours, and no comparison need have shown that yet."""
-        touched_at = self.ownership.touched_at.get(new.key, -inf)
-        is_sibling = new.key != self.key and new.key.group == self.key.group and new.was_programmed
-        return is_sibling and touched_at > self.write.sent_at - COMPARISON
 
     def _is_refused_second(self, new: Claim) -> bool:
         """Return True if core refused this successor until the call, and asked for the deletion for one that is out."""

@@ -1,0 +1,113 @@
+"""Stories for the judge's exceptions that random stories rarely reach."""
+
+import asyncio
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from tests.simulation.actors import contents
+from tests.simulation.judge.exceptions import USES, Excuse
+from tests.simulation.simulation import Simulation
+from tests.simulation.test_stories import answers
+from tests.simulation.world.network import Accident, Request, Route
+
+WWW, BLUE, GREEN = "team-a/www-a", "team-a/www-a-blue", "team-a/www-a-green"
+
+
+@contextmanager
+def needing(excuse: Excuse, provider: str, *, deletes_zones: bool = False) -> Iterator[Simulation]:
+    """Fail if the story does not need the exception."""
+    USES.clear()
+    with Simulation(provider, deletes_zones=deletes_zones) as s:
+        s.time.wait(60)
+        yield s
+    assert USES[excuse.name]
+
+
+def until_sent(s: Simulation, route: Route = "write") -> None:
+    """Wait until our next request is on its way. The next step comes before it arrives."""
+    sent = asyncio.Event()
+
+    async def happen(_: Request) -> None:
+        sent.set()
+        await asyncio.sleep(0.2)
+
+    s.world.network.accidents.append(Accident(route, 0, False, happen))
+    s.world.run(asyncio.wait_for(sent.wait(), 120))
+
+
+def test_a_record_that_comes_after_the_last_list_goes_with_the_zone() -> None:
+    with needing(Excuse.GOES_WITH_THE_ZONE, "cloudflare", deletes_zones=True) as s:
+        s.owner.delete_zone()
+        until_sent(s)
+        s.stranger.write("put", "www", "A")
+
+
+def test_a_tag_that_comes_after_the_last_read_does_not_save_the_zone() -> None:
+    with needing(Excuse.SHARED_JUST_BEFORE_DELETION, "route53", deletes_zones=True) as s:
+        s.owner.delete_zone()
+        until_sent(s)
+        s.owner.share()
+
+
+def test_a_marker_that_is_edited_after_the_last_read_is_removed() -> None:
+    with needing(Excuse.MARKER_EDITED_AFTER_READ, "cloudflare") as s:
+        s.external_dns.publish("blue", "www", "A")
+        s.owner.ask_for_comparison()
+        s.time.wait(60)
+        s.owner.remove_markers("blue")
+        until_sent(s)
+        s.stranger.write("edit", "a-www", "TXT", value=contents.marker("green"))
+
+
+def test_a_first_member_joins_a_group_that_begins_after_the_last_read() -> None:
+    with needing(Excuse.GROUP_BEGUN_AFTER_READ, "route53") as s:
+        s.tenants.join(BLUE, weight=1)
+        until_sent(s)
+        s.stranger.write_member("put", "www", "A", "theirs")
+
+
+def test_a_member_joins_one_that_is_retained_during_the_call() -> None:
+    with needing(Excuse.GROUP_JUST_RETAINED, "route53") as s:
+        s.tenants.join(BLUE, weight=1)
+        s.time.wait(60)
+        s.tenants.join(GREEN, weight=1)
+        until_sent(s)
+        s.tenants.abandon(BLUE)
+
+
+def test_a_member_goes_although_a_stranger_deletes_the_other_during_the_call() -> None:
+    with needing(Excuse.MEMBERS_DELETED_UNSEEN, "route53") as s:
+        s.tenants.join(BLUE, weight=1)
+        s.tenants.join(GREEN, weight=1)
+        s.time.wait(60)
+        s.tenants.delete(BLUE)
+        until_sent(s)
+        s.stranger.write_member("delete", "www", "A", "green")
+
+
+def test_a_slow_slice_reports_a_deletion_after_the_call_for_the_successor() -> None:
+    with needing(Excuse.REPORT_AFTER_NEXT_CALL, "route53") as s:
+        for name in ("api", "mail", "www"):  # the third item is in a slice
+            s.tenants.create("team-a", name, "A")
+            s.time.wait(60)
+        s.tenants.delete(WWW)
+        s.time.wait(5)
+        s.machine.kill("engine", down_for=60)
+        s.tenants.create("team-a", "www", "A", twin="-b", series=2)
+        s.world.network.accidents += [
+            Accident("engine", skip, False, lambda _: asyncio.sleep(0.2)) for skip in range(5)
+        ]
+        s.time.wait(70)
+
+
+def test_a_record_that_is_replaced_while_its_zone_is_not_accepted_needs_no_exception() -> None:
+    with Simulation("bridge") as s:
+        s.tenants.create("team-a", "www", "A")
+        s.tenants.create("team-b", "www", "TXT")
+        s.time.wait(60)
+        s.bridge.start_second_instance()
+        s.bridge.misdirect_class(60)
+        s.time.wait(10)
+        s.tenants.replace(WWW, "CNAME", pause=1)
+        s.time.wait(150)
+        assert answers(s, "www", "A") == ["192.0.1.1"]
