@@ -155,7 +155,7 @@ def test_an_old_backup_changes_no_record_whichever_way_it_is_restored(
     assert {f"{team}/{site.way}-handed" for site in sites} <= {row[-1] for row in rows if row[0] == "release"}
     assert [one.writes() for one in outsides] == before
 
-    reader.run(finish)
+    reader.run(f"{finish} --adopt-matching")
     cluster.programmed(*today, unsent)
     cluster.wait([site.zone for site in sites], lambda one: "warnings" not in one["status"], "no warning", WITHIN)
     assert all(map(cluster.is_gone, pruned))

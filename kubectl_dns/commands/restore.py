@@ -25,7 +25,7 @@ NEXT = f"Nothing is written at the provider yet. {next_steps.FINISH}"
 @click.command
 @click.argument("file", type=FILE, required=False)
 @click.option("--in-cluster", is_flag=True, help="Begin with the ledgers that Velero or etcd has brought back.")
-@click.option("--adopt-matching", is_flag=True, help="Let newer RecordSets adopt the records that equal them.")
+@click.option("--adopt-matching", is_flag=True, help="Adopt records that equal a RecordSet, whoever wrote them.")
 @click.option("--dry-run", is_flag=True, help="Only list what would be done.")
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @click.option("--timeout", default="5m", show_default=True, help="How long to wait for the controllers, such as 90s.")
@@ -148,8 +148,8 @@ def _show(found: list[Review], *, adopts: bool) -> ExitCode:
             output.line(f"{called} is {state.state}: {state.message}")
     if not found:
         output.say("No restore waits, and no name is reserved for a missing RecordSet.")
-    elif adopts:
-        output.say("RecordSets that are newer than the backup will adopt the records that equal them.")
+    elif any(row.action == "compare" for one in found if one.is_ready for row in one.rows(adopts=True)):
+        output.say(next_steps.ADOPTS if adopts else next_steps.MAY_ADOPT)
     return code
 
 

@@ -419,7 +419,7 @@ move|-h||Show this message and exit.
 move|--help||Show this message and exit.
 restore|0|files|
 restore|--in-cluster||Begin with the ledgers that Velero or etcd has brought back.
-restore|--adopt-matching||Let newer RecordSets adopt the records that equal them.
+restore|--adopt-matching||Adopt records that equal a RecordSet, whoever wrote them.
 restore|--dry-run||Only list what would be done.
 restore|--yes||Do not ask for confirmation.
 restore|--timeout|text|How long to wait for the controllers, such as 90s.

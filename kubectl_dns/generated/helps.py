@@ -831,8 +831,8 @@ Usage: kubectl dns restore [OPTIONS] [FILE]
 Options:
   --in-cluster                 Begin with the ledgers that Velero or etcd has
                                brought back.
-  --adopt-matching             Let newer RecordSets adopt the records that
-                               equal them.
+  --adopt-matching             Adopt records that equal a RecordSet, whoever
+                               wrote them.
   --dry-run                    Only list what would be done.
   --yes                        Do not ask for confirmation.
   --timeout TEXT               How long to wait for the controllers, such as

@@ -9,7 +9,15 @@ from kubectl_dns.restores import ledgers
 from libdnsapi.api.names import RESTORE_ANNOTATION
 from libdnsapi.api.reasons import Reason
 
-FINISH = "Apply today's manifests, then run (for shared zones without the option): kubectl dns restore --adopt-matching"
+FINISH = "Apply today's manifests, then run: kubectl dns restore"
+MAY_ADOPT = (
+    "Some RecordSets find a record that the backup does not prove to be theirs. If the lost cluster wrote all of "
+    "these records, finish with --adopt-matching."
+)
+ADOPTS = (
+    "Each RecordSet to compare will own an equal record, even if somebody else wrote it. If one was in conflict "
+    "before, leave out --adopt-matching, and give the others spec.adoption."
+)
 
 
 def with_ledger(unit: Document) -> Iterator[str]:

@@ -67,7 +67,7 @@ class Review:
                 yield Row(found[0], claims.record(self.ledger.as_claim(item), self.ledger.domains), found[1])
         for key, claim in self.record_sets.items():
             if key not in placed and "deletionTimestamp" not in claim["metadata"]:
-                yield self._outside(claim)
+                yield self._outside(claim, adopts=adopts)
 
     def is_released(self, item: Document) -> bool:
         """Return True if an item leaves the ledger, and its record stays."""
@@ -84,11 +84,12 @@ class Review:
             return "release", f"Its RecordSet {why}. The provider keeps what it has."
         return ("delete", "Its RecordSet was deleted.") if self._is_deleted(item) else None
 
-    def _outside(self, claim: Document) -> Row:
+    def _outside(self, claim: Document, *, adopts: bool) -> Row:
         record, said = claims.record(claim, self.ledger.domains), conditions(claim).get(ConditionType.ACCEPTED, {})
         freed = (item["name"] for item, _ in self.ledger.pairs() if self._ending(item))
         if said.get("status") != ConditionStatus.FALSE or claim["spec"]["name"] in freed:
-            return Row("write", record, "It waits for its name. It is then published like any new RecordSet.")
+            note = "It waits for its name. It is then published like any new RecordSet."
+            return Row("write", record, f"{note} It may adopt an equal record." if adopts else note)
         return Row("leave", record, said.get("message", ""))
 
     def _is_compared(self, item: Document, entry: Document) -> bool:
@@ -125,6 +126,7 @@ def _change(item: Document, entry: Document, *, adopts: bool) -> tuple[str, str]
     if adopts and may_write and not is_marked and said.get("reason") == Reason.PROVIDER_CONFLICT:
         # The entry does not say whether the records are equal. Its advice is for those who do not adopt.
         facts = said.get("message", "").removesuffix(" Remove the other one, or adopt it.")
-        return "compare", f"It adopts the record if that is equal, and leaves it otherwise. {facts}"
+        warning = "Warning: in the backup, this RecordSet did not own the record. " if "restored" in item else ""
+        return "compare", f"{warning}It adopts the record if that is equal, and leaves it otherwise. {facts}"
     is_written = may_write and said.get("reason") == Reason.PROVIDER_CHANGE_DEFERRED
     return "write" if is_written else "leave", said.get("message", "")

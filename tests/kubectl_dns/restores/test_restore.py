@@ -103,7 +103,7 @@ def test_confirm_lists_a_restored_deletion_that_has_no_record_set(monkeypatch: p
 
 
 ANNOTATE = "kubectl annotate zoneunit public --namespace dns dns.appthrust.io/restore=adopt-matching"
-FINISH = "kubectl dns restore --adopt-matching"
+FINISH = "then run: kubectl dns restore\n"
 IN_CONFLICT = changed(unit("ProviderConflict"), metadata__annotations={})
 
 
@@ -142,6 +142,16 @@ def test_a_record_that_may_be_adopted_is_not_listed_as_left(
 
     assert (f"1 to {action}" in counts, row.split()[0]) == (True, action)
     assert ("It has X." in note, "Remove" in note) == (True, action == "leave")
+
+
+@pytest.mark.parametrize(("fields", "warns"), [({}, False), (OLD, True)], ids=["newer", "in the backup"])
+def test_adoption_is_offered_and_warns_of_a_record_set_that_did_not_own_its_record(
+    fields: dict, monkeypatch: pytest.MonkeyPatch, *, warns: bool
+) -> None:
+    MemoryCluster(monkeypatch, PUBLIC, unit("ProviderConflict", **fields), WWW)
+    assert "finish with --adopt-matching" in called("restore", "--dry-run").err
+    ended = called("restore", "--dry-run", "--adopt-matching")
+    assert ("did not own" in ended.out, "even if somebody else wrote it" in ended.err) == (warns, True)
 
 
 EDITED = unit(a={"addresses": ["192.0.2.2"]})
