@@ -35,3 +35,21 @@ def test_deletions_that_are_sent_again_count_once(fault: str) -> None:
         publish(s, "www", "api", "mail")
         getattr(s.provider, fault)("write")
         delete_two_and_one(s)
+
+
+@pytest.mark.parametrize("seconds", [0, 60], ids=["beside the confirmed deletions", "after them"])
+def test_unanswered_deletions_still_count_if_the_records_come_back_and_go_with_a_confirmation(seconds: int) -> None:
+    with Simulation("route53") as s:
+        publish(s, "www", "api", "mail", "shop")
+        s.provider.lose_answer()
+        s.tenants.delete("team-a/www-a", "team-a/api-a")
+        s.time.wait(60)
+        publish(s, "www", "api")
+        s.tenants.delete("team-a/www-a", "team-a/api-a", "team-a/mail-a")
+        s.time.wait(20)
+        s.provider.throttle("write")
+        s.owner.confirm()
+        s.time.wait(0.2 + seconds)
+        s.tenants.delete("team-a/shop-a")
+        s.time.wait(60)
+        assert s.claims == ["team-a/shop-a"]

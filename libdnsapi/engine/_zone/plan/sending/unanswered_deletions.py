@@ -14,8 +14,7 @@ from libdnsapi.engine._zone.model.state import DeletionGuard, UnansweredRemovals
 
 def before_call(guard: DeletionGuard, batch: Iterable[ChangeGroup], now: datetime) -> DeletionGuard:
     """Return the guard with the deletions of this batch that the Zone's owner has not confirmed."""
-    confirmed = frozenset(guard.confirmed)
-    gone = _gone(group for group in batch if any(short_hash(each.key) not in confirmed for each in group.affected))
+    gone = _counted(guard, batch)
     return _with(guard, (*guard.unanswered, UnansweredRemovals(at=now, record_sets=tuple(sorted(gone)))))
 
 
@@ -23,7 +22,7 @@ def after_call(
     guard: DeletionGuard, accepted: Iterable[ChangeGroup], unanswered: list[ChangeGroup], began: datetime
 ) -> DeletionGuard:
     """Return the guard in which only the unanswered part is left of the batch that began at this time."""
-    sent = _gone((*accepted, *unanswered))
+    sent = _counted(guard, (*accepted, *unanswered))
     earlier = (
         UnansweredRemovals(at=entry.at, record_sets=tuple(each for each in entry.record_sets if each not in sent))
         for entry in guard.unanswered
@@ -35,12 +34,15 @@ def after_call(
 def maybe_deleted(guard: DeletionGuard, wanted: Iterable[ChangeGroup]) -> int:
     """Return the number of unanswered deletions, without those that are wanted again."""
     stored = {each for entry in guard.unanswered for each in entry.record_sets}
-    return len(stored - _gone(wanted)) if stored else 0
+    return len(stored - _counted(guard, wanted)) if stored else 0
 
 
 def _with(guard: DeletionGuard, entries: Iterable[UnansweredRemovals]) -> DeletionGuard:
     return guard.model_copy(update={"unanswered": tuple(entry for entry in entries if entry.record_sets)})
 
 
-def _gone(groups: Iterable[ChangeGroup]) -> set[str]:
+def _counted(guard: DeletionGuard, batch: Iterable[ChangeGroup]) -> set[str]:
+    """Return the unconfirmed deletions. Only these count, so only these can take the place of earlier ones."""
+    confirmed = frozenset(guard.confirmed)
+    groups = (group for group in batch if any(short_hash(each.key) not in confirmed for each in group.affected))
     return {short_hash(ObjectKey(group.name, " ".join(each.key.set_key))) for group in groups for each in group.gone}
