@@ -27,7 +27,7 @@ def owners_in(values: Iterable[str]) -> frozenset[str]:
 
 
 def marker_names(name: str, type_: str, settings: MarkerSettings, *, alias: bool = False) -> tuple[str, ...]:
-    """Return the names where a record's marker can be. The first one that has a marker decides.
+    """Return the names where a record's marker can be. ExternalDNS reads the first one that has a marker.
 
     Since v0.12 the name contains the record's type. An alias counted as a CNAME for long, so one marker served its A
     and its AAAA record. Before v0.12, one marker without a type served all types but AAAA.

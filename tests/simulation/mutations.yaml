@@ -401,26 +401,32 @@
 - rule: An adoption by marker needs a marker
   story: test_a_record_without_a_marker_and_the_record_of_a_preview_stay
   function: engine.plan.names.adoptions:_unproven
-  old: if proves(
-  new: if marker is None or proves(
+  old: why = "It has no marker of ExternalDNS with this prefix and suffix"
+  new: return None
   provider: route53
 - rule: The marker must name the owner
   story: test_a_marker_that_got_another_owner_since_the_last_comparison_is_read_again
-  function: engine.plan.evidence.markers:proves
-  old: ' and marker.owners == {settings.txt_owner_id}'
-  new: ''
+  function: engine.plan.names.adoptions:_unproven
+  old: of_another_owner(markers,
+  new: of_another_owner((),
   provider: cloudflare
+- rule: All markers of a record must agree
+  story: test_a_record_is_taken_over_only_when_its_markers_agree
+  function: engine.plan.names.adoptions:_unproven
+  old: of_another_owner(markers,
+  new: of_another_owner([first],
+  provider: route53
 - rule: A marker is read before it counts
-  story: test_a_marker_that_got_another_owner_since_the_last_comparison_is_read_again
-  function: engine.observe.stale_reads:doubtful_claims
-  old: ' *needed_markers(item, records, snapshot.dialect)'
+  story: test_a_record_that_got_another_owner_in_a_pause_is_not_overwritten
+  function: engine.plan.names.adoptions:decide_foreign
+  old: ', markers=markers'
   new: ''
-  provider: cloudflare
+  provider: route53
 - rule: A marker of a RecordSet proves nothing
   story: test_a_forged_marker_proves_nothing_also_after_it_was_retained
-  function: engine.plan.evidence.markers:proves
-  old: ' and marker.key not in own_markers'
-  new: ''
+  function: engine.plan.names.adoptions:_unproven
+  old: first.key in context.adoption.own_markers
+  new: 'False'
   provider: route53
 - rule: A retained marker is remembered
   story: test_a_forged_marker_proves_nothing_also_after_it_was_retained
@@ -459,6 +465,18 @@
   function: engine.plan.markers.changes:removal_of
   old: owner_of(value) != owner
   new: owner_of(value) is None
+  provider: route53
+- rule: The removal of a marker gives its record to nobody else
+  story: test_a_marker_stays_if_its_removal_would_give_the_record_to_another_owner
+  function: engine.plan.markers.removal:_decide
+  old: of_another_owner(fallbacks,
+  new: of_another_owner((),
+  provider: route53
+- rule: The other markers of a record are read before a removal
+  story: test_a_marker_stays_if_its_removal_would_give_the_record_to_another_owner
+  function: engine.plan.markers.removal:_decide
+  old: relied_on += fallbacks
+  new: pass
   provider: route53
 - rule: Values beside a removed marker stay
   story: test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones

@@ -111,9 +111,10 @@ def test_no_deletion_waits_for_a_refused_preview() -> None:
 
 def test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones() -> None:
     with migrating("route53") as s:
-        s.stranger.write("put", "www", "TXT")
+        s.stranger.write("put", "shop", "TXT")
         for owner in ("blue", "green"):
-            s.external_dns.mark(owner, "www", "A", typed=False)
+            s.external_dns.mark(owner, "shop", "A", typed=False)
+        s.owner.ask_for_comparison()
         s.tenants.forge_marker("team-a", "api", "A", "blue")
         s.time.wait(60)
         s.tenants.abandon("team-a/a-api-txt")
@@ -123,23 +124,52 @@ def test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones() -
         s.owner.confirm()
         s.time.wait(60)
         assert (answers(s), answers(s, "a-www", "TXT")) == (THEIRS, [])
-        assert sorted(answers(s, "www", "TXT")) == [marker("green"), "text-9-1"]
+        assert sorted(answers(s, "shop", "TXT")) == [marker("green"), "text-9-1"]
         assert answers(s, "a-api", "TXT") == [marker("blue")]
 
 
-@pytest.mark.parametrize(("removed", "expected"), [("green", OURS), ("red", THEIRS)])
-def test_a_marker_without_a_type_decides_once_the_one_with_a_type_is_removed(removed: str, expected: list[str]) -> None:
-    with Simulation("route53") as s:
-        s.time.wait(5)
-        s.owner.allow_adoption(allowed=True)
-        s.external_dns.publish("green", "www", "A")
-        s.external_dns.mark("blue", "www", "A", typed=False)
+def test_a_marker_stays_if_its_removal_would_give_the_record_to_another_owner() -> None:
+    with migrating("route53") as s:
+        s.external_dns.mark("green", "www", "A", typed=False)
+        s.owner.remove_markers("blue")
+        s.time.wait(60)
+        s.tenants.take_over(WWW, owner="green")
+        s.time.wait(700)
+        assert (answers(s), answers(s, "a-www", "TXT")) == (THEIRS, [marker("blue")])
+
+
+def test_a_record_is_taken_over_only_when_its_markers_agree() -> None:
+    with migrating("route53") as s:
+        for owner in ("blue", "green"):
+            s.external_dns.mark(owner, "www", "A", typed=False)
         s.tenants.take_over(WWW, owner="blue")
         s.time.wait(60)
-        assert status(s, WWW).startswith("ExternalResourceNotMarked")
-        s.owner.remove_markers(removed)
-        s.time.wait(700)
-        assert answers(s) == expected
+        assert "names the owner 'green'" in status(s)
+        s.owner.remove_markers("green")
+        s.time.wait(60)
+        assert answers(s) == OURS
+
+
+def change_the_owner_in_a_pause(provider: str) -> None:
+    with migrating(provider) as s:
+        s.owner.pause()
+        s.time.wait(15)
+        s.tenants.take_over(WWW, owner="blue")
+        s.time.wait(15)
+        s.external_dns.mark("green", "www", "A")
+        s.owner.resume()
+        s.time.wait(60)
+        assert answers(s) == THEIRS
+        assert "names the owner 'green'" in status(s)
+
+
+def test_a_record_that_got_another_owner_in_a_pause_is_not_overwritten() -> None:
+    change_the_owner_in_a_pause("route53")
+
+
+@pytest.mark.parametrize("provider", ["cloudflare", "rfc2136", "google", "azure", "no-promises"])
+def test_each_provider_reads_the_markers_before_it_overwrites(provider: str) -> None:
+    change_the_owner_in_a_pause(provider)
 
 
 def test_a_marker_is_not_adopted_while_its_removal_may_still_arrive() -> None:

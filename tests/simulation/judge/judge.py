@@ -141,7 +141,7 @@ class Judge:
                 self._propagation.written(part)
             if part.removes_markers:
                 self.last_write = self.objects.now
-                self._found(part.respects_the_pause())
+                self._found((*part.respects_the_pause(), *part.hands_nothing_over()))
             elif not (part.outlived_its_claim(self._lost) or part.came_after_the_last_list):
                 yield part
 

@@ -14,15 +14,11 @@ class Markers:
 
     def __init__(self) -> None:
         self._genuine: set[Record] = set()
-        self._removed: set[Record] = set()
-        """What our calls removed. The answer tells us so, without another read."""
 
     def note(self, write: Write, *, by_stranger: bool) -> None:
         kept = {(each.key, each.value) for each in write.before.values() if each in self._genuine}
         new = (each for each in write.after.values() if write.before.get(each.id) != each)
         self._genuine.update(each for each in new if by_stranger or (each.key, each.value) in kept)
-        if write.ours:
-            self._removed.update(set(write.before.values()) - set(write.after.values()))
 
     def disown(self, records: Iterable[Record]) -> None:
         """Count records as a stranger's: the ledger that knew them is gone, or reads showed them too late."""
@@ -38,15 +34,19 @@ class Markers:
         return record.value.removeprefix(HERITAGE) if is_marker else None
 
     def places(self, key: Key, owner: str, records: Records) -> list[str]:
-        """Return the name at which a record set is marked for this owner, or nothing. A name with a type decides."""
-        for name in marker_names(key):
-            found = [each for each in at(records, Key(name, "TXT")) if self.owner(each) is not None]
-            if owner in map(self.owner, found):
-                return [name]
-            if found and not Excuse.NEXT_MARKER_DECIDES.covers(self._removed.issuperset(found)):
-                break
-        return []
+        """Return the names at which a record set is marked for this owner. None counts if one names another."""
+        found = [each for name in marker_names(key) for each in markers_at(name, records)]
+        if any(each.value != HERITAGE + owner for each in found):
+            return []
+        return [each.key.name for each in found if each in self._genuine]
 
 
-def marker_names(key: Key) -> tuple[str, str]:
-    return f"{key.type.lower()}-{key.name}", key.name
+def markers_at(name: str, records: Records) -> list[Record]:
+    return [each for each in at(records, Key(name, "TXT")) if each.value.startswith(HERITAGE)]
+
+
+def marker_names(key: Key) -> tuple[str, ...]:
+    """Return the name with a type, and the one without if that can only be this record's marker."""
+    typed = f"{key.type.lower()}-{key.name}"
+    is_typed_itself = key.name.startswith(("a-", "aaaa-", "cname-", "ns-", "srv-", "txt-"))
+    return (typed,) if key.type in ("AAAA", "TXT") or is_typed_itself else (typed, key.name)

@@ -8,7 +8,7 @@ from math import inf
 from libdnsapi.engine.adapter import Guard
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.markers import Markers, marker_names
-from tests.simulation.judge.objects import Claim, Content, Objects
+from tests.simulation.judge.objects import PREPARATION, Claim, Content, Objects
 from tests.simulation.judge.zones import ZoneJudge
 from tests.simulation.world.providers import SimulatedProvider
 from tests.simulation.world.records import Key, Record, Records, at, routed
@@ -69,6 +69,9 @@ class Ownership:
     def was_read(self, name: str, since: float, until: float) -> bool:
         recent = takewhile(lambda read: read[0] >= since, reversed(self._read_at))
         return any(time <= until and (names is None or name in names) for time, names in recent)
+
+    def was_always_shown_with(self, key: Key, other: Key) -> bool:
+        return all(at(shown, key) for _, shown in self._reads if at(shown, other))
 
     def differs(self, claim: Claim) -> bool:
         """Return True unless the provider has exactly what a claim asks for."""
@@ -195,7 +198,8 @@ class Ownership:
         if not (is_marked and is_open and any(self._objects.permits(claim, time))):
             return False
         is_current = not claim.marked_by or bool(self.markers.places(claim.key, claim.marked_by, self.records))
-        return is_current or Excuse.MARKER_READ_EARLIER.covers()
+        were_read = (self.was_read(name, time - PREPARATION, time) for name in marker_names(claim.key))
+        return is_current or Excuse.MARKER_EDITED_AFTER_READ.covers(all(were_read))
 
     def _give_back(self, claim: Claim) -> None:
         """A RecordSet that is retained with a pending change, and created again soon, may get its own record back."""

@@ -5,6 +5,7 @@ from math import inf
 
 from libdnsapi.engine.adapter import Guard
 from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.judge.markers import marker_names, markers_at
 from tests.simulation.judge.objects import PREPARATION, Claim, Content, Objects
 from tests.simulation.judge.ownership import Ownership, content
 from tests.simulation.world.process import MOST_DELETIONS
@@ -101,6 +102,20 @@ class KeyWrite:
                 yield from self._leaves_no_gap()
                 yield from self._was_confirmed() if guarded else ()
         yield from self.respects_the_pause()
+
+    def hands_nothing_over(self) -> Iterator[Finding]:
+        """Find the removal of a marker with a type after which another owner's marker counts for the record."""
+        type_, _, name = self.key.name.partition("-")
+        key, write, ownership = Key(name, type_.upper()), self.write, self.ownership
+        if name not in marker_names(key) or not at(write.after, key) or markers_at(self.key.name, write.after):
+            return
+        shown = ownership.shown_at(write.sent_at)
+        gone = {each.value for each in (*self.removed, *at(shown, self.key))}
+        others = {each for each in markers_at(name, write.after) if each.value not in gone}
+        if others and ownership.was_always_shown_with(key, self.key):
+            was_read = ownership.was_read(name, write.sent_at - PREPARATION, write.sent_at)
+            if not Excuse.MARKER_EDITED_AFTER_READ.covers(was_read and others.isdisjoint(shown.values())):
+                yield "Strangers are safe", f"the removal of {self.key} gave {key} to another owner"
 
     def respects_the_pause(self) -> Iterator[Finding]:
         if self.objects.is_paused(self.write.sent_at):

@@ -19,6 +19,7 @@ from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.state import Answer, PendingChange, Stage, UnitState
+from libdnsapi.engine._zone.plan.evidence.markers import marker_at
 from libdnsapi.engine._zone.plan.evidence.stored_changes import without_replaced
 from libdnsapi.engine._zone.plan.names.delegations import without_orphans
 from libdnsapi.engine._zone.plan.sending.choice import intent
@@ -115,11 +116,13 @@ class Submission:
     async def _as_read(self, batch: Batch, service: Service) -> Batch:
         """Return the part of the batch that can be sent.
 
-        Names that the provider's guard does not protect are read right before the change. A name that has changed since
-        the plan is left out and gets a new decision.
+        Markers, and names that the provider's guard does not protect, are read right before the change. If they have
+        changed since the plan, the change is left out and gets a new decision.
         """
         is_guarded = self.dialect.traits.guard is Guard.CONTENT
-        names = {group.name for group in batch if not is_guarded or _begins_group(group)}
+        unguarded = {group.name for group in batch if not is_guarded or _begins_group(group)}
+        markers = {marker for group in batch for marker in group.markers}
+        names = unguarded.union(marker.key.name for marker in markers)
         if not names:
             return batch
         size = len(self.memory.content.records or ()) if is_guarded else len(names)
@@ -127,12 +130,15 @@ class Submission:
             found = await service.look_up(self.action.zone_id, names, size, lambda: True, Priority.USER)
         else:
             found = await self.memory.content.lists.before_write(service, self.action.zone_id, names)
+        changed = {marker for marker in markers if marker_at(marker.key, found) != marker}
         fresh = tuple(
             group
             for group in batch
-            if group.name not in names or set(found.get(group.name, ())) == {*group.before, *group.beside}
+            if changed.isdisjoint(group.markers)
+            and (group.name not in unguarded or set(found.get(group.name, ())) == {*group.before, *group.beside})
         )
-        self.memory.content.names_in_doubt(names - {group.name for group in fresh})
+        self.memory.content.names_in_doubt(unguarded - {group.name for group in fresh})
+        self.memory.content.names_in_doubt(marker.key.name for marker in changed)
         return fresh
 
     async def _may_go_on(self, batch: Batch, service: Service) -> bool:

@@ -35,6 +35,8 @@ class ZoneContent:
     """Names that must be read again, because their record sets may have changed."""
     changed: set[str] = field(default_factory=set)
     """Names that we have changed since they were read."""
+    just_read: set[str] | None = field(default_factory=set)
+    """Names that were read since reading last came to rest. None: all."""
     rereads: Rereads = field(default_factory=Rereads)
     """Names that may have shown old or wrong data, and when to read them again."""
     attention: Attention = field(default_factory=Attention)
@@ -73,6 +75,12 @@ class ZoneContent:
         self._store(found)
         self.doubtful.difference_update(found)
         self.changed.difference_update(found)
+        if self.just_read is not None:
+            self.just_read.update(found)
+
+    def reading_rests(self) -> None:
+        """Note that no read follows at once. Any time may pass until the next plan."""
+        self.just_read = set()
 
     def batch_listed(self, batch: Sequence[ChangeGroup]) -> None:
         """Store the result of an accepted batch as the provider lists it now, so that the next change needs no read."""
@@ -94,7 +102,7 @@ class ZoneContent:
     def take_list(self, listing: RecordListing) -> None:
         """Replace the record sets by those of a complete list."""
         self.losses.note_list(self.records, listing.found)
-        self.records = listing.found
+        self.records, self.just_read = listing.found, None
         self.attention.forget()
         self.changed.clear()
         self.doubtful = listing.left_in_doubt(self.doubtful)

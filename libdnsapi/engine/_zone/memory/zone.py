@@ -104,6 +104,8 @@ class ZoneMemory:
         """Note that all changes so far have a plan, and which names need another decision or another read."""
         self.ledger_cache.planned()
         self.content.planned(snapshot, plan)
+        if not self.content.doubtful or self.next_read(snapshot.now) != snapshot.now:
+            self.content.reading_rests()
 
     # The zone
 
@@ -239,6 +241,7 @@ class ZoneMemory:
             members_edited_at=self.ledger_cache.member_edits.recent(now),
             networks=self.content.networks.sight(),
             compared_at=self.comparison.compared_at,
+            just_read=self.content.just_read,
         )
 
     def next_read(self, now: datetime) -> datetime | None:

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.engine._zone.model.marker_survey import Marker
 from libdnsapi.engine._zone.model.record_sets import Seen
 from libdnsapi.engine._zone.model.state import NOTHING, item_hash
 from libdnsapi.engine.adapter import NameChange
@@ -31,6 +32,8 @@ class Affected:
     set_identifier: str = ""
     overwrites: str = ""
     """If the change takes over a record set that differs: a description of that record set for messages."""
+    markers: tuple[Marker, ...] = field(default=(), kw_only=True)
+    """The markers that the change depends on. It is sent only if a read right before the call shows the same."""
 
     @property
     def set_key(self) -> RecordSetKey:
@@ -76,6 +79,11 @@ class ChangeGroup:
     def record_sets(self) -> Seen:
         """All record sets that are deleted or created. Each one counts as a change."""
         return self.before + self.after
+
+    @property
+    def markers(self) -> tuple[Marker, ...]:
+        """The markers that the changes depend on."""
+        return tuple(marker for each in self.affected for marker in each.markers)
 
     @property
     def change(self) -> NameChange:

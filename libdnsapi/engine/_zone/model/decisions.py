@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from libdnsapi.api._waits import WaitCause
+from libdnsapi.engine._zone.model.marker_survey import Marker
 from libdnsapi.engine.adapter import RecordSet
 
 
@@ -23,6 +24,8 @@ class Put:
     """If it replaces somebody else's record set: a description of that one."""
     again: bool = False
     """True if the provider accepted the same change before, but does not show it."""
+    markers: tuple[Marker, ...] = ()
+    """The markers that allow it to overwrite."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,7 +4,7 @@ With it, only a complete list needs a scan of the whole zone. A marker has no it
 deletion guard identify it by a key without a namespace.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
@@ -23,6 +23,14 @@ def is_marker(key: ObjectKey) -> bool:
     return not key.namespace
 
 
+@dataclass(frozen=True, slots=True)
+class Marker:
+    """A TXT record set where a marker can be, and the owners that it names. Without owners, there is no marker."""
+
+    key: RecordKey
+    owners: frozenset[str]
+
+
 @dataclass(frozen=True)
 class MarkerSurvey:
     """One owner's markers at the last complete list, without those that were removed since."""
@@ -36,6 +44,8 @@ class MarkerSurvey:
     lasting: tuple[KeptMarker, ...] = ()
     """The first of the markers that stay, at least until the next complete list."""
     lasting_count: int = 0
+    fallbacks: Mapping[RecordKey, Sequence[RecordKey]] = field(default_factory=dict)
+    """For the marker of a record set: where ExternalDNS looks once that marker is gone."""
 
     @cached_property
     def open_names(self) -> frozenset[str]:

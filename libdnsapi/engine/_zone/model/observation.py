@@ -1,6 +1,7 @@
 """What is known about the provider when a plan is made. Pure."""
 
 from collections.abc import Mapping
+from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, field
 from datetime import datetime
 
@@ -106,3 +107,5 @@ class Observation:
     networks: NetworkSight = field(default_factory=NetworkSight, kw_only=True)
     compared_at: datetime | None = field(default=None, kw_only=True)
     """When the last complete list was read."""
+    just_read: AbstractSet[str] | None = field(default=None, kw_only=True)
+    """Like `fresh`, but it covers all rounds of a read that edits have interrupted."""

@@ -1,6 +1,7 @@
 """Plans the changes of all record sets in the unit's own zone."""
 
 from collections.abc import Collection, Iterable
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
@@ -14,7 +15,8 @@ from libdnsapi.engine._zone.model.observation import Observation, RetryAfter
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import ZoneWork, is_shared
 from libdnsapi.engine._zone.plan.evidence.context import AdoptionRules, ZoneContext
-from libdnsapi.engine._zone.plan.evidence.markers import OwnMarkers, note_own_markers
+from libdnsapi.engine._zone.plan.evidence.markers import OwnMarkers, note_own_markers, unread_markers
+from libdnsapi.engine._zone.plan.evidence.ownership import owns
 from libdnsapi.engine._zone.plan.evidence.proofs import needs_its_changes, store_proofs
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.evidence.stored_changes import drop_settled
@@ -59,6 +61,8 @@ def work_on_records(
     context = zone_context(snapshot, observation, work, items, serving=serving, leaving=leaving)
     with_writes = [context.state_of(snapshot.items[key]) for key in context.evidence]
     plan = decide_records(found, context)
+    if markers := unread_markers(_adopting(items, plan, context), observation, snapshot.dialect):
+        plan = decide_records(found, replace(context, doubtful=context.doubtful | markers))
     plan.outcomes.update(decide_previews(previews, context))
     plan.open_names.update(item.name for item in previews if not is_decided(item, plan.outcomes[item.key]))
     drop_settled(snapshot, observation, work, _needs_changes(with_writes, plan))
@@ -68,7 +72,7 @@ def work_on_records(
     note_adoptions(snapshot, context, work)
     note_deletions(snapshot, context, work)
     work.open_removals = _leaves_anything(snapshot, plan, leaving)
-    work.read_again = _read_again(with_writes, plan, snapshot.now)
+    work.read_again = _read_again(with_writes, plan, markers, snapshot.now)
     work_on_markers(snapshot, observation, context, plan, work)
     send(snapshot, observation, plan, work, exempt=exempt)
     store_proofs(with_writes, work)
@@ -90,17 +94,23 @@ def _open_names(
     return names.union(item.name for item in snapshot.restless.values() if len(item.places) > 1)
 
 
+def _adopting(items: Iterable[Item], plan: RecordPlan, context: ZoneContext) -> list[Item]:
+    """Return the items that this plan gives a record set because of its markers."""
+    marked = {key for key, result in plan.outcomes.items() if result.mark is not None}
+    return [item for item in items if item.marker and item.key in marked and not owns(context.state_of(item))]
+
+
 def _needs_changes(states: Iterable[RecordState], plan: RecordPlan) -> set[ObjectKey]:
     """Return the items whose finished changes must stay in the state."""
     done = {key for key, result in plan.outcomes.items() if result.deletion_completed}
     return {each.key for each in states if each.item.name in plan.unsure or needs_its_changes(each)} - done
 
 
-def _read_again(states: Iterable[RecordState], plan: RecordPlan, now: datetime) -> ReadAgain:
+def _read_again(states: Iterable[RecordState], plan: RecordPlan, markers: frozenset[str], now: datetime) -> ReadAgain:
     """Return the names that may have shown old or wrong data. The pause grows with the age of a change."""
     lagging = {each.item.name: each.evidence.unseen for each in states if each.evidence.unseen and each.evidence.open}
     age = min((now - write.change.submitted_at for write in lagging.values()), default=timedelta())
-    return ReadAgain(frozenset(lagging), min(max(age / 2, FIRST_PAUSE), LONGEST_PAUSE), frozenset(plan.unsure))
+    return ReadAgain(markers.union(lagging), min(max(age / 2, FIRST_PAUSE), LONGEST_PAUSE), frozenset(plan.unsure))
 
 
 def zone_context(

@@ -1,4 +1,7 @@
-"""Decides whether one of ExternalDNS's TXT markers proves who owns a record set. Pure.
+"""Decides whether ExternalDNS's TXT markers prove who owns a record set. Pure.
+
+A record set can have markers in several formats. They must all name the same owner, and be read right before they
+count: `unread_markers` sees to that for an adoption, and `Affected.markers` for a change.
 
 Tenants can write TXT records, so a marker that a RecordSet created or adopted proves nothing. A retained record has no
 item any more. The unit's state therefore keeps the names of such markers, from before they are sent until they are
@@ -15,6 +18,8 @@ from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.dns._markers import marker_names, owners_in
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import at_names
+from libdnsapi.engine._zone.model.marker_survey import Marker
+from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState, name_hash
 from libdnsapi.engine._zone.model.work import ZoneWork
@@ -23,19 +28,6 @@ from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
 Records = Mapping[str, tuple[RecordSet, ...]]
 MOST_OWN_MARKERS = 10_000
 """The maximum number of names in the state. At this limit, no marker of the zone counts as proof."""
-
-
-@dataclass(frozen=True, slots=True)
-class Marker:
-    """The TXT record set that decides about a record, and the owners that it names."""
-
-    key: RecordKey
-    owners: frozenset[str]
-
-    @property
-    def name(self) -> str:
-        """The marker's name."""
-        return self.key.name
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,18 +57,28 @@ def places_of_marker(record_set: RecordSet, settings: MarkerSettings, dialect: D
     return tuple(name for name in names if (name, "TXT") != (key.name, key.type))
 
 
-def marker_of(record_set: RecordSet, settings: MarkerSettings, records: Records, dialect: Dialect) -> Marker | None:
-    """Return the marker that ExternalDNS would read for a record set, or None."""
-    for name in places_of_marker(record_set, settings, dialect):
-        key = RecordKey(name, "TXT", record_set.key.set_identifier)
-        if owners := _owners_at(key, records):
-            return Marker(key, owners)
-    return None
+def markers_of(
+    record_set: RecordSet, settings: MarkerSettings, records: Records, dialect: Dialect
+) -> tuple[Marker, ...]:
+    """Return what each place of a record set's marker has, in the order in which ExternalDNS looks."""
+    names = places_of_marker(record_set, settings, dialect)
+    return tuple(marker_at(RecordKey(name, "TXT", record_set.key.set_identifier), records) for name in names)
 
 
-def proves(marker: Marker | None, settings: MarkerSettings, own_markers: Container[RecordKey]) -> bool:
-    """Return True if a marker names only this owner, and no RecordSet has written it."""
-    return marker is not None and marker.owners == {settings.txt_owner_id} and marker.key not in own_markers
+def marker_at(key: RecordKey, records: Records) -> Marker:
+    """Return the owners that one TXT record set names."""
+    values = (value for each in records.get(key.name, ()) if each.key == key for value in each.values)
+    return Marker(key, owners_in(values))
+
+
+def first_marker(markers: Iterable[Marker]) -> Marker | None:
+    """Return the marker that ExternalDNS would read, or None."""
+    return next((each for each in markers if each.owners), None)
+
+
+def of_another_owner(markers: Iterable[Marker], owner: str) -> Marker | None:
+    """Return the first marker that names somebody else, or None."""
+    return next((each for each in markers if each.owners - {owner}), None)
 
 
 def needed_markers(item: Item, records: Records, dialect: Dialect) -> tuple[str, ...]:
@@ -94,6 +96,16 @@ def outdated_markers(snapshot: ZoneSnapshot, known: Records, read: Records) -> s
     return {name for item in there for name in needed_markers(item, read, snapshot.dialect)} - read.keys()
 
 
+def unread_markers(adopting: Iterable[Item], observation: Observation, dialect: Dialect) -> frozenset[str]:
+    """Return the names to read before these items take over their record sets as they are. They may have waited."""
+    unread: set[str] = set()
+    for item in adopting:
+        names = needed_markers(item, observation.records or {}, dialect)
+        if observation.just_read is not None and not observation.just_read >= set(names):
+            unread.update(names, [item.name])
+    return frozenset(unread)
+
+
 def note_own_markers(
     snapshot: ZoneSnapshot, items: Iterable[Item], sent: Container[object], records: Records, work: ZoneWork
 ) -> None:
@@ -104,7 +116,7 @@ def note_own_markers(
     coming, going = set[bytes](), set[bytes]()
     for item in (item for item in items if item.type == "TXT"):
         key = RecordKey(item.name, *item.set_key)
-        result, exists = work.items.get(item.key), bool(_owners_at(key, records))
+        result, exists = work.items.get(item.key), bool(marker_at(key, records).owners)
         owned = item.facts.mark is not None or item.key in sent or (result is not None and result.mark is not None)
         if result is not None and result.deletion_completed and not exists:
             going.add(_hash(key))
@@ -125,7 +137,3 @@ def _with_own_markers(state: UnitState, coming: set[bytes], going: set[bytes]) -
 def _hash(key: RecordKey) -> bytes:
     """Return a marker's entry in the state. Without a set identifier it is that of its name, as in earlier releases."""
     return name_hash(f"{key.name}\n{key.set_identifier}" if key.set_identifier else key.name)
-
-
-def _owners_at(key: RecordKey, records: Records) -> frozenset[str]:
-    return owners_in(value for each in records.get(key.name, ()) if each.key == key for value in each.values)

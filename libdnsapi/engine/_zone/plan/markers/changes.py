@@ -7,7 +7,7 @@ from libdnsapi.api.dns._marker_report import MAX_MESSAGE, MAX_NAME, KeptMarker, 
 from libdnsapi.dns._markers import marker_names, owner_of, owners_in
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine._zone.model.marker_survey import marker_key
+from libdnsapi.engine._zone.model.marker_survey import Marker, marker_key
 from libdnsapi.engine._zone.model.record_sets import Seen, fits, picked
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.evidence.fingerprints import has_ids
@@ -87,14 +87,14 @@ def removal_of(markers: RecordSet, seen: Seen, owner: str, dialect: Dialect) -> 
     return MarkerRemoval(name, (markers,), after, (affected,), tuple(each for each in seen if each is not markers))
 
 
-def together(removals: Sequence[MarkerRemoval], dialect: Dialect) -> MarkerRemoval:
+def together(removals: Sequence[MarkerRemoval], relied_on: Sequence[Marker], dialect: Dialect) -> MarkerRemoval:
     """Return one change for as many removals at a name as fit into a batch."""
     group = removals[0]
     for each in removals[1:]:
         if fits(dialect.load((*group.record_sets, *each.record_sets)), dialect):
             beside = tuple(other for other in group.beside if other.key != each.before[0].key)
             group = replace(group, before=group.before + each.before, after=group.after + each.after, beside=beside)
-    return group
+    return replace(group, affected=(replace(group.affected[0], markers=tuple(relied_on)),))
 
 
 def needed_keys(snapshot: ZoneSnapshot, owner: str) -> set[RecordKey]:

@@ -3,7 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from itertools import groupby
+from itertools import combinations, groupby
 
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns._marker_report import (
@@ -21,7 +21,7 @@ from libdnsapi.dns._markers import MARKED_TYPES, marker_names, owner_of, owners_
 from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
-from libdnsapi.engine._zone.plan.evidence.markers import OwnMarkers, Records, marker_of, proves
+from libdnsapi.engine._zone.plan.evidence.markers import OwnMarkers, Records, first_marker, markers_of
 from libdnsapi.engine._zone.plan.markers.changes import TXT, has_marker, is_claimed, kept, removal_of
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 
@@ -53,7 +53,16 @@ def survey(request: MarkerRequest, snapshot: ZoneSnapshot, records: Records) -> 
     left = (each.key for each, reason in zip(markers, reasons, strict=True) if not reason)
     open_keys = {name: tuple(keys) for name, keys in groupby(left, key=lambda key: key.name)}
     shown = tuple(kept(*each) for each in lasting[:MAX_KEPT])
-    return MarkerSurvey(report, open_keys, lasting=shown, lasting_count=len(lasting))
+    fallbacks = _fallbacks(request.settings, snapshot, records)
+    return MarkerSurvey(report, open_keys, lasting=shown, lasting_count=len(lasting), fallbacks=fallbacks)
+
+
+def _fallbacks(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records) -> dict[RecordKey, list[RecordKey]]:
+    found: dict[RecordKey, list[RecordKey]] = {}
+    for each in _records(records):
+        for marker, later in combinations(markers_of(each, settings, records, snapshot.dialect), 2):
+            found.setdefault(marker.key, []).append(later.key)
+    return found
 
 
 def _order(key: RecordKey) -> tuple[str, ...]:
@@ -109,12 +118,11 @@ def _unmanaged(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Record
     unasked = (each for each in _records(records) if (each.key.name, each.key.set_key) not in asked)
     own = OwnMarkers(snapshot)
     for each in unasked:
-        key, marker = each.key, marker_of(each, settings, records, snapshot.dialect)
+        key, marker = each.key, first_marker(markers_of(each, settings, records, snapshot.dialect))
+        if marker is None or marker.owners != {settings.txt_owner_id} or marker.key in own:
+            continue
         # A marker without a type is not about the MX, NS or SOA that happens to have the same name.
-        is_meant = key.type in _DEFAULT_TYPES or (
-            marker and marker.name == marker_names(key.name, key.type, settings)[0]
-        )
-        if is_meant and proves(marker, settings, own):
+        if key.type in _DEFAULT_TYPES or marker.key.name == marker_names(key.name, key.type, settings)[0]:
             yield key
 
 

@@ -12,13 +12,14 @@ from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import at_names
-from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey, marker_key
+from libdnsapi.engine._zone.model.marker_survey import Marker, MarkerSurvey, marker_key
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.outcomes import short_hash
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import item_hash
 from libdnsapi.engine._zone.model.work import ZoneWork, paused, zone_notice
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.plan.evidence.markers import marker_at, of_another_owner
 from libdnsapi.engine._zone.plan.markers.changes import (
     MarkerRemoval,
     has_marker,
@@ -35,6 +36,7 @@ from libdnsapi.engine.failures import failure_message
 
 LAG_PAUSE = timedelta(seconds=15)
 """The time between two reads of markers that are still listed after the provider accepted their removal."""
+_HANDS_OVER = "Without it, another owner's marker at {} would count for the record. Remove that marker first."
 
 
 @dataclass(slots=True)
@@ -112,22 +114,26 @@ def _decide(
     for name in sorted(known.open_names):
         seen, there = context.records.get(name, ()), items.get(name, ())
         removals: list[MarkerRemoval] = []
+        relied_on: list[Marker] = []
         for markers in (each for each in seen if each.key in known.open_keys[name] and has_marker(each, owner)):
             key = markers.key
             found.left[name] = (*found.left.get(name, ()), key)
+            fallbacks = [marker_at(each, context.records) for each in known.fallbacks.get(key, ())]
             if key in needed:
                 found.kept.append((key, KeptReason.STILL_NEEDED, ""))
             elif key in own or is_claimed(key, there, owner, changing):
                 found.kept.append((key, KeptReason.WRITTEN_BY_RECORD_SET, ""))
+            elif other := of_another_owner(fallbacks, owner):
+                found.kept.append((key, KeptReason.NOT_REMOVABLE, _HANDS_OVER.format(other.key.name)))
             elif (removal := removal_of(markers, seen, owner, snapshot.dialect)) is None:
                 found.kept.append((key, KeptReason.NOT_REMOVABLE, ""))
             else:
                 removals.append(removal)
-        if removals:
-            found.due.add(name)
-            hashes = (item_hash(marker_key(name)), *(item.hash for item in there))
-            if name not in busy and changing.isdisjoint(hashes):
-                _send_or_wait(together(removals, snapshot.dialect), context, found)
+                relied_on += fallbacks
+        found.due.update(each.name for each in removals)
+        hashes = (item_hash(marker_key(name)), *(item.hash for item in there))
+        if removals and name not in busy and changing.isdisjoint(hashes):
+            _send_or_wait(together(removals, relied_on, snapshot.dialect), context, found)
     return found
 
 

@@ -12,7 +12,7 @@ from libdnsapi.engine._zone.model.outcomes import short_hash
 from libdnsapi.engine._zone.model.record_sets import is_empty
 from libdnsapi.engine._zone.model.ttls import adjusted
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
-from libdnsapi.engine._zone.plan.evidence.markers import marker_of, needed_markers, proves
+from libdnsapi.engine._zone.plan.evidence.markers import first_marker, markers_of, needed_markers, of_another_owner
 from libdnsapi.engine._zone.plan.evidence.ownership import is_marked
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.names import restores
@@ -33,7 +33,8 @@ def decide_foreign(state: RecordState, desired: RecordSet, observed: RecordSet, 
         return Refuse(Reason.PROVIDER_CONFLICT, conflict, cause=WaitCause.SHARED_ZONE)
     if obstacle := _obstacle(item, desired, observed, context):
         return replace(obstacle, drops_mark=True)
-    return Keep(observed) if same else Put(desired, overwrites=in_full(observed, context.dialect))
+    markers = markers_of(observed, item.marker, context.records, context.dialect) if item.marker else ()
+    return Keep(observed) if same else Put(desired, overwrites=in_full(observed, context.dialect), markers=markers)
 
 
 def nothing_to_adopt(state: RecordState) -> Refuse | None:
@@ -98,20 +99,20 @@ def _is_meant(item: Item, observed: RecordSet) -> bool:
 
 
 def _unproven(item: Item, observed: RecordSet, context: ZoneContext) -> Wait | Refuse | None:
-    """Return why no marker proves that the record set belongs to the owner that the item takes over from."""
+    """Return why the markers do not prove that the record set is of the owner that the item takes over from."""
     settings, dialect = item.marker, context.dialect
     if settings is None:
         return None
     if not context.doubtful.isdisjoint(needed_markers(item, context.records, dialect)):
         return Wait(WaitCause.READ)
-    marker = marker_of(observed, settings, context.records, dialect)
-    if proves(marker, settings, context.adoption.own_markers):
-        return None
-    if marker is None:
+    markers, owner = markers_of(observed, settings, context.records, dialect), settings.txt_owner_id
+    if (first := first_marker(markers)) is None:
         why = "It has no marker of ExternalDNS with this prefix and suffix"
-    elif others := sorted(marker.owners - {settings.txt_owner_id}):
-        why = f"Its marker {marker.name} names the owner {others[0][:OWNER_SHOWN]!r}"
+    elif other := of_another_owner(markers, owner):
+        why = f"Its marker {other.key.name} names the owner {min(other.owners - {owner})[:OWNER_SHOWN]!r}"
+    elif first.key in context.adoption.own_markers:
+        why = f"Its marker {first.key.name} proves nothing, because a RecordSet may have written it"
     else:
-        why = f"Its marker {marker.name} proves nothing, because a RecordSet may have written it"
+        return None
     message = f"{dialect.words.subject} has {shown(observed, dialect)}. {why}, so it is left alone."
     return Refuse(Reason.EXTERNAL_RESOURCE_NOT_MARKED, message)

@@ -1,6 +1,6 @@
 """Collects the decisions about the record sets of one owner name, because they can conflict. Pure."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from libdnsapi.api.meta import ObjectKey
@@ -52,9 +52,10 @@ class NameDraft:
         match decision:
             case Keep(observed):
                 self.outcomes[item.key] = state.programmed(observed)
-            case Put(desired, overwrites, again):
+            case Put(desired, overwrites, again, markers):
                 self.deletes.update({state.observed.key: state.observed} if state.observed else {})
                 self.create(item, desired, again=again, overwrites=overwrites)
+                self.affected[item.key] = replace(self.affected[item.key], markers=markers)
             case Delete():
                 self._delete_ours(item, decision)
             case HandOver(observed):

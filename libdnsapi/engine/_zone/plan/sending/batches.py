@@ -20,7 +20,12 @@ MOST_CALLS = 50
 def in_order(groups: Groups, dialect: Dialect) -> list[ChangeGroup]:
     """Return the groups in sending order. Namespaces with the fewest waiting record sets come first."""
     waiting = Counter(affected.namespace for group in groups for affected in group.affected)
-    return targets_first(sorted(groups, key=lambda group: least_waiting(group, waiting)), dialect)
+    return targets_first(sorted(groups, key=lambda group: (least_waiting(group, waiting), _place(group))), dialect)
+
+
+def _place(group: ChangeGroup) -> list[str]:
+    """Sort changes that depend on markers as zones are listed, so that few pages have all markers of a batch."""
+    return group.name.split(".")[::-1] if group.markers else []
 
 
 def least_waiting(group: ChangeGroup, waiting: Counter[str]) -> int:
