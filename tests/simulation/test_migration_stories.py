@@ -3,6 +3,7 @@
 import pytest
 
 from tests.simulation.actors.contents import marker
+from tests.simulation.judge.exceptions import USES, Excuse
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_stories import WWW, answers, publish, status
 
@@ -224,3 +225,35 @@ def test_a_takeover_gets_its_result_although_the_permission_ends_before_core_has
         s.owner.allow_adoption(allowed=False)
         s.time.wait(120)
         assert status(s, "team-a/api-a").startswith("Programmed")
+
+
+def retain_a_forged_marker(s: Simulation) -> None:
+    USES.clear()
+    s.stranger.write("put", "api", "A")
+    s.tenants.forge_marker("team-a", "api", "A", "blue")
+    s.time.wait(60)
+    s.tenants.abandon("team-a/a-api-txt")
+    s.time.wait(15)
+
+
+def test_a_new_zone_does_not_know_which_markers_record_sets_wrote() -> None:
+    with migrating("rfc2136") as s:
+        retain_a_forged_marker(s)
+        s.owner.delete_zone()
+        s.time.wait(60)
+        s.owner.create_zone()
+        s.owner.allow_adoption(allowed=True)
+        s.tenants.take_over("team-a/api-a", owner="blue")
+        s.time.wait(60)
+        assert answers(s, "api") == OURS
+    assert USES[Excuse.OWN_MARKER_FORGOTTEN.name]
+
+
+def test_a_genuine_marker_in_place_of_a_forged_one_proves_nothing_either() -> None:
+    with migrating("rfc2136") as s:
+        retain_a_forged_marker(s)
+        s.external_dns.publish("blue", "api", "A")
+        s.tenants.take_over("team-a/api-a", owner="blue")
+        s.time.wait(60)
+        assert "a RecordSet may have written it" in status(s, "team-a/api-a")
+    assert USES[Excuse.MARKER_AT_WANTED_NAME.name]
