@@ -33,29 +33,36 @@ class RecordChange:
     handle: str = ""
 
 
-def record_changes(change: NameChange, dialect: Dialect) -> list[RecordChange]:
-    """Return the fewest changes that bring a name from `before` to `after`, in the order in which to send them."""
+def record_changes(change: NameChange, dialect: Dialect, *, updates_kept: bool = False) -> list[RecordChange]:
+    """Return the fewest changes that bring a name from `before` to `after`, in the order in which to send them.
+
+    With `updates_kept`, a record set that only loses values has its other records updated to what they are. If somebody
+    has just deleted those, an atomic call then fails, and does not leave the name empty.
+    """
     staying = {handle for record_set in change.after for handle in record_set.handles}
     wanted = {record_set.key: record_set for record_set in change.after if not record_set.handles}
     changes: list[RecordChange] = []
     for before in change.before:
         records = zip(before.handles, _records(before), strict=True)
         old = {handle: record for handle, record in records if handle not in staying}
-        changes += _replace(old, wanted.pop(before.key, None), dialect)
+        changes += _replace(old, wanted.pop(before.key, None), dialect, updates_kept=updates_kept)
     changes += (RecordChange(RecordOperation.CREATE, record) for after in wanted.values() for record in _records(after))
     return sorted(changes, key=lambda each: each.operation)
 
 
-def _replace(old: Mapping[str, RecordSet], after: RecordSet | None, dialect: Dialect) -> Iterator[RecordChange]:
+def _replace(
+    old: Mapping[str, RecordSet], after: RecordSet | None, dialect: Dialect, *, updates_kept: bool
+) -> Iterator[RecordChange]:
     """Give each new value the record that already has it, or else an unused record."""
     spare = dict(old)
     others = []
     if after is not None:
         holders = {dialect.digest(replace(after, values=record.values)): handle for handle, record in old.items()}
+        updates_all = updates_kept and all(dialect.digest(record) in holders for record in _records(after))
         for record in _records(after):
             if (handle := holders.pop(dialect.digest(record), None)) is None:
                 others.append(record)
-            elif not dialect.matches(record, spare.pop(handle)):
+            elif not dialect.matches(record, spare.pop(handle)) or updates_all:
                 yield RecordChange(RecordOperation.UPDATE, record, handle)
     handles = iter(spare)
     for record in others:
@@ -68,11 +75,13 @@ def _records(record_set: RecordSet) -> Iterator[RecordSet]:
     return (RecordSet(record_set.key, record_set.ttl, (value,), record_set.extra) for value in record_set.values)
 
 
-def in_calls(batch: Iterable[NameChange], dialect: Dialect, limit: int) -> Iterator[list[RecordChange]]:
+def in_calls(
+    batch: Iterable[NameChange], dialect: Dialect, limit: int, *, updates_kept: bool = False
+) -> Iterator[list[RecordChange]]:
     """Yield the changes for calls of at most `limit` records. Those of one name stay together, even above the limit."""
     call: list[RecordChange] = []
     for name in batch:
-        changes = record_changes(name, dialect)
+        changes = record_changes(name, dialect, updates_kept=updates_kept)
         if call and len(call) + len(changes) > limit:
             yield call
             call = []

@@ -27,7 +27,7 @@ class PerhapsTooLargeError(ServiceError):
 
 async def send(api: RestClient, zone_id: str, batch: Sequence[NameChange], limit: int) -> None:
     """Send a batch in calls with a limited number of records."""
-    await send_in_order(in_calls(batch, DIALECT, limit), partial(_send, api, zone_id))
+    await send_in_order(in_calls(batch, DIALECT, limit, updates_kept=True), partial(_send, api, zone_id))
 
 
 async def _send(api: RestClient, zone_id: str, changes: Sequence[RecordChange]) -> None:

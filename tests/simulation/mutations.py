@@ -26,6 +26,7 @@ PACKAGES = {
     "rfc2136": "rfc2136_controller",
     "dns": "libdnsapi.dns",
     "azure": "azure_controller",
+    "cloudflare": "cloudflare_controller",
     "ledger": "libdnsapi.ledger",
     "route53": "route53_controller",
     "sources": "sources_controller",

@@ -174,6 +174,12 @@
   old: ', *record_ids.in_writes(state, observed)'
   new: ''
   provider: cloudflare
+- rule: A batch that drops values names the records that stay
+  story: test_the_last_value_is_not_dropped_when_a_stranger_has_just_deleted_the_other
+  function: cloudflare.batches:send
+  old: updates_kept=True
+  new: updates_kept=False
+  provider: cloudflare
 - rule: A zone with our token is ours
   seed: 69
   function: engine.plan.zone.provider_zone:_is_ours

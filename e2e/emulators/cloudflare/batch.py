@@ -1,4 +1,8 @@
-"""A batch: deletions, patches, puts and creations in this order, all or none. Source: "Batch record changes"."""
+"""A batch: deletions, patches, puts and creations in this order, all or none.
+
+Source: https://developers.cloudflare.com/dns/manage-dns-records/how-to/batch-record-changes/. The answer has the record
+of each operation, with its id. Source: `RecordBatchResponse` in Cloudflare's SDK.
+"""
 
 from collections.abc import Callable, Iterable, Mapping
 
@@ -53,6 +57,7 @@ def _carry_out(section: str, operation: dict[str, JsonValue], records: Records, 
             raise CloudflareError(400, 81045, "Record quota exceeded.")
     elif identifier not in records:
         raise CloudflareError(404, 81044, "Record does not exist.")
+    # Assumed: a record is no duplicate of itself, so a patch that changes nothing is accepted.
     before = records.pop(identifier, {})
     if section == "deletes":
         return before

@@ -53,6 +53,21 @@ async def _empty_tag(zone: ProbeZone) -> str:
     return outcome if found is None else ",".join(attributes_of(found).tags)
 
 
+def _dropped_value(*, deletes_the_other: bool) -> Run:
+    """Return a probe that drops one of two values. Its batch patches the other record without a change."""
+
+    async def run(zone: ProbeZone) -> str:
+        values = ADDRESS, "192.0.2.2"
+        outcome = await zone.create(zone.record_set("www", "A", *values))
+        if (both := await zone.read("www", "A")) is None:
+            return outcome
+        if deletes_the_other:
+            await zone.change("www", [both], [zone.record_set("www", "A", values[1])])
+        return await zone.change("www", [both], [zone.record_set("www", "A", values[0])])
+
+    return run
+
+
 async def _accounts_in_order(zone: ProbeZone) -> str:
     return str((await zone.get("/accounts", {"order": "name"})).status)
 
@@ -88,6 +103,8 @@ PROBES = (
         _created("A", ADDRESS, Attributes(tags=("a b:c",))),
     ),
     Probe("A tag with an empty value is listed without its colon (paid plans)", "team", _empty_tag),
+    Probe("A patch that changes nothing is accepted", ACCEPTED, _dropped_value(deletes_the_other=False)),
+    Probe("A patch of a deleted record is error 81044", "BatchRefused 81044", _dropped_value(deletes_the_other=True)),
     Probe("The list of accounts refuses the parameter order", "400", _accounts_in_order),
     Probe("A page can have 5,000 records", "200 5000", _long_page),
 )

@@ -32,6 +32,7 @@ class Ownership:
     def __init__(self, objects: Objects, zone: ZoneJudge, provider: SimulatedProvider) -> None:
         self._objects, self.zone, self.excludes, guard = objects, zone, provider.excludes, provider.dialect.traits.guard
         self._has_ids, self._compares = guard is Guard.PRESENCE, guard is Guard.CONTENT
+        self._is_atomic = provider.dialect.traits.atomic
         self.records: Records = {}
         self.markers = Markers()
         self._reads: list[tuple[float, Records]] = [(-inf, {})]
@@ -114,7 +115,12 @@ class Ownership:
         """Return True if our write only dropped values, and a stranger had just deleted one that was to stay."""
         seen = at(self.shown_at(write.sent_at), key)
         is_lost = any(each.id in self.writable and each.id not in write.before for each in seen)
-        return self._has_ids and is_lost and set(at(write.after, key)) <= set(write.before.values())
+        return (
+            self._has_ids
+            and not self._is_atomic
+            and is_lost
+            and set(at(write.after, key)) <= set(write.before.values())
+        )
 
     def wrote(self, records: list[Record], writers: Iterable[Claim]) -> None:
         for record in records:

@@ -101,6 +101,8 @@ class KeyWrite:
             if not self.is_replaced:
                 yield from self._leaves_no_gap()
                 yield from self._was_confirmed() if guarded else ()
+        if self._empties_by_edit():
+            yield "No gap", f"an edit dropped the last value of {self.key}"
         yield from self.respects_the_pause()
 
     def hands_nothing_over(self) -> Iterator[Finding]:
@@ -177,6 +179,11 @@ class KeyWrite:
         )
         return any(version.content == self._kept for claim in claims for version in claim.versions.values())
 
+    def _empties_by_edit(self) -> bool:
+        """An atomic batch can require that the values which stay still exist."""
+        can_require = self.provider.has_ids and self.provider.dialect.traits.atomic
+        return can_require and not (self.deletes or self.write.deletes_zone or at(self.write.after, self.key))
+
     def _withdraws(self) -> bool:
         """Return True if new records leave a record set that turned out to have a stranger's records, too."""
         return self.provider.has_ids and bool(self._kept) and any(not claim.was_programmed for claim in self.owners)
@@ -223,7 +230,6 @@ class KeyWrite:
             Excuse.GAP_BETWEEN_NAMESPACES.covers(any(old.namespace != new.namespace for old in olds))
             or Excuse.GAP_AT_THE_END.covers(objects.zone_deleted_at < inf or new.namespace in objects.terminating)
             or Excuse.MEMBERS_DELETED_UNSEEN.covers(self.key.member and self._had_other_members())
-            or Excuse.GAP_OF_KEPT_VALUE.covers(self._spares(new))
             or self._is_refused_second(new)
         )
 
@@ -248,14 +254,6 @@ class KeyWrite:
         """Return True if the Zone may have stopped allowing a claim that still exists."""
         objects, sent_at = self.objects, self.write.sent_at
         return not claim.deleting and not all((*objects.admissions(claim, sent_at), *objects.permits(claim, sent_at)))
-
-    def _spares(self, new: Claim) -> bool:
-        """Return True if the call leaves alone exactly the successor's records, which a stranger has deleted since."""
-        return (
-            self.provider.has_ids
-            and new.key == self.key
-            and any(self._kept == each.content for each in new.versions.values())
-        )
 
     def _waits_for(self, old: Claim, new: Claim, sent_at: float) -> bool:
         """Return True if the successor was admitted all the time, and came early enough."""
