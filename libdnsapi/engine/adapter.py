@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, S
 from dataclasses import dataclass, field
 from datetime import timedelta
 from enum import IntEnum, StrEnum
-from typing import TYPE_CHECKING, Protocol, TypeVar, runtime_checkable
+from typing import TYPE_CHECKING, Protocol, Self, TypeVar, runtime_checkable
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -136,6 +136,23 @@ class NameChange:
     before: tuple[RecordSet, ...]
     after: tuple[RecordSet, ...]
     beside: tuple[RecordSet, ...] = ()
+
+
+class Completed(str):
+    """The empty change id that `Service.submit` returns, together with the ids of the records.
+
+    `handles` has one id for each value of a record set that the batch wrote, in any order. For other record sets, the
+    engine looks for their values in the next read, and may take somebody else's copy of a value for ours.
+    """
+
+    __slots__ = ("handles",)
+    handles: Mapping[RecordKey, Collection[str]]
+
+    def __new__(cls, handles: Mapping[RecordKey, Collection[str]]) -> Self:
+        """Return a value that equals ""."""
+        completed = super().__new__(cls)
+        completed.handles = handles
+        return completed
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -433,8 +450,8 @@ class Service(Protocol):
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
         """Apply a batch with the strongest guard that the provider has. Return the id of the change.
 
-        The id is empty if the change is already complete. This call never creates the zone, and never changes records
-        that `before` does not contain.
+        The id is empty if the change is already complete; see also `Completed`. This call never creates the zone, and
+        never changes records that `before` does not contain.
         """
         ...
 

@@ -8,10 +8,10 @@ import msgspec
 
 from cloudflare_controller.api import call
 from cloudflare_controller.dialect import DIALECT
-from cloudflare_controller.records import bodies
+from cloudflare_controller.records import ApiRecord, bodies, record_sets
 from cloudflare_controller.refusals import OF_RECORDS, batch_error
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine.adapter import NameChange, RecordKey
+from libdnsapi.engine.adapter import Completed, NameChange, RecordKey
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.records import RecordChange, RecordOperation, in_calls, send_in_order
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
@@ -25,12 +25,19 @@ class PerhapsTooLargeError(ServiceError):
     """A large batch was refused with an error code that is not known to come from any single record."""
 
 
-async def send(api: RestClient, zone_id: str, batch: Sequence[NameChange], limit: int) -> None:
-    """Send a batch in calls with a limited number of records."""
-    await send_in_order(in_calls(batch, DIALECT, limit, updates_kept=True), partial(_send, api, zone_id))
+class _BatchResult(msgspec.Struct, frozen=True):
+    posts: tuple[ApiRecord, ...] | None = None
 
 
-async def _send(api: RestClient, zone_id: str, changes: Sequence[RecordChange]) -> None:
+async def send(api: RestClient, zone_id: str, batch: Sequence[NameChange], limit: int) -> Completed:
+    """Send a batch in calls with a limited number of records. Return the ids that its record sets have now."""
+    ids = {each.key: set(each.handles) for change in batch for each in change.before}
+    await send_in_order(in_calls(batch, DIALECT, limit, updates_kept=True), partial(_send, api, zone_id, ids))
+    return Completed(ids)
+
+
+async def _send(api: RestClient, zone_id: str, ids: dict[RecordKey, set[str]], changes: Sequence[RecordChange]) -> None:
+    """Make one call, and bring `ids` up to date."""
     changes = _in_order(changes)
     lists = {name: [each for each in changes if each.operation is operation] for name, operation in _LISTS.items()}
     body: JsonObject = {name: [_body(each) for each in part] for name, part in lists.items() if part}
@@ -38,12 +45,16 @@ async def _send(api: RestClient, zone_id: str, changes: Sequence[RecordChange]) 
     only = changes[0].record.key if len(set(keys.values())) == 1 else None
     request = ApiRequest("ChangeRecords", "POST", f"/zones/{zone_id}/dns_records/batch", body=body, zone=zone_id)
     try:
-        await call(api, request, dict[str, msgspec.Raw], partial(batch_error, find=keys.get, only=only))
+        answer = await call(api, request, _BatchResult, partial(batch_error, find=keys.get, only=only))
     except ServiceError as error:
         explained = error.code in OF_RECORDS or any(refusal.name for refusal in error.refusals)
         if len(changes) > SMALL_BATCH and error.failure is Failure.BATCH_REFUSED and not explained:
             raise PerhapsTooLargeError(error.failure, error.message, error.code) from None
         raise
+    for deleted in lists["deletes"]:
+        ids[deleted.record.key].discard(deleted.handle)
+    for created in record_sets(answer.result.posts or ()):
+        ids.setdefault(created.key, set()).update(created.handles)
 
 
 def _in_order(changes: Sequence[RecordChange]) -> list[RecordChange]:

@@ -110,15 +110,14 @@ class CloudflareService(RestService):
         """
         known = self.known[zone_id]
         try:
-            await send(self.api, zone_id, batch, SMALL_BATCH if known.takes_little else LARGEST_BATCH)
+            return await send(self.api, zone_id, batch, SMALL_BATCH if known.takes_little else LARGEST_BATCH)
         except PerhapsTooLargeError as large:
             known.takes_little = True
             try:
-                await send(self.api, zone_id, batch, SMALL_BATCH)
+                return await send(self.api, zone_id, batch, SMALL_BATCH)
             except ServiceError as error:
                 known.takes_little = error.code != large.code
                 raise
-        return ""
 
     async def create_zone(self, domain: str, token: str) -> CreatedZone:
         """Create a zone. No token is needed, because an account can have only one zone of a name."""

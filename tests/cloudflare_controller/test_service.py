@@ -41,6 +41,15 @@ async def test_a_record_set_is_created_changed_and_deleted() -> None:
         assert await cf.read() == {}
 
 
+@pytest.mark.parametrize("hosts", [(1,), (1, 3), (2, 3, 4)])
+async def test_the_answer_has_the_ids_of_kept_changed_and_new_records(hosts: tuple[int, ...]) -> None:
+    async with cloudflare() as cf:
+        await cf.create(a("192.0.2.1", "192.0.2.2"))
+        wanted = a(*(f"192.0.2.{host}" for host in hosts))
+        answer = await cf.service.submit(cf.zone.id, [change(((await cf.read())[WWW],), (wanted,))])
+        assert (answer, answer.handles) == ("", {wanted.key: set(cf.zone.records)})
+
+
 async def test_settings_of_the_dashboard_and_records_that_stay_are_not_touched() -> None:
     async with cloudflare() as cf:
         kept = cf.stranger("192.0.2.1", settings={"ipv4_only": True})

@@ -180,6 +180,12 @@
   old: updates_kept=True
   new: updates_kept=False
   provider: cloudflare
+- rule: The ids of an answer count instead of the values
+  story: test_a_strangers_copy_of_a_new_value_is_not_ours
+  function: engine.plan.evidence.fingerprints:proving
+  old: if knows_ids
+  new: if False
+  provider: cloudflare
 - rule: A zone with our token is ours
   seed: 69
   function: engine.plan.zone.provider_zone:_is_ours

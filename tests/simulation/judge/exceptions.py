@@ -24,6 +24,7 @@ class Excuse(Enum):
     WRITTEN_AFTER_READ = "Without a guard, nothing shows a stranger's write between our read and our call."
     MEMBERS_DELETED_UNSEEN = "A batch cannot require that the other members of its group still exist."
     KEPT_VALUE_DELETED = "Without atomic batches, a value is dropped although a stranger has just replaced the others."
+    TWIN_OF_NEW_VALUE = "If an adapter returns no ids, the next read can show a stranger's copy of our new value."
     VALUE_WITHDRAWN = "Where values have ids, ours can join a stranger's new record set, and must leave it again."
     GROUP_BEGUN_AFTER_READ = "A batch cannot require that no other member exists."
     GROUP_JUST_RETAINED = "The engine may not have seen yet that our last member was retained."
@@ -73,7 +74,6 @@ class Excuse(Enum):
     RETAINED_COMES_BACK = "An intent has no uid, so a new RecordSet of the same name gets a retained record."
     MARK_WITHOUT_DIGEST = "A mark from before the zone was shared does not name its content."
     CHANGED_BEFORE_ADOPTION = "A mark does not name its content, so it covers a change after the adoption's read."
-    TWIN_OF_NEW_VALUE = "Ids are learnt from a read, which can show a stranger's copy of our new value."
 
     def covers(self, applies: object = True) -> bool:
         """Return whether the exception applies, and count it if so."""

@@ -127,7 +127,7 @@ class Judge:
             self.ownership.written_at[part.key].append(self.objects.now)
             self.ownership.last_written_at[part.key] = self.objects.now
             self.ownership.wrote(part.added, part.writers)
-            if self._provider.has_ids:
+            if self._provider.has_ids and not self._provider.answers_with_ids:
                 self.ownership.without_ids |= {(each.key, each.ttl, each.value) for each in part.added}
             if part.deletes and not self.ownership.ours_at(part.key):
                 self.ownership.give_up(part.key)

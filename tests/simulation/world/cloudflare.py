@@ -52,8 +52,8 @@ class SimulatedCloudflare:
         deleted = [
             zone.records[body["id"]].key for body in request.body.get("deletes", ()) if body["id"] in zone.records
         ]
-        await self._calls.change(partial(self._batch, request), deleted, written)
-        return {}
+        write = await self._calls.change(partial(self._batch, request), deleted, written)
+        return {"posts": [_listed(each) for each in write.after.values() if each.id not in write.before]}
 
     def _shown(self, zone_id: str) -> dict[str, object]:
         if zone_id != self._zone.id:
@@ -75,11 +75,7 @@ class SimulatedCloudflare:
     def _list(self, zone_id: str, name: str | None) -> list[dict[str, object]]:
         self._shown(zone_id)
         self._calls.log.read(self._zone.visible, None if name is None else [name])
-        found = (record for record in self._zone.visible.values() if name in (None, record.key.name))
-        return [
-            {"id": each.id, "name": each.key.name, "type": each.key.type, "ttl": each.ttl, **_content(each)}
-            for each in found
-        ]
+        return [_listed(record) for record in self._zone.visible.values() if name in (None, record.key.name)]
 
     def _batch(self, request: ApiRequest, records: Records) -> None:
         self._shown(request.zone)
@@ -103,6 +99,10 @@ class SimulatedCloudflare:
         if self._zone.obstacle(records, new.key) or (beside and new.key.type == "CNAME"):
             return 81053
         return 81058 if any(each.value == new.value for each in beside) else 0
+
+
+def _listed(record: Record) -> dict[str, object]:
+    return {"id": record.id, "name": record.key.name, "type": record.key.type, "ttl": record.ttl, **_content(record)}
 
 
 def _key(body: dict[str, Any]) -> Key:

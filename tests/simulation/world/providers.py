@@ -46,6 +46,7 @@ class SimulatedProvider:
     id_form: str = "{:032x}"
     has_cloudflares_exclusions: bool = False
     removes_orphans: bool = False
+    answers_with_ids: bool = False
 
     @property
     def has_ids(self) -> bool:
@@ -93,7 +94,9 @@ def _google(zones: Sequence[Calls], _: Dialect) -> Connect:
 
 PROVIDERS = {
     "route53": SimulatedProvider("route53", ROUTE53, _route53, "hostedZoneId", id_form="Z{:012d}"),
-    "cloudflare": SimulatedProvider("cloudflare", CLOUDFLARE, _cloudflare, "zoneID", has_cloudflares_exclusions=True),
+    "cloudflare": SimulatedProvider(
+        "cloudflare", CLOUDFLARE, _cloudflare, "zoneID", has_cloudflares_exclusions=True, answers_with_ids=True
+    ),
     "rfc2136": SimulatedProvider("rfc2136", Rfc2136Dialect(), _rfc2136, removes_orphans=True),
     "ids-only": SimulatedProvider("rfc2136", MemoryDialect(Traits(Guard.PRESENCE, grants_zones=True)), _plain),
     "no-promises": SimulatedProvider("rfc2136", MemoryDialect(Traits(grants_zones=True)), _plain),

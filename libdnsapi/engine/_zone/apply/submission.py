@@ -19,6 +19,7 @@ from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.state import Answer, PendingChange, Stage, UnitState
+from libdnsapi.engine._zone.plan.evidence.fingerprints import with_ids
 from libdnsapi.engine._zone.plan.evidence.markers import marker_at
 from libdnsapi.engine._zone.plan.evidence.stored_changes import without_replaced
 from libdnsapi.engine._zone.plan.names.delegations import without_orphans
@@ -34,7 +35,7 @@ from libdnsapi.engine._zone.plan.sending.isolation import (
 )
 from libdnsapi.engine._zone.plan.sending.unanswered_deletions import after_call
 from libdnsapi.engine._zone.plan.sending.written import Call, event_sentences
-from libdnsapi.engine.adapter import Dialect, Guard, Priority, Service
+from libdnsapi.engine.adapter import Completed, Dialect, Guard, Priority, Service
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
@@ -181,6 +182,8 @@ class Submission:
         return not traits.atomic and (is_refusal or (has_begun and not consequence(error).maybe_applied))
 
     def _accepted(self, batch: Batch, change_id: str) -> None:
+        if isinstance(change_id, Completed):
+            batch = tuple(with_ids(group, change_id) for group in batch)
         if change_id:
             self.sent.append(self._change(batch, change_id))
         else:

@@ -11,9 +11,9 @@ from hashlib import sha256
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.state import FINGERPRINT_SIZE, PendingChange
-from libdnsapi.engine.adapter import Dialect, Guard, RecordSet
+from libdnsapi.engine.adapter import Completed, Dialect, Guard, RecordKey, RecordSet
 
-_REPLACED, _DELETED, _VALUE, _RECORD, _OLD_VALUE = b"p", b"d", b"v", b"r", b"o"
+_REPLACED, _DELETED, _VALUE, _RECORD, _OLD_VALUE, _ID = b"p", b"d", b"v", b"r", b"o", b"i"
 """The first byte of a fingerprint says what it stands for."""
 
 
@@ -30,6 +30,11 @@ def replaced(digest: str) -> bytes:
 def deleted(handle: str) -> bytes:
     """Return the fingerprint of a record with an id that a change deletes."""
     return _hash(_DELETED, handle)
+
+
+def written_id(handle: str) -> bytes:
+    """Return the fingerprint of a record that the provider's answer names as a result of the change."""
+    return _hash(_ID, handle)
 
 
 def written(record_set: RecordSet, value: str, dialect: Dialect, *, value_only: bool) -> bytes:
@@ -91,6 +96,29 @@ def with_fingerprints(group: ChangeGroup, dialect: Dialect) -> ChangeGroup:
         return group
     affected = (replace(each, fingerprints=tuple(_of_item(each, group, dialect))) for each in group.affected)
     return replace(group, affected=tuple(affected))
+
+
+def with_ids(group: ChangeGroup, answer: Completed) -> ChangeGroup:
+    """Return an accepted group with the ids of its records.
+
+    They replace the fingerprints that only an unanswered change needs, so the stored change does not grow.
+    """
+    sizes = {each.key.set_key: len(each.values) for each in group.after}
+
+    def identified(affected: Affected) -> Affected:
+        handles = sorted(answer.handles.get(RecordKey(group.name, *affected.set_key), ()))
+        if not affected.digest or len(handles) != sizes.get(affected.set_key):
+            return affected
+        others = (each for each in affected.fingerprints if not each.startswith(_RECORD))
+        return replace(affected, fingerprints=(*others, *map(written_id, handles)))
+
+    return replace(group, affected=tuple(map(identified, group.affected)))
+
+
+def proving(prints: frozenset[bytes]) -> frozenset[bytes]:
+    """Return the fingerprints of a write that say which records are ours. If it has ids, equal values do not."""
+    knows_ids = any(each.startswith(_ID) for each in prints)
+    return frozenset(each for each in prints if not each.startswith(_VALUE)) if knows_ids else prints
 
 
 def stored(change: PendingChange, item: Item, digest: str, dialect: Dialect) -> frozenset[bytes]:

@@ -47,7 +47,7 @@ def ownership(state: RecordState, predecessors: Iterable[RecordState] = ()) -> O
     theirs = others(observed, parts)
     if theirs is None:
         return OwnedRecords(Ownership.OURS, observed)
-    was_ours = bool(inherited) or state.has_mark or is_marked(state)
+    was_ours = bool(inherited) or state.has_mark or is_marked(state) or _written_content(state, observed)
     kind = Ownership.OURS_WITH_THEIRS if was_ours else Ownership.THEIRS_WITH_OURS
     return OwnedRecords(kind, others(observed, [theirs]), theirs)
 

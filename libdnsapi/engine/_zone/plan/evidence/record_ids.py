@@ -26,6 +26,7 @@ def in_writes(state: RecordState, observed: RecordSet) -> tuple[int, ...]:
         place
         for place, (handle, value) in enumerate(zip(observed.handles, observed.values, strict=True))
         if fingerprints.deleted(handle) in deleted
+        or fingerprints.written_id(handle) in written
         or (written and fingerprints.written(observed, value, state.dialect, value_only=value_only) in written)
     )
 

@@ -57,7 +57,7 @@ class Evidence:
         is_certain = write.phase in CERTAIN
         contents, written, unapplied = self.contents, self.written, self.unapplied_deletions
         if not write.deletes:
-            contents, written = contents | {write.content}, written | write.prints
+            contents, written = contents | {write.content}, written | fingerprints.proving(write.prints)
         else:
             unapplied = frozenset() if is_certain else unapplied | write.prints
             # A deletion that followed a lagging read names what an accepted write replaced, so it ends no proof.
