@@ -26,6 +26,7 @@ class WaitCause(StrEnum):
     QUEUE = "Queue"
     NEXT_BATCH = "NextBatch"
     SUCCESSOR = "Successor"
+    PUT_BACK = "PutBack"
     MEMBER = "Member"
     DELEGATION = "Delegation"
     DUPLICATE = "Duplicate"
@@ -99,6 +100,9 @@ WAITS: Mapping[WaitCause, WaitText] = {
         "The record stays until RecordSet {} can replace it; see that RecordSet's status. To delete the record now, "
         "delete that RecordSet too.",
         needs_person=True,
+    ),
+    WaitCause.PUT_BACK: WaitText(
+        _PENDING, "The record was deleted, and its replacement does not exist yet. If that fails, it is put back."
     ),
     WaitCause.MEMBER: WaitText(
         _DEFERRED,

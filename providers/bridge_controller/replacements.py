@@ -77,7 +77,8 @@ class Writer:
     async def _put_back(self, begun: Sequence[Replacement], failed: Replacement | None) -> list[Replacement]:
         """Restore what these changes have removed for nothing, and return those that are undone.
 
-        Only this call of `submit` knows the old entries, so it tries several times.
+        The engine would do it too, but only after half a minute if a call was ignored or unanswered, without the
+        provider's own settings, and not for a record set that still has some values.
         """
         tried: list[Replacement] = []
         for pause in PAUSES:

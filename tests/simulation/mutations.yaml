@@ -655,6 +655,20 @@
   new: Replacement(name, {}, new,
   provider: bridge
 
+# Put-backs
+- rule: The intent stores the old content
+  story: test_a_refused_edit_keeps_its_record_although_the_controller_crashes
+  function: engine.plan.sending.replaced:with_old_contents
+  old: ', *new))'
+  new: ',))'
+  provider: bridge
+- rule: A put-back needs a name that somebody wants
+  story: test_nothing_is_put_back_at_a_name_that_nobody_wants
+  function: engine.plan.names.put_backs:put_back
+  old: if not wanting and
+  new: if False and
+  provider: bridge
+
 # Azure
 - rule: Azure's refused call is repeated while the name is empty
   story: test_the_old_record_comes_back_when_azure_is_no_longer_busy

@@ -36,18 +36,6 @@ def test_a_hidden_zone_goes_with_its_zone_object() -> None:
         s.owner.delete_zone()
 
 
-@pytest.mark.xfail(strict=True, raises=AssertionError, reason="the intent does not store the old content")
-def test_a_refused_edit_keeps_its_record_although_the_controller_crashes() -> None:
-    with Simulation("bridge") as s:
-        s.bridge.delete_first()
-        publish(s)
-        s.provider.refuse("www", 200)
-        s.machine.kill_at("write", after=True)
-        s.tenants.edit(WWW, series=2)
-        s.time.wait(100)
-        assert answers(s, "www", "A") == ["192.0.1.1"]
-
-
 @pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="nothing shows that this RecordSet is from a backup")
 def test_an_old_record_set_that_had_no_item_publishes_nothing_without_a_review() -> None:
     restore_a_record_set_that_core_had_not_seen("velero-all")

@@ -44,7 +44,7 @@ class AzureJudge(PutBackJudge):
         writes = (each for key, log in ownership.history.items() if key.name == name for each in log)
         is_written = any(left and since <= time <= until for time, left in writes)
         is_disturbed = is_touched or not self.objects.network.worked(since, until)
-        if not is_written and not Excuse.NO_PUT_BACK.covers(is_disturbed):
+        if not is_written and not Excuse.PUT_BACK_DELAYED.covers(is_disturbed):
             self.broken("No gap", f"{name} stayed empty, although Azure took writes again at {free_at:.2f} s")
 
     def object_changed(self, kind: str, event: str, document: Document) -> None:

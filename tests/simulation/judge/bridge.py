@@ -119,7 +119,7 @@ class BridgeJudge(PutBackJudge):
             self.broken("No gap", f"one refusal emptied all of {emptied}")
         for key in emptied:
             is_back = any(left and began <= time <= until for time, left in ownership.history[key])
-            if not is_back and not Excuse.NO_PUT_BACK.covers(self._is_disturbed(key.name, began)):
+            if not is_back and not Excuse.PUT_BACK_DELAYED.covers(self._is_disturbed(key.name, began)):
                 self.broken("No gap", f"the edit of {key} failed, and its old content was not put back")
 
     def _is_disturbed(self, name: str, began: float) -> bool:
@@ -134,7 +134,7 @@ class BridgeJudge(PutBackJudge):
         changed = {key: found[0][1] for key, found in last.items() if found and key.name == successor.name}
         for old in (key for key, left in changed.items() if not left and ownership.excludes(key, successor)):
             is_replaced = any(left and ownership.excludes(key, old) for key, left in changed.items())
-            if not is_replaced and not Excuse.NO_PUT_BACK.covers(is_disturbed):
+            if not is_replaced and not Excuse.PUT_BACK_DELAYED.covers(is_disturbed):
                 self.broken("No gap", f"{successor} failed, and {old} was not put back")
 
     def object_changed(self, kind: str, event: str, document: Document) -> None:

@@ -4,9 +4,9 @@ from dataclasses import replace
 from math import inf
 from typing import Any, NamedTuple
 
-from tests.simulation.judge.judge import Judge
 from tests.simulation.judge.objects import Claim, Content
 from tests.simulation.judge.ownership import changed_keys, content
+from tests.simulation.judge.replacements import ReplacementJudge
 from tests.simulation.world.records import Key, Record, at
 from tests.simulation.world.zone import Write
 
@@ -22,7 +22,7 @@ class Before(NamedTuple):
     """What that write left."""
 
 
-class PutBackJudge(Judge):
+class PutBackJudge(ReplacementJudge):
     """Its subclasses say which writes are put-backs."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:  # noqa: ANN401 — those of Judge
@@ -45,6 +45,7 @@ class PutBackJudge(Judge):
         first = others | {each.id: each for key in keys for each in self._before[key].left}
         self.history.written(replace(write, ours=is_whole, before=first if is_whole else write.before))
         ownership.note(write, keys)
+        self._close_gaps(write)
         self.last_write = self.objects.now
         for key in keys:
             before, records = self._before[key], at(write.after, key)

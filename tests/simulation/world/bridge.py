@@ -79,6 +79,7 @@ class SimulatedBridge:
         self._put_back = Counter[str]()
         self._deleted: list[Key] = []
         """What the previous call of this change has deleted."""
+        self._old: dict[Key, Json] = {}
         self._is_witness_missed = False
         self._put_witness()
 
@@ -110,6 +111,7 @@ class SimulatedBridge:
             self._put_back[key.name] += 1
             self.next_try_at = max(self.next_try_at, self._zone.now + rest)
         self.deletions.update((began, key) for key in (*deletes, *map(_key, changes.get("updateOld", ()))))
+        self._old |= {_key(each): each for each in (*changes.get("delete", ()), *changes.get("updateOld", ()))}
         try:
             await self._calls.change(partial(self._apply, changes, began), deletes, creates, atomic=False, began=began)
         except FailedError:
@@ -174,7 +176,8 @@ class SimulatedBridge:
         for entry in (*changes.get("create", ()), *changes.get("updateNew", ())):
             key = _key(entry)
             is_refused = self._zone.is_refused(key.name) or self._is_rejected_edit(key, began)
-            if (is_refused and (began, key) not in self.returned) or self._zone.obstacle(records, key):
+            is_old = (began, key) in self.returned or self._is_old(entry)
+            if (is_refused and not is_old) or self._zone.obstacle(records, key):
                 self.failed_edits.append((began, [each for each in edited if not at(records, each)]))
                 raise FailedError
             until, is_silent = self.rejects
@@ -188,6 +191,11 @@ class SimulatedBridge:
             yield from self._put(entry, records)
         for entry in changes.get("delete", ()):
             yield from _delete(_key(entry), records)
+
+    def _is_old(self, entry: Json) -> bool:
+        """What the provider had before a change is good enough afterwards."""
+        old = self._old.get(_key(entry), {})
+        return all(old.get(each) == entry.get(each) for each in ("targets", "recordTTL"))
 
     def _is_rejected_edit(self, key: Key, began: float) -> bool:
         """The new content also fails when it comes again as a creation."""

@@ -17,6 +17,7 @@ from tests.core_controller.zoneunit.objects import condition, namespace
 from tests.simulation.judge.azure import AzureJudge
 from tests.simulation.judge.bridge import BridgeJudge
 from tests.simulation.judge.judge import Judge
+from tests.simulation.judge.replacements import ReplacementJudge
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.clock import VirtualClock
 from tests.simulation.world.cluster import ApiServer
@@ -78,7 +79,8 @@ class World:
         self.api = ApiServer(self.clock)
         self.events = Events()
         deletes_zones = self.parameters.get("zoneDeletionPolicy") == "Delete"
-        new_judge = {"azure": AzureJudge, "bridge": BridgeJudge}.get(provider.chart, Judge)
+        usual = Judge if provider.dialect.traits.atomic else ReplacementJudge
+        new_judge = {"azure": AzureJudge, "bridge": BridgeJudge}.get(provider.chart, usual)
         self.judge = new_judge(provider, self.zone, self.child, self.network, deletes_zones=deletes_zones)
         self.zone.logs[self.network], self.child.logs[self.network] = self.judge, self.judge.delegation
         stage.judges.append(self.judge)

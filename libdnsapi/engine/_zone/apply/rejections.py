@@ -4,9 +4,11 @@ from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.attempts import Rejection
-from libdnsapi.engine._zone.model.changes import Affected
+from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine._zone.plan.sending.isolation import Offence
 from libdnsapi.engine.errors import Cause
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
@@ -15,6 +17,7 @@ from libdnsapi.runtime.backoff import doubled
 STALE_LIMIT = 3
 FIRST_REST, LONGEST_REST = timedelta(minutes=5), timedelta(hours=1)
 """The waits after a change that was undone. Each try leaves its name empty for a moment."""
+_UNDONE = "The old record was put back. Each try leaves the name empty for a moment, so tries are rare."
 _DOUBTFUL = frozenset({Cause.STALE, Cause.MALFORMED, Cause.OTHER})
 
 
@@ -29,6 +32,23 @@ def note_offence(offence: Offence, memory: ZoneMemory, now: datetime, settings: 
             continue
         rejection = _rejection(memory.attempts.of(affected.key).rejection, affected.digest, offence, now, settings)
         memory.attempts.item_refused(affected.key, replace(rejection, suspects=suspects))
+
+
+def after_put_backs(batch: Iterable[ChangeGroup], memory: ZoneMemory, now: datetime) -> dict[ObjectKey, Rejection]:
+    """Return the rejections of the items whose change this batch undoes."""
+    failed = (pair for group in batch for each in group.affected for pair in each.undoes or ())
+    return {key: _undone(memory.attempts.of(key).rejection, digest, now) for key, digest in failed}
+
+
+def _undone(known: Rejection | None, digest: str, now: datetime) -> Rejection:
+    if known is None or known.digest != digest or not known.failures:
+        known = Rejection(digest, Reason.PROVIDER_UNAVAILABLE, "The provider did not create this record set", now)
+    if known.retry_at is None:
+        return known
+    failures = known.failures + known.undone  # a try without a refusal has not been counted
+    message = known.message if known.undone else f"{known.message.removesuffix('.')}. {_UNDONE}"
+    retry_at = now + doubled(FIRST_REST, failures, LONGEST_REST)
+    return replace(known, message=message, retry_at=retry_at, failures=failures, batch_limit=1, undone=True)
 
 
 def _rejection(

@@ -12,7 +12,7 @@ from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.apply.alias_targets import follow_targets
-from libdnsapi.engine._zone.apply.rejections import note_offence
+from libdnsapi.engine._zone.apply.rejections import after_put_backs, note_offence
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import Notice, SubmitChanges
 from libdnsapi.engine._zone.model.changes import ChangeGroup
@@ -188,7 +188,10 @@ class Submission:
             self.sent.append(self._change(batch, change_id))
         else:
             self.answered.extend(batch)
+        undone = after_put_backs(batch, self.memory, self.now)
         self.memory.batch_accepted(batch, change_id, self.now, self.settings)
+        for key, rejection in undone.items():
+            self.memory.attempts.item_refused(key, rejection)
         if self.dialect.traits.reads_pending:
             self.memory.content.batch_listed(batch)
         self.accepted.extend(batch)
@@ -248,7 +251,7 @@ class Submission:
         isolation = self._isolation(batch, error, queue)
         self._note_all(isolation)
         queue.extendleft(reversed(isolation.batches))
-        return True
+        return not (error.wrote_a_part and batch[0].bound)  # the name may be empty, so it is read first
 
     def _note_all(self, isolation: Isolation) -> None:
         for offence in isolation.offences:

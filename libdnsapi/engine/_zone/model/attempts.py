@@ -21,6 +21,8 @@ class Rejection:
     batch_limit: int = field(default=0, kw_only=True)
     """With `Traits.bulk`: the size of the largest batch that may contain it next. 0: any."""
     cause: WaitCause | None = field(default=None, kw_only=True)
+    undone: bool = field(default=False, kw_only=True)
+    """True if the old record set was put back since this refusal."""
 
 
 @dataclass(frozen=True, slots=True)

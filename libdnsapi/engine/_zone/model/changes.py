@@ -10,6 +10,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine._zone.model.marker_survey import Marker
 from libdnsapi.engine._zone.model.record_sets import Seen
+from libdnsapi.engine._zone.model.replaced import ReplacedRecord
 from libdnsapi.engine._zone.model.state import NOTHING, item_hash
 from libdnsapi.engine.adapter import NameChange
 
@@ -34,6 +35,8 @@ class Affected:
     """If the change takes over a record set that differs: a description of that record set for messages."""
     markers: tuple[Marker, ...] = field(default=(), kw_only=True)
     """The markers that the change depends on. It is sent only if a read right before the call shows the same."""
+    undoes: tuple[tuple[ObjectKey, str], ...] | None = field(default=None, kw_only=True)
+    """If the change puts an old record set back: the items and digests that failed to replace it."""
 
     @property
     def set_key(self) -> RecordSetKey:
@@ -69,6 +72,13 @@ class ChangeGroup:
     """In a bound group: the old types that clash with nothing new."""
     shifts: frozenset[str] = field(default=frozenset(), kw_only=True)
     """The types whose changes move traffic between members, and so are sent or refused together."""
+    replaced: tuple[ReplacedRecord, ...] = field(default=(), kw_only=True)
+    """The old contents to store with the intent. Set only in a batch that is about to be sent."""
+
+    @property
+    def puts_back(self) -> bool:
+        """True if the group restores what an earlier change has deleted."""
+        return any(each.undoes is not None for each in self.affected)
 
     @property
     def removal(self) -> bool:

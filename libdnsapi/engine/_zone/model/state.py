@@ -16,6 +16,7 @@ from typing import Self
 from pydantic import Field, ValidationError, ValidationInfo, field_validator, model_validator
 
 from libdnsapi.api.meta import JsonObject, ObjectKey, WireModel
+from libdnsapi.engine._zone.model.replaced import ReplacedRecord
 
 ACCOUNT_FORM = "1:"
 """The prefix of an account's digest. A digest with another prefix was calculated differently and is ignored."""
@@ -264,6 +265,7 @@ class UnitState(WireModel):
     """A digest of the account that the zone is in. The status never contains account ids."""
     pending_zone_change: PendingZoneChange | None = Field(default=None, alias="pendingHostedZoneChange")
     pending_record_set_changes: tuple[PendingChange, ...] = ()
+    replaced_records: tuple[ReplacedRecord, ...] = ()
     tag_keys: tuple[str, ...] = ()
     """The keys of tags that we have set. Only these tags are ever removed."""
     networks: tuple[str, ...] = ()

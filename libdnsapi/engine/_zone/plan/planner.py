@@ -126,7 +126,7 @@ def _towards_zone(
 def _forget(snapshot: ZoneSnapshot, work: ZoneWork, write: ForgetZone) -> None:
     """Forget the missing zone. A zone that we adopt next has records, and no old mark may cover them."""
     forgotten = {"zone_id": "", "zone_token": write.reference, "recreated_from": write.token, "tag_keys": ()}
-    changes = {"pending_record_set_changes": (), "pending_zone_change": None}
+    changes = {"pending_record_set_changes": (), "pending_zone_change": None, "replaced_records": ()}
     work.state = work.state.model_copy(update={**forgotten, **changes, **_NO_NETWORKS})
     if not write.reference:
         work.items.update(unmanaged.disowned(snapshot))

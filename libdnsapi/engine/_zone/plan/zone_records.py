@@ -28,6 +28,7 @@ from libdnsapi.engine._zone.plan.names.records import RecordPlan, decide_records
 from libdnsapi.engine._zone.plan.names.restores import covered_by_restore, with_restore, without_saved_consent
 from libdnsapi.engine._zone.plan.sending.choice import send
 from libdnsapi.engine._zone.plan.sending.pacing import unreported
+from libdnsapi.engine._zone.plan.sending.replaced import drop_replaced, usable_replaced
 from libdnsapi.engine._zone.plan.warnings.neighbours import note_neighbours
 from libdnsapi.engine._zone.plan.zone.unmanaged import unread
 from libdnsapi.engine.errors import ServiceError
@@ -66,6 +67,7 @@ def work_on_records(
     plan.outcomes.update(decide_previews(previews, context))
     plan.open_names.update(item.name for item in previews if not is_decided(item, plan.outcomes[item.key]))
     drop_settled(snapshot, observation, work, _needs_changes(with_writes, plan))
+    drop_replaced(snapshot, context, work)
     work.open_names = frozenset(plan.open_names).union(each.item.name for each in with_writes if each.evidence.unseen)
     work.items.update(plan.outcomes)
     work.wake_at = earliest(plan.retry_at, work.rest_at)
@@ -89,6 +91,7 @@ def _open_names(
     if snapshot.open_names is None or observation.fresh is None or leaving or _denied(observation.reading):
         return None
     names = snapshot.open_names | observation.fresh | observation.doubtful | due
+    names |= {old.name for old in snapshot.state.replaced_records}
     if len(snapshot.items) == sum(len(ledger_object.items) for ledger_object in snapshot.objects.values()):
         return names
     return names.union(item.name for item in snapshot.restless.values() if len(item.places) > 1)
@@ -108,7 +111,8 @@ def _needs_changes(states: Iterable[RecordState], plan: RecordPlan) -> set[Objec
 
 def _read_again(states: Iterable[RecordState], plan: RecordPlan, markers: frozenset[str], now: datetime) -> ReadAgain:
     """Return the names that may have shown old or wrong data. The pause grows with the age of a change."""
-    lagging = {each.item.name: each.evidence.unseen for each in states if each.evidence.unseen and each.evidence.open}
+    awaited = (each for each in states if each.evidence.open or each.may_be_lost)
+    lagging = {each.item.name: each.evidence.unseen for each in awaited if each.evidence.unseen}
     age = min((now - write.change.submitted_at for write in lagging.values()), default=timedelta())
     return ReadAgain(markers.union(lagging), min(max(age / 2, FIRST_PAUSE), LONGEST_PAUSE), frozenset(plan.unsure))
 
@@ -132,6 +136,7 @@ def zone_context(
         doubtful=observation.doubtful | names_in_removal(snapshot, observation, items),
         evidence=read_evidence(snapshot, observation, items),
         attempts=_attempts(snapshot, observation),
+        replaced=usable_replaced(snapshot),
         leaving=leaving,
         serving=serving,
         partial=bool(snapshot.foreign),

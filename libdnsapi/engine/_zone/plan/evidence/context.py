@@ -8,6 +8,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.attempts import Attempt
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.record_sets import Seen, same_set
+from libdnsapi.engine._zone.model.replaced import ReplacedRecord
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.evidence.writes import NO_EVIDENCE, Evidence
 from libdnsapi.engine.adapter import Dialect, RecordKey
@@ -39,6 +40,7 @@ class ZoneContext:
     """The provider's record sets by name. A missing name has none."""
     evidence: Mapping[ObjectKey, Evidence] = field(default_factory=dict)
     attempts: Mapping[ObjectKey, Attempt] = field(default_factory=dict)
+    replaced: Mapping[ObjectKey, ReplacedRecord] = field(default_factory=dict)
     doubtful: frozenset[str] = frozenset()
     """Names that must be read again before a decision."""
     read_again: frozenset[str] = frozenset()
@@ -79,4 +81,5 @@ class ZoneContext:
             self.dialect,
             self.zone_id,
             self.is_shared,
+            self.replaced.get(key),
         )

@@ -7,7 +7,8 @@ from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.attempts import Attempt
 from libdnsapi.engine._zone.model.items import Item, Mark
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome
-from libdnsapi.engine._zone.model.record_sets import Seen
+from libdnsapi.engine._zone.model.record_sets import Seen, blocked_by, in_place_of
+from libdnsapi.engine._zone.model.replaced import ReplacedRecord
 from libdnsapi.engine._zone.model.ttls import adjusted
 from libdnsapi.engine._zone.plan.evidence.phases import Phase
 from libdnsapi.engine._zone.plan.evidence.writes import Evidence
@@ -32,6 +33,8 @@ class RecordState:
     dialect: Dialect
     zone_id: str
     is_shared: bool
+    replaced: ReplacedRecord | None = None
+    """The old content, if a change that is not atomic may have deleted it."""
 
     @property
     def key(self) -> ObjectKey:
@@ -87,6 +90,20 @@ class RecordState:
             return False
         may_exist = self.item.facts.mark is not None or bool(self.evidence.contents)
         return may_exist and not self.evidence.is_deleted and self.dialect.traits.guard is Guard.NONE
+
+    @property
+    def lost(self) -> ReplacedRecord | None:
+        """The old content, if the read shows nothing in its place."""
+        old = self.replaced
+        if old is None or in_place_of(self.item, self.seen) or blocked_by(old.content, self.seen, self.dialect):
+            return None
+        return old
+
+    @property
+    def may_be_lost(self) -> bool:
+        """True if a lagging read can hide that a failed change has deleted the old content."""
+        unseen = self.evidence.unseen
+        return self.replaced is not None and unseen is not None and unseen.phase is Phase.UNPROVEN
 
     def mark_for(self, content: RecordSet | None) -> Mark:
         """Return the ownership mark that the item gets for this content."""

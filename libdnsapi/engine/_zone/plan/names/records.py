@@ -19,6 +19,7 @@ from libdnsapi.engine._zone.plan.names.delegations import wait_for_delegation
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine._zone.plan.names.groups import refuse_blocked, refuse_joining
 from libdnsapi.engine._zone.plan.names.pending import busy, decide_busy, hold_completion
+from libdnsapi.engine._zone.plan.names.put_backs import put_back
 from libdnsapi.engine._zone.plan.names.refusals import invalid_adoption
 from libdnsapi.engine._zone.plan.names.settled import is_settled
 from libdnsapi.engine._zone.plan.names.sizes import refuse_oversized
@@ -74,7 +75,7 @@ def _waits_for_its_change(states: Sequence[RecordState], draft: NameDraft, conte
 
 
 def decide_name(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> NameDraft:
-    """Decide about the items of one name. Each check after `_decide_each` can only cancel changes.
+    """Decide about the items of one name. After `_decide_each`, only `put_back` adds a change.
 
     The checks are no loop: `refuse_oversized` may send a deletion first, which `wait_for_successors` would cancel.
     """
@@ -88,6 +89,7 @@ def decide_name(states: Sequence[RecordState], draft: NameDraft, context: ZoneCo
         wait_for_delegation(free, held_up, draft, context)
         refuse_oversized([each.item for each in free], draft, context.dialect)
         wait_for_delegation(free, held_up, draft, context)  # a new NS may have been too large
+        put_back(free, draft, context)
         hold_completion(free, draft, context)
     return draft
 

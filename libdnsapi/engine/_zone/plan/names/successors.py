@@ -20,7 +20,7 @@ def wait_for_successors(states: Sequence[RecordState], draft: NameDraft, context
     created, changed = len(draft.creates), len(draft.affected)
     staying, leaving = [each for each in states if not each.leaves], [each for each in states if each.leaves]
     for old in leaving:
-        successors = (new for new in staying if _succeeds(new.item, old.item, draft, context))
+        successors = (new for new in staying if succeeds(new.item, old.item, draft, context))
         missing = next((new for new in successors if new.key not in draft.creates), None)
         if missing and (old.key in draft.affected or _is_refused_with(old, missing, draft)):
             draft.cancel(old.item, Wait(WaitCause.SUCCESSOR, str(missing.key)))
@@ -38,7 +38,7 @@ def _is_refused_with(old: RecordState, new: RecordState, draft: NameDraft) -> bo
     return is_waiting and None not in (old.attempt.rejection, new.attempt.rejection)
 
 
-def _succeeds(new: Item, old: Item, draft: NameDraft, context: ZoneContext) -> bool:
+def succeeds(new: Item, old: Item, draft: NameDraft, context: ZoneContext) -> bool:
     """Return True if `new` needs the place of `old`, or is a member of its group that does not exist yet."""
     namespace = old.yields_to or old.key.namespace
     if new.key.namespace != namespace or context.zone_deleting:

@@ -25,6 +25,7 @@ from libdnsapi.engine._zone.plan.sending.batches import first, in_order, pack
 from libdnsapi.engine._zone.plan.sending.halving import next_changes
 from libdnsapi.engine._zone.plan.sending.holds import guarded, items_of, report_waiting
 from libdnsapi.engine._zone.plan.sending.pacing import collected_shifts, collected_until, small_changes
+from libdnsapi.engine._zone.plan.sending.replaced import store_replaced, with_old_contents
 from libdnsapi.engine._zone.plan.sending.unanswered_deletions import before_call
 from libdnsapi.engine.adapter import Allowance
 from libdnsapi.ledger._restores import is_in_review
@@ -34,7 +35,7 @@ DRIFTED = "ExternalResourceDrifted"
 
 def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, work: ZoneWork, *, exempt: bool) -> None:
     """Set the status of waiting changes, and choose the next batch."""
-    drifted = _drifted(plan.groups, snapshot)
+    drifted = _drifted((group for group in plan.groups if not group.puts_back), snapshot)
     work.notices.extend(
         Notice("RecordSet", item.key, DRIFTED, WAITS[WaitCause.REPAIR].message, "Restore", "Warning")
         for item in drifted
@@ -67,8 +68,11 @@ def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation
     collected = collected_shifts(groups, observation, snapshot.now)
     work.wake_at = earliest(work.wake_at, *collected.values())
     queue = in_order([group for group in groups if group.name not in collected], snapshot.dialect)
+    queue = [group for group in queue if group.puts_back] or queue
     together = next_changes(queue, observation.rejections or {}, suspects_first=observation.suspects_first)
     batch = pack(together, _room(snapshot, work), snapshot.dialect)
+    if not snapshot.dialect.traits.atomic:
+        batch = tuple(with_old_contents(batch, work.state, snapshot))
     if queue and not batch:
         report_waiting(queue, snapshot, work, WaitCause.QUEUE)
     due_at = collected_until(queue, observation.sent_at, snapshot.arrived_at)
@@ -105,7 +109,7 @@ def submit(plan: Plan, waiting: Waiting, allowance: Allowance, now: datetime) ->
     batch = first(waiting.batch, allowance.changes)
     if not batch:
         return replace(plan, wake_at=earliest(now + allowance.wait, plan.wake_at))
-    state = plan.status.state
+    state = store_replaced(plan.status.state, batch)
     state = state.with_changes((*state.pending_record_set_changes, intent(batch, now)))
     state = state.model_copy(update={"deletion_guard": before_call(state.deletion_guard, batch, now)})
     action = SubmitChanges(waiting.zone_id, batch, waiting.managed)

@@ -40,8 +40,8 @@ def set_changes(group: ChangeGroup) -> Iterator[SetChange]:
     old = {each.key: _without(each, staying) for each in group.before}
     new = {each.key: each for each in group.after if not each.handles}
     items = [each for each in group.affected if not is_marker(each.key)]
-    writers = {each.set_key: each for each in items if each.digest}
-    leavers = {each.set_key: each for each in items if not each.digest}
+    writers = {each.set_key: each for each in items if each.digest or group.puts_back}
+    leavers = {each.set_key: each for each in items if not (each.digest or group.puts_back)}
     for key in {**old, **new}:
         yield SetChange(key, old.get(key), new.get(key), writers.get(key.set_key), leavers.get(key.set_key))
 
@@ -55,6 +55,8 @@ def cause_of(change: SetChange, snapshot: ZoneSnapshot, drifted: Container[Objec
     """Return why a record set was written. `drifted` are the items that a plan has found changed at the provider."""
     if change.writer is None:
         return WriteCause.MARKER_REMOVED if change.leaver is None else WriteCause.DELETED
+    if change.writer.undoes is not None:
+        return WriteCause.CREATED
     if change.writer.overwrites:
         return WriteCause.ADOPTED
     item = snapshot.items[change.writer.key]

@@ -1,0 +1,40 @@
+"""The old content of a record set that a change deletes before it creates the new one. Pure."""
+
+from datetime import datetime
+
+from libdnsapi.api.meta import ObjectKey, WireModel
+from libdnsapi.engine.adapter import RecordKey, RecordSet
+
+
+class ReplacedRecord(WireModel):
+    """It is stored with the intent, and stays until a read shows that the name has an answer."""
+
+    record_set_namespace: str
+    record_set_name: str
+    name: str
+    type: str
+    ttl: int | None = None
+    values: tuple[str, ...] = ()
+    extra: str | None = None
+    theirs: bool = False
+    """True if the change was a takeover. The record set is somebody else's again when it is back."""
+    retried: tuple[str, ...] = ()
+    """The digests of the new record sets that were last sent while the name was empty."""
+    put_backs: int = 0
+    put_back_at: datetime | None = None
+    """How often and when it was last sent."""
+
+    @property
+    def key(self) -> ObjectKey:
+        """The key of the item that puts it back."""
+        return ObjectKey(self.record_set_namespace, self.record_set_name)
+
+    @property
+    def content(self) -> RecordSet:
+        """The record set to create."""
+        return RecordSet(RecordKey(self.name, self.type), self.ttl, self.values, self.extra)
+
+    @property
+    def size(self) -> int:
+        """The most bytes that it takes in the ledger."""
+        return len(self.model_dump_json())

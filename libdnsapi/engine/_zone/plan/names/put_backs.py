@@ -1,0 +1,76 @@
+"""Puts an old record set back if our change has emptied its place, and the new one cannot be created. Pure.
+
+That happens only where batches are not atomic. `sending.replaced` stores the old content. A put-back is an ordinary
+creation: it has an intent, waits in a pause, and replaces nothing.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.engine._zone.model.decisions import Wait
+from libdnsapi.engine._zone.model.replaced import ReplacedRecord
+from libdnsapi.engine._zone.model.snapshot import earliest
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
+from libdnsapi.engine._zone.plan.names.draft import NameDraft
+from libdnsapi.engine._zone.plan.names.successors import succeeds
+
+MOST_DOUBLINGS = 9
+"""The wait after a put-back that failed doubles from two seconds to less than ten minutes.
+
+After as many tries, a takeover that nobody wants any more gives up, so that its RecordSet can go.
+"""
+
+
+def put_back(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
+    """Plan the put-backs of a name. Its other changes wait for them."""
+    if context.partial or not (due := list(_due(states, draft, context))):
+        return
+    for state in [each for each in states if each.key in draft.affected]:
+        draft.cancel(state.item, Wait(WaitCause.EARLIER_CHANGE))
+    for state, old, wanting in due:
+        _create(state, old, wanting, draft)
+
+
+def _due(
+    states: Sequence[RecordState], draft: NameDraft, context: ZoneContext
+) -> Iterator[tuple[RecordState, ReplacedRecord, list[RecordState]]]:
+    """Yield what to put back now, and hold its deleted item. Unless it is refused, the new one gets one more try."""
+    for state in states:
+        if (old := state.lost) is None:
+            continue
+        wanting = _wanting(state, states, draft, context)
+        if not wanting and not (old.theirs and old.put_backs < MOST_DOUBLINGS):
+            continue
+        if state.leaves:
+            draft.report(state.item, Wait(WaitCause.PUT_BACK))
+        if retry_at := _waits_until(old, context.now):
+            draft.retry_at = earliest(retry_at, draft.retry_at)
+        elif all(each.wanted in old.retried for each in wanting if each.key in draft.creates):
+            yield state, old, wanting
+
+
+def _wanting(
+    old: RecordState, states: Sequence[RecordState], draft: NameDraft, context: ZoneContext
+) -> list[RecordState]:
+    """Return the items that still want the place of a record set: its successors, or its own edited item."""
+    return [new for new in states if not new.leaves and succeeds(new.item, old.item, draft, context)]
+
+
+def _waits_until(old: ReplacedRecord, now: datetime) -> datetime | None:
+    wait = timedelta(seconds=1 << min(old.put_backs, MOST_DOUBLINGS))
+    return old.put_back_at + wait if old.put_back_at and abs(now - old.put_back_at) < wait else None
+
+
+def _create(state: RecordState, old: ReplacedRecord, wanting: Sequence[RecordState], draft: NameDraft) -> None:
+    """Plan one put-back. The intent names no content for somebody else's record set, so it proves no ownership."""
+    failed = tuple((each.key, each.wanted) for each in wanting if _has_failed(each, old))
+    digest = "" if old.theirs else state.dialect.digest(old.content)
+    draft.create(state.item, old.content)
+    draft.affected[state.key] = replace(draft.affected[state.key], digest=digest, undoes=failed)
+
+
+def _has_failed(new: RecordState, old: ReplacedRecord) -> bool:
+    return new.wanted in (*old.retried, new.attempt.rejection and new.attempt.rejection.digest)

@@ -1,0 +1,90 @@
+"""Stores the old content of changes that can leave a name empty, until a read settles them. Pure."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.record_sets import blocked_by, is_empty
+from libdnsapi.engine._zone.model.replaced import ReplacedRecord
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import UnitState
+from libdnsapi.engine._zone.model.work import ZoneWork
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.plan.sending.written import set_changes
+from libdnsapi.engine.adapter import Dialect, Guard, RecordSet
+
+MOST_BYTES = 128 * 1024
+"""Once the ZoneUnit has this much old content, changes that would add more wait."""
+
+
+def with_old_contents(batch: Sequence[ChangeGroup], state: UnitState, snapshot: ZoneSnapshot) -> Iterator[ChangeGroup]:
+    """Yield the groups for which there is room, each with what must be stored before it is sent."""
+    size = sum(each.size for each in state.replaced_records)
+    for group in batch:
+        new = list(_replaced(group, snapshot.dialect))
+        if not new or size < MOST_BYTES:
+            size += sum(each.size for each in new)
+            yield replace(group, replaced=(*_tried(group, state, snapshot), *new))
+
+
+def store_replaced(state: UnitState, batch: Iterable[ChangeGroup]) -> UnitState:
+    """Return the state with the old contents of a batch. An item has one at most."""
+    records = (*state.replaced_records, *(each for group in batch for each in group.replaced))
+    return state.model_copy(update={"replaced_records": tuple({each.key: each for each in records}.values())})
+
+
+def usable_replaced(snapshot: ZoneSnapshot) -> Mapping[ObjectKey, ReplacedRecord]:
+    """Return the old contents whose items still exist."""
+    return {old.key: old for old in snapshot.state.replaced_records if _is_of(snapshot.items.get(old.key), old)}
+
+
+def _is_of(item: Item | None, old: ReplacedRecord) -> bool:
+    """Return False also for a restored item: its record may have been deleted on purpose since."""
+    if item is None or item.restored or item.facts.deletion_completed:
+        return False
+    return (item.name, item.type) == (old.name, old.type)
+
+
+def drop_replaced(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork) -> None:
+    """Forget the old contents of names that certainly have an answer, and of items that are gone."""
+
+    def is_needed(key: ObjectKey) -> bool:
+        state = context.state_of(snapshot.items[key])
+        return bool(state.lost or state.evidence.open or state.evidence.unseen) or state.item.name in context.doubtful
+
+    if work.state.replaced_records and not context.partial:
+        needed = tuple(old for key, old in context.replaced.items() if is_needed(key))
+        work.state = work.state.model_copy(update={"replaced_records": needed})
+
+
+def _replaced(group: ChangeGroup, dialect: Dialect) -> Iterator[ReplacedRecord]:
+    """Yield what is in the way of a new record set. Without a comparison of contents, an edit may delete first too."""
+    for key, old, new, writer, leaver in set_changes(group):
+        if old is None or not _can_be_stored(old) or (holder := writer or leaver) is None:
+            continue
+        if blocked_by(old, group.after, dialect) or (new and dialect.traits.guard is not Guard.CONTENT):
+            yield ReplacedRecord(
+                record_set_namespace=holder.namespace,
+                record_set_name=holder.name,
+                name=key.name,
+                type=key.type,
+                ttl=old.ttl,
+                values=old.values,
+                extra=None if old.extra is None else str(old.extra),
+                theirs=bool(holder.overwrites),
+            )
+
+
+def _can_be_stored(old: RecordSet) -> bool:
+    return isinstance(old.extra, str | None) and not old.key.set_identifier and not is_empty(old)
+
+
+def _tried(group: ChangeGroup, state: UnitState, snapshot: ZoneSnapshot) -> Iterator[ReplacedRecord]:
+    """Yield the stored contents of the group's name, with this try to fill their place."""
+    for old in (each for each in state.replaced_records if each.name == group.name):
+        if group.puts_back:
+            yield old.model_copy(update={"put_backs": old.put_backs + 1, "put_back_at": snapshot.now})
+        else:
+            yield old.model_copy(update={"retried": tuple(each.digest for each in group.affected)})

@@ -1,0 +1,93 @@
+"""Where batches are not atomic: no fault may leave a name empty for good, and only its old content may come back."""
+
+from collections.abc import Iterator
+from math import inf
+from typing import Any, NamedTuple
+
+from tests.simulation.judge.judge import Judge
+from tests.simulation.judge.objects import COMPARISON, Claim, Content
+from tests.simulation.judge.ownership import changed_keys, content
+from tests.simulation.judge.writes import KeyWrite
+from tests.simulation.world.records import Key, at
+from tests.simulation.world.zone import Write
+
+
+class Gap(NamedTuple):
+    """A record set that we have deleted for the `wanting` claims."""
+
+    since: float
+    owners: list[Claim]
+    wanting: list[Claim]
+
+
+class ReplacementJudge(Judge):
+    """The usual rules apply to a put-back too, except that no RecordSet need ask for its content."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:  # noqa: ANN401 — those of Judge
+        super().__init__(*args, **kwargs)
+        self._gaps: dict[Key, Gap] = {}
+        self._replaced: dict[Key, list[tuple[Content, list[Claim]]]] = {}
+        """What we had read when we asked to replace a record set, and the claims at it then."""
+        self._unasked: set[str] = set()
+
+    def replacing(self, key: Key, sent_at: float) -> None:
+        """Note a call that is to delete a record set for a new one."""
+        claims = [claim for claim in self.objects.at(key.name) if claim.key == key]
+        self._replaced.setdefault(key, []).append((content(at(self.ownership.shown_at(sent_at), key)), claims))
+
+    def written(self, write: Write) -> None:
+        super().written(write)
+        self.ownership.ours -= self._unasked  # a stranger's content is no more ours than it was before
+        self._unasked.clear()
+        self._close_gaps(write)
+
+    def _close_gaps(self, write: Write) -> None:
+        for new in (key for key in changed_keys(write) if at(write.after, key)):
+            self._gaps = {key: gap for key, gap in self._gaps.items() if not self._competes(key, new)}
+
+    def _competes(self, one: Key, other: Key) -> bool:
+        return one == other or self._provider.excludes(one, other)
+
+    def _parts_for_claims(self, write: Write) -> Iterator[KeyWrite]:
+        for part in super()._parts_for_claims(write):
+            if part.added:
+                self._allow_put_back(part)
+            if part.removed and (part.is_replaced or part.key in write.creates):
+                self.replacing(part.key, write.sent_at)
+                self._open_gap(part)
+            yield part
+
+    def _allow_put_back(self, part: KeyWrite) -> None:
+        if at(self.ownership.shown_at(part.write.sent_at), part.key):
+            return
+        earlier = (claims for old, claims in self._replaced.get(part.key, ()) if content(part.added) <= old)
+        holders = [claim for claims in earlier for claim in claims if claim.gone_at == inf]
+        if holders and not part.writers:
+            self._unasked.update(record.id for record in part.added)
+        part.writers += holders
+
+    def _open_gap(self, part: KeyWrite) -> None:
+        there = (each for each in self.objects.at(part.key.name) if each.key in part.write.creates)
+        wanting = [each for each in there if self._competes(each.key, part.key) and each.placed_at < inf]
+        if at(self.ownership.shown_at(part.write.sent_at), part.key):
+            self._gaps[part.key] = Gap(self.objects.now, part.owners, wanting)
+
+    def check(self) -> None:
+        now = self.objects.now
+        for key, gap in self._gaps.items():
+            had_time = gap.since < now - COMPARISON and self.objects.network.worked(now - COMPARISON, now)
+            if had_time and self._is_wanted(gap):
+                self.broken("No gap", f"{key} was deleted for a record that failed, and was never put back")
+        super().check()
+
+    def _is_wanted(self, gap: Gap) -> bool:
+        objects = self.objects
+        is_paused = any(paused or time > objects.now - COMPARISON for time, paused in objects.pauses[-1:])
+        if is_paused or objects.zone_deleted_at < inf or not self.zone.exists:
+            return False
+        return any(
+            not new.deleting
+            and all(old.namespace == new.namespace and old.retains_since == inf for old in gap.owners)
+            and all((*objects.admissions(new, gap.since), *objects.permits(new, gap.since)))
+            for new in gap.wanting
+        )

@@ -1,0 +1,83 @@
+"""A change deletes the old record, the new one fails, and then something else goes wrong too."""
+
+import pytest
+
+from tests.simulation.simulation import Simulation
+from tests.simulation.test_bridge_stories import WWW, publish
+from tests.simulation.test_stories import answers
+
+OLD = ["192.0.1.1"]
+
+
+def crash_in_a_refused_change_of_type(s: Simulation) -> None:
+    publish(s)
+    s.provider.refuse("www", 200)
+    s.machine.kill_at("write", after=True)
+    s.tenants.replace(WWW, "CNAME")
+    s.time.wait(10)
+    assert (answers(s, "www", "A"), WWW in s.claims) == ([], True)
+
+
+def test_a_refused_edit_keeps_its_record_although_the_controller_crashes() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.delete_first()
+        publish(s)
+        s.provider.refuse("www", 200)
+        s.machine.kill_at("write", after=True)
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(40)
+        assert answers(s, "www", "A") == OLD
+
+
+@pytest.mark.parametrize("provider", ["azure", "ids-only", "no-promises"])
+def test_a_record_comes_back_after_a_crash_and_several_refused_put_backs(provider: str) -> None:
+    with Simulation(provider) as s:
+        crash_in_a_refused_change_of_type(s)
+        s.time.wait(400)
+        assert (answers(s, "www", "A"), WWW in s.claims) == (OLD, True)
+
+
+def test_a_successor_that_only_a_crash_has_stopped_needs_no_put_back() -> None:
+    with Simulation("azure") as s:
+        publish(s)
+        s.machine.kill_at("write", after=True)
+        s.tenants.replace(WWW, "CNAME")
+        s.time.wait(40)
+        assert (bool(answers(s, "www", "CNAME")), WWW in s.claims) == (True, False)
+
+
+def test_a_record_comes_back_although_lists_still_showed_it() -> None:
+    with Simulation("bridge") as s:
+        publish(s)
+        s.provider.lag(100)
+        s.provider.refuse("www", 400)
+        s.tenants.replace(WWW, "CNAME")
+        s.time.wait(170)
+        assert (answers(s, "www", "A"), WWW in s.claims) == (OLD, True)
+
+
+def test_nothing_is_put_back_over_a_strangers_record() -> None:
+    with Simulation("bridge") as s:
+        crash_in_a_refused_change_of_type(s)
+        s.stranger.write("put", "www", "A")
+        s.time.wait(100)
+        assert (answers(s, "www", "A"), WWW in s.claims) == (["192.0.9.1"], False)
+
+
+def test_a_put_back_waits_in_a_pause() -> None:
+    with Simulation("bridge") as s:
+        crash_in_a_refused_change_of_type(s)
+        s.owner.pause()
+        s.time.wait(100)
+        assert not answers(s, "www", "A")
+        s.owner.resume()
+        s.time.wait(5)
+        assert answers(s, "www", "A") == OLD
+
+
+def test_nothing_is_put_back_at_a_name_that_nobody_wants() -> None:
+    with Simulation("bridge") as s:
+        crash_in_a_refused_change_of_type(s)
+        s.tenants.delete("team-a/www-cname")
+        s.time.wait(100)
+        assert (answers(s, "www", "A"), WWW in s.claims) == ([], False)
