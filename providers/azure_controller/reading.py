@@ -8,7 +8,7 @@ from azure_controller.api import AzureApi, domain_of
 from azure_controller.budgets import Operation
 from azure_controller.records import FIELDS, PRIVATE_TYPES, ApiRecordSet, ListedSet, read
 from azure_controller.refusals import ABSENT
-from libdnsapi.engine.adapter import Priority, RecordKey, RecordSet
+from libdnsapi.engine.adapter import Priority, RecordKey
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.client import ApiRequest
 
@@ -25,8 +25,8 @@ class KnownZone:
     """How many a page really has."""
     keys: set[RecordKey] | None = None
     """The record sets that the next list should have. They are kept only for a zone with several pages."""
-    refused: dict[tuple[RecordSet, ...], tuple[float, ServiceError]] = field(default_factory=dict)
-    """Successors that were refused after a deletion: when each may be tried again, and the error until then."""
+    displaced: dict[RecordKey, ListedSet] = field(default_factory=dict)
+    """Deleted record sets whose successors do not exist yet. If the engine puts one back, it keeps its metadata."""
 
 
 @dataclass(frozen=True, slots=True)

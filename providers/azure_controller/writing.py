@@ -1,8 +1,7 @@
 """Changes one name. Azure has no batches: each record set is a call, with a condition on its ETag."""
 
 from collections.abc import Callable
-from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import timedelta
 from functools import partial
 from http import HTTPStatus
@@ -12,15 +11,12 @@ from azure_controller.budgets import Operation
 from azure_controller.reading import KnownZone
 from azure_controller.records import MOST_VALUES, PRIVATE_TYPES, ListedSet, alias_of, body
 from azure_controller.refusals import CHANGED, Problem, refused, write_error
-from azure_controller.retries import LONGEST_WAIT, NOT_NOW, PUT_BACK_TRIES, TRIES, pause_after
+from azure_controller.retries import LONGEST_WAIT, pause_after
 from libdnsapi.dns.exclusions import dns_excludes
-from libdnsapi.engine.adapter import NameChange, RecordSet
+from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
 from libdnsapi.engine.errors import Cause, Failure, ServiceError
 from libdnsapi.engine.failures import consequence
 from libdnsapi.engine.rest.client import ApiRequest
-
-REST_SECONDS = 3600
-"""How long a refused successor is not tried again. Each try leaves its name empty for a moment."""
 
 
 @dataclass(slots=True)
@@ -52,61 +48,31 @@ class ZoneWriter:
         old = {each.key: _listed(each) for each in change.before}
         going = [each for key, each in old.items() if all(key != new.key for new in change.after)]
         in_the_way = [each for each in going if any(dns_excludes(each.key.type, new.key.type) for new in change.after)]
-        deleted: list[ListedSet] = []
-        try:
-            for record_set in in_the_way:
-                self._check_rested(change)
-                await self._delete(record_set)
-                deleted += [record_set] if record_set.values or alias_of(record_set) else []
-            for new in change.after:
-                await self._put(new, old.get(new.key), is_new=new.key not in old, displaces=bool(deleted))
-                deleted.clear()
-        except ServiceError as error:
-            if consequence(error).maybe_applied or not await self._restore(deleted):
-                raise
-            self._rest(change, error)
-            raise _undone(deleted[0], error) from None
+        for record_set in in_the_way:
+            await self._delete(record_set)
+            self.known.displaced[record_set.key] = record_set
+        displaces = any(each.values or alias_of(each) for each in in_the_way)
+        for new in change.after:
+            await self._put(new, old.get(new.key), displaces=displaces)
+            displaces = False
         for record_set in going:
             if record_set not in in_the_way:
                 await self._delete(record_set)
 
-    def _rest(self, change: NameChange, error: ServiceError) -> None:
-        """Remember a refusal after which the engine would soon send the same again."""
-        causes = {Cause.OTHER, Cause.MALFORMED} if self._unanswered else {Cause.OTHER}
-        if error.forbidden or any(each.cause in causes for each in error.refusals):
-            self.known.refused[change.after] = self._now() + REST_SECONDS, replace(error)
-
-    def _check_rested(self, change: NameChange) -> None:
-        """Repeat a recent refusal of the same successors without a call."""
-        now = self._now()
-        self.known.refused = {after: each for after, each in self.known.refused.items() if each[0] > now}
-        if recent := self.known.refused.get(change.after):
-            raise replace(recent[1])
-
-    def _now(self) -> float:
-        return self.api.budgets.clock.monotonic()
-
-    async def _restore(self, deleted: list[ListedSet]) -> bool:
-        """Put record sets back whose successor Azure refused. Return True if one of them answers again."""
-        is_back = False
-        for record_set in deleted:
-            with suppress(ServiceError):
-                await self._put(record_set, record_set, is_new=True)
-                is_back = True
-        return is_back
-
-    async def _put(
-        self, record_set: RecordSet, old: ListedSet | None, *, is_new: bool, displaces: bool = False
-    ) -> None:
-        key, content = record_set.key, body(record_set, old, private=self.api.scope.private)
-        condition = {"If-None-Match": "*"} if is_new or old is None else {"If-Match": old.etag}
+    async def _put(self, record_set: RecordSet, old: ListedSet | None, *, displaces: bool) -> None:
+        key, displaced = record_set.key, self.known.displaced
+        content = body(record_set, old or displaced.get(key), private=self.api.scope.private)
+        condition = {"If-None-Match": "*"} if old is None else {"If-Match": old.etag}
         if self.known.keys is not None:
             self.known.keys.add(key)
         path = self.api.path(self.zone_id, key)
         request = ApiRequest("PutRecordSet", "PUT", path, body=content, zone=self.zone_id, headers=condition)
         alias = bool(alias_of(record_set))
-        refuse = partial(write_error, key=key, creates=is_new, alias=alias, displaces=displaces)
-        await self._write(request, refuse, PUT_BACK_TRIES if record_set is old else TRIES)
+        refuse = partial(write_error, key=key, creates=old is None, alias=alias, displaces=displaces)
+        filled = [each for each in displaced if _takes_place(key, each)]
+        await self._write(request, refuse, fills_gap=bool(filled))
+        for each in filled:
+            del displaced[each]
         self.has_written = True
 
     async def _delete(self, old: ListedSet) -> None:
@@ -119,7 +85,9 @@ class ZoneWriter:
             raise refused(old.key, Cause.STALE, CHANGED)
         self.has_written = True
 
-    async def _write(self, request: ApiRequest, refuse: Callable[[Problem], ServiceError], most: int = TRIES) -> int:
+    async def _write(
+        self, request: ApiRequest, refuse: Callable[[Problem], ServiceError], *, fills_gap: bool = False
+    ) -> int:
         """Make a call. Once a change has begun, repeat it as soon as Azure allows."""
         budgets = self.api.budget(self.zone_id, Operation.WRITE), self.api.budgets.subscription
         tries, waited = 0, 0.0
@@ -130,18 +98,16 @@ class ZoneWriter:
                 tries += 1
                 if consequence(error).maybe_applied:
                     self._unanswered = error
-                pause = pause_after(error, tries, most=most, creates="If-None-Match" in request.headers)
+                pause = pause_after(error, tries, creates="If-None-Match" in request.headers)
                 wait = max(pause or 0, *(budget.stop for budget in budgets))
                 waited += wait
-                if not self.has_written or pause is None or waited > LONGEST_WAIT:
+                if not (self.has_written or fills_gap) or pause is None or waited > LONGEST_WAIT:
                     raise
             await self.api.budgets.clock.sleep(timedelta(seconds=wait))
 
 
-def _undone(old: RecordSet, error: ServiceError) -> ServiceError:
-    """Return the error after a put-back. The engine would retry a passing failure at once, and empty the name again."""
-    message = f"{error.message}; the old record was put back, and the change is tried again later"
-    return refused(old.key, Cause.UNDONE, message) if error.failure in NOT_NOW else error
+def _takes_place(new: RecordKey, old: RecordKey) -> bool:
+    return new == old or (new.name == old.name and dns_excludes(new.type, old.type))
 
 
 def _check_private(record_set: RecordSet) -> None:

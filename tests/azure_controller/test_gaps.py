@@ -26,7 +26,7 @@ PASSING = [
 
 
 async def changed_type(*answers: ApiError) -> tuple[Azure, TestedZone, float]:
-    """Reconcile once, with these answers after the deletion. Also return the seconds that the calls waited."""
+    """Reconcile until the name answers again, with these answers after the deletion. Also return how long that took."""
     clock = JumpingClock()
     azure = without_sockets(clock=clock)
     world = await served(azure)
@@ -35,7 +35,10 @@ async def changed_type(*answers: ApiError) -> tuple[Azure, TestedZone, float]:
     await world.pass_time(timedelta(seconds=10))
     azure.world.next_writes.extend([None, *answers])
     await world.set_items(leaving(OLD), NEW)
-    await world.step()
+    while (wait := await world.step()) and all(name != "www" for name, _ in azure.zone.sets):
+        assert clock.monotonic() < 600
+        world.clock.jump(wait)
+        await clock.sleep(wait)
     return azure, world, clock.monotonic()
 
 
@@ -63,6 +66,32 @@ async def test_the_old_record_comes_back_if_azure_stays_busy_with_its_successor(
     assert (list(await azure.read()), "was put back" in world.message("new")) == (["www A"], True)
     await world.pass_time(timedelta(minutes=5))
     await world.check(NEW)
+
+
+@pytest.mark.parametrize("answer", [DENIED, ApiError(422, "Other", "Not now."), ApiError(500, "", "")])
+async def test_a_successor_that_may_succeed_later_empties_its_name_ever_more_rarely(answer: ApiError) -> None:
+    failures = [answer] * (8 if answer.status == 500 else 1)
+    azure, world, _ = await changed_type(*failures)
+    for tries, minutes in enumerate((5, 10, 20, 40, 60, 60), start=1):
+        await world.run(settled=timedelta(seconds=10))
+        world.clock.jump(timedelta(minutes=minutes - 1))
+        await world.step()
+        assert (list(await azure.read()), azure.world.calls["DeleteRecordSet"]) == (["www A"], tries)
+        azure.world.next_writes.extend([None, *failures])
+        world.clock.jump(timedelta(minutes=1))
+        await world.run(settled=timedelta(minutes=1))
+
+
+async def test_a_record_that_is_put_back_keeps_its_metadata() -> None:
+    azure, old = without_sockets(), a("www", adoption={"enabled": True})
+    azure.zone.store("www", "A", {"TTL": 300, "ARecords": [{"ipv4Address": "192.0.2.1"}], "metadata": {"team": "a"}})
+    world = await served(azure)
+    await world.set_items(old)
+    await world.run()
+    azure.world.next_writes.extend([None, INVALID])
+    await world.set_items(leaving(old), NEW)
+    await world.run()
+    assert ((await azure.read())["www A"].metadata, azure.world.calls["DeleteRecordSet"]) == ({"team": "a"}, 1)
 
 
 async def test_a_denied_successor_says_so_at_once_and_the_old_record_stays_ours() -> None:

@@ -6,13 +6,11 @@ from datetime import timedelta
 import pytest
 
 from azure_controller.dialect import DIALECT
-from azure_controller.refusals import refused
 from e2e.emulators.azure.world import Zone
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.errors import Cause, Failure, ServiceError
 from libdnsapi.engine.rest.client import ApiRequest
-from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone
 from libdnsapi.testing.items import DOMAIN, a, cname, leaving, ns, txt
 from tests.azure_controller.builders import PROVIDERS, Azure, alias, desired, scope_of, texts, without_sockets
@@ -98,33 +96,6 @@ async def test_a_record_set_stays_while_azure_refuses_its_successor(
     await world.set_items(leaving(cname("www")), mended)
     await world.run()
     await world.check(mended)
-
-
-@pytest.mark.parametrize(
-    "error",
-    [
-        ServiceError(Failure.ACCESS_DENIED, "not now", forbidden=True),
-        refused(desired(a("www")).key, Cause.OTHER, "not now"),
-    ],
-)
-async def test_a_successor_that_may_succeed_later_empties_its_name_once_an_hour(error: ServiceError) -> None:
-    clock = FakeClock()
-    azure = without_sockets(clock=clock)
-    azure.world.tokens = dict.fromkeys(azure.world.tokens, float("inf"))
-    await azure.change([], cname("www"))
-
-    async def refuse(request: ApiRequest) -> None:
-        if request.path.endswith("/A/www"):
-            raise replace(error)
-
-    azure.before_calls(refuse)
-    deletions = []
-    for minutes in (0, 59, 2):
-        clock.jump(timedelta(minutes=minutes))
-        with pytest.raises(ServiceError, match="not now"):
-            await azure.change([(await azure.read())["www CNAME"]], alias("www"))
-        deletions.append(azure.world.calls["DeleteRecordSet"])
-    assert deletions == [1, 1, 2]
 
 
 @pytest.mark.parametrize("before", [[], [cname("www")]], ids=["alone", "after a deletion"])

@@ -664,7 +664,7 @@
   provider: bridge
 - rule: A put-back needs a name that somebody wants
   story: test_nothing_is_put_back_at_a_name_that_nobody_wants
-  function: engine.plan.names.put_backs:put_back
+  function: engine.plan.names.put_backs:_due
   old: if not wanting and
   new: if False and
   provider: bridge
@@ -673,7 +673,7 @@
 - rule: Azure's refused call is repeated while the name is empty
   story: test_the_old_record_comes_back_when_azure_is_no_longer_busy
   function: azure.retries:pause_after
-  old: if tries < most
+  old: if goes_on
   new: if False
   provider: azure
 - rule: Azure's emptied record set stays ours

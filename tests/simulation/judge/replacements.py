@@ -76,14 +76,14 @@ class ReplacementJudge(Judge):
         now = self.objects.now
         for key, gap in self._gaps.items():
             had_time = gap.since < now - COMPARISON and self.objects.network.worked(now - COMPARISON, now)
-            if had_time and self._is_wanted(gap):
+            was_paused = any(paused or time > now - COMPARISON for time, paused in self.objects.pauses[-1:])
+            if had_time and not was_paused and self._is_wanted(gap):
                 self.broken("No gap", f"{key} was deleted for a record that failed, and was never put back")
         super().check()
 
     def _is_wanted(self, gap: Gap) -> bool:
         objects = self.objects
-        is_paused = any(paused or time > objects.now - COMPARISON for time, paused in objects.pauses[-1:])
-        if is_paused or objects.zone_deleted_at < inf or not self.zone.exists:
+        if objects.zone_deleted_at < inf or not self.zone.exists:
             return False
         return any(
             not new.deleting

@@ -195,7 +195,9 @@ class SimulatedService(AzureService):
     """The real service. It only tells the simulated API which calls belong together."""
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
-        self.api.change.began, self.api.change.calls_in_gap = self.api.calls.zone.now, None
+        if any(key.name != batch[0].name for key in self.api.change.creates) or batch[0].before:
+            self.api.change.calls_in_gap = None
+        self.api.change.began = self.api.calls.zone.now
         self.api.change.creates = [key_of(new) for change in batch for new in change.after]
         return await super().submit(zone_id, batch)
 
