@@ -655,7 +655,7 @@
   new: Replacement(name, {}, new,
   provider: bridge
 
-# Put-backs
+# What a crash must not lose
 - rule: The intent stores the old content
   story: test_a_refused_edit_keeps_its_record_although_the_controller_crashes
   function: engine.plan.sending.replaced:with_old_contents
@@ -668,6 +668,12 @@
   old: if not wanting and
   new: if False and
   provider: bridge
+- rule: A deleted ledger waits for core's decision about a deleted RecordSet
+  story: test_a_deleted_ledger_stays_until_the_crashed_controller_has_marked_its_gap
+  function: engine.gather.gatherer:Gatherer._live_claims
+  old: self._stores.record_sets.digest(key) is not None
+  new: (claim := self._stores.record_sets.digest(key)) and not claim.leaving
+  provider: no-promises
 
 # Azure
 - rule: Azure's refused call is repeated while the name is empty

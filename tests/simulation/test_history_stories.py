@@ -100,7 +100,7 @@ def test_an_entry_describes_old_records_with_different_ttls(provider: str) -> No
         assert "text" in s.world.judge.history.entries[-1]["old"]
 
 
-def test_a_ledger_that_goes_while_the_controller_is_down_takes_the_gap_with_it() -> None:
+def test_a_deleted_ledger_stays_until_the_crashed_controller_has_marked_its_gap() -> None:
     with Simulation("no-promises", deletes_zones=True) as s:
         s.tenants.create("team-a", "api", "SRV", series=3, size=1, twin="")
         s.tenants.create("team-b", "www", "SRV", series=2, size=12, twin="-b")
@@ -126,4 +126,4 @@ def test_a_ledger_that_goes_while_the_controller_is_down_takes_the_gap_with_it()
         s.owner.confirm()
         s.time.wait(5)
         s.owner.keep()
-    assert not s.world.judge.history.gaps
+    assert s.world.judge.history.gaps

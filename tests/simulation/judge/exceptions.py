@@ -62,7 +62,6 @@ class Excuse(Enum):
     PROPAGATES_UNANSWERED = "Nothing waits for the propagation of a change whose id was lost."
     SPLIT_TEXT_STAYS = "The engine puts back only into an empty place, so a split text stays after a second fault."
     IGNORED_IN_HISTORY = "The history lists a write that a webhook provider accepted and ignored."
-    UNMARKED_HISTORY_GAP = "Only the ledger knows of a gap in the history, and it can go first."
     PUT_BACK_WITHOUT_HISTORY = "The engine does not learn of the bridge's own deletion and put-back."
     HISTORY_GAP = "A crash loses the history of the last batch."
     OWN_MARKER_FORGOTTEN = "Only the ledger knows which markers a RecordSet wrote."

@@ -45,8 +45,6 @@ class HistoryJudge:
         self._batches: set[float] = set()
         self._contested: set[Key] = set()
         """Record sets that we may have read wrongly: a stranger wrote them, or something was out of order."""
-        self._unmarked: list[tuple[float, float]] = []
-        """Gaps that nobody can mark, because the ledger went before the crashed controller was back."""
         self._ever: dict[Key, set[tuple[int, str]]] = defaultdict(set)
 
     @property
@@ -68,12 +66,6 @@ class HistoryJudge:
             state = document.get("status", {}).get("provider", {}).get("state", {})
             self._batches.update(_seconds(each["submittedAt"]) for each in state.get("pendingRecordSetChanges", ()))
 
-    def ledger_gone(self) -> None:
-        now = self._network.clock.monotonic()
-        for crash in self._network.crashes["engine"]:
-            if now <= self._network.back_at(crash) + 1:
-                self._unmarked.append((crash - UNSTORED, crash))
-
     def written(self, write: Write) -> None:
         for key in changed_keys(write):
             change = Change(write.sent_at, key, content(at(write.before, key)), content(at(write.after, key)))
@@ -92,13 +84,12 @@ class HistoryJudge:
 
     def _differences(self) -> Iterator[str]:
         entries = [*map(_change, self.entries)]
-        gaps = [(_seconds(gap["since"]), _seconds(gap["until"]), Excuse.HISTORY_GAP) for gap in self.gaps]
-        gaps += [(*gap, Excuse.UNMARKED_HISTORY_GAP) for gap in self._unmarked]
+        gaps = [(_seconds(gap["since"]), _seconds(gap["until"])) for gap in self.gaps]
         unmatched = dict(enumerate(entries))
         for write in self._writes:
             found = (n for n, each in unmatched.items() if each.key == write.key and 0 <= _lead(each, write) < 0.1)
             if (number := next(found, None)) is None:
-                if not any(excuse.covers(since - _EXACT <= write.time <= until) for since, until, excuse in gaps):
+                if not Excuse.HISTORY_GAP.covers(any(since - _EXACT <= write.time <= until for since, until in gaps)):
                     yield f"no entry and no gap has the write of {write}"
             elif not self._agree(entry := unmatched.pop(number), write):
                 yield f"the history has {entry}, the provider {write}"

@@ -205,7 +205,6 @@ class Judge:
         if gone:
             self.ownership.markers.ledger_gone(self.ownership.records.values())
             self.networks.ledger_gone()
-            self.history.ledger_gone()
         self._unit, status = unit, unit.get("status", {})
         changes = status.get("provider", {}).get("state", {}).get("pendingRecordSetChanges", ())
         self._lost = [_sent_at(each) for each in changes if each["id"] in ("", "partly")]

@@ -49,10 +49,6 @@ class Network:
         """Return True if everything worked for all of this time."""
         return not any(start <= until and since <= end for start, end in self._outages)
 
-    def back_at(self, crash: float) -> float:
-        """Return when the process that crashed at this time runs again."""
-        return max(end for start, end in self._outages if start == crash)
-
     @property
     def works_again_at(self) -> float:
         return max((end for _, end in self._outages), default=0)

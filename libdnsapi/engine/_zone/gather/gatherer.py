@@ -186,8 +186,7 @@ class Gatherer:
         return frozenset(key for key, claim in claims if (items[key].allowed if claim is None else not claim.retains))
 
     def _live_claims(self, items: dict[ObjectKey, Item]) -> frozenset[ObjectKey]:
-        claims = ((key, self._stores.record_sets.digest(key)) for key in items)
-        return frozenset(key for key, claim in claims if claim is not None and (claim.retains or not claim.leaving))
+        return frozenset(key for key in items if self._stores.record_sets.digest(key) is not None)
 
 
 def _verdict(problem: ParametersProblem) -> Verdict:

@@ -71,7 +71,7 @@ class ZoneSnapshot:
     unit_stays: bool = field(default=False, kw_only=True)
     """True if the unit's CRD is being deleted, and the Zone still needs the unit."""
     live_claims: frozenset[ObjectKey] = frozenset()
-    """Items whose RecordSet stays, or leaves its record behind. Set only if the unit is being deleted."""
+    """Items whose RecordSet exists, so that core decides about their records. Set only if the unit is being deleted."""
     arrived_at: datetime | None = None
     """When the ledger's spec last changed."""
     open_names: frozenset[str] | None = None
