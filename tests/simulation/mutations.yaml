@@ -642,8 +642,8 @@
   provider: route53
 
 # Refused edits at the bridge
-- rule: The bridge puts back what a failed edit removed
-  story: test_refused_edits_keep_their_records_at_a_provider_that_deletes_first
+- rule: The bridge puts back at once what an ignored change removed
+  story: test_the_bridge_does_not_wait_for_the_engine_after_an_ignored_successor
   function: bridge.put_backs:put_back
   old: if gone else
   new: if False else

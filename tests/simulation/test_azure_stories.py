@@ -18,7 +18,7 @@ def test_the_old_record_comes_back_when_azure_is_no_longer_busy() -> None:
     with Simulation("azure") as s:
         publish(s)
         s.azure.refuse_successor()
-        s.azure.be_busy(1, skip=1)
+        s.azure.be_busy(8, skip=1)
         s.tenants.replace(WWW, "CNAME")
         s.time.wait(60)
         assert (answers(s, "www", "A"), WWW in s.claims) == (["192.0.1.1"], True)

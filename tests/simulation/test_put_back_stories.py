@@ -81,3 +81,13 @@ def test_nothing_is_put_back_at_a_name_that_nobody_wants() -> None:
         s.tenants.delete("team-a/www-cname")
         s.time.wait(100)
         assert (answers(s, "www", "A"), WWW in s.claims) == ([], False)
+        assert [each["cause"] for each in s.world.judge.history.entries] == ["Created"]
+
+
+def test_the_bridge_does_not_wait_for_the_engine_after_an_ignored_successor() -> None:
+    with Simulation("bridge") as s:
+        publish(s)
+        s.bridge.reject_successors(100, silently=True)
+        s.tenants.replace(WWW, "CNAME")
+        s.time.wait(10)
+        assert answers(s, "www", "A") == OLD
