@@ -29,7 +29,7 @@ class AzureJudge(ReplacementJudge):
         is_written = any(left and since <= time <= until for time, left in writes)
         is_disturbed = is_touched or not self.objects.network.worked(since, until)
         is_paused = any(self.objects.believable(self.objects.pauses, until))
-        is_wanted = any(key.name == name and self._is_wanted(gap) for key, gap in self._gaps.items())
+        is_wanted = all(self._is_wanted(gap) for key, gap in self._gaps.items() if key.name == name)
         if is_wanted and not is_written and not Excuse.PUT_BACK_DELAYED.covers(is_disturbed or is_paused):
             self.broken("No gap", f"{name} stayed empty, although Azure took writes again at {free_at:.2f} s")
 
