@@ -47,7 +47,7 @@ ANNOTATIONS: dict[str, Marking] = {
         "RecordSet",
         "`Delete` or `Retain`",
         "With Retain, the record stays at the provider after a deletion ([keep records](../how-to/retain.md)). "
-        "With Delete, the default, it is deleted. Any other value holds a deletion that has not begun.",
+        "With Delete, the default, it is deleted. Any other value holds a deletion that is not sent yet.",
     ),
     names.ALLOW_RETAIN_ANNOTATION: Marking(
         "Zone",

@@ -38,8 +38,7 @@ WARNINGS: dict[str, Advice] = {
         "Create the RecordSets again, or release the names with `kubectl dns restore`.",
     ),
     WarningReason.ANNOTATION_WITHOUT_EFFECT: Advice(
-        "An annotation of dnsapi is unknown, has an invalid value, or is on the wrong kind. Or `Retain` is not "
-        "permitted, and came after the deletion.",
+        "An annotation of dnsapi is unknown, has an invalid value, or is on the wrong kind.",
         "Write the annotation or value that the message names.",
     ),
     WarningReason.LIKELY_MISTAKE: Advice(

@@ -176,6 +176,11 @@ class ClaimFacts:
     """The claim delegates to a Zone whose hosted zone is gone."""
 
     @property
+    def own_places(self) -> tuple[PlacedItem, ...]:
+        """The places of its item, without those of an earlier claim with this key and another record set."""
+        return tuple(place for place in self.placed if place.item is not None and is_item_of(place.item, self.claim))
+
+    @property
     def neighbour(self) -> PublishedClaim:
         """The claim as its neighbours see it."""
         return PublishedClaim(self.claim)

@@ -55,4 +55,5 @@ def as_restored(item: JsonObject, now: datetime) -> JsonObject:
     earlier = item.get("restored")
     content = RestoredItem.model_validate(earlier).content if earlier else content_of(item)
     restored = RestoredItem(at=now, content=content, confirmed=False)
-    return {**item, "observedGeneration": 0, "allowed": False, "restored": restored.to_json()}
+    saved = {field: value for field, value in item.items() if field != "deletionRevokedAt"}
+    return {**saved, "observedGeneration": 0, "allowed": False, "restored": restored.to_json()}

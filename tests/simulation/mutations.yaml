@@ -320,6 +320,18 @@
   old: is_whole and place.is_clean
   new: is_whole
   provider: cloudflare
+- rule: An unclear deletion policy stops a waiting deletion
+  story: test_an_unclear_policy_stops_a_paused_deletion
+  function: core.plan.existing_claims:_decide_deleted
+  old: wish is not DeletionDecision.GOES and
+  new: wish is DeletionDecision.STAYS and
+  provider: rfc2136
+- rule: A revocation does not end a hold
+  story: test_a_held_deletion_that_is_revoked_and_requested_again_is_still_held
+  function: engine.plan.sending.holds:_case
+  old: ' or item.revoked'
+  new: ''
+  provider: rfc2136
 - rule: The Zone's owner keeps only the records whose uids the Zone lists
   story: test_a_deletion_after_the_owner_kept_the_held_records_is_not_kept
   function: core.plan.retention:_is_kept

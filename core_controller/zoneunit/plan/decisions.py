@@ -1,6 +1,7 @@
 """What is decided about one claim, and the verdicts and finalizer changes that several decisions share."""
 
 from dataclasses import dataclass
+from datetime import timedelta
 
 from core_controller.zoneunit.plan.actions import EmitEvent, SetFinalizers
 from core_controller.zoneunit.plan.ownership import ItemOwner, subject
@@ -32,6 +33,8 @@ class ClaimDecision:
     """The claim had an item, and its ledger object is missing: the Programmed condition stays as it is."""
     programmed: Verdict | None = None
     """A Programmed condition from core that replaces the provider's. It says why a deletion is not passed on yet."""
+    due_in: timedelta | None = None
+    """If set, the name is decided again in each pass, and after this time at the latest."""
 
     @property
     def awaits_finalizer(self) -> bool:

@@ -17,6 +17,7 @@ from core_controller.zoneunit.plan.ownership import ItemOwner, LostName, desired
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict, zone_refuses
 from core_controller.zoneunit.plan.restores import after_restore
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
+from core_controller.zoneunit.plan.revocations import answer_due_in, revoke
 from core_controller.zoneunit.plan.successors import replaced_by
 from core_controller.zoneunit.plan.withdrawals import decide_withdrawal
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, is_item_of
@@ -118,19 +119,14 @@ def _is_double(one: RecordSetItem, other: RecordSetItem) -> bool:
 def _decide_deleted(
     name: NameState, facts: ClaimFacts, place: PlacedItem, item: RecordSetItem, group: NameGroup
 ) -> ClaimDecision:
-    """Mark the item of a deleted claim; remove the finalizer once the provider has deleted the record set.
-
-    A record set that is retained keeps no mark: its item is removed, so the provider deletes nothing.
-    """
-    own = _own_places(facts)
-    wish = fate(name.snapshot, facts.claim) if own and not place.is_clean else DeletionDecision.GOES
-    if wish is DeletionDecision.STAYS:
-        if not _is_at_rest(place):
-            return ClaimDecision(facts, _fate_is_known(facts), place)
-        for one in own:  # the finalizer goes in a later pass: an item without its claim would keep the name for ever
-            name.placement.remove(one)
+    """Mark the item of a deleted claim; remove the finalizer once the provider has deleted the record set."""
+    wish = fate(name.snapshot, facts.claim) if facts.own_places and not place.is_clean else DeletionDecision.GOES
+    if wish is not DeletionDecision.GOES and item.is_leaving:
+        revoke(name, facts)
         return ClaimDecision(facts, None)
-    if isinstance(wish, Verdict) and not item.is_leaving:
+    if wish is DeletionDecision.STAYS:
+        return _retain(name, facts, place)
+    if isinstance(wish, Verdict):
         if item.is_allowed and not place.may_have_record:  # it gets none now, so no deletion waits for it
             name.placement.update(place, item.model_copy(update={"allowed": False}))
         return ClaimDecision(facts, wish, place)
@@ -145,9 +141,14 @@ def _decide_deleted(
     )
 
 
-def _own_places(facts: ClaimFacts) -> tuple[PlacedItem, ...]:
-    """Return the places of a claim's item. Skip items of an earlier claim with this key and another record set."""
-    return tuple(place for place in facts.placed if place.item is not None and is_item_of(place.item, facts.claim))
+def _retain(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision:
+    """Remove the item of a record set that stays. Without its mark, the provider deletes nothing."""
+    due_in = answer_due_in(place, name.snapshot.now)
+    if due_in is not None or not _is_at_rest(place):
+        return ClaimDecision(facts, _fate_is_known(facts), place, due_in=due_in)
+    for one in facts.own_places:  # the finalizer goes later: an item without its claim would keep the name for ever
+        name.placement.remove(one)
+    return ClaimDecision(facts, None)
 
 
 def _fate_is_known(facts: ClaimFacts) -> Verdict | None:

@@ -84,7 +84,8 @@ def _clean_up(group: NameGroup, placement: ItemPlacement) -> None:
             if newest[key].is_reported:
                 placement.remove(placed, successor=newest[key])
             continue
-        if group.owners.get(key) is OwnerState.DELETED and not placed.item.is_leaving:
+        was_too_late = placed.item.is_revoked and placed.is_clean
+        if (was_too_late or group.owners.get(key) is OwnerState.DELETED) and not placed.item.is_leaving:
             placement.update(placed, leaving(placed.item))
         claim = claims.get(key)
         if placed.item.is_leaving and _is_released(claim, placed.item) and places[key] == 1 and placed.is_clean:

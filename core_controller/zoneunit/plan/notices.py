@@ -12,7 +12,6 @@ from core_controller.zoneunit.plan.orphans import orphan_advice
 from core_controller.zoneunit.plan.projection import zone_result
 from core_controller.zoneunit.plan.provider_warnings import provider_advice
 from core_controller.zoneunit.plan.restores import restore_advice
-from core_controller.zoneunit.plan.retention import policy_warning
 from core_controller.zoneunit.plan.undelegated import undelegated_advice
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
@@ -21,7 +20,7 @@ from libdnsapi.api.dns.notices import MAX_WARNINGS, WARNING_MAX_LENGTH, Delegati
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
 from libdnsapi.api.meta import ObjectReference
-from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, DELETION_POLICY_ANNOTATION, PAUSED_ANNOTATION
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, PAUSED_ANNOTATION
 from libdnsapi.api.printable import printable
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.dns.advice import Advice, content_advice, name_advice
@@ -46,7 +45,7 @@ def with_notices(snapshot: UnitSnapshot, facts: ClaimFacts, status: RecordSetSta
     claim = facts.claim
     was = claim.status
     if claim.metadata.deleting:
-        name, delegation, warnings = was.fqdn, was.delegation, _as_warnings(_deletion_advice(snapshot, facts))
+        name, delegation, warnings = was.fqdn, was.delegation, _as_warnings(_deletion_advice(facts))
     else:
         name, delegation = _full_name(snapshot, status.conditions, claim), _delegation(facts)
         warnings = _as_warnings(_record_set_advice(snapshot, facts, name, delegation))
@@ -150,13 +149,9 @@ def _lost_zone(name: str) -> Advice:
     return Advice(WarningReason.DELEGATION_OUTDATED, message)
 
 
-def _deletion_advice(snapshot: UnitSnapshot, facts: ClaimFacts) -> Iterator[Advice | StatusWarning]:
+def _deletion_advice(facts: ClaimFacts) -> Iterator[Advice | StatusWarning]:
     """Keep the warnings of a deleted claim, but check its annotations again: people set them to save the record."""
-    annotations = dict(facts.claim.metadata.annotations)
-    if text := policy_warning(snapshot, facts):
-        yield Advice(WarningReason.ANNOTATION_WITHOUT_EFFECT, text)
-        del annotations[DELETION_POLICY_ANNOTATION]  # its usual warning says that the deletion will wait
-    yield from _annotation_advice("RecordSet", annotations)
+    yield from _annotation_advice("RecordSet", facts.claim.metadata.annotations)
     for warning in facts.claim.status.warnings or ():
         if warning.reason != WarningReason.ANNOTATION_WITHOUT_EFFECT:
             yield warning

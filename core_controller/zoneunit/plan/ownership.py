@@ -115,7 +115,7 @@ def newest_places(items: Iterable[PlacedItem]) -> dict[ObjectKey, PlacedItem]:
 
 def leaving(item: RecordSetItem, successor: str | None = None) -> RecordSetItem:
     """Return the item with its deletion requested."""
-    return item.model_copy(update={"deletion_requested": True, "replaced_by": successor})
+    return item.model_copy(update={"deletion_requested": True, "replaced_by": successor, "deletion_revoked_at": None})
 
 
 def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[ObjectKey]) -> list[ItemOwner]:

@@ -268,10 +268,11 @@ def _waits_for_a_person(claim: RecordSet, after: RecordSetStatus) -> bool:
 
 
 def _requeue(core: Verdict | None, decided: Decided) -> timedelta | None:
-    """Return when to retry a conversion service that did not answer. No watch event shows that it is back."""
+    """Return when a decision is due, or when to retry a conversion service. No watch event shows either."""
     away = Reason.PROVIDER_CONVERSION_UNAVAILABLE
     reasons = {d.verdict.reason for _, d in decided if d.verdict is not None} | ({core.reason} if core else set())
-    return CONVERSION_RETRY if away in reasons else None
+    waits = (CONVERSION_RETRY if away in reasons else None, *(d.due_in for _, d in decided))
+    return min(filter(None, waits), default=None)
 
 
 def _awaiting(snapshot: UnitSnapshot, decided: Decided) -> tuple[str, ...]:

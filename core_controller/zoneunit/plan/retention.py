@@ -6,7 +6,7 @@ owns a retained record set: no policy and no quota applies to it, and only the o
 
 from enum import Enum
 
-from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot, is_item_of
+from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import is_true, listed_uids
 from libdnsapi.api.dns.recordset import RecordSet
@@ -52,18 +52,6 @@ def outlives_namespace(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
     meta = facts.claim.metadata
     ends = meta.deleting and facts.namespace_deleting and POLICY_ANNOTATION in meta.annotations
     return ends and fate(snapshot, facts.claim) is not DeletionDecision.STAYS
-
-
-def policy_warning(snapshot: UnitSnapshot, facts: ClaimFacts) -> str:
-    """Return a warning if a misspelt or unpermitted deletion policy came after the request to delete, else ""."""
-    items = (place.item for place in facts.placed if not place.is_clean)
-    is_requested = any(item is not None and item.is_leaving and is_item_of(item, facts.claim) for item in items)
-    wish = fate(snapshot, facts.claim) if is_requested else None
-    if not isinstance(wish, Verdict):
-        return ""
-    permission = f'ask the owner of Zone {snapshot.key} for {ALLOW_RETAIN_ANNOTATION}: "{PERMITTED}"'
-    remedy = f"set it to {RETAIN}" if wish.reason == Reason.DENIED_BY_POLICY else permission
-    return f"The annotation {DELETION_POLICY_ANNOTATION} does not stop this deletion. To keep the record, {remedy}."
 
 
 def _is_kept(zone: Zone, claim: RecordSet) -> bool:

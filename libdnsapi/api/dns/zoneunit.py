@@ -82,6 +82,8 @@ class RecordSetItem(RecordContent):
     """True: the claim does not exist. The item is then not allowed, either."""
     restored: RestoredItem | None = None
     """Present from a restore until the record set is programmed again."""
+    deletion_revoked_at: datetime | None = None
+    """When core took back deletionRequested. The item is then not allowed. If it was too late, the deletion completes."""
 
     @property
     def key(self) -> ObjectKey:
@@ -102,6 +104,11 @@ class RecordSetItem(RecordContent):
     def is_leaving(self) -> bool:
         """True if the record set must be deleted."""
         return bool(self.deletion_requested)
+
+    @property
+    def is_revoked(self) -> bool:
+        """True if core has taken back its request to delete the record set."""
+        return self.deletion_revoked_at is not None
 
     @property
     def is_unconfirmed(self) -> bool:

@@ -317,21 +317,6 @@ async def test_content_that_the_provider_has_not_seen_yet_is_waited_for(served: 
     assert served.provider.external == {AT_THE_PROVIDER: WWW}
 
 
-async def test_a_deletion_that_was_asked_for_goes_on_whatever_the_annotation_says_then(served: World) -> None:
-    served.put(record_set("www"))
-    await served.settle()
-    served.provider.cleans = False
-    await served.delete(RECORD_SETS, WWW)
-    await served.settle()
-    await annotate(served, WWW, deletion_policy="retain")
-    assert words(served)["Accepted"] == ("True", "Accepted")
-    served.provider.cleans = True
-    await served.settle()
-
-    assert served.api.read(RECORD_SETS, WWW) is None
-    assert served.provider.external == {}
-
-
 def warnings(world: World, key: ObjectKey) -> list[str]:
     return [each.message for each in world.record_set(key).status.warnings or ()]
 
@@ -343,23 +328,43 @@ async def with_a_waiting_deletion(world: World, name: str = "www") -> None:
     await world.settle()
 
 
-IN_VAIN = f"The annotation {DELETION_POLICY_ANNOTATION} does not stop this deletion. To keep the record, "
-MISSPELT = f"{IN_VAIN}set it to Retain."
-NOT_PERMITTED = f'{IN_VAIN}ask the owner of Zone {ZONE} for {ALLOW_RETAIN_ANNOTATION}: "true".'
-
-
-@pytest.mark.parametrize(("asked", "said"), [("retain", MISSPELT), ("Retain", NOT_PERMITTED)])
-async def test_a_policy_that_does_not_stop_a_waiting_deletion_warns_once(world: World, asked: str, said: str) -> None:
+@pytest.mark.parametrize(("asked", "reason"), [("retain", "DeniedByPolicy"), ("Retain", "NotAllowedByZone")])
+async def test_an_unclear_policy_stops_a_waiting_deletion_until_it_is_removed(
+    world: World, asked: str, reason: str
+) -> None:
+    """This provider knows nothing of revocations, like those of earlier releases."""
     await with_a_waiting_deletion(world)
     await annotate(world, TEAM_WWW, deletion_policy=asked)
+    world.provider.cleans = True
     world.restart()
     await world.settle()
+    assert words(world, TEAM_WWW) == {"Accepted": ("False", reason), "Programmed": HELD}
+    assert world.provider.deleted == []
+    await annotate(world, TEAM_WWW, deletion_policy=None)
 
-    assert warnings(world, TEAM_WWW) == [said]
-    assert [one.type for one in world.recorder.events if one.note == said] == ["Warning"]
+    assert world.api.read(RECORD_SETS, TEAM_WWW) is None
+    assert world.provider.external == {}
 
 
-async def test_that_warning_is_written_like_a_result(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_a_deletion_that_an_old_cache_does_not_show_yet_is_not_said_to_be_retained(served: World) -> None:
+    served.put(record_set("www"))
+    await served.settle()
+    await served.delete(RECORD_SETS, WWW)
+    await step(served)
+    await served.provider.step()
+    await served.edit(RECORD_SETS, WWW, {"metadata": annotation(deletion_policy="Retain")})
+    await served.sync(RECORD_SETS)
+    await served.reconcile()
+    await step(served)
+    await served.settle()
+
+    assert served.api.read(RECORD_SETS, WWW) is None
+    assert [event for event in served.recorder.events if event.reason == "ExternalResourceRetained"] == []
+
+
+async def test_the_warning_of_a_misspelt_policy_is_written_like_a_result(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
     await with_a_waiting_deletion(world)
     writes = []
     monkeypatch.setattr(world.statuses, "put", writes.append)
@@ -371,8 +376,8 @@ async def test_that_warning_is_written_like_a_result(world: World, monkeypatch: 
 async def test_the_warning_goes_with_the_policy_and_earlier_warnings_stay(world: World) -> None:
     await with_a_waiting_deletion(world, name="www.example.com")
     earlier = warnings(world, TEAM_WWW)
-    await annotate(world, TEAM_WWW, deletion_policy="Retain")
-    assert warnings(world, TEAM_WWW) == [NOT_PERMITTED, *earlier]
+    await annotate(world, TEAM_WWW, deletion_policy="retain")
+    assert warnings(world, TEAM_WWW)[1:] == earlier
     await annotate(world, TEAM_WWW, deletion_policy=None)
 
     assert warnings(world, TEAM_WWW) == earlier != []

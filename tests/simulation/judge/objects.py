@@ -50,6 +50,8 @@ class Claim:
     deleted_at: float = inf
     gone_at: float = inf
     retains_since: float = inf
+    stopped_since: float = inf
+    """Since when its deletion policy is anything but Delete."""
     kept_since: float = inf
     """When the Zone listed its uid in `keep-records`."""
     may_be_deleted: bool = False
@@ -195,6 +197,7 @@ class Objects:
         claim.document = document
         retains = claim.deletion_policy == "Retain"
         claim.retains_since = min(claim.retains_since, self.now) if retains else claim.kept_since
+        claim.stopped_since = inf if claim.deletion_policy == "Delete" else min(claim.stopped_since, self.now)
         if "deletionTimestamp" in metadata:
             claim.deleted_at = min(claim.deleted_at, self.now)
             claim.may_be_deleted |= claim.deletion_policy == "Delete"

@@ -191,7 +191,7 @@ class KeyWrite:
     def _was_asked_for(self) -> Iterator[Finding]:
         sent_at = self.write.sent_at
         if not any(
-            each.may_be_deleted and not self.objects.noticed(self.objects.retained_since(each), sent_at)
+            each.may_be_deleted and not self.objects.noticed(min(each.stopped_since, each.kept_since), sent_at)
             for each in self.owners
         ):
             yield "Every deletion was asked for", f"nobody asked for the deletion of {self.key}"

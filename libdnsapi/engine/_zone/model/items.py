@@ -134,6 +134,8 @@ class Item:
     """True if the item is only compared with the provider."""
     allowed: bool = True
     leaving: bool = False
+    revoked: bool = field(default=False, kw_only=True)
+    """True if core has taken back its request to delete."""
     successor: ObjectKey | None = field(default=None, kw_only=True)
     """For an item that is being deleted: the item in another ledger object that replaces it."""
     yields_to: str = field(default="", kw_only=True)

@@ -214,6 +214,7 @@ def _item(
         preview=is_preview(item.adoption),
         allowed=item.is_allowed,
         leaving=item.is_leaving,
+        revoked=item.is_revoked,
         yields_to=item.yields_to or "",
         successor=ObjectKey(item.successor_namespace, item.replaced_by) if item.replaced_by else None,
         restored=read_restored(item, domain, dialect),

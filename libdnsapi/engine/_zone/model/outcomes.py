@@ -87,7 +87,7 @@ def progress(item: Item) -> WaitCause:
 
 def completed(item: Item) -> RecordOutcome:
     """Return the result for an item that has nothing left at the provider."""
-    return replace(without_mark(waiting(item, progress(item))), deletion_completed=item.leaving)
+    return replace(without_mark(waiting(item, progress(item))), deletion_completed=item.leaving or item.revoked)
 
 
 def under_way(item: Item) -> RecordOutcome:

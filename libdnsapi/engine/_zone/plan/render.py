@@ -69,7 +69,7 @@ def item_statuses(
 
 
 def _was_meant(item: RecordSetItem, result: RecordOutcome) -> bool:
-    return item.is_leaving and (item.observed_generation or 0) == result.accepted.generation
+    return (item.is_leaving or item.is_revoked) and (item.observed_generation or 0) == result.accepted.generation
 
 
 def _item_status(

@@ -10,6 +10,7 @@ from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.record_sets import Seen, same_set
 from libdnsapi.engine._zone.model.replaced import ReplacedRecord
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
+from libdnsapi.engine._zone.plan.evidence.revocations import after_revocation
 from libdnsapi.engine._zone.plan.evidence.writes import NO_EVIDENCE, Evidence
 from libdnsapi.engine.adapter import Dialect, RecordKey
 from libdnsapi.engine.errors import ServiceError
@@ -71,7 +72,7 @@ class ZoneContext:
     def state_of(self, item: Item) -> RecordState:
         """Return the state of an item's record set."""
         key, seen = item.key, self.records.get(item.name, ())
-        return RecordState(
+        state = RecordState(
             item,
             self.evidence.get(key, NO_EVIDENCE),
             seen,
@@ -83,3 +84,4 @@ class ZoneContext:
             self.is_shared,
             self.replaced.get(key),
         )
+        return after_revocation(state) if item.revoked else state

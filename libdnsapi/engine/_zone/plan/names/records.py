@@ -8,7 +8,7 @@ from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.changes import ChangeGroup
-from libdnsapi.engine._zone.model.decisions import Wait
+from libdnsapi.engine._zone.model.decisions import Complete, Wait
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.model.snapshot import earliest
@@ -100,8 +100,10 @@ def _decide_each(states: Sequence[RecordState], draft: NameDraft, context: ZoneC
         item = state.item
         twins = [other for other in staying if other.item.set_key == item.set_key and other is not state]
         is_served = item.allowed and context.serving
+        if item.revoked and any(other.has_mark and not other.item.revoked for other in twins):
+            draft.take(state, Complete())  # its successor has taken the record set over without a write
         # Of two items for one record set, only the programmed one is managed until core removes the other.
-        if twins and not (is_served and state.has_mark and not any(other.has_mark for other in twins)):
+        elif twins and not (is_served and state.has_mark and not any(other.has_mark for other in twins)):
             draft.take(state, Wait(WaitCause.DUPLICATE))
         elif not is_served:
             draft.take(state, decide_withheld(state))

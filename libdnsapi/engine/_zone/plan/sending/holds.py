@@ -46,7 +46,8 @@ def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.
     metadata, guard = snapshot.unit.metadata, work.state.deletion_guard
     confirmation = metadata.annotations.get(api_names.CONFIRM_DELETIONS_ANNOTATION, "")
     undecided = snapshot.restless.values() if guard.confirmed or guard.held_since else ()
-    leaving = {short_hash(item.key) for item in undecided if item.leaving and not _is_deleted(item, work)}
+    asked = (item for item in undecided if item.leaving or item.revoked)  # else a revocation would end a hold
+    leaving = {short_hash(item.key) for item in asked if not _is_deleted(item, work)}
     if work.markers is not None and work.markers.report.removing and (guard.confirmed or guard.held_since):
         leaving.update(short_hash(marker_key(name)) for name in work.markers.due)
     if snapshot.foreign:

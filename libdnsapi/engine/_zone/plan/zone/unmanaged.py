@@ -41,7 +41,7 @@ def not_accepted(item: Item, zone: Verdict) -> RecordOutcome:
     else:
         fact = ConditionValue(ConditionStatus.UNKNOWN, zone.reason, f"The zone: {zone.message}", item.generation)
     programmed = uncompared(outcomes.while_unaccepted(item))
-    if item.leaving and not item.facts.deletion_completed:
+    if (item.leaving or item.revoked) and not item.facts.deletion_completed:
         programmed = outcomes.wait_condition(item, WaitCause.ZONE, zone.message)
     result = outcome(item, programmed, rejected=item.facts.rejected)
     return replace(result, accepted=fact, deletion_completed=item.facts.deletion_completed)
@@ -107,6 +107,7 @@ def unread(snapshot: ZoneSnapshot, hold: RetryAfter | None) -> dict[ObjectKey, R
         elif (
             condition is not None
             and condition.generation == item.generation
+            and not item.revoked  # core would take the old result for the answer
             and not outcomes.may_follow_child(item, snapshot)
             and not (item.leaving and hold and condition.status == ConditionStatus.TRUE)
         ):

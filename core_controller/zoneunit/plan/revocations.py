@@ -1,0 +1,39 @@
+"""Takes back a request to delete, and finds out whether that came in time.
+
+1. Core replaces `deletionRequested` by `deletionRevokedAt`. The item is not allowed, so nothing is written for it.
+2. The provider controller reads the live item right before it deletes, so it sends nothing after that.
+3. If it has sent the deletion already, or the item has no record, it finishes as usual with `deletionCompleted`.
+   Otherwise it reports on the new version of the ledger object with no change pending: the record was kept.
+
+Older provider controllers stop as well. They only never say that it was too late.
+"""
+
+from datetime import datetime, timedelta
+
+from core_controller.zoneunit.plan.decisions import NameState
+from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
+from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.reasons import Reason
+
+ANSWER_TIMEOUT = timedelta(minutes=1)
+"""Retain is also the way to give up on a controller or a provider that never answers again."""
+_NO_ANSWER = frozenset({Reason.PROVIDER_UNAVAILABLE, Reason.RECONCILING})
+
+
+def revoke(name: NameState, facts: ClaimFacts) -> None:
+    """Take back the request to delete a claim's record set, if there is one."""
+    request = dict.fromkeys(("deletion_requested", "replaced_by", "yields_to"))
+    revoked = {**request, "allowed": False, "deletion_revoked_at": name.snapshot.now.replace(microsecond=0)}
+    for place in facts.own_places:
+        if place.item is not None and place.item.is_leaving:
+            name.placement.update(place, place.item.model_copy(update=revoked))
+
+
+def answer_due_in(place: PlacedItem, now: datetime) -> timedelta | None:
+    """Return how much longer core waits to learn whether a revoked deletion was sent. None: it does not wait."""
+    if place.item is None or place.item.deletion_revoked_at is None:
+        return None
+    said = find_condition(place.status.conditions if place.status is not None else (), ConditionType.PROGRAMMED)
+    left = place.item.deletion_revoked_at + ANSWER_TIMEOUT - now
+    is_open = place.unobserved or (said is not None and said.reason in _NO_ANSWER)
+    return left if is_open and left > timedelta() else None

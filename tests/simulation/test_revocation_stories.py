@@ -1,0 +1,127 @@
+"""Stories in which core takes back a request to delete."""
+
+import pytest
+
+from tests.simulation.simulation import Simulation
+from tests.simulation.test_stories import WWW, answers, status
+from tests.simulation.world.process import MOST_DELETIONS
+
+PUBLISHED = ["192.0.1.1"]
+
+
+def publish(s: Simulation) -> None:
+    s.tenants.create("team-a", "www", "A")
+    s.time.wait(90)
+
+
+def test_retain_stops_a_deletion_that_is_pending_but_not_sent() -> None:
+    with Simulation("route53") as s:
+        publish(s)
+        s.provider.propagate_in(90)
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(10)
+        s.tenants.edit(WWW, series=1)
+        s.time.wait(0.7)
+        s.tenants.delete(WWW)
+        s.time.wait(0.3)
+        assert status(s).startswith("ProviderChangePending")
+        s.tenants.retain(WWW)
+        s.time.wait(200)
+        assert answers(s) == PUBLISHED
+        assert WWW not in s.claims
+
+
+def stop_a_paused_deletion(s: Simulation, policy: str) -> None:
+    publish(s)
+    s.owner.pause()
+    s.time.wait(5)
+    s.tenants.delete(WWW)
+    s.time.wait(5)
+    s.tenants.retain(WWW, policy=policy)
+    s.time.wait(20)
+    s.owner.resume()
+    s.time.wait(60)
+    assert answers(s) == PUBLISHED
+
+
+def test_an_unclear_policy_stops_a_paused_deletion() -> None:
+    with Simulation("rfc2136") as s:
+        stop_a_paused_deletion(s, "retain")
+        s.tenants.retain(WWW)
+        s.time.wait(5)
+        assert (answers(s), s.claims) == (PUBLISHED, [])
+
+
+def test_a_stopped_deletion_goes_on_when_the_unpermitted_policy_is_removed() -> None:
+    with Simulation("rfc2136") as s:
+        s.owner.allow_retain(allowed=False)
+        stop_a_paused_deletion(s, "Retain")
+        s.tenants.retain(WWW, policy=None)
+        s.time.wait(5)
+        assert (answers(s), s.claims) == ([], [])
+
+
+@pytest.mark.parametrize("provider", ["route53", "cloudflare", "bridge"])
+@pytest.mark.parametrize("arrives", [False, True])
+def test_a_record_set_with_retain_stays_until_an_unanswered_deletion_is_settled(
+    provider: str, *, arrives: bool
+) -> None:
+    with Simulation(provider) as s:
+        publish(s)
+        if arrives:
+            s.provider.apply_late(20)
+        else:
+            s.provider.lose_call("write")
+        s.tenants.delete(WWW)
+        s.time.wait(8)
+        s.tenants.retain(WWW)
+        s.time.wait(10)
+        assert WWW in s.claims
+        s.time.wait(45)
+        assert answers(s) == ([] if arrives else PUBLISHED)
+        assert WWW not in s.claims
+
+
+def test_a_misspelt_policy_that_comes_too_late_holds_nothing_up() -> None:
+    with Simulation("route53") as s:
+        publish(s)
+        s.provider.propagate_in(90)
+        s.tenants.delete(WWW)
+        s.time.wait(5)
+        s.tenants.retain(WWW, policy="retain")
+        s.time.wait(150)
+        assert WWW not in s.claims
+
+
+def test_retain_releases_a_deleted_record_set_although_its_controller_is_gone() -> None:
+    with Simulation("rfc2136") as s:
+        publish(s)
+        s.machine.kill("engine", down_for=700)
+        s.tenants.delete(WWW)
+        s.time.wait(5)
+        s.tenants.retain(WWW)
+        s.time.wait(30)
+        assert WWW in s.claims
+        s.time.wait(35)
+        assert WWW not in s.claims
+        s.time.wait(700)
+        assert answers(s) == PUBLISHED
+
+
+def test_a_held_deletion_that_is_revoked_and_requested_again_is_still_held() -> None:
+    with Simulation("rfc2136") as s:
+        for number in range(MOST_DELETIONS):
+            s.tenants.create("team-a", f"n{number}", "A")
+        publish(s)
+        s.owner.pause()
+        s.time.wait(5)
+        s.tenants.delete(*s.claims)
+        s.time.wait(5)
+        s.owner.resume()
+        s.time.wait(20)
+        for claim in s.claims:
+            s.tenants.retain(claim, policy="retain")
+        s.time.wait(20)
+        s.tenants.retain(WWW, policy=None)
+        s.time.wait(20)
+        assert answers(s) == PUBLISHED
