@@ -23,6 +23,7 @@ from core_controller.zoneunit.plan.actions import (
     WriteRecordSetStatus,
     WriteZoneStatus,
 )
+from core_controller.zoneunit.plan.revocations import first_edits
 from core_controller.zoneunit.refusals import Failure, PartlyFailedError, concerned, divided, ledger_failed
 from core_controller.zoneunit.statuses import ClaimStatuses, emit
 from libdnsapi.api.dns.recordset import RECORD_SETS
@@ -104,8 +105,9 @@ class CoreApplier:
 
     async def _write_ledger(self, unit: ObjectKey, plan: UnitPlan) -> list[Failure]:
         """Write the ledger in its stages; return the failures of the first stage that had any."""
-        for stage in LEDGER_STAGES:
-            failures = await self._stage(unit, [action for action in plan.actions if isinstance(action, stage)])
+        stages = ([action for action in plan.actions if isinstance(action, stage)] for stage in LEDGER_STAGES)
+        for actions in (first_edits(plan), *stages):
+            failures = await self._stage(unit, actions)
             if failures := await self._without_refused(unit, failures):
                 return failures
         return []

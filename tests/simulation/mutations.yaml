@@ -283,6 +283,12 @@
   old: 'if awaited:'
   new: 'if False:'
   provider: rfc2136
+- rule: Core takes back a deletion when only refused successors are left
+  story: test_a_record_stays_when_the_zone_bars_the_successor_that_blocks_a_second_one
+  function: core.plan.successors:wait_for_refused
+  old: revoke(name, facts)
+  new: pass
+  provider: no-promises
 - rule: A successor enters the ledger first
   function: core.plan.successors:is_handing_over
   old: if not facts.claim.metadata.deleting or
@@ -746,7 +752,7 @@
   story: test_an_adoption_reads_the_name_although_the_cache_still_shows_its_former_owner
 - rule: A deletion waits for a successor that is refused after its preview
   function: core.plan.successors:refused_entry
-  old: ', *previews)'
+  old: ', *withheld)'
   new: ',)'
   provider: rfc2136
   story: test_a_deletion_waits_for_a_successor_that_is_refused_when_its_preview_ends

@@ -47,7 +47,7 @@ def test_an_adoption_reads_the_name_although_the_cache_still_shows_its_former_ow
         assert status(s, "dns/shop-ns-b").startswith("Programmed:")
 
 
-def test_a_record_goes_when_the_zone_bars_the_successor_that_blocks_a_second_one() -> None:
+def test_a_record_stays_when_the_zone_bars_the_successor_that_blocks_a_second_one() -> None:
     with Simulation("no-promises", deletes_zones=True) as s:
         s.owner.allow_adoption(allowed=True)
         s.external_dns.publish("blue", "api", "AAAA", series=1)
@@ -59,7 +59,7 @@ def test_a_record_goes_when_the_zone_bars_the_successor_that_blocks_a_second_one
         s.time.wait(1)
         s.owner.allow_adoption(allowed=False)
         s.time.wait(10)
-        assert answers(s, "api", "TXT") == []
+        assert answers(s, "api", "TXT") != []
 
 
 def test_a_deleted_record_set_whose_record_was_let_go_is_not_programmed() -> None:

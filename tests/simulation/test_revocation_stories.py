@@ -125,3 +125,23 @@ def test_a_held_deletion_that_is_revoked_and_requested_again_is_still_held() -> 
         s.tenants.retain(WWW, policy=None)
         s.time.wait(20)
         assert answers(s) == PUBLISHED
+
+
+@pytest.mark.parametrize("others", range(4))
+def test_a_record_stays_for_a_second_successor_when_the_first_is_retained_without_a_record(others: int) -> None:
+    """The other RecordSets push the successors into other ledger objects."""
+    with Simulation("rfc2136") as s:
+        publish(s)
+        for number in range(others):
+            s.tenants.create("team-a", f"n{number}", "A")
+        s.time.wait(5)
+        s.provider.refuse("www", 100)
+        s.tenants.take_over("team-a/www-a-b", series=2)
+        s.tenants.replace(WWW, "CNAME", pause=1)
+        s.time.wait(20)
+        s.tenants.abandon("team-a/www-cname")
+        s.time.wait(100)
+        assert answers(s) == PUBLISHED
+        s.owner.allow_adoption(allowed=True)
+        s.time.wait(20)
+        assert (answers(s), WWW in s.claims) == (["192.0.2.1"], False)

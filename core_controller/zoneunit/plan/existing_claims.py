@@ -78,6 +78,7 @@ def _decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: Re
         stays = stays.model_copy(update={"allowed": False})
     if verdict is not None and stays != item:
         name.placement.update(place, stays)
+        place = replace(place, item=stays, unobserved=True)
     if verdict is None and facts.child is not None and wanted.ns != item.ns:
         place = replace(place, item=wanted, unobserved=True)  # the generation does not tell that the result is old
     finalizers = None if item.is_unconfirmed else with_finalizer(facts)  # with it, the claim would look restored

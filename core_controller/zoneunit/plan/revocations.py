@@ -10,10 +10,12 @@ Older provider controllers stop as well. They only never say that it was too lat
 
 from datetime import datetime, timedelta
 
+from core_controller.zoneunit.plan.actions import UnitPlan
 from core_controller.zoneunit.plan.decisions import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.reasons import Reason
+from libdnsapi.ledger.edits import EditLedger
 
 ANSWER_TIMEOUT = timedelta(minutes=1)
 """Retain is also the way to give up on a controller or a provider that never answers again."""
@@ -37,3 +39,10 @@ def answer_due_in(place: PlacedItem, now: datetime) -> timedelta | None:
     left = place.item.deletion_revoked_at + ANSWER_TIMEOUT - now
     is_open = place.unobserved or (said is not None and said.reason in _NO_ANSWER)
     return left if is_open and left > timedelta() else None
+
+
+def first_edits(plan: UnitPlan) -> list[EditLedger]:
+    """Return the revocations to write before all else. Another object's edit may end the wait for a successor."""
+    edits = [action for action in plan.actions if isinstance(action, EditLedger)]
+    parts = [EditLedger(edit.ref, tuple(item for item in edit.upserts if item.is_revoked)) for edit in edits]
+    return [part for part in parts if part.upserts] if len(edits) > 1 else []

@@ -13,6 +13,7 @@ from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
 from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item, name_conflict
 from core_controller.zoneunit.plan.record_acceptance import zone_admits
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
+from core_controller.zoneunit.plan.revocations import revoke
 from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api._waits import WaitCause
@@ -51,9 +52,10 @@ def is_handing_over(
 
 
 def refused_entry(entering: Iterable[ClaimDecision], decided: Iterable[ClaimDecision]) -> Refused:
-    """Return the refused claims that the provider cannot wait for: they have no item, or only that of their preview."""
-    previews = (d for d in decided if d.place and d.place.item and is_preview(d.place.item.adoption))
-    outside = (*(d for d in entering if d.place is None), *previews)
+    """Return the refused claims that the provider does not wait for: they have no item that it may write."""
+    items = ((d, d.place.item) for d in decided if d.place and d.place.item)
+    withheld = (d for d, item in items if is_preview(item.adoption) or not item.is_allowed)
+    outside = (*(d for d in entering if d.place is None), *withheld)
     return {d.facts.claim.key: d for d in outside if d.verdict and d.verdict.status is not ConditionStatus.TRUE}
 
 
@@ -62,11 +64,14 @@ def wait_for_refused(
 ) -> ClaimDecision | None:
     """Return the decision that a deleted claim stays published because core refuses its successors, or None.
 
-    One refused member is enough: without it, the others would get its traffic.
+    One refused member is enough: without it, the others would get its traffic. If the deletion was requested for a
+    successor that has dropped out, the request is taken back.
     """
     item = place.item
-    if item is None or item.is_leaving or not facts.claim.metadata.deleting or not _may_wait(name, facts, place, group):
+    if item is None or place.is_clean or not facts.claim.metadata.deleting or not _may_wait(name, facts, place, group):
         return None
+    if item.yields_to or (item.is_leaving and not facts.own_places):
+        return None  # the provider keeps a yielding record by itself; an earlier claim's record is not this one's
     successors = {other.claim.key for other in _successors(name, item, group)}
     awaited = successors if successors <= refused.keys() else successors & _faulty_members(refused.values())
     if awaited:
@@ -75,6 +80,7 @@ def wait_for_refused(
         wait = waiting(WaitCause.MEMBER, sibling)
     else:
         return None
+    revoke(name, facts)
     return ClaimDecision(facts, None, place, programmed=wait)
 
 

@@ -66,8 +66,6 @@ class Excuse(Enum):
     HISTORY_GAP = "A crash loses the history of the last batch."
     OWN_MARKER_FORGOTTEN = "Only the ledger knows which markers a RecordSet wrote."
     MARKER_AT_WANTED_NAME = "A marker is distrusted at a name that a RecordSet once wanted."
-    SECOND_SUCCESSOR_REFUSED = "Core cannot take back a deletion when the accepted successor is deleted."
-    SUCCESSOR_BARRED = "Core cannot take back a deletion when the Zone stops allowing the accepted successor."
     RETAIN_WITHDRAWN = "Core cannot take a record back that it has just let go."
     SUCCESSOR_IS_DELETED = "A deletion waits for a deleted successor whose deletion policy is undecided."
     RETAINED_COMES_BACK = "An intent has no uid, so a new RecordSet of the same name gets a retained record."

@@ -87,12 +87,6 @@ class Claim:
         return _annotation(self.document, "deletion-policy") or "Delete"
 
     @property
-    def retains_nothing(self) -> bool:
-        """True if it is deleted with Retain, and the provider had refused to create its record."""
-        was_refused = self.condition("Programmed")["reason"] == "ProviderInvalidRequest" and not self.was_programmed
-        return self.may_be_retained and was_refused
-
-    @property
     def contents(self) -> list[Content]:
         return [each.content for each in self.versions.values()]
 

@@ -230,30 +230,7 @@ class KeyWrite:
             Excuse.GAP_BETWEEN_NAMESPACES.covers(any(old.namespace != new.namespace for old in olds))
             or Excuse.GAP_AT_THE_END.covers(objects.zone_deleted_at < inf or new.namespace in objects.terminating)
             or Excuse.MEMBERS_DELETED_UNSEEN.covers(self.key.member and self._had_other_members())
-            or self._is_refused_second(new)
         )
-
-    def _is_refused_second(self, new: Claim) -> bool:
-        """Return True if core refused this successor until the call, and asked for the deletion for one that is out."""
-        since = min((old.deleted_at for old in self.owners), default=inf)
-        others = (
-            *self.objects.at(self.key.name),
-            *(old for old in self.objects.former if old.key.name == new.key.name),
-        )
-        olds, is_accepted = [old for old in self.owners if old.deleting], new.placed_at < inf
-        firsts = (each for each in others if each.namespace == new.namespace and each not in olds)
-        placed = (each for each in firsts if each.placed_at < inf and not (each.retains_nothing and is_accepted))
-        was_refused = new.placed_at > self.write.sent_at - PREPARATION
-        return was_refused and any(
-            Excuse.SECOND_SUCCESSOR_REFUSED.covers(since <= each.deleted_at < inf)
-            or Excuse.SUCCESSOR_BARRED.covers(self._is_barred(each))
-            for each in placed
-        )
-
-    def _is_barred(self, claim: Claim) -> bool:
-        """Return True if the Zone may have stopped allowing a claim that still exists."""
-        objects, sent_at = self.objects, self.write.sent_at
-        return not claim.deleting and not all((*objects.admissions(claim, sent_at), *objects.permits(claim, sent_at)))
 
     def _waits_for(self, old: Claim, new: Claim, sent_at: float) -> bool:
         """Return True if the successor was admitted all the time, and came early enough."""
