@@ -289,6 +289,12 @@
   old: revoke(name, facts)
   new: pass
   provider: no-promises
+- rule: No deletion waits for a deleted successor
+  story: test_no_deletion_waits_for_a_successor_that_is_deleted_with_an_unclear_policy
+  function: core.plan.existing_claims:_decide_deleted
+  old: 'is_awaited or '
+  new: ''
+  provider: rfc2136
 - rule: A successor enters the ledger first
   function: core.plan.successors:is_handing_over
   old: if not facts.claim.metadata.deleting or

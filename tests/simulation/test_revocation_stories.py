@@ -145,3 +145,13 @@ def test_a_record_stays_for_a_second_successor_when_the_first_is_retained_withou
         s.owner.allow_adoption(allowed=True)
         s.time.wait(20)
         assert (answers(s), WWW in s.claims) == (["192.0.2.1"], False)
+
+
+def test_no_deletion_waits_for_a_successor_that_is_deleted_with_an_unclear_policy() -> None:
+    with Simulation("rfc2136") as s:
+        s.tenants.create("team-a", "www", "CNAME")
+        s.time.wait(60)
+        s.tenants.replace("team-a/www-cname", "DS", pause=1)
+        s.time.wait(20)
+        s.tenants.retain("team-a/www-ds", policy="retain")
+        s.tenants.delete("team-a/www-ds")

@@ -18,7 +18,7 @@ from core_controller.zoneunit.plan.record_acceptance import record_verdict, rule
 from core_controller.zoneunit.plan.restores import after_restore
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
 from core_controller.zoneunit.plan.revocations import answer_due_in, revoke
-from core_controller.zoneunit.plan.successors import replaced_by
+from core_controller.zoneunit.plan.successors import holds_predecessor, replaced_by
 from core_controller.zoneunit.plan.withdrawals import decide_withdrawal
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, is_item_of
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
@@ -128,7 +128,8 @@ def _decide_deleted(
     if wish is DeletionDecision.STAYS:
         return _retain(name, facts, place)
     if isinstance(wish, Verdict):
-        if item.is_allowed and not place.may_have_record:  # it gets none now, so no deletion waits for it
+        is_awaited = _is_at_rest(place) and not place.is_programmed and holds_predecessor(facts, group)
+        if item.is_allowed and (is_awaited or not place.may_have_record):  # no policy would create its record now
             name.placement.update(place, item.model_copy(update={"allowed": False}))
         return ClaimDecision(facts, wish, place)
     if not item.is_leaving:

@@ -117,11 +117,11 @@ def _may_wait(name: NameState, facts: ClaimFacts, place: PlacedItem, group: Name
         return False
     if place.item is not None and child_ends(facts, place.item):
         return False
-    has_record = place.may_have_record or _holds_predecessor(facts, group)
+    has_record = place.may_have_record or holds_predecessor(facts, group)
     return has_record and fate(snapshot, facts.claim) is DeletionDecision.GOES
 
 
-def _holds_predecessor(facts: ClaimFacts, group: NameGroup) -> bool:
+def holds_predecessor(facts: ClaimFacts, group: NameGroup) -> bool:
     """Return whether the provider keeps a deleted record only as long as this claim's item asks for its place."""
     spec, namespace = facts.claim.spec, facts.claim.key.namespace
     kept = (each.item for each in group.items if each.item is not None and each.is_marked and not each.is_clean)

@@ -67,7 +67,6 @@ class Excuse(Enum):
     OWN_MARKER_FORGOTTEN = "Only the ledger knows which markers a RecordSet wrote."
     MARKER_AT_WANTED_NAME = "A marker is distrusted at a name that a RecordSet once wanted."
     RETAIN_WITHDRAWN = "Core cannot take a record back that it has just let go."
-    SUCCESSOR_IS_DELETED = "A deletion waits for a deleted successor whose deletion policy is undecided."
     RETAINED_COMES_BACK = "An intent has no uid, so a new RecordSet of the same name gets a retained record."
     MARK_WITHOUT_DIGEST = "A mark from before the zone was shared does not name its content."
     CHANGED_BEFORE_ADOPTION = "A mark does not name its content, so it covers a change after the adoption's read."

@@ -131,9 +131,7 @@ def _may_wait(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
         return not claim.is_preview and "heldDeletions" in objects.zone["status"]
     others = (new for new in objects.at(claim.key.name) if new.namespace == claim.namespace and new is not claim)
     successors = (new for new in others if new.key.group == claim.key.group or ownership.excludes(new.key, claim.key))
-    return objects.zone_deleted_at == inf and any(
-        not new.deleting or Excuse.SUCCESSOR_IS_DELETED.covers(objects.is_undecided(new)) for new in successors
-    )
+    return objects.zone_deleted_at == inf and any(not new.deleting for new in successors)
 
 
 def _follows_a_deletion(claim: Claim, objects: Objects) -> bool:
