@@ -49,6 +49,11 @@ ANNOTATIONS: dict[str, Marking] = {
         "With Retain, the record stays at the provider after a deletion ([keep records](../how-to/retain.md)). "
         "With Delete, the default, it is deleted. Any other value holds a deletion that is not sent yet.",
     ),
+    names.RELEASED_ANNOTATION: Marking(
+        "RecordSet",
+        "its uid",
+        "Core sets it before it lets a retained record go. The RecordSet then goes even if `Retain` is withdrawn.",
+    ),
     names.ALLOW_RETAIN_ANNOTATION: Marking(
         "Zone",
         "`true`, in any case",

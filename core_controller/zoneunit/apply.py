@@ -168,6 +168,7 @@ class CoreApplier:
                 "uid": action.uid,
                 "resourceVersion": action.resource_version,
                 "finalizers": list(action.finalizers),
+                **({"annotations": dict(action.annotations)} if action.annotations else {}),
             }
         }
         store = self._caches.zones if action.resource is ZONES else self._caches.record_sets

@@ -767,7 +767,13 @@
   old: 'elif claim.metadata.deleting:'
   new: 'elif False:'
   provider: rfc2136
-  story: test_a_deleted_record_set_whose_record_was_let_go_is_not_programmed
+  story: test_a_deleted_record_set_whose_item_seems_lost_is_not_programmed
+- rule: A RecordSet goes once its record was let go
+  function: core.plan.new_claims:_release
+  old: 'is_released(facts.claim) or '
+  new: ''
+  provider: rfc2136
+  story: test_a_record_set_goes_although_retain_is_withdrawn_after_its_record_was_let_go
 
 # The bridge
 - rule: Two lists come before a write

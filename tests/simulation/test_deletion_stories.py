@@ -2,6 +2,8 @@
 
 import pytest
 
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.meta import ObjectKey
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_stories import WWW, answers, status
 
@@ -62,17 +64,31 @@ def test_a_record_stays_when_the_zone_bars_the_successor_that_blocks_a_second_on
         assert answers(s, "api", "TXT") != []
 
 
-def test_a_deleted_record_set_whose_record_was_let_go_is_not_programmed() -> None:
+def withdraw_retain_after_the_item_went(s: Simulation) -> None:
+    s.tenants.create("team-a", "www", "A")
+    s.time.wait(15)
+    s.machine.kill_at("core", after=True, skip=1, down_for=40)
+    s.tenants.abandon(WWW)
+    s.time.wait(5)
+    s.owner.allow_retain(allowed=False)
+
+
+def test_a_record_set_goes_although_retain_is_withdrawn_after_its_record_was_let_go() -> None:
     with Simulation("rfc2136") as s:
-        s.tenants.create("team-a", "www", "A")
-        s.time.wait(15)
-        s.tenants.abandon("team-a/www-a")
-        s.time.wait(0.015)
-        s.owner.allow_retain(allowed=False)
+        withdraw_retain_after_the_item_went(s)
+        s.time.wait(200)
+        assert answers(s) == ["192.0.1.1"]
+
+
+def test_a_deleted_record_set_whose_item_seems_lost_is_not_programmed() -> None:
+    with Simulation("rfc2136") as s:
+        withdraw_retain_after_the_item_went(s)
+        s.world.annotate(RECORD_SETS, ObjectKey("team-a", "www-a"), "released", None)
         s.time.wait(200)
         s.stranger.write("edit", "www", "A")
         s.time.wait(800)
         assert status(s).startswith("ProviderChangePending")
+        s.owner.allow_retain(allowed=True)
 
 
 def let_reads_show_drift_that_is_repaired(s: Simulation) -> None:

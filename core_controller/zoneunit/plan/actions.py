@@ -37,6 +37,8 @@ class SetFinalizers:
     """True if the claim is released because the caches show no item or no ledger. The API server is checked first."""
     events: tuple[EmitEvent, ...] = ()
     """To be emitted once the finalizers are written."""
+    annotations: tuple[tuple[str, str], ...] = ()
+    """To be set in the same write."""
 
 
 @dataclass(frozen=True, slots=True)

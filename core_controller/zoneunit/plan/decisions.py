@@ -1,6 +1,6 @@
 """What is decided about one claim, and the verdicts and finalizer changes that several decisions share."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from core_controller.zoneunit.plan.actions import EmitEvent, SetFinalizers
@@ -11,7 +11,7 @@ from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapsh
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.names import RECORDSET_FINALIZER, RELEASED_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import accepted, refused, undecided
 
@@ -79,6 +79,17 @@ def without_finalizer(
         return None
     left = tuple(name for name in finalizers if name != RECORDSET_FINALIZER)
     return _set(facts, left, unplaced=unplaced, events=events)
+
+
+def is_released(claim: RecordSet) -> bool:
+    """Return True if core has decided to retain this claim's record. A missing item is then not a lost one."""
+    return claim.metadata.annotations.get(RELEASED_ANNOTATION) == claim.metadata.uid
+
+
+def as_released(facts: ClaimFacts) -> SetFinalizers:
+    """Return the change that stores this decision on the claim."""
+    meta = facts.claim.metadata
+    return replace(_set(facts, meta.finalizers), annotations=((RELEASED_ANNOTATION, meta.uid),))
 
 
 def _set(

@@ -7,7 +7,9 @@ from core_controller.zoneunit.plan.decisions import (
     ClaimDecision,
     NameState,
     accepted_claim,
+    as_released,
     earlier_claim_leaves,
+    is_released,
     too_large,
     unwritable_item,
     with_finalizer,
@@ -78,7 +80,7 @@ def _decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: Re
         stays = stays.model_copy(update={"allowed": False})
     if verdict is not None and stays != item:
         name.placement.update(place, stays)
-        place = replace(place, item=stays, unobserved=True)
+        place = replace(place, item=stays)
     if verdict is None and facts.child is not None and wanted.ns != item.ns:
         place = replace(place, item=wanted, unobserved=True)  # the generation does not tell that the result is old
     finalizers = None if item.is_unconfirmed else with_finalizer(facts)  # with it, the claim would look restored
@@ -148,6 +150,8 @@ def _retain(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecis
     due_in = answer_due_in(place, name.snapshot.now)
     if due_in is not None or not _is_at_rest(place):
         return ClaimDecision(facts, _fate_is_known(facts), place, due_in=due_in)
+    if not is_released(facts.claim):
+        return ClaimDecision(facts, None, finalizers=as_released(facts))
     for one in facts.own_places:  # the finalizer goes later: an item without its claim would keep the name for ever
         name.placement.remove(one)
     return ClaimDecision(facts, None)

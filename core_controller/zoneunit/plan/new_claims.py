@@ -7,6 +7,7 @@ from core_controller.zoneunit.plan.decisions import (
     accepted_claim,
     earlier_claim_leaves,
     finalizer_refused,
+    is_released,
     too_large,
     unwritable_item,
     with_finalizer,
@@ -84,7 +85,8 @@ def _release(snapshot: UnitSnapshot, facts: ClaimFacts) -> ClaimDecision:
     """
     if not _had_item(snapshot, facts):
         return ClaimDecision(facts, None, finalizers=without_finalizer(facts))
-    if fate(snapshot, facts.claim) is DeletionDecision.STAYS or outlives_namespace(snapshot, facts):
+    stays = is_released(facts.claim) or fate(snapshot, facts.claim) is DeletionDecision.STAYS
+    if stays or outlives_namespace(snapshot, facts):
         event = retained(snapshot, facts.claim)
         return ClaimDecision(facts, None, finalizers=without_finalizer(facts, events=(event,)))
     verdict = undecided(

@@ -60,6 +60,7 @@ KNOWN: Mapping[str, Known] = {
     names.LIST_MARKERS_ANNOTATION: Known(_ZONE),
     names.REMOVE_MARKERS_ANNOTATION: Known(_ZONE),
     names.DELETION_POLICY_ANNOTATION: Known(_RECORD_SET, ("Delete", "Retain")),
+    names.RELEASED_ANNOTATION: Known(_RECORD_SET),
     names.RESTORE_ANNOTATION: Known(("ZoneUnit",), ("adopt-matching", "review")),
     names.RESTORED_ANNOTATION: Known(("ZoneUnit", "ZoneUnitSlice")),
     OWNER_ANNOTATION: Known(),
@@ -135,6 +136,7 @@ def _choice(known: Known) -> str:
 
 def _suggestion(kind: str, name: str) -> str:
     usable = [known for known, read in KNOWN.items() if not read.kinds or kind in read.kinds]
+    usable = [known for known in usable if known != names.RELEASED_ANNOTATION]  # only core sets it
     own = [one.partition("/")[2] for one in usable if one.startswith(f"{names.GROUP}/")]
     near = get_close_matches(name[:SHOWN].partition("/")[2].lower(), own, n=1)
     if near:

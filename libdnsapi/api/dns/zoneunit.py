@@ -83,7 +83,7 @@ class RecordSetItem(RecordContent):
     restored: RestoredItem | None = None
     """Present from a restore until the record set is programmed again."""
     deletion_revoked_at: datetime | None = None
-    """When core took back deletionRequested. The item is then not allowed. If it was too late, the deletion completes."""
+    """When core took back deletionRequested. The item is then not allowed. A deletion that was sent completes."""
 
     @property
     def key(self) -> ObjectKey:

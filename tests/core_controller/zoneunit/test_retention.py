@@ -115,24 +115,21 @@ async def test_the_item_leaves_the_ledger_before_its_claim_goes(served: World) -
     await served.settle()
     await served.delete(RECORD_SETS, WWW)
     await step(served)
+    await step(served)
 
     assert items(served) == {}
     assert served.record_set(WWW).metadata.finalizers == (RECORDSET_FINALIZER,)
 
 
-async def test_what_is_taken_back_between_the_two_holds_the_claim_which_says_how_it_goes(world: World) -> None:
+async def test_the_claim_goes_although_retain_is_taken_back_between_the_two(world: World) -> None:
     await with_a_team(world, retaining(record_set("www", "team")))
     await annotate(world, ZONE, allow_retain="true")
     await world.delete(RECORD_SETS, TEAM_WWW)
     await step(world)
+    await step(world)
     assert items(world) == {}
+    world.restart()
     await annotate(world, ZONE, allow_retain=None)
-    await annotate(world, TEAM_WWW, deletion_policy=None)
-    assert words(world, TEAM_WWW)["Accepted"] == ("Unknown", "OwnerStateNotResolved")
-    assert f"{DELETION_POLICY_ANNOTATION}: Retain" in message(world, TEAM_WWW)
-    await annotate(world, TEAM_WWW, deletion_policy="Retain")
-    assert world.api.read(RECORD_SETS, TEAM_WWW) is not None
-    await annotate(world, ZONE, allow_retain="true")
 
     assert world.api.read(RECORD_SETS, TEAM_WWW) is None
     assert world.provider.external == {AT_THE_PROVIDER: TEAM_WWW}

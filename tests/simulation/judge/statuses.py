@@ -121,8 +121,6 @@ def _lacks_delegation(key: Key, objects: Objects, ownership: Ownership) -> bool:
 def _may_wait(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     """A deletion may wait for a confirmation, for a valid deletion policy, and for a successor."""
     accepted, programmed = (claim.condition(type_)["reason"] for type_ in ("Accepted", "Programmed"))
-    if accepted == "OwnerStateNotResolved":
-        return Excuse.RETAIN_WITHDRAWN.covers(claim.may_be_retained and objects.retained_since(claim) == inf)
     if accepted in {"NotAllowedByZone", "DeniedByPolicy"} and objects.is_undecided(claim):
         return True
     if claim.kept_since < inf or programmed != DEFERRED:
