@@ -9,6 +9,7 @@ from tests.simulation.authors.gitops import GitOpsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
 from tests.simulation.authors.networks import NetworksAuthor
 from tests.simulation.authors.restores import RestoresAuthor
+from tests.simulation.authors.revocations import RevocationsAuthor
 from tests.simulation.authors.rules import RulesAuthor
 from tests.simulation.authors.sharing import SharingAuthor
 from tests.simulation.authors.sight import BridgeSightAuthor, SightAuthor
@@ -28,6 +29,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "route53-rules": ("route53", RulesAuthor),
     "gitops": (("google", "rfc2136", "cloudflare", "azure"), GitOpsAuthor),
     "route53-gitops": ("route53", GitOpsAuthor),
+    "revocations": (("rfc2136", "cloudflare", "route53", "google"), RevocationsAuthor),
     "sources": ("route53", SourcesAuthor),
     "sources-groups": ("route53", RoutingAuthor),
     "sources-pipelines": ("route53", PipelinesAuthor),
