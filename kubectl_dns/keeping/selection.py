@@ -46,10 +46,13 @@ def find(cluster: Cluster, key: ZoneKey, patience: float) -> Hold:
             return Hold(zone)
         found = held_among([one for one in listed if not _is_blocked(one, zone)], count) if count else []
         if found is not None and not _more_are_coming(cluster, listed):
+            if len(found) < count:  # a deletion that its policy stopped after the hold began still counts as held
+                found += [one for one in listed if _is_blocked(one, zone) or (_is_misspelt(one) and one not in found)]
+                blocked = []
             ending = {one for one in {claims.key_of(one)[0] for one in blocked} if _is_terminating(cluster, one)}
             kept = [*found, *(one for one in blocked if claims.key_of(one)[0] in ending)]
             left = [one for one in blocked if claims.key_of(one)[0] not in ending]
-            return Hold(zone, sorted(kept, key=claims.key_of), count - len(found), left)
+            return Hold(zone, sorted(kept, key=claims.key_of), max(count - len(found), 0), left)
         if zone_facts.is_paused(zone):
             hint = f"Resume it first; the hold stays: kubectl dns resume {'/'.join(key)}"
             raise CommandError("the Zone is paused, so it does not say which deletions are held now", hint)
@@ -91,6 +94,10 @@ def may_retain(claim: Document, zone: Document) -> bool:
 
 def _is_deleted(claim: Document) -> bool:
     return "deletionTimestamp" in claim["metadata"] and claims.has_finalizer(claim)
+
+
+def _is_misspelt(claim: Document) -> bool:
+    return _is_deleted(claim) and claims.deletion_policy(claim) not in {"Delete", "Retain"}
 
 
 def _is_blocked(claim: Document, zone: Document) -> bool:

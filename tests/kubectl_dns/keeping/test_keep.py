@@ -252,6 +252,8 @@ ENDING = {"deletionTimestamp": NOW}
         ([holding(1), deleted("a"), RETAINING], {}, ["a"], True),
         ([holding(2), deleted("a"), deleted("r", "held", **ASKING)], {}, ["a", "r"], False),
         ([PUBLIC, deleted("r", "paused", **ASKING)], {}, [], False),
+        ([holding(2), deleted("a"), RETAINING], {}, ["a", "r"], False),
+        ([holding(1), changed(RETAINING, metadata__annotations={DELETION_POLICY_ANNOTATION: "x"})], {}, ["r"], False),
         ([PUBLIC, RETAINING], {}, [], True),
         ([changed(PUBLIC, metadata__annotations={ALLOW_RETAIN_ANNOTATION: "true"}), RETAINING], ENDING, [], False),
     ],
