@@ -331,6 +331,11 @@ spec:
                       - content
                       - confirmed
                       type: object
+                    deletionRevokedAt:
+                      format: date-time
+                      type: string
+                      description: When core took back deletionRequested. The item is then not allowed. A deletion
+                        that was sent completes.
                   required:
                   - recordSetNamespace
                   - recordSetName
