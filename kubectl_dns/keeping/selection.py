@@ -101,7 +101,7 @@ def _is_misspelt(claim: Document) -> bool:
 
 
 def _is_blocked(claim: Document, zone: Document) -> bool:
-    """Return True if a deletion waits for the permission to retain. A Retain that came later does not stop it."""
+    """Return True if a deletion waits for the permission to retain. An older core ignores a Retain that came later."""
     is_refused = claims.deletion_policy(claim) == "Retain" and not may_retain(claim, zone)
     return _is_deleted(claim) and is_refused and _cause(claim) not in _HELD_OR_PAUSED
 

@@ -295,6 +295,12 @@
   old: 'is_awaited or '
   new: ''
   provider: rfc2136
+- rule: A revocation is written first
+  story: test_a_successor_in_another_ledger_object_is_barred_only_after_the_revocation_is_stored
+  function: core.plan.revocations:first_edits
+  old: len(edits) > 1
+  new: 'False'
+  provider: rfc2136
 - rule: A successor enters the ledger first
   function: core.plan.successors:is_handing_over
   old: if not facts.claim.metadata.deleting or

@@ -4,7 +4,7 @@ import pytest
 
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_stories import WWW, answers, status
-from tests.simulation.world.process import MOST_DELETIONS
+from tests.simulation.world.process import ITEMS_PER_OBJECT, MOST_DELETIONS
 
 PUBLISHED = ["192.0.1.1"]
 
@@ -127,14 +127,9 @@ def test_a_held_deletion_that_is_revoked_and_requested_again_is_still_held() -> 
         assert answers(s) == PUBLISHED
 
 
-@pytest.mark.parametrize("others", range(4))
-def test_a_record_stays_for_a_second_successor_when_the_first_is_retained_without_a_record(others: int) -> None:
-    """The other RecordSets push the successors into other ledger objects."""
+def test_a_record_stays_for_a_second_successor_when_the_first_is_retained_without_a_record() -> None:
     with Simulation("rfc2136") as s:
         publish(s)
-        for number in range(others):
-            s.tenants.create("team-a", f"n{number}", "A")
-        s.time.wait(5)
         s.provider.refuse("www", 100)
         s.tenants.take_over("team-a/www-a-b", series=2)
         s.tenants.replace(WWW, "CNAME", pause=1)
@@ -155,3 +150,24 @@ def test_no_deletion_waits_for_a_successor_that_is_deleted_with_an_unclear_polic
         s.time.wait(20)
         s.tenants.retain("team-a/www-ds", policy="retain")
         s.tenants.delete("team-a/www-ds")
+
+
+def test_a_successor_in_another_ledger_object_is_barred_only_after_the_revocation_is_stored() -> None:
+    with Simulation("rfc2136") as s:
+        publish(s)
+        s.owner.allow_adoption(allowed=True)
+        for number in range(ITEMS_PER_OBJECT):
+            s.tenants.create("team-a", f"n{number}", "A")
+        s.stranger.write("put", "www", "TXT")
+        s.owner.ask_for_comparison()
+        s.time.wait(20)
+        s.tenants.take_over("team-a/www-cname")
+        s.time.wait(2)
+        s.tenants.create("team-a", "www", "CNAME", twin="-b")
+        s.tenants.delete(WWW)
+        s.time.wait(20)
+        s.machine.fail_write("core", applied=False)
+        s.machine.kill_at("core", after=True, down_for=10)
+        s.owner.allow_adoption(allowed=False)
+        s.time.wait(60)
+        assert answers(s) == PUBLISHED

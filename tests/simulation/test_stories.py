@@ -413,7 +413,7 @@ def test_a_read_that_began_for_another_record_set_does_not_serve_an_adoption() -
         assert status(s, "team-a/shop-aaaa").startswith("Programmed")
 
 
-def test_retain_that_is_taken_back_too_late_deletes_nothing_and_can_be_set_again() -> None:
+def test_retain_that_is_taken_back_too_late_deletes_nothing() -> None:
     with Simulation("cloudflare") as s:
         publish(s, "www")
         s.tenants.delete(WWW)
@@ -421,13 +421,10 @@ def test_retain_that_is_taken_back_too_late_deletes_nothing_and_can_be_set_again
         s.time.wait(0.03)
         s.tenants.retain(WWW, policy=None)
         s.time.wait(200)
-        assert (s.claims, answers(s)) == ([WWW], ["192.0.1.1"])
-        s.tenants.retain(WWW)
-        s.time.wait(5)
         assert (s.claims, answers(s)) == ([], ["192.0.1.1"])
 
 
-def test_a_deletion_that_has_left_its_hold_and_the_ledger_does_not_say_that_it_is_held() -> None:
+def test_a_held_deletion_says_so_again_when_retain_is_taken_back_in_time() -> None:
     with Simulation("cloudflare") as s:
         publish(s, "www", "api", "mail")
         s.tenants.delete(*s.claims)
@@ -436,7 +433,7 @@ def test_a_deletion_that_has_left_its_hold_and_the_ledger_does_not_say_that_it_i
         s.time.wait(0.03)
         s.tenants.retain(WWW, policy=None)
         s.time.wait(5)
-        assert status(s).startswith("ProviderChangePending")
+        assert status(s).startswith("ProviderChangeDeferred: Deletion held")
 
 
 def test_a_record_that_stays_and_blocks_a_cname_keeps_the_others_that_the_cname_would_replace() -> None:

@@ -10,7 +10,7 @@ Older provider controllers stop as well. They only never say that it was too lat
 
 from datetime import datetime, timedelta
 
-from core_controller.zoneunit.plan.actions import UnitPlan
+from core_controller.zoneunit.plan.actions import Action, UnitPlan
 from core_controller.zoneunit.plan.decisions import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
 from libdnsapi.api.conditions import ConditionType, find_condition
@@ -41,7 +41,7 @@ def answer_due_in(place: PlacedItem, now: datetime) -> timedelta | None:
     return left if is_open and left > timedelta() else None
 
 
-def first_edits(plan: UnitPlan) -> list[EditLedger]:
+def first_edits(plan: UnitPlan) -> list[Action]:
     """Return the revocations to write before all else. Another object's edit may end the wait for a successor."""
     edits = [action for action in plan.actions if isinstance(action, EditLedger)]
     parts = [EditLedger(edit.ref, tuple(item for item in edit.upserts if item.is_revoked)) for edit in edits]
