@@ -182,7 +182,7 @@ def test_a_repair_that_outlives_its_retained_record_set_is_not_the_successors_wr
         assert "team-a/mail-cname-b" not in s.claims
 
 
-def test_a_deletion_waits_as_long_as_its_successor_waits_for_the_permission_to_retain() -> None:
+def test_a_deletion_goes_on_while_its_deleted_successor_waits_for_the_permission_to_retain() -> None:
     with Simulation("ids-only") as s:
         s.tenants.create("team-a", "shop", "CNAME")
         s.tenants.replace("team-a/shop-cname", "DS", series=2, pause=15)
@@ -190,5 +190,4 @@ def test_a_deletion_waits_as_long_as_its_successor_waits_for_the_permission_to_r
         s.owner.allow_retain(allowed=False)
         s.tenants.abandon("team-a/shop-ds")
         s.time.wait(60)
-        assert "RecordSet team-a/shop-ds" in status(s, "team-a/shop-cname")
-        assert answers(s, "shop", "CNAME") == ["host-1-1.example.net"]
+        assert (s.claims, answers(s, "shop", "CNAME")) == (["team-a/shop-ds"], [])
