@@ -3,6 +3,7 @@
 import pytest
 
 from tests.simulation.simulation import Simulation
+from tests.simulation.test_put_back_stories import crash_in_a_refused_change_of_type
 from tests.simulation.test_stories import WWW, answers, status
 from tests.simulation.world.process import ITEMS_PER_OBJECT, MOST_DELETIONS
 
@@ -170,4 +171,14 @@ def test_a_successor_in_another_ledger_object_is_barred_only_after_the_revocatio
         s.machine.kill_at("core", after=True, down_for=10)
         s.owner.allow_adoption(allowed=False)
         s.time.wait(60)
+        assert answers(s) == PUBLISHED
+
+
+@pytest.mark.parametrize("policy", ["Retain", "retain"])
+def test_a_record_is_put_back_for_a_revoked_deletion_although_its_successor_is_gone(policy: str) -> None:
+    with Simulation("azure") as s:
+        crash_in_a_refused_change_of_type(s)
+        s.tenants.retain(WWW, policy=policy)
+        s.tenants.delete("team-a/www-cname")
+        s.time.wait(400)
         assert answers(s) == PUBLISHED

@@ -29,7 +29,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "route53-rules": ("route53", RulesAuthor),
     "gitops": (("google", "rfc2136", "cloudflare", "azure"), GitOpsAuthor),
     "route53-gitops": ("route53", GitOpsAuthor),
-    "revocations": (("rfc2136", "cloudflare", "route53", "google"), RevocationsAuthor),
+    "revocations": (("rfc2136", "cloudflare", "route53", "azure"), RevocationsAuthor),
     "sources": ("route53", SourcesAuthor),
     "sources-groups": ("route53", RoutingAuthor),
     "sources-pipelines": ("route53", PipelinesAuthor),

@@ -20,7 +20,7 @@ from libdnsapi.engine._zone.plan.names.successors import succeeds
 MOST_DOUBLINGS = 9
 """The wait after a put-back that failed doubles from two seconds to less than ten minutes.
 
-After as many tries, a takeover that nobody wants any more gives up, so that its RecordSet can go.
+After as many tries, an abandoned takeover or a revoked deletion gives up, so that its RecordSet can go.
 """
 
 
@@ -42,7 +42,7 @@ def _due(
         if (old := state.lost) is None:
             continue
         wanting = _wanting(state, states, draft, context)
-        if not wanting and not (old.theirs and old.put_backs < MOST_DOUBLINGS):
+        if not wanting and not ((old.theirs or state.item.revoked) and old.put_backs < MOST_DOUBLINGS):
             continue
         if state.leaves:
             draft.report(state.item, Wait(WaitCause.PUT_BACK))
