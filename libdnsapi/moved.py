@@ -34,7 +34,7 @@ MOVED: Mapping[str, str] = {
 An entry is a module or package with all below it, or a single class, function or constant. `make generate` writes stubs
 for moved modules, so that mypy knows them. For a single name that left a module, add to that module:
 `if TYPE_CHECKING: from libdnsapi.b.new import Name as Name`. For one that was renamed in its module:
-`if TYPE_CHECKING: Old = New`.
+`if TYPE_CHECKING: Old = New`. The names of `libdnsapi.engine.zoneunit` are not here: that package re-exports them.
 """
 
 

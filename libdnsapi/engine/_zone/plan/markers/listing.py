@@ -32,7 +32,7 @@ _ENCRYPTED = re.compile(r'"?[A-Za-z0-9+/]{120,}={0,2}"?')
 
 
 def survey(request: MarkerRequest, snapshot: ZoneSnapshot, records: Records) -> MarkerSurvey:
-    """Scan the whole zone for markers. `_marker_removal` later adds the results for the open names."""
+    """Scan the whole zone for markers. `removal` later adds the results for the open names."""
     owner = request.settings.txt_owner_id
     texts = [each for seen in records.values() for each in seen if each.key.type == TXT]
     fits = _fitting(request.settings, snapshot, records)
