@@ -103,6 +103,21 @@ async def test_a_denied_successor_says_so_at_once_and_the_old_record_stays_ours(
     await world.check()
 
 
+async def test_an_alias_comes_back_after_a_restart_and_no_status_shows_its_subscription() -> None:
+    azure, old = without_sockets(), alias("www")
+    world = await served(azure)
+    await world.set_items(old)
+    await world.run()
+    azure.world.next_writes.extend([None, INVALID, DENIED])
+    await world.set_items(leaving(old), NEW)
+    await world.step()
+    status = world.unit.status.model_dump_json()
+    assert ("replacedRecords" in status, "subscriptions" in status, await azure.read()) == (True, False, {})
+    world.start()
+    await world.pass_time(timedelta(minutes=1))
+    await world.check(old)
+
+
 async def test_an_alias_follows_the_end_and_the_return_of_its_target_without_a_comparison() -> None:
     world = await served(without_sockets())
     soon = timedelta(seconds=10)

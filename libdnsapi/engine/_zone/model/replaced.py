@@ -15,7 +15,7 @@ class ReplacedRecord(WireModel):
     type: str
     ttl: int | None = None
     values: tuple[str, ...] = ()
-    extra: str | None = None
+    """Empty if the record set had options, such as an alias. These may name an account, which no status may show."""
     theirs: bool = False
     """True if the change was a takeover. The record set is somebody else's again when it is back."""
     retried: tuple[str, ...] = ()
@@ -29,10 +29,9 @@ class ReplacedRecord(WireModel):
         """The key of the item that puts it back."""
         return ObjectKey(self.record_set_namespace, self.record_set_name)
 
-    @property
-    def content(self) -> RecordSet:
-        """The record set to create."""
-        return RecordSet(RecordKey(self.name, self.type), self.ttl, self.values, self.extra)
+    def content(self, declared: RecordSet | None) -> RecordSet | None:
+        """Return the record set to create. Without stored values, it is the one that the item declares."""
+        return RecordSet(RecordKey(self.name, self.type), self.ttl, self.values) if self.values else declared
 
     @property
     def size(self) -> int:

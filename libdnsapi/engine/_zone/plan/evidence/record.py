@@ -92,10 +92,10 @@ class RecordState:
         return may_exist and not self.evidence.is_deleted and self.dialect.traits.guard is Guard.NONE
 
     @property
-    def lost(self) -> ReplacedRecord | None:
+    def lost(self) -> RecordSet | None:
         """The old content, if the read shows nothing in its place."""
-        old = self.replaced
-        if old is None or in_place_of(self.item, self.seen) or blocked_by(old.content, self.seen, self.dialect):
+        old = self.replaced.content(self.item.desired) if self.replaced else None
+        if old is None or in_place_of(self.item, self.seen) or blocked_by(old, self.seen, self.dialect):
             return None
         return old
 

@@ -16,6 +16,7 @@ from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine._zone.plan.names.successors import succeeds
+from libdnsapi.engine.adapter import RecordSet
 
 MOST_DOUBLINGS = 9
 """The wait after a put-back that failed doubles from two seconds to less than ten minutes.
@@ -30,16 +31,17 @@ def put_back(states: Sequence[RecordState], draft: NameDraft, context: ZoneConte
         return
     for state in [each for each in states if each.key in draft.affected]:
         draft.cancel(state.item, Wait(WaitCause.EARLIER_CHANGE))
-    for state, old, wanting in due:
-        _create(state, old, wanting, draft)
+    for state, old, content, wanting in due:
+        _create(state, old, content, wanting, draft)
 
 
 def _due(
     states: Sequence[RecordState], draft: NameDraft, context: ZoneContext
-) -> Iterator[tuple[RecordState, ReplacedRecord, list[RecordState]]]:
+) -> Iterator[tuple[RecordState, ReplacedRecord, RecordSet, list[RecordState]]]:
     """Yield what to put back now, and hold its deleted item. Unless it is refused, the new one gets one more try."""
     for state in states:
-        if (old := state.lost) is None:
+        old, content = state.replaced, state.lost
+        if old is None or content is None:
             continue
         wanting = _wanting(state, states, draft, context)
         if not wanting and not ((old.theirs or state.item.revoked) and old.put_backs < MOST_DOUBLINGS):
@@ -49,7 +51,7 @@ def _due(
         if retry_at := _waits_until(old, context.now):
             draft.retry_at = earliest(retry_at, draft.retry_at)
         elif all(each.wanted in old.retried for each in wanting if each.key in draft.creates):
-            yield state, old, wanting
+            yield state, old, content, wanting
 
 
 def _wanting(
@@ -64,11 +66,13 @@ def _waits_until(old: ReplacedRecord, now: datetime) -> datetime | None:
     return old.put_back_at + wait if old.put_back_at and abs(now - old.put_back_at) < wait else None
 
 
-def _create(state: RecordState, old: ReplacedRecord, wanting: Sequence[RecordState], draft: NameDraft) -> None:
+def _create(
+    state: RecordState, old: ReplacedRecord, content: RecordSet, wanting: Sequence[RecordState], draft: NameDraft
+) -> None:
     """Plan one put-back. The intent names no content for somebody else's record set, so it proves no ownership."""
     failed = tuple((each.key, each.wanted) for each in wanting if _has_failed(each, old))
-    digest = "" if old.theirs else state.dialect.digest(old.content)
-    draft.create(state.item, old.content)
+    digest = "" if old.theirs else state.dialect.digest(content)
+    draft.create(state.item, content)
     draft.affected[state.key] = replace(draft.affected[state.key], digest=digest, undoes=failed)
 
 

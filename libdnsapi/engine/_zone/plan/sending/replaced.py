@@ -62,7 +62,7 @@ def drop_replaced(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork) 
 def _replaced(group: ChangeGroup, dialect: Dialect) -> Iterator[ReplacedRecord]:
     """Yield what is in the way of a new record set. Without a comparison of contents, an edit may delete first too."""
     for key, old, new, writer, leaver in set_changes(group):
-        if old is None or not _can_be_stored(old) or (holder := writer or leaver) is None:
+        if old is None or not _can_come_back(old, new) or (holder := writer or leaver) is None:
             continue
         if blocked_by(old, group.after, dialect) or (new and dialect.traits.guard is not Guard.CONTENT):
             yield ReplacedRecord(
@@ -71,14 +71,14 @@ def _replaced(group: ChangeGroup, dialect: Dialect) -> Iterator[ReplacedRecord]:
                 name=key.name,
                 type=key.type,
                 ttl=old.ttl,
-                values=old.values,
-                extra=None if old.extra is None else str(old.extra),
+                values=old.values if old.extra is None else (),
                 theirs=bool(holder.overwrites),
             )
 
 
-def _can_be_stored(old: RecordSet) -> bool:
-    return isinstance(old.extra, str | None) and not old.key.set_identifier and not is_empty(old)
+def _can_come_back(old: RecordSet, new: RecordSet | None) -> bool:
+    """Return False for an edited record set with options: they are not stored, and its item declares new ones."""
+    return (old.extra is None or new is None) and not old.key.set_identifier and not is_empty(old)
 
 
 def _tried(group: ChangeGroup, state: UnitState, snapshot: ZoneSnapshot) -> Iterator[ReplacedRecord]:
