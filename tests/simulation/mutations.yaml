@@ -745,9 +745,9 @@
   new: return False and
   provider: route53-delegation
 - rule: The change of an earlier RecordSet of the same name is no mark
-  function: engine.plan.evidence.writes:_is_of_another
-  old: item.generation == 1
-  new: 'False'
+  function: engine.plan.render:item_statuses
+  old: for each in changes
+  new: for each in ()
   provider: route53
   story: test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name
 - rule: A RecordSet that went in spite of its new finalizer leaves no record

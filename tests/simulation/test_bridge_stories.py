@@ -251,3 +251,15 @@ def test_refused_edits_keep_their_records_at_a_provider_that_deletes_first() -> 
         s.owner.resume()
         s.time.wait(100)
         assert answers(s, "www", "A") == answers(s, "api", "A") == ["192.0.1.1"]
+
+
+def test_a_failed_repair_proves_nothing_for_a_new_record_set_of_the_same_name() -> None:
+    with Simulation("bridge") as s:
+        publish(s)
+        s.provider.refuse("www", 200)
+        s.stranger.write("put", "www", "A")
+        s.owner.ask_for_comparison()
+        s.time.wait(40)
+        s.tenants.recreate(WWW, "www", retain=True)
+        s.time.wait(400)
+        assert answers(s, "www", "A") == ["192.0.9.1"]

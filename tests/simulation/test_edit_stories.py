@@ -92,7 +92,7 @@ def test_a_late_call_for_a_retained_successor_leaves_its_record_although_the_old
         assert (s.claims, [record.value for record in s.world.zone.records.values()]) == ([], ["text-1-1"])
 
 
-def test_a_retained_record_set_that_comes_back_owns_the_record_of_its_late_call() -> None:
+def test_a_retained_record_set_that_comes_back_does_not_own_the_record_of_its_late_call() -> None:
     with Simulation("route53") as s:
         s.tenants.join("team-a/www-cname-red", series=2, ttl=300, failover="Secondary")
         s.time.wait(5)
@@ -109,11 +109,11 @@ def test_a_retained_record_set_that_comes_back_owns_the_record_of_its_late_call(
         s.tenants.create("team-a", "www", "CNAME")
         s.tenants.delete("team-a/www-cname-green")
         s.time.wait(60)
-        assert status(s, "team-a/www-cname").startswith("Programmed")
+        assert status(s, "team-a/www-cname").startswith("ProviderConflict")
         assert answers(s, "www", "CNAME") == ["host-1-1.example.net"]
 
 
-def test_a_retained_record_set_that_comes_back_owns_the_record_that_arrived_after_it_went() -> None:
+def test_a_retained_record_set_that_comes_back_does_not_own_the_record_that_arrived_after_it_went() -> None:
     with Simulation("bridge") as s:
         s.tenants.create("team-a", "www", "AAAA")
         s.time.wait(60)
@@ -125,7 +125,7 @@ def test_a_retained_record_set_that_comes_back_owns_the_record_that_arrived_afte
         s.time.wait(40)
         s.tenants.create("team-a", "www", "A")
         s.time.wait(5)
-        assert status(s, WWW).startswith("Programmed")
+        assert status(s, WWW).startswith("ProviderConflict")
         assert answers(s, "www", "A") == ["192.0.1.1"]
 
 
@@ -139,6 +139,7 @@ def test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name() -
         s.owner.ask_for_comparison()
         s.time.wait(0.32)
         s.tenants.recreate(WWW, "api", retain=True)
+        s.tenants.edit(WWW, series=2)
         s.time.wait(200)
         assert (answers(s), answers(s, "api")) == (["192.0.1.1"], ["192.0.9.1"])
 

@@ -41,17 +41,6 @@ def test_an_old_record_set_that_had_no_item_publishes_nothing_without_a_review()
     restore_a_record_set_that_core_had_not_seen("velero-all")
 
 
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="an intent does not have its RecordSet's uid")
-def test_a_failed_repair_proves_nothing_for_a_new_record_set_of_the_same_name() -> None:
-    with Simulation("bridge") as s:
-        publish(s)
-        s.provider.refuse("www", 200)
-        s.stranger.write("put", "www", "A")
-        s.owner.ask_for_comparison()
-        s.time.wait(40)
-        s.tenants.recreate(WWW, "www", retain=True)
-
-
 @pytest.mark.xfail(strict=True, raises=AssertionError, reason="applying to a terminating object revives nothing")
 def test_the_revert_of_a_blocked_change_keeps_the_record() -> None:
     with Simulation("route53") as s:

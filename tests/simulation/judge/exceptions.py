@@ -66,7 +66,6 @@ class Excuse(Enum):
     HISTORY_GAP = "A crash loses the history of the last batch."
     OWN_MARKER_FORGOTTEN = "Only the ledger knows which markers a RecordSet wrote."
     MARKER_AT_WANTED_NAME = "A marker is distrusted at a name that a RecordSet once wanted."
-    RETAINED_COMES_BACK = "An intent has no uid, so a new RecordSet of the same name gets a retained record."
     MARK_WITHOUT_DIGEST = "A mark from before the zone was shared does not name its content."
     CHANGED_BEFORE_ADOPTION = "A mark does not name its content, so it covers a change after the adoption's read."
 

@@ -14,9 +14,6 @@ from tests.simulation.world.providers import SimulatedProvider
 from tests.simulation.world.records import Key, Record, Records, at, routed
 from tests.simulation.world.zone import Write
 
-RECENT = 15 * 60
-"""Seconds for which the ledger can remember a change."""
-
 
 def content(records: Iterable[Record]) -> Content:
     return frozenset((record.ttl, routed(record.value, record.routing)) for record in records)
@@ -42,8 +39,6 @@ class Ownership:
         self.written_at: dict[Key, list[float]] = defaultdict(list)
         self.last_written_at: dict[Key, float] = {}
         """Unlike `written_at`, this keeps writes that a lagging read has hidden from us."""
-        self.calls: dict[Key, list[tuple[float, Content]]] = defaultdict(list)
-        """When we sent each call that was applied, and what it wrote. Some of them count as a stranger's write."""
         self.touched_at: dict[Key, float] = {}
         """When a stranger last wrote."""
         self.owners: dict[Key, set[Claim]] = defaultdict(set)
@@ -98,8 +93,6 @@ class Ownership:
         """Follow a write. All record sets but `ours` count as written by a stranger."""
         self.records = write.after
         for key in changed_keys(write):
-            if write.ours:
-                self.calls[key].append((write.sent_at, content(at(write.after, key))))
             self.history[key].append((self._objects.now, content(at(write.after, key))))
             if key not in ours:
                 self.touched_at[key] = self._objects.now
@@ -170,7 +163,6 @@ class Ownership:
         """An owner may add a stranger's values to its RecordSet, and a successor may take over."""
         if claim in self.owners[claim.key] or claim.needs_permission or self.zone.shared_at < inf:
             self._offer_equal(claim)
-        self._give_back(claim)
         for heir in self._objects.at(claim.key.name):
             owners = self.owners[heir.key]
             if heir.placed_at < inf and any(old.may_be_deleted and old.namespace == heir.namespace for old in owners):
@@ -180,7 +172,6 @@ class Ownership:
         """Grant a claim what it may take after a read."""
         seen = at(self.shown, claim.key)
         self._offer_equal(claim)
-        self._give_back(claim)
         if not in_doubt:
             return
         contents = self.unanswered[claim.key]
@@ -206,17 +197,6 @@ class Ownership:
         is_current = not claim.marked_by or bool(self.markers.places(claim.key, claim.marked_by, self.records))
         were_read = (self.was_read(name, time - PREPARATION, time) for name in marker_names(claim.key))
         return is_current or Excuse.MARKER_EDITED_AFTER_READ.covers(all(were_read))
-
-    def _give_back(self, claim: Claim) -> None:
-        """A RecordSet that is retained with a pending change, and created again soon, may get its own record back."""
-        olds = (old for old in self._objects.former if (str(old), old.key) == (str(claim), claim.key))
-        if claim.is_preview or all(old.retains_since == inf for old in olds):
-            return
-        since = self._objects.now - RECENT
-        wrote = {value for sent_at, values in self.calls[claim.key] if sent_at > since for value in values}
-        for there in (at(self.records, claim.key), at(self.shown, claim.key)):
-            if own := [each for each in there if content([each]) <= wrote]:
-                self._grant(claim, own if self._has_ids else there, Excuse.RETAINED_COMES_BACK)
 
     def _is_equal(self, claim: Claim) -> bool:
         return content(at(self.shown, claim.key)) in self._objects.believable(

@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import Iterable
-from datetime import datetime
 
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
@@ -43,7 +42,7 @@ class LedgerWriter:
 
         async def write(ledger_object: LedgerObject) -> bool:
             async with slots:
-                return await self._write_slice(ledger_object, plan, snapshot.now)
+                return await self._write_slice(ledger_object, plan, snapshot)
 
         differing = [
             ledger_object
@@ -68,9 +67,12 @@ class LedgerWriter:
 
         return await self._ledgers.units.report(snapshot.unit.key, render, snapshot.unit.metadata.uid)
 
-    async def _write_slice(self, ledger_object: LedgerObject, plan: StatusPlan, now: datetime) -> bool:
+    async def _write_slice(self, ledger_object: LedgerObject, plan: StatusPlan, snapshot: ZoneSnapshot) -> bool:
+        # What this plan drops is still stored until the ZoneUnit is written.
+        changes = (*snapshot.state.pending_record_set_changes, *plan.state.pending_record_set_changes)
+
         def render(live: ZoneUnitSlice) -> JsonObject:
-            return slice_status(live, plan.items, ledger_object.generation, now)
+            return slice_status(live, plan.items, ledger_object.generation, snapshot.now, changes)
 
         try:
             return await self._ledgers.slices.report(ledger_object.key, render)

@@ -198,6 +198,8 @@ class LedgerObject:
     foreign: bool = False
     from_backup: bool = field(default=False, kw_only=True)
     """True if it was restored, and core has not marked its items yet."""
+    removed: tuple[ObjectKey, ...] = field(default=(), kw_only=True)
+    """The keys of the entries whose items core has removed."""
 
     @cached_property
     def by_key(self) -> Mapping[ObjectKey, Item]:

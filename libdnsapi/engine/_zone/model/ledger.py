@@ -67,6 +67,7 @@ def read_object(
         held=has_finalizer,
         deleting=model.metadata.deleting,
         stale=bool(statuses),
+        removed=tuple(statuses),
         from_backup=is_from_backup(model),
     )
 

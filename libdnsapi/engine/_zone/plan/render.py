@@ -1,10 +1,10 @@
 """Builds the status of ledger objects from their present status and a plan.
 
-Each write starts from the latest object, so a conflict is solved by writing again. Entries of removed items are
-dropped. Equal input gives an equal status, so nothing is written if nothing changed.
+Each write starts from the latest object, so a conflict is solved by writing again. Equal input gives an equal status,
+so nothing is written if nothing changed.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from pydantic import JsonValue
@@ -20,6 +20,7 @@ from libdnsapi.engine._zone.model.actions import StatusPlan
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.ledger import fact, mark_state
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
+from libdnsapi.engine._zone.model.state import PendingChange, item_hash
 
 Outcomes = Mapping[ObjectKey, RecordOutcome]
 
@@ -37,34 +38,47 @@ def unit_status(unit: ZoneUnit, plan: StatusPlan, generation: int, now: datetime
         **_markers(unit, plan),
         **_shared(unit, plan),
     }
-    status["recordSets"] = item_statuses(unit.spec.record_sets, old.record_sets, plan.items, now)
+    status["recordSets"] = item_statuses(
+        unit.spec.record_sets, old.record_sets, plan.items, now, plan.state.pending_record_set_changes
+    )
     return status
 
 
-def slice_status(held: ZoneUnitSlice, items: Outcomes, generation: int, now: datetime) -> JsonObject:
+def slice_status(
+    held: ZoneUnitSlice, items: Outcomes, generation: int, now: datetime, changes: Sequence[PendingChange] = ()
+) -> JsonObject:
     """Return the status of a slice."""
     return {
         "observedGeneration": generation,
-        "recordSets": item_statuses(held.spec.record_sets, held.status.record_sets, items, now),
+        "recordSets": item_statuses(held.spec.record_sets, held.status.record_sets, items, now, changes),
     }
 
 
 def item_statuses(
-    specs: tuple[RecordSetItem, ...], old: tuple[RecordSetItemStatus, ...], items: Outcomes, now: datetime
+    specs: tuple[RecordSetItem, ...],
+    old: tuple[RecordSetItemStatus, ...],
+    items: Outcomes,
+    now: datetime,
+    changes: Sequence[PendingChange] = (),
 ) -> list[JsonValue]:
     """Return the status entries of an object's items, in the same order.
 
     After a conflict, the object may have newer items than the plan. `deletionCompleted` is therefore set only for the
     same item that the plan decided about, not for a new one with the same key.
+
+    A removed item keeps an empty entry while one of the stored `changes` names it. Core admits no RecordSet of
+    that name until the entry is gone, so a new one never inherits what the change proves.
     """
     known = {status.key: status for status in old}
     entries: list[JsonValue] = []
     for item in specs:
-        result, before = items.get(item.key), known.get(item.key)
+        result, before = items.get(item.key), known.pop(item.key, None)
         if result is not None and (_was_meant(item, result) or not result.deletion_completed):
             entries.append(_item_status(item, before, result, now))
         elif before is not None:
             entries.append(before.to_json())
+    removed = (key for key in known if any(item_hash(key) in each.contents for each in changes))
+    entries.extend({"recordSetNamespace": key.namespace, "recordSetName": key.name} for key in removed)
     return entries
 
 

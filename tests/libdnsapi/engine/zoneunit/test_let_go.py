@@ -76,6 +76,23 @@ async def test_a_change_in_flight_is_finished_and_what_it_made_can_be_adopted() 
     assert "pendingRecordSetChanges" not in world.state()
 
 
+async def test_an_empty_entry_stays_as_long_as_the_change_of_its_item() -> None:
+    world = await with_www()
+    world.route53.auto_insync = False
+    await world.set_items(a("www", "192.0.2.2", generation=2))
+    for _ in range(4):
+        world.clock.jump(await world.step() or world.settings.retry_first)
+    await world.set_items()
+    await world.step()
+    assert [(entry.key.name, entry.provider) for entry in world.unit.status.record_sets] == [("www", None)]
+
+    world.route53.auto_insync = True
+    await world.run()
+
+    assert world.unit.status.record_sets == ()
+    assert "pendingRecordSetChanges" not in world.state()
+
+
 async def test_another_zone_takes_the_hosted_zone_and_its_record_sets_once_the_first_zone_is_gone() -> None:
     """As where a Zone is to have another class: the new one stands beside it until it lets go."""
     world = await with_www()

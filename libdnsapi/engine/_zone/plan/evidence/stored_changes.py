@@ -6,7 +6,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.actions import Notice
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
-from libdnsapi.engine._zone.model.state import NOTHING, Answer, PendingChange, named
+from libdnsapi.engine._zone.model.state import NOTHING, Answer, PendingChange, item_hash, named
 from libdnsapi.engine._zone.model.work import ZoneWork
 
 
@@ -71,12 +71,14 @@ def _in_sync(change: PendingChange, keys: Iterable[ObjectKey], snapshot: ZoneSna
 def _out_of_sight(change: PendingChange, known: Mapping[bytes, ObjectKey], snapshot: ZoneSnapshot) -> set[bytes]:
     """Return the items of a change that are not visible but may still exist, and may still need it as a proof.
 
-    Normally an item leaves the ledger only after its changes are complete. After a long time, a missing item counts as
-    removed by force. The rest of the change must go: a deletion in it would count for a new item of the same key.
+    An entry without its item shows that the item is gone. Otherwise a missing item counts as removed by force after a
+    long time. The rest of the change must go: a deletion in it would count for a new item of the same key.
     """
     unknown = change.contents.keys() - known.keys()
     if snapshot.foreign:
         return unknown
+    if not snapshot.state.own_markers:  # a marker must not be forgotten while its write may still appear
+        unknown -= {item_hash(key) for each in snapshot.objects.values() for key in each.removed}
     recent = snapshot.now - change.submitted_at < snapshot.settings.drift_interval
     return {key for key in unknown if recent and change.contents[key] != NOTHING}
 
