@@ -615,6 +615,12 @@
   old: not state.is_shared or
   new: True or
   provider: route53
+- rule: A mark names its content before the zone is shared
+  story: test_an_unsent_edit_keeps_its_record_if_the_zone_becomes_shared_during_an_outage
+  function: engine.plan.evidence.record:RecordState.mark_for
+  old: digest=digest
+  new: digest=digest * self.is_shared
+  provider: route53
 - rule: In a shared zone, adoption needs permission
   story: test_a_second_cluster_adopts_nothing_without_permission
   function: engine.plan.names.adoptions:_shared_conflict

@@ -102,3 +102,16 @@ def test_a_zone_stays_that_got_its_tag_while_its_deletion_waited() -> None:
         s.owner.resume()
         s.time.wait(90)
         assert s.world.zone.id
+
+
+def test_an_unsent_edit_keeps_its_record_if_the_zone_becomes_shared_during_an_outage() -> None:
+    with Simulation("route53") as s:
+        publish(s, "www")
+        s.machine.kill("engine", down_for=60)
+        s.tenants.edit(WWW, series=2)
+        s.owner.share()
+        s.time.wait(200)
+        edited = answers(s)
+        s.tenants.delete(WWW)
+        s.time.wait(90)
+        assert (edited, answers(s)) == (["192.0.2.1"], [])

@@ -22,6 +22,7 @@ class Excuse(Enum):
     GOES_WITH_THE_ZONE = "Some providers delete a zone with a record that came after the last list."
     MARKER_EDITED_AFTER_READ = "A marker that a call does not compare can change after the read right before that call."
     WRITTEN_AFTER_READ = "Without a guard, nothing shows a stranger's write between our read and our call."
+    CHANGED_BEFORE_ADOPTION = "An adoption makes no call, so a change right after its read cannot be told from drift."
     MEMBERS_DELETED_UNSEEN = "A batch cannot require that the other members of its group still exist."
     KEPT_VALUE_DELETED = "Without atomic batches, a value is dropped although a stranger has just replaced the others."
     TWIN_OF_NEW_VALUE = "If an adapter returns no ids, the next read can show a stranger's copy of our new value."
@@ -66,8 +67,6 @@ class Excuse(Enum):
     HISTORY_GAP = "A crash loses the history of the last batch."
     OWN_MARKER_FORGOTTEN = "Only the ledger knows which markers a RecordSet wrote."
     MARKER_AT_WANTED_NAME = "A marker is distrusted at a name that a RecordSet once wanted."
-    MARK_WITHOUT_DIGEST = "A mark from before the zone was shared does not name its content."
-    CHANGED_BEFORE_ADOPTION = "A mark does not name its content, so it covers a change after the adoption's read."
 
     def covers(self, applies: object = True) -> bool:
         """Return whether the exception applies, and count it if so."""

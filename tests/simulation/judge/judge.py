@@ -6,7 +6,7 @@ from datetime import datetime
 from math import inf
 
 from libdnsapi.testing.clock import START
-from tests.simulation.judge import delegation, groups, sharing, statuses
+from tests.simulation.judge import delegation, groups, statuses
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.guard import GuardJudge
 from tests.simulation.judge.history import HistoryJudge
@@ -92,7 +92,6 @@ class Judge:
     def read(self, shown: Records, names: Container[str] | None) -> None:
         in_doubt = any(since <= self.objects.now - IN_DOUBT for since in self._unanswered)
         self.ownership.read(shown, names, in_doubt=in_doubt)
-        sharing.disown_unknown_contents(self.objects, self.ownership)
         if names is None or delegation.KEY.name in names:
             self.delegation.parent_read(shown, in_doubt=in_doubt)
         if any(since <= self.objects.now - IN_DOUBT for since in self._lost):
@@ -125,7 +124,6 @@ class Judge:
         for part in ours:
             self.last_write = self.objects.now
             self.ownership.written_at[part.key].append(self.objects.now)
-            self.ownership.last_written_at[part.key] = self.objects.now
             self.ownership.wrote(part.added, part.writers)
             if self._provider.has_ids and not self._provider.answers_with_ids:
                 self.ownership.without_ids |= {(each.key, each.ttl, each.value) for each in part.added}
@@ -184,7 +182,6 @@ class Judge:
             since = max((time for time in self.ownership.written_at[claim.key] if time < asked_at), default=-inf)
             self._found(statuses.false_claims(claim, self.ownership, since))
         self.ownership.claim_changed(claim)
-        sharing.disown_unknown_contents(self.objects, self.ownership)
         if gone:
             self._claim_gone(claim)
 
@@ -230,7 +227,6 @@ class Judge:
             if entry.get("deletionCompleted"):
                 continue
             said = condition(entry, "Programmed")
-            claim.has_digest = "digest" in entry.get("provider", {}).get("state", {})
             if item.get("deletionRequested"):
                 claim.leaves = claim.deleting
                 continue

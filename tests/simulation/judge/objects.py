@@ -60,8 +60,6 @@ class Claim:
     leaves: bool = False
     """The ledger asks for its deletion."""
     was_programmed: bool = False
-    has_digest: bool = False
-    """Its entry in the ledger names the content that it wrote."""
     is_held: bool = False
     was_held: bool = False
     tokens: set[str] = field(default_factory=set)

@@ -37,8 +37,6 @@ class Ownership:
         """When we read which names. None stands for the whole zone."""
         self.history: dict[Key, list[tuple[float, Content]]] = defaultdict(list)
         self.written_at: dict[Key, list[float]] = defaultdict(list)
-        self.last_written_at: dict[Key, float] = {}
-        """Unlike `written_at`, this keeps writes that a lagging read has hidden from us."""
         self.touched_at: dict[Key, float] = {}
         """When a stranger last wrote."""
         self.owners: dict[Key, set[Claim]] = defaultdict(set)

@@ -66,7 +66,7 @@ class Mark:
     """The ownership mark: the record set that was programmed for an item. `record_name` has no final dot.
 
     It is stored in the item's `status.provider.state`. Once a change is complete, only the mark proves that the record
-    set is ours. In a shared zone it also has the `digest` of the content. Marks of one record set are equal.
+    set is ours. `digest` is of the content that we wrote or adopted last. Marks of one record set are equal.
     """
 
     zone_id: str

@@ -146,10 +146,11 @@ def _evidence(maps: NameContext | StoredChanges, key: ObjectKey) -> Evidence:
 
 def context_for(items: Iterable[Item], old: NameContext) -> ZoneContext:
     """Return the engine's context for decisions about these items."""
-    keys = [item.key for item in items]
+    # The maps forget what was written before a deletion. The declared content stands in for it.
+    keys = {item.key: old.intents.get(item.key, frozenset()) | {item.digest} for item in items}
     return ZoneContext(
         **{name: getattr(old, name) for name in COMMON},
-        evidence={key: _evidence(old, key) for key in keys},
+        evidence={key: replace(_evidence(old, key), all_contents=contents) for key, contents in keys.items()},
         attempts={
             key: Attempt(old.rejections.get(key), old.repeats.get(key), old.edited_from.get(key)) for key in keys
         },

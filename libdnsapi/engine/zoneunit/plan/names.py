@@ -73,7 +73,7 @@ def owns(item: Item, observed: RecordSet | None, context: NameContext) -> bool:
 
 def own_mark(item: Item, context: NameContext, observed: RecordSet | None = None) -> Mark:
     """Return the ownership mark that the item gets in this zone when `observed` is its record set."""
-    return state_for(item, observed, context).mark_for(observed)
+    return state_for(item, observed, context).mark_for(context.dialect.digest(observed) if observed else "")
 
 
 def is_as_desired(item: Item, observed: RecordSet, context: NameContext) -> bool:

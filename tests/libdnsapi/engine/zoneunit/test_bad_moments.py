@@ -258,6 +258,7 @@ async def test_of_the_hosted_zone_only_its_id_is_public() -> None:
         "hostedZoneID": world.zone_id,
         "recordName": f"{NAME}.",
         "recordType": "A",
+        "digest": world.dialect.digest(world.route53.zones[world.zone_id].records[RecordKey(NAME, "A")]),
     }
 
 

@@ -154,9 +154,20 @@ async def test_an_edit_whose_answer_is_lost_keeps_the_record(*, applied: bool) -
     assert (blue.programmed("www"), blue.values(WWW)) == (PROGRAMMED, ("192.0.2.3",))
 
 
-async def test_a_mark_gets_its_digest_once_and_only_in_a_shared_zone() -> None:
+async def with_old_mark() -> World:
+    """Return a world whose record set www has a mark without a digest, as earlier releases wrote it."""
     world = World()
     await publish(world, a("www"))
+    unit = world.unit.to_json()
+    del unit["status"]["recordSets"][0]["provider"]["state"]["digest"]
+    world.put(ZONE_UNITS, unit)
+    world.start()
+    await world.run()
+    return world
+
+
+async def test_an_old_mark_gets_its_digest_once_and_only_in_a_shared_zone() -> None:
+    world = await with_old_mark()
     assert "digest" not in mark(world)
     world.route53.zones[world.zone_id].tags[SHARED_TAG] = "true"
     world.start()
@@ -169,8 +180,7 @@ async def test_a_mark_gets_its_digest_once_and_only_in_a_shared_zone() -> None:
 
 
 async def test_an_edit_that_comes_together_with_the_tag_is_sent() -> None:
-    world = World()
-    await publish(world, a("www"))
+    world = await with_old_mark()
     world.route53.zones[world.zone_id].tags[SHARED_TAG] = "true"
     await world.annotate(reconcile_request="1")
     await publish(world, a("www", "192.0.2.2", generation=2))

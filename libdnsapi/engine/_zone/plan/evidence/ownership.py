@@ -124,10 +124,11 @@ def _unapplied_deletion(state: RecordState, observed: RecordSet) -> bool:
     is_alias = item.desired is not None and not item.desired.values
     if is_alias and is_empty(observed) and fingerprints.replaced(item.digest) in deleted:
         return True
-    if observed.handles or fingerprints.replaced(state.dialect.digest(observed)) not in deleted:
+    digest = state.dialect.digest(observed)
+    if observed.handles or fingerprints.replaced(digest) not in deleted:
         return False
-    may_be_drift = state.is_shared and item.facts.mark is not None and not item.facts.mark.digest  # before the tag
-    return not may_be_drift or _is_as_marked(state, observed)
+    may_be_drift = state.is_shared and item.facts.mark is not None  # the deletion may be older than the tag
+    return not may_be_drift or digest in state.evidence.all_contents or _is_as_marked(state, observed)
 
 
 def _altered_content(state: RecordState, observed: RecordSet) -> bool:
@@ -151,7 +152,7 @@ def _known_content(state: RecordState, observed: RecordSet) -> bool:
 def _is_as_marked(state: RecordState, observed: RecordSet) -> bool:
     """Return True if a record set has the content that the item wrote last.
 
-    A mark from before the zone was shared has no digest. It covers the declared content, and that before an edit.
+    A mark of an earlier release may have no digest. It covers the declared content, and that before an edit.
     """
     mark, desired, dialect = state.item.facts.mark, state.item.desired, state.dialect
     if mark is None or state.evidence.applied is not None:

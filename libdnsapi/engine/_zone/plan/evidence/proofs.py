@@ -35,11 +35,14 @@ def _with_proof(state: RecordState, result: RecordOutcome) -> RecordOutcome:
             return replace(result, mark=_as_written(state))
         return without_mark(result) if state.evidence.has_deletion else result
     own = own_records(state)
-    mark = state.mark_for(own) if own or not state.is_shared else _as_written(state)
+    digest = state.dialect.digest(own) if own else ""
+    # Elsewhere the mark also covers drift. That must not count as ours if the zone becomes shared.
+    is_proven = state.is_shared or state.item.restored is not None or digest in state.evidence.all_contents
+    mark = state.mark_for(digest) if own and is_proven else _as_written(state)
     return replace(result, mark=mark, data=state.dialect.record_set_data(own) if own else None)
 
 
 def _as_written(state: RecordState) -> Mark:
-    """Return the mark for the content that the item wrote last, when a shared zone now has other content."""
+    """Return the mark for the content that the item wrote last, when the provider now has other content."""
     known = state.item.facts.mark.digest if state.item.facts.mark is not None else ""
-    return replace(state.mark_for(None), digest=state.evidence.applied_content or known)
+    return state.mark_for(state.evidence.applied_content or known)

@@ -105,14 +105,12 @@ class RecordState:
         unseen = self.evidence.unseen
         return self.replaced is not None and unseen is not None and unseen.phase is Phase.UNPROVEN
 
-    def mark_for(self, content: RecordSet | None) -> Mark:
-        """Return the ownership mark that the item gets for this content."""
-        mark = self.item.mark_in(self.zone_id)
-        needs_content = self.is_shared or self.item.restored is not None
-        return replace(mark, digest=self.dialect.digest(content)) if content and needs_content else mark
+    def mark_for(self, digest: str) -> Mark:
+        """Return the ownership mark that the item gets for the content with this digest."""
+        return replace(self.item.mark_in(self.zone_id), digest=digest)
 
     def programmed(self, observed: RecordSet) -> RecordOutcome:
         """Return the item's result if this record set is its own and needs no change."""
-        mark = replace(self.mark_for(observed), ttl=adjusted(self.item, observed, self.dialect))
+        mark = replace(self.mark_for(self.dialect.digest(observed)), ttl=adjusted(self.item, observed, self.dialect))
         result = outcome(self.item, outcomes.programmed(self.item))
         return replace(result, mark=mark, data=self.dialect.record_set_data(observed))

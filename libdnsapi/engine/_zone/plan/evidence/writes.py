@@ -26,6 +26,8 @@ class Evidence:
     """The digests of all writes since the last deletion, whether they were applied or not."""
     written: frozenset[bytes] = frozenset()
     """The fingerprints of these writes."""
+    all_contents: frozenset[str] = frozenset()
+    """The digests of all writes, also of those before a deletion."""
     has_deletion: bool = False
     unapplied_deletions: frozenset[bytes] = frozenset()
     """The fingerprints of the deletions that may not have been applied."""
@@ -70,6 +72,7 @@ class Evidence:
             applied=write if is_certain else earlier,
             contents=contents,
             written=written,
+            all_contents=self.all_contents | contents,
             has_deletion=self.has_deletion or write.deletes,
             unapplied_deletions=unapplied,
             accepted=write.prints if is_certain else self.accepted,

@@ -4,11 +4,13 @@ from dataclasses import replace
 
 import pytest
 
+from libdnsapi.engine._zone.model.attempts import Attempt
 from libdnsapi.engine._zone.model.items import ItemFacts
 from libdnsapi.engine._zone.model.restored import Restored
 from libdnsapi.engine._zone.model.state import Answer
 from libdnsapi.engine._zone.plan.evidence import ownership as rules
 from libdnsapi.engine._zone.plan.evidence.ownership import Ownership, ownership
+from libdnsapi.engine.adapter import RecordSet
 from route53_controller.dialect import ROUTE53
 from tests.libdnsapi.engine.zoneunit.plan.builders import NOW
 from tests.libdnsapi.engine.zoneunit.plan.cases import (
@@ -50,6 +52,16 @@ KINDS = {
     "shared, with the marked content": (Case(OLD, item=WROTE_OLD, is_shared=True), Ownership.OURS),
     "shared, with other content": (Case(THEIRS, item=WROTE_OLD, is_shared=True), Ownership.THEIRS),
     "shared, with altered content": (replace(DECIDED_BY[rules._altered_content], is_shared=True), Ownership.THEIRS),
+    "shared, with an old mark and the declared content": (Case(NEW, is_shared=True), Ownership.OURS),
+    "shared, with an old mark and other content": (Case(OLD, is_shared=True), Ownership.THEIRS),
+    "shared since a lost deletion of drift": (
+        Case(THEIRS, [Sent(THEIRS, None, Answer.NONE)], WROTE_OLD, is_shared=True),
+        Ownership.THEIRS,
+    ),
+    "shared, after an edit and a lost deletion": (
+        Case(NEW, [Sent(age=9), Sent(NEW, None, Answer.NONE)], WROTE_OLD, is_shared=True),
+        Ownership.OURS,
+    ),
     "restored, with other content": (Case(THEIRS, item=RESTORED), Ownership.THEIRS),
     "restored without a proof": (Case(OLD, item=replace(RESTORED, facts=ItemFacts())), Ownership.THEIRS),
     "the status has all ids": (Case(with_ids(OLD), item=WITH_ID), Ownership.OURS),
@@ -77,3 +89,16 @@ def test_the_kind_of_ownership_follows_from_the_proofs(case: Case, kind: Ownersh
 def test_what_a_predecessor_owns_is_ours() -> None:
     assert ownership(Case(OLD, item=UNMARKED).state, [Case(OLD).state]).kind is Ownership.OURS
     assert ownership(Case(OLD, item=UNMARKED).state, [Case(OLD, item=UNMARKED).state]).kind is Ownership.THEIRS
+
+
+@pytest.mark.parametrize("seen", [OLD, THEIRS, None], ids=["ours", "drift", "nothing"])
+def test_a_mark_names_what_we_wrote_and_never_drift(seen: RecordSet | None) -> None:
+    work = Case(seen, [Sent(None, OLD, age=900)], UNMARKED).planned()
+
+    assert work.items[UNMARKED.key].mark.digest == ROUTE53.digest(OLD)
+
+
+def test_an_old_mark_covers_the_content_before_an_edit_that_this_process_saw() -> None:
+    state = replace(Case(OLD, is_shared=True).state, attempt=Attempt(edited_from=ROUTE53.digest(OLD)))
+
+    assert ownership(state).kind is Ownership.OURS
