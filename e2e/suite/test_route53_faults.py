@@ -39,7 +39,7 @@ from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 
 NAMESPACE = "e2e-route53-faults"
 PENDING_SECONDS = 240.0
-"""A change whose answer was lost is settled after half a minute, if nothing else is heard of it; a zone that was found
+"""A change whose answer was lost is settled after 90 seconds, if nothing else is heard of it; a zone that was found
 again after a minute."""
 LATER_SECONDS = 300.0
 """What only a grant can mend is tried again after a minute."""

@@ -41,7 +41,7 @@ class ZoneUnitSettings:
     restore_lull: timedelta = timedelta(seconds=10)
     """A restored ledger counts as complete if nothing new has arrived for this long."""
     propagation: timedelta = timedelta(seconds=60)
-    """The maximum time until a new zone reaches all name servers, if the provider cannot be asked about it."""
+    """The maximum time until a new zone or a change reaches all name servers, if the provider cannot be asked."""
     retry_first: timedelta = timedelta(seconds=2)
     """The first wait after a failure that may pass soon (`Recovery.SOON`). It doubles with each further failure."""
     retry_limit: timedelta = timedelta(minutes=1)

@@ -113,8 +113,8 @@
 - rule: A call without an answer gets 30 seconds
   seed: 138
   function: engine.observe.polling:_count_lost_answers
-  old: ' + snapshot.settings.unconfirmed_wait'
-  new: ''
+  old: else snapshot.settings.unconfirmed_wait
+  new: else timedelta()
   provider: route53
 - rule: A finished change leaves its proof in the status
   seed: 9
@@ -545,6 +545,12 @@
   function: engine.plan.names.pending:hold_completion
   old: if each.evidence.open}
   new: if False}
+  provider: route53
+- rule: A change without an answer gets time to propagate
+  story: test_an_edit_without_an_answer_is_programmed_only_after_it_has_propagated
+  function: engine.plan.evidence.lost_answers:_may_propagate
+  old: and traits.propagates
+  new: and False
   provider: route53
 - rule: A successor waits for its predecessor's change
   story: test_a_successor_with_equal_content_waits_for_the_change_of_its_predecessor

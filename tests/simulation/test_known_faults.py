@@ -5,7 +5,7 @@ import pytest
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
-from tests.simulation.test_bridge_stories import WWW, publish
+from tests.simulation.test_bridge_stories import WWW
 from tests.simulation.test_restore_stories import restore_a_record_set_that_core_had_not_seen
 from tests.simulation.test_stories import answers
 

@@ -80,6 +80,9 @@ def test_a_record_set_with_retain_stays_until_an_unanswered_deletion_is_settled(
         assert WWW in s.claims
         s.time.wait(45)
         assert answers(s) == ([] if arrives else PUBLISHED)
+        if arrives and provider == "route53":
+            assert WWW in s.claims, "the deletion may still propagate"
+            s.time.wait(40)
         assert WWW not in s.claims
 
 

@@ -18,6 +18,7 @@ class Excuse(Enum):
     NOT_NOTICED_YET = "A controller needs 10 s of undisturbed work to see a pause, a policy or Retain."
     NOT_COMPARED_YET = "Only the next undisturbed comparison shows that a Programmed record has drifted."
     EQUAL_WHILE_UNANSWERED = "Content that equals an unanswered call cannot be told from that call's result."
+    PROPAGATES_UNANSWERED = "Without its id, a change can be awaited only for the usual time, and if a read shows it."
     CALL_OUTLIVES_RETAIN = "A call that is on its way cannot be stopped when its RecordSet is retained."
     GOES_WITH_THE_ZONE = "Some providers delete a zone with a record that came after the last list."
     MARKER_EDITED_AFTER_READ = "A marker that a call does not compare can change after the read right before that call."
@@ -49,6 +50,8 @@ class Excuse(Enum):
     KEPT_BY_POLICY = "A RecordSet that upsert-only or create-only keeps can leave no room for a new one."
     ORPHAN_KEEPS_ITS_NAME = "What a new pipeline would not have made stays until a person deletes it."
     DRIFT = "What replaces our record while a RecordSet owns it may be overwritten or deleted."
+    LATE_CALL = "A call that arrives after 30 s may be left alone, because a stranger's equal record looks the same."
+    LOST_ANSWER_AND_LAG = "A call without an answer that reads show late may be left alone, like one that arrives late."
     ZONE_DELETED_UNGUARDED = "The guard holds nothing while a Zone is deleted with zoneDeletionPolicy Delete."
     GAP_AT_THE_END = "No deletion waits for a successor while its Zone or namespace is deleted."
     GAP_BETWEEN_NAMESPACES = "No deletion waits for a successor in another namespace."
@@ -58,9 +61,6 @@ class Excuse(Enum):
     MEMBERS_CONFLICT_IN_PAUSE = "A member conflicts with what a pause holds back."
 
     # Another design would avoid these. Add none: keep a new fault in test_known_faults.py.
-    LATE_CALL = "An intent is forgotten after 30 s, so a call that arrives later counts as a stranger's."
-    LOST_ANSWER_AND_LAG = "An intent is forgotten if the read after a lost answer still shows the old state."
-    PROPAGATES_UNANSWERED = "Nothing waits for the propagation of a change whose id was lost."
     SPLIT_TEXT_STAYS = "The engine puts back only into an empty place, so a split text stays after a second fault."
     IGNORED_IN_HISTORY = "The history lists a write that a webhook provider accepted and ignored."
     PUT_BACK_WITHOUT_HISTORY = "The engine does not learn of the bridge's own deletion and put-back."

@@ -7,19 +7,24 @@ from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import PREPARATION, Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import content
 from tests.simulation.judge.writes import Finding, KeyWrite
+from tests.simulation.world.records import at
+
+USUAL = 60
+"""Seconds in which a change usually reaches all name servers."""
 
 
 class Propagation:
-    """No promise covers a change whose answer was lost, because nobody can ask about it."""
+    """Nobody can ask about a change whose answer was lost. If a read shows it, it gets the usual time."""
 
     def __init__(self, objects: Objects) -> None:
         self._objects = objects
         self._newest: dict[tuple[str, ...], KeyWrite] = {}
+        self._applied_at: dict[tuple[str, ...], float] = {}
         self._stored: set[str] = set()
         self._reported: dict[Claim, object] = {}
 
     def written(self, part: KeyWrite) -> None:
-        self._newest[part.key] = part
+        self._newest[part.key], self._applied_at[part.key] = part, self._objects.now
 
     def zone_gone(self) -> None:
         self._newest.clear()
@@ -47,5 +52,9 @@ class Propagation:
         write, network, now = part.write, self._objects.network, self._objects.now
         is_answered = str(write.in_sync_at) in self._stored or network.worked(write.sent_at, now)
         is_in_ledger = any(claim.gone_at == inf and claim.retains_since == inf for claim in part.writers or part.owners)
-        is_unknown = not is_answered or now <= network.late_until + 1
+        is_shown = at(part.ownership.shown, part.key) == at(write.after, part.key)
+        claims = (*self._objects.at(part.key.name), *self._objects.former)
+        may_be_retained = any(each.key == part.key and each.retains_since < inf for each in claims)
+        must_wait = is_shown and not may_be_retained and now < self._applied_at[part.key] + USUAL
+        is_unknown = not (is_answered or must_wait) or now <= network.late_until + 1
         return now < write.in_sync_at and is_in_ledger and not Excuse.PROPAGATES_UNANSWERED.covers(is_unknown)

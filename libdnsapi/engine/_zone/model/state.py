@@ -129,6 +129,15 @@ class PendingChange(WireModel):
         return Answer.of(self.id)
 
     @property
+    def is_confirmed_by_read(self) -> bool:
+        """True if the answer was lost, and a read at `submitted_at` has shown the result."""
+        return self.id == ANSWERED and self.status is Stage.SUBMITTING
+
+    def confirmed_by_read(self, now: datetime) -> Self:
+        """Return a copy of a change without an answer that counts as accepted now."""
+        return self.model_copy(update={"id": ANSWERED, "status": Stage.SUBMITTING, "submitted_at": now})
+
+    @property
     def ref(self) -> str:
         """Identifies this change among the pending ones."""
         return f"{self.submitted_at.isoformat()} {self.items[:16]}"

@@ -79,17 +79,22 @@ def _in_flight(state: UnitState) -> Iterator[tuple[str, PendingChange | PendingZ
     """Yield the pending changes that have an answer, the oldest first."""
     if state.pending_zone_change is not None and state.pending_zone_change.id:
         yield ZONE_CHANGE, state.pending_zone_change
-    yield from ((change.ref, change) for change in state.pending_record_set_changes if change.id)
+    yield from ((change.ref, change) for change in state.pending_record_set_changes if _has_answer(change))
+
+
+def _has_answer(change: PendingChange) -> bool:
+    return bool(change.id) and not change.is_confirmed_by_read
 
 
 def _count_lost_answers(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
-    """Mark changes without an answer as decided when their calls can no longer take effect."""
+    """Mark changes without an answer as decided when their calls can no longer take effect, or have propagated."""
     for change in snapshot.state.pending_record_set_changes:
-        if change.id or change.ref in memory.polling.settled:
+        if _has_answer(change) or change.ref in memory.polling.settled:
             memory.polling.answer_not_needed(change.ref)
             continue
+        wait = snapshot.settings.propagation if change.is_confirmed_by_read else snapshot.settings.unconfirmed_wait
         # Another process with another clock may have sent it.
-        over_at = min(change.submitted_at, snapshot.now) + snapshot.settings.unconfirmed_wait
+        over_at = min(change.submitted_at, snapshot.now) + wait
         over_at = max(over_at, snapshot.now + snapshot.settings.longest_call)
         if snapshot.now >= memory.polling.answer_missing(change.ref, over_at):
             memory.settle(change.ref, _names(change, snapshot, memory), confirmed=False)

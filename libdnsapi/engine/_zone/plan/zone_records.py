@@ -15,6 +15,7 @@ from libdnsapi.engine._zone.model.observation import Observation, RetryAfter
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import ZoneWork, is_shared
 from libdnsapi.engine._zone.plan.evidence.context import AdoptionRules, ZoneContext
+from libdnsapi.engine._zone.plan.evidence.lost_answers import confirm_by_reads
 from libdnsapi.engine._zone.plan.evidence.markers import OwnMarkers, note_own_markers, unread_markers
 from libdnsapi.engine._zone.plan.evidence.ownership import owns
 from libdnsapi.engine._zone.plan.evidence.proofs import needs_its_changes, store_proofs
@@ -59,6 +60,9 @@ def work_on_records(
     names = _open_names(snapshot, observation, leaving, due)
     found, previews = without_previews(at_names(names, snapshot.objects, snapshot.items))
     items = [item for at_name in found.values() for item in at_name]
+    changes = confirm_by_reads(snapshot, observation, items)
+    snapshot = replace(snapshot, state=snapshot.state.with_changes(changes))
+    work.state = work.state.with_changes(changes)
     context = zone_context(snapshot, observation, work, items, serving=serving, leaving=leaving)
     with_writes = [context.state_of(snapshot.items[key]) for key in context.evidence]
     plan = decide_records(found, context)

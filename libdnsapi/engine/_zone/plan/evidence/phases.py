@@ -4,6 +4,7 @@ The phase is computed in each plan and never stored: one plan may take several s
 
 A change is *over* when its name was read after its end. It ends when the provider calls it complete, or, without an
 answer, when the call can no longer arrive (`unconfirmed_wait`). Until then nothing more is sent for the record set.
+If changes propagate, a read can stand in for the answer (`lost_answers`); the write is then pending again.
 """
 
 from dataclasses import dataclass, replace

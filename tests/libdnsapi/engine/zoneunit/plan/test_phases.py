@@ -8,6 +8,7 @@ from libdnsapi.engine._zone.model.outcomes import is_final
 from libdnsapi.engine._zone.model.state import Answer
 from libdnsapi.engine._zone.plan.evidence.phases import OPEN, Phase
 from libdnsapi.engine._zone.plan.evidence.stored_changes import without_replaced
+from libdnsapi.engine.adapter import Guard
 from tests.libdnsapi.engine.zoneunit.plan.cases import (
     LISTING,
     MARKED,
@@ -102,3 +103,28 @@ def test_a_lost_write_is_sent_again_and_stays_while_it_may_appear(age: int, stor
 
     assert [group.after for group in work.waiting.batch] == [(NEW,)]
     assert len(work.state.pending_record_set_changes) == stored
+
+
+PROPAGATING = replace(LISTING, propagates=True)
+READS = {
+    "an edit shows": (Case(NEW, [Sent(answer=LOST, age=30)], traits=PROPAGATING), True),
+    "a deletion shows": (Case(None, [Sent(OLD, None, LOST, age=30)], traits=PROPAGATING), True),
+    "the earlier state shows": (Case(OLD, [Sent(answer=LOST, age=30)], traits=PROPAGATING), False),
+    "other content shows": (Case(THEIRS, [Sent(answer=LOST, age=30)], traits=PROPAGATING), False),
+    "the call may still arrive": (Case(NEW, [Sent(answer=LOST, over=False)], traits=PROPAGATING), False),
+    "another call followed": (Case(NEW, [Sent(answer=LOST, age=40), Sent(over=False)], traits=PROPAGATING), False),
+    "it has long propagated": (Case(NEW, [Sent(answer=LOST, age=600)], traits=PROPAGATING), False),
+    "nothing propagates": (Case(NEW, [Sent(answer=LOST, age=30)]), False),
+    "the list may be wrong": (
+        Case(None, [Sent(OLD, None, LOST)], traits=replace(PROPAGATING, guard=Guard.NONE)),
+        False,
+    ),
+}
+
+
+@pytest.mark.parametrize(("case", "confirms"), READS.values(), ids=READS)
+def test_a_read_stands_in_for_a_lost_answer_while_the_change_may_propagate(case: Case, confirms: bool) -> None:
+    work = case.planned()
+
+    assert any(each.is_confirmed_by_read for each in work.state.pending_record_set_changes) is confirms
+    assert not (confirms and is_final(work.items[case.item.key]))

@@ -1,0 +1,44 @@
+"""Lets a read stand in for the lost answer to a change that must still reach all name servers. Pure.
+
+Such a change has no id to ask about. From the read that shows its result, it is stored as accepted, and is pending for
+the time `propagation`. Keeping its intent instead would claim a record that somebody creates again after our deletion.
+"""
+
+from collections.abc import Iterable
+
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.record_sets import same_set
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import NOTHING, Answer, PendingChange
+from libdnsapi.engine._zone.plan.evidence.stored_changes import without_replaced
+from libdnsapi.engine.adapter import Guard
+
+
+def confirm_by_reads(
+    snapshot: ZoneSnapshot, observation: Observation, items: Iterable[Item]
+) -> tuple[PendingChange, ...]:
+    """Return the stored changes. An item's last write counts as accepted if it has no answer, and reads show it."""
+    changes = snapshot.state.pending_record_set_changes
+    lost = [each for each in changes if each.ref in observation.settled and _may_propagate(each, snapshot)]
+    if not lost:
+        return changes
+    last = {key: change for change in changes for key in change.contents}
+    shown = {item.hash: _shown(item, snapshot, observation) for item in items if item.hash in last}
+    confirmed = [
+        change.only(keys).confirmed_by_read(snapshot.now)
+        for change in lost
+        if (keys := {key for key, sent in change.contents.items() if last[key] is change and shown.get(key) == sent})
+    ]
+    return (*without_replaced(changes, confirmed), *confirmed)
+
+
+def _may_propagate(change: PendingChange, snapshot: ZoneSnapshot) -> bool:
+    """Return True for a recent change without an answer. Without a guard, an empty list would confirm a deletion."""
+    traits, is_recent = snapshot.dialect.traits, snapshot.now - change.submitted_at < snapshot.settings.read_lag
+    return change.answer is Answer.NONE and is_recent and traits.propagates and traits.guard is not Guard.NONE
+
+
+def _shown(item: Item, snapshot: ZoneSnapshot, observation: Observation) -> bytes:
+    observed = same_set(item, (observation.records or {}).get(item.name, ()))
+    return NOTHING if observed is None else bytes.fromhex(snapshot.dialect.digest(observed))
