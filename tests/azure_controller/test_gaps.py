@@ -108,6 +108,7 @@ async def test_an_alias_comes_back_after_a_restart_and_no_status_shows_its_subsc
     world = await served(azure)
     await world.set_items(old)
     await world.run()
+    await world.pass_time(timedelta(seconds=10))
     azure.world.next_writes.extend([None, INVALID, DENIED])
     await world.set_items(leaving(old), NEW)
     await world.step()
