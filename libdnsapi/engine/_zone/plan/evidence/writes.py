@@ -1,7 +1,7 @@
 """What all stored writes of an item prove together. Planners read this, never the single changes. Pure."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import reduce
 
 from libdnsapi.api.meta import ObjectKey
@@ -89,5 +89,14 @@ def read_evidence(snapshot: ZoneSnapshot, observation: Observation, items: Itera
         if own := [change for change in changes if item.hash in change.contents]:
             progress = Progress(item, same_set(item, records.get(item.name, ())), snapshot, observation)
             writes = (progress.of(each, is_last=each is own[-1]) for each in own)
-            found[item.key] = reduce(Evidence.after, writes, NO_EVIDENCE)
+            known = reduce(Evidence.after, writes, NO_EVIDENCE)
+            found[item.key] = replace(known, applied=None) if _is_of_another(item, known.applied_content) else known
     return found
+
+
+def _is_of_another(item: Item, written: str) -> bool:
+    """Return True if a RecordSet that was never edited has not asked for this content.
+
+    Releases up to 0.3.0 let a change outlive its item's entry. A new RecordSet of that name may have another DNS name.
+    """
+    return item.generation == 1 and item.facts.mark is None and written not in ("", item.digest)

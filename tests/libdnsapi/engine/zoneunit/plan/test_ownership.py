@@ -47,6 +47,7 @@ KINDS = {
     "a lost write proves no other content": (Case(THEIRS, [CREATION], UNMARKED), Ownership.THEIRS),
     "a compared write is like a mark": (Case(THEIRS, [Sent(None)], UNMARKED), Ownership.OURS),
     "a write without a guard is not": (Case(THEIRS, [Sent(None, age=600)], UNMARKED, UNGUARDED), Ownership.THEIRS),
+    "nor is that of a namesake": (Case(THEIRS, [Sent(None, OLD)], replace(UNMARKED, generation=1)), Ownership.THEIRS),
     "a deletion ends the mark": (Case(THEIRS, [DELETION]), Ownership.THEIRS),
     "a weak provider invents no values": (Case(THEIRS, [EDIT], UNMARKED, WEAK), Ownership.THEIRS),
     "shared, with the marked content": (Case(OLD, item=WROTE_OLD, is_shared=True), Ownership.OURS),
