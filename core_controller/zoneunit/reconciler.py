@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
+from datetime import timedelta
 
 from core_controller.zoneunit.apply import CoreApplier
 from core_controller.zoneunit.gather import CoreGatherer
@@ -17,6 +18,9 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.workqueue import WorkQueue
 
+NEXT_LOOK = timedelta(seconds=10)
+"""When waiting names of an earlier pass are decided again. Their own timer may have started this pass."""
+
 
 @dataclass(slots=True)
 class ChangedNames:
@@ -24,6 +28,8 @@ class ChangedNames:
 
     names: dict[str, None] = field(default_factory=dict)
     everything: bool = False
+    is_rest: bool = False
+    """True if the last pass has left these names, and nothing has happened since."""
 
 
 class DirtyNames:
@@ -36,10 +42,25 @@ class DirtyNames:
     def __init__(self) -> None:
         """Start with nothing marked."""
         self._units: dict[ObjectKey, ChangedNames] = {}
+        self._waiting: dict[ObjectKey, dict[str, None]] = {}
 
     def mark(self, unit: ObjectKey, names: Iterable[str]) -> None:
         """Mark owner names of a unit. Without names, the pass checks only the Zone itself."""
-        self._units.setdefault(unit, ChangedNames()).names.update(dict.fromkeys(names))
+        changed = self._units.setdefault(unit, ChangedNames())
+        changed.names.update(dict.fromkeys(names))
+        changed.is_rest = False
+
+    def mark_rest(self, unit: ObjectKey, names: Iterable[str]) -> None:
+        """Give back the names that were just taken, but do not fit into the pass."""
+        self._units[unit] = ChangedNames(dict.fromkeys(names), is_rest=True)
+
+    def mark_waiting(self, unit: ObjectKey, names: Iterable[str]) -> None:
+        """Mark names for the next event or timer. Among the rest, many of them would make passes without end."""
+        self._waiting.setdefault(unit, {}).update(dict.fromkeys(names))
+
+    def has_waiting(self, unit: ObjectKey) -> bool:
+        """Return True if some names need a timer."""
+        return unit in self._waiting
 
     def mark_all(self, unit: ObjectKey) -> None:
         """Mark everything of a unit."""
@@ -47,7 +68,10 @@ class DirtyNames:
 
     def take(self, unit: ObjectKey) -> ChangedNames:
         """Return and clear a unit's marks."""
-        return self._units.pop(unit, None) or ChangedNames()
+        changed = self._units.pop(unit, None) or ChangedNames()
+        if not changed.is_rest:
+            changed.names.update(self._waiting.pop(unit, {}))
+        return changed
 
 
 class CoreReconciler:
@@ -81,13 +105,15 @@ class CoreReconciler:
         except BaseException:
             self._dirty.mark(key, now)
             raise
-        again = now if decided.requeue_after is not None else decided.awaiting
+        if decided.requeue_after is not None:
+            self._dirty.mark_waiting(key, now)
+        again = () if decided.requeue_after is not None else decided.awaiting
         concerned = _names_of(snapshot, failed.concerned) if failed is not None else ()
         if again or concerned:
             self._dirty.mark(key, (*again, *concerned))
         if failed is not None:
             raise failed.cause from failed
-        return Result(requeue_after=decided.requeue_after)
+        return Result(requeue_after=decided.requeue_after or (NEXT_LOOK if self._dirty.has_waiting(key) else None))
 
     async def _carry_out(self, key: ObjectKey, snapshot: UnitSnapshot, decided: UnitPlan) -> PartlyFailedError | None:
         """Apply the plan and return its failures. They delay only the statuses of the affected claims."""
@@ -111,7 +137,7 @@ class CoreReconciler:
             self._dirty.mark_all(key)
             raise
         if len(names) > NAMES_A_PASS:
-            self._dirty.mark(key, names[NAMES_A_PASS:])
+            self._dirty.mark_rest(key, names[NAMES_A_PASS:])
             self._queue.add(key)
         return names[:NAMES_A_PASS]
 

@@ -1,7 +1,10 @@
 """Stories in which core takes back a request to delete."""
 
+from unittest.mock import Mock
+
 import pytest
 
+from core_controller.zoneunit import reconciler
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_put_back_stories import crash_in_a_refused_change_of_type
 from tests.simulation.test_stories import WWW, answers, status
@@ -185,3 +188,20 @@ def test_a_record_is_put_back_for_a_revoked_deletion_although_its_successor_is_g
         s.tenants.delete("team-a/www-cname")
         s.time.wait(400)
         assert answers(s) == PUBLISHED
+
+
+def test_core_rests_while_more_revocations_wait_than_fit_into_a_pass(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(reconciler, "NAMES_A_PASS", 2)
+    monkeypatch.setattr(reconciler, "plan", plan := Mock(wraps=reconciler.plan))
+    with Simulation("rfc2136") as s:
+        for name in ("a", "b", "www"):
+            s.tenants.create("team-a", name, "A")
+        s.time.wait(60)
+        s.machine.kill("engine", down_for=100)
+        s.tenants.delete(*s.claims)
+        s.time.wait(5)
+        plan.reset_mock()
+        for claim in s.claims:
+            s.tenants.retain(claim)
+        s.time.wait(80)
+        assert (s.claims, answers(s), plan.call_count < 50) == ([], PUBLISHED, True)
