@@ -67,3 +67,21 @@ def test_a_name_stays_in_the_parent_if_a_stranger_has_just_removed_the_delegatio
         s.pipeline.add_zones()
         s.time.wait(280)
         s.stranger.write("delete", "sub", "NS")
+
+
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="a put-back needs its item, and Retain removes that")
+def test_a_record_comes_back_although_its_failed_takeover_is_abandoned_during_a_crash() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.delete_first()
+        s.time.wait(60)
+        s.stranger.write("put", "www", "A")
+        s.owner.allow_adoption(allowed=True)
+        s.owner.ask_for_comparison()
+        s.time.wait(30)
+        s.provider.refuse("www", 200)
+        s.machine.kill_at("write", after=True, down_for=20)
+        s.tenants.take_over(WWW, series=2)
+        s.time.wait(10)
+        s.tenants.abandon(WWW)
+        s.time.wait(400)
+        assert answers(s) == ["192.0.9.1"]
