@@ -37,8 +37,11 @@ def preview_zone_update(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     if not lost:
         return ALLOWED
     least = "At least " if len(foreign) > seen else ""
-    message = f"{least}{_counted(lost)} will no longer be allowed by this Zone (DNS stays as it is): {_named(lost)}"
-    return AdmissionAnswer(warnings=(message,))
+    message = f"{least}{_counted(lost)} will no longer be allowed by this Zone"
+    if going := _predecessors(lost, foreign):
+        loss = f"Deletions do not wait for a forbidden successor, so these may lose their records: {_named(going)}"
+        return AdmissionAnswer(warnings=(f"{message}: {_named(lost)}", loss))
+    return AdmissionAnswer(warnings=(f"{message} (DNS stays as it is): {_named(lost)}",))
 
 
 def preview_zone_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
@@ -124,6 +127,12 @@ def _counted(record_sets: Sequence[KnownRecordSet]) -> str:
 def _named(record_sets: Sequence[KnownRecordSet]) -> str:
     names = ", ".join(str(record_set.key) for record_set in record_sets[:NAMED])
     return f"{names} and {len(record_sets) - NAMED} more" if len(record_sets) > NAMED else names
+
+
+def _predecessors(lost: Sequence[KnownRecordSet], foreign: Sequence[KnownRecordSet]) -> list[KnownRecordSet]:
+    """Return the deleted RecordSets that may wait for one of `lost`. A forbidden successor keeps no record."""
+    names = {(one.key.namespace, one.name) for one in lost if not one.leaving}
+    return [one for one in foreign if one.leaving and one.held and (one.key.namespace, one.name) in names]
 
 
 def _lost(

@@ -56,6 +56,21 @@ def test_a_policy_that_takes_nothing_away_is_silent(new: JsonObject) -> None:
     assert not previews.preview_zone_update(update(zone(), new), _seen(known("tenant", "a"))).warnings
 
 
+def test_a_policy_that_forbids_a_successor_warns_that_the_old_record_may_go() -> None:
+    old = replace(known("tenant", "b"), key=ObjectKey("tenant", "old"), leaving=True)
+    unrelated = replace(known("tenant", "a"), leaving=True)
+    narrowing = update(
+        zone(spec__allowedRecordSets=[allowed_rule(".*", "A", "CNAME")]),
+        zone(spec__allowedRecordSets=[allowed_rule(".*", "A")]),
+    )
+    seen = _seen(old, unrelated, known("tenant", "b", RecordType.CNAME, held=False))
+
+    assert previews.preview_zone_update(narrowing, seen).warnings == (
+        "1 RecordSet will no longer be allowed by this Zone: tenant/r-b",
+        "Deletions do not wait for a forbidden successor, so these may lose their records: tenant/old",
+    )
+
+
 def test_a_huge_zone_is_only_sampled() -> None:
     record_sets = [known("tenant", "a")] * (previews.EXAMINED + 1)
     answer = previews.preview_zone_update(update(zone(), zone(spec__allowedRecordSets=None)), _seen(*record_sets))
