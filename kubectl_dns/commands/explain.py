@@ -71,6 +71,9 @@ def command(  # noqa: PLR0913 — one argument an option
         offers = [availability.offer(cluster, wanted, kind or usual, namespace, place) for place in places]
     explained = [one for group in groups(found) for one in _explain(group, zones, records, servers if ask else None)]
     _print(explained, wanted, offers, shape)
+    shown = {one.zone for _, one in found}
+    for text in relations.undelegated(wanted, (one for key, one in zones.items() if key not in shown)):
+        output.say(text)
     if explained:
         return ExitCode.NO if any(one.stopped for one, _ in explained) else ExitCode.DONE
     where = "in all namespaces" if whole else f"in {namespace}; you may not read the others"

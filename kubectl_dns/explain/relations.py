@@ -1,6 +1,6 @@
 """Steps about other objects: the members of a group, both sides of a delegation, and private Zones above a name."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from kubectl_dns.explain.availability import instead, is_in
 from kubectl_dns.explain.explanation import ExplanationResult, Step
@@ -43,6 +43,14 @@ def parent(zone: Document | None, zones: Mapping[ZoneKey, Document]) -> Iterator
     if zone is not None and (message := zone_facts.warnings(zone).get(WarningReason.NOT_DELEGATED)):
         result = ExplanationResult.FAIL if zone_facts.is_undelegated(zone, zones.values()) else ExplanationResult.INFO
         yield Step("parent", result, message, WarningReason.NOT_DELEGATED)
+
+
+def undelegated(name: str, zones: Iterable[Document]) -> Iterator[str]:
+    """Yield the warning of each Zone that contains a name and is not delegated."""
+    for zone in zones:
+        message = zone_facts.warnings(zone).get(WarningReason.NOT_DELEGATED)
+        if message and is_in(name, zone["spec"]["domainName"]):
+            yield f"{zone_facts.title(zone)} has the warning {WarningReason.NOT_DELEGATED}: {message}"
 
 
 def covering(

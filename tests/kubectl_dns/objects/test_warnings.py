@@ -82,3 +82,16 @@ def test_check_warns_of_records_that_wait_for_a_restore(
 def test_check_warns_of_a_zone_that_is_not_delegated(monkeypatch: pytest.MonkeyPatch) -> None:
     found = findings.zones(MemoryCluster(monkeypatch, PUBLIC, UNDELEGATED))
     assert (found.result, found.message) == ("wait", "dns/shop has the warning NotDelegated")
+
+
+@pytest.mark.parametrize(("zones", "status"), [([], 1), (["public"], 0), (["shop"], 1)])
+def test_explain_says_once_that_the_domain_of_a_child_zone_is_not_delegated(
+    zones: list[str], status: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    MemoryCluster(
+        monkeypatch, PUBLIC, UNDELEGATED, *(claim("a", one, status__fqdn="shop.example.com") for one in zones)
+    )
+    ended = called("explain", "shop.example.com", "-n=a", "--no-dns")
+
+    assert (ended.status, (ended.out + ended.err).count("NotDelegated: Why.")) == (status, 1)
+    assert "NotDelegated" not in called("explain", "www.example.com", "-n=a", "--no-dns").err
