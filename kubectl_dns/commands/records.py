@@ -1,5 +1,6 @@
 """`kubectl dns records`: lists records with their owners and states."""
 
+from collections import Counter
 from itertools import compress
 
 import click
@@ -77,10 +78,17 @@ def command(
         output.say(unclaimed.UNSEEN)
     if shape != "json":
         output.say(f"{output.count(len(shown), 'record set')} of {len(found)} in {namespace or 'all namespaces'}.")
+        if filters["problems"] and (causes := _causes(shown)):
+            output.say(f"Waiting for: {causes}. To see who can act: kubectl dns explain NAME")
         if number := sum(bool(one.unclaimed) for one in shown):
             output.say(f"{output.count(number, 'has', 'have')} no RecordSet. To see why: kubectl dns explain NAME")
         if not shown and not all_namespaces and not connection.namespace:
             output.say("For the other namespaces, add --all-namespaces.")
+
+
+def _causes(shown: list[ClaimedRecord]) -> str:
+    counts = Counter(one.summary.waits_for for one in shown)
+    return ", ".join(f"{cause} ({number})" for cause, number in counts.most_common() if cause)
 
 
 def _lacks_name(claim: Document) -> bool:

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
+from kubectl_dns.explain.waits import WAIT_ADVICE
 from kubectl_dns.objects import problems, zone_facts
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, ClaimedRecord
 from kubectl_dns.objects.claims import Document
@@ -87,6 +88,11 @@ class Explanation:
             return [_UNCLAIMED[self.record.unclaimed][1]]
         if stopped is not None and stopped.id == "answer":
             return [Action(ZONE_OWNER, self._after_an_edit)]
+        if stopped is not None and stopped.id in {"deletion", "provider"}:
+            if advice := WAIT_ADVICE.get(self.record.summary.waits_for):
+                return [Action(advice[0], advice[1].format(zone="/".join(self.record.zone)))]
+            if not stopped.reason and self.record.problem:  # a deletion that the provider cannot finish
+                stopped = next((one for one in self.steps if one.stops and one.id == "provider"), None)
         if stopped is None or stopped.reason not in set(Reason):
             return []
         if self._is_queued(stopped):

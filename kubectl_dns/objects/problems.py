@@ -1,10 +1,12 @@
 """Finds RecordSets that need attention. The state is not enough: a misspelt `zoneRef` stays Pending forever."""
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from typing import Any
 
 from kubectl_dns.objects import zone_facts
 from kubectl_dns.objects.claimed_record import ORPHANED, UNCLAIMED
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import ACTORS, NOBODY
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.names import RECORDSET_FINALIZER
@@ -56,15 +58,23 @@ def problem(
 def summary_of(claim: Claim, zone: zone_facts.Zone | None) -> Summary:
     """Return the state of a RecordSet. A Zone reports a hold before the status of each deleted RecordSet does."""
     summary = summarise(claim)
-    if summary.state is not State.LEAVING or (needs_somebody(summary.reason) and not is_queued(summary)):
+    if summary.state is not State.LEAVING:
         return summary
-    if (programmed := summarise(claim, [ConditionType.PROGRAMMED])).state is State.HELD:
+    programmed = summarise(claim, [ConditionType.PROGRAMMED])
+    if needs_somebody(summary.reason) and not is_queued(summary):
+        return replace(summary, waits_for=programmed.waits_for)
+    if programmed.state is State.HELD:
         return programmed
     if zone is None or RECORDSET_FINALIZER not in (claim["metadata"].get("finalizers") or ()):
         return summary
+    return _held_by(zone) or summary
+
+
+def _held_by(zone: zone_facts.Zone) -> Summary | None:
     if zone_facts.is_paused(zone):
-        return Summary(State.HELD, Reason.PROVIDER_CHANGE_DEFERRED, "The deletion waits, because the Zone is paused.")
+        message = "The deletion waits, because the Zone is paused."
+        return Summary(State.HELD, Reason.PROVIDER_CHANGE_DEFERRED, message, waits_for=WaitCause.RESUME)
     if zone_facts.held_deletions(zone):
         message = "The deletion waits until the Zone's owner confirms it."
-        return Summary(State.HELD, Reason.PROVIDER_CHANGE_DEFERRED, message)
-    return summary
+        return Summary(State.HELD, Reason.PROVIDER_CHANGE_DEFERRED, message, waits_for=WaitCause.CONFIRMATION)
+    return None

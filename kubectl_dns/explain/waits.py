@@ -1,0 +1,31 @@
+"""Who can end a wait, and how, for the causes in `status.waitsFor`. Other causes get the advice of their reason."""
+
+from collections.abc import Mapping
+
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.advice import AUTHOR, OPERATOR, ZONE_OWNER
+from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
+
+_CONFIRM = ZONE_OWNER, "Delete the held records with `kubectl dns confirm {zone}`, or run `kubectl dns keep {zone}`."
+
+WAIT_ADVICE: Mapping[str, tuple[str, str]] = {
+    WaitCause.RESUME: (ZONE_OWNER, "To send all waiting changes and deletions: kubectl dns resume {zone}"),
+    WaitCause.CONFIRMATION: _CONFIRM,
+    WaitCause.RESTORED_DELETION: _CONFIRM,
+    WaitCause.RESTORE: (OPERATOR, "Review and finish the restore: kubectl dns restore"),
+    WaitCause.SUCCESSOR: (AUTHOR, "Correct the new RecordSet. To give up the record, delete all its successors."),
+    WaitCause.MEMBER: (AUTHOR, "Correct or delete the member that the message names."),
+    WaitCause.DELEGATION: (AUTHOR, "Create or correct the NS RecordSet of this name."),
+    WaitCause.DUPLICATE: (AUTHOR, "Delete one of the two RecordSets."),
+    WaitCause.POLICY: (ZONE_OWNER, "Allow this RecordSet in spec.allowedRecordSets of Zone {zone}."),
+    WaitCause.ACCEPTANCE: (AUTHOR, "Read the condition Accepted, and correct the edit."),
+    WaitCause.ZONE: (ZONE_OWNER, "Read the status of Zone {zone}."),
+    WaitCause.LEDGER_SPACE: (ZONE_OWNER, "Follow the message."),
+    WaitCause.LEDGER: (OPERATOR, "Follow the message of the condition Accepted."),
+    WaitCause.DELETION_POLICY: (
+        AUTHOR,
+        f"Set the annotation {DELETION_POLICY_ANNOTATION} to Delete or Retain. For Retain outside the Zone's "
+        f"namespace, the Zone needs {ALLOW_RETAIN_ANNOTATION}=true.",
+    ),
+}
+"""The actor, and a template for `str.format`."""
