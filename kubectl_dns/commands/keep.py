@@ -12,8 +12,15 @@ from kubectl_dns.keeping.selection import Hold
 from kubectl_dns.objects import claims, sharing, zone_facts
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 
 SHOWN = 20
+PAUSED = (
+    "It is paused: deletions wait until you resume it. To list them: kubectl dns records -A --zone {zone} --problems",
+    "To keep a record, annotate its deleted RecordSet before you resume:",
+    f"  kubectl annotate recordsets.dns.appthrust.io NAME -n NAMESPACE --overwrite {DELETION_POLICY_ANNOTATION}=Retain",
+    f"For RecordSets of other namespaces, the Zone needs the annotation {ALLOW_RETAIN_ANNOTATION}=true.",
+)
 
 
 @click.command
@@ -44,8 +51,7 @@ def command(
         for remark in manifests.blocked_remarks(hold):
             output.say(remark)
         if not hold.record_sets and not hold.others:
-            paused = " It is paused: deletions wait until you resume it." * zone_facts.is_paused(hold.zone)
-            output.say(f"No deletions are held in Zone {'/'.join(key)}.{paused}")
+            _say_nothing_is_held(hold)
             return ExitCode.DONE
         _show(hold, everything=everything)
         for remark in manifests.remarks(hold, is_shared=sharing.is_shared(cluster, hold.zone)):
@@ -64,6 +70,13 @@ def command(
         return ExitCode.TIMEOUT
     output.say(f"Kept {count} at the provider, unmanaged. To adopt the records again, apply the manifests.")
     return ExitCode.DONE
+
+
+def _say_nothing_is_held(hold: Hold) -> None:
+    zone = "/".join(claims.key_of(hold.zone))
+    output.say(f"No deletions are held for a confirmation in Zone {zone}, so nothing was kept.")
+    for line in PAUSED if zone_facts.is_paused(hold.zone) else ():
+        output.say(line.format(zone=zone))
 
 
 def _show(hold: Hold, *, everything: bool) -> None:

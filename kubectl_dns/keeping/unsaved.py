@@ -10,11 +10,13 @@ from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTAT
 
 
 def warn(record_sets: Sequence[Document], zone: Document, action: str) -> bool:
-    """Name the RecordSets whose records go although they ask to stay. Return True if there are any."""
+    """Name the RecordSets whose records may go although they ask to stay. Return True if there are any."""
     unsaved = [one for one in selection.waiting(record_sets) if _asks_in_vain(one, zone)]
     if unsaved:
         output.say(
-            f"Warning: {action} deletes the records of these RecordSets in spite of their deletion policy. They need "
+            f"Warning: {action} may delete the records of these RecordSets in spite of their deletion policy. A label "
+            "or a misspelt key stops no deletion. A misspelt or unpermitted value stops it once core (0.4.0 or "
+            "later) has seen it. To keep their records, they need "
             f"the annotation {DELETION_POLICY_ANNOTATION}=Retain, and for other namespaces the Zone needs "
             f"{ALLOW_RETAIN_ANNOTATION}=true:"
         )

@@ -210,6 +210,7 @@ def unclear() -> Iterator[tuple[list[Document], int, str]]:
     yield [holding(1, metadata__annotations={"dns.appthrust.io/confirm-deletions": "abc"}), deleted("a")], 0, "No del"
     yield [holding(1), deleted("a"), deleted("b")], 4, "still changing"
     yield [holding(1, status__paused={"since": NOW}), deleted("a", "paused"), deleted("b", "paused")], 2, "dns resume"
+    yield [changed(PUBLIC, status__paused={"since": NOW}), deleted("a", "paused")], 0, "deletion-policy=Retain"
     yield [holding(3)], 1, "Not kept: 3 other held deletions"
 
 
@@ -356,3 +357,4 @@ def test_resume_warns_of_a_policy_that_does_not_save_a_record_and_asks_on_a_term
 
     assert (ended.status, PAUSED_ANNOTATION in annotations(cluster)) == ((0, False) if resumes else (1, True))
     assert ("  team-a/a\n" in ended.err) == bool(asking)
+    assert ("resuming may delete" in ended.err) == bool(asking)
