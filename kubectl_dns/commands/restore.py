@@ -60,7 +60,7 @@ def command(  # noqa: PLR0913 — one argument an option
     with connection.open() as cluster:
         found = _compared(cluster, connection.namespace, patience)
         ready = [one for one in found if one.is_ready]
-        code = _show(found, adopts=adopt_matching)
+        code = _show(found, adopts=adopt_matching, can_choose=dry_run or not yes)
         for text in next_steps.for_conflicts(cluster, connection.namespace) if adopt_matching or not found else ():
             output.say(text)
         if dry_run or not ready:
@@ -81,6 +81,8 @@ def _finish(cluster: Cluster, shown: list[Review], now: list[Review], patience: 
             output.say(f"Zone {'/'.join(old.ledger.key)} is left out: it changed meanwhile. Run the command again.")
             continue
         finishing.finish(cluster, new, patience, adopts=adopts)
+        for text in next_steps.after_finishing(new.ledger.unit) if not adopts and new.may_adopt else ():
+            output.say(text)
         done += 1
     rest = "To see what is left to do: kubectl dns records -A --problems"
     output.say(f"Finished the restore of {output.count(done, 'Zone')}. {rest}" if done else "Nothing was changed.")
@@ -130,7 +132,7 @@ def _compared(cluster: Cluster, namespace: str, patience: float, only: Collectio
         time.sleep(PAUSE_SECONDS)
 
 
-def _show(found: list[Review], *, adopts: bool) -> ExitCode:
+def _show(found: list[Review], *, adopts: bool, can_choose: bool) -> ExitCode:
     """Print what would change in each Zone, or why it is left out."""
     code = ExitCode.DONE
     for one in found:
@@ -148,7 +150,7 @@ def _show(found: list[Review], *, adopts: bool) -> ExitCode:
             output.line(f"{called} is {state.state}: {state.message}")
     if not found:
         output.say("No restore waits, and no name is reserved for a missing RecordSet.")
-    elif any(row.action == "compare" for one in found if one.is_ready for row in one.rows(adopts=True)):
+    elif (adopts or can_choose) and any(one.is_ready and one.may_adopt for one in found):
         output.say(next_steps.ADOPTS if adopts else next_steps.MAY_ADOPT)
     return code
 

@@ -29,7 +29,20 @@ def with_ledger(unit: Document) -> Iterator[str]:
         yield f"  It was told to adopt equal records. See the rest: kubectl dns records -A --zone {namespace}/{name}"
     else:
         yield "  If it was applied before its ledger, and nobody else owns its records, adopt the equal ones:"
-        yield f"    kubectl annotate zoneunit {name} --namespace {namespace} {RESTORE_ANNOTATION}=adopt-matching"
+        yield _adopt_command(unit)
+
+
+def after_finishing(unit: Document) -> Iterator[str]:
+    """Yield the advice for conflicts that a restore has left. It is too late for --adopt-matching."""
+    yield f"Zone {'/'.join(claims.key_of(unit))} has records in conflict. To adopt one, set spec.adoption."
+    if ledgers.annotations(unit).get(RESTORE_ANNOTATION) != "adopt-matching":
+        yield "  If the lost cluster wrote all of these records, adopt the equal ones:"
+        yield _adopt_command(unit)
+
+
+def _adopt_command(unit: Document) -> str:
+    namespace, name = claims.key_of(unit)
+    return f"    kubectl annotate zoneunit {name} --namespace {namespace} {RESTORE_ANNOTATION}=adopt-matching"
 
 
 def for_conflicts(cluster: Cluster, namespace: str) -> Iterator[str]:

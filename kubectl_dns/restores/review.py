@@ -58,6 +58,11 @@ class Review:
         """True if its restore can be finished."""
         return not self.lacks_zone and self.is_complete
 
+    @property
+    def may_adopt(self) -> bool:
+        """True if --adopt-matching would compare a record."""
+        return any(row.action == "compare" for row in self.rows(adopts=True))
+
     def rows(self, *, adopts: bool) -> Iterator[Row]:
         """Yield all record sets that are not simply live."""
         placed = set()

@@ -154,6 +154,14 @@ def test_adoption_is_offered_and_warns_of_a_record_set_that_did_not_own_its_reco
     assert ("did not own" in ended.out, "even if somebody else wrote it" in ended.err) == (warns, True)
 
 
+def test_a_finished_restore_offers_the_annotation_and_not_the_flag(monkeypatch: pytest.MonkeyPatch) -> None:
+    MemoryCluster(monkeypatch, PUBLIC, unit("ProviderConflict"), WWW)
+    ended = called("restore", "--yes")
+
+    assert (ended.status, "--adopt-matching" in ended.err) == (0, False)
+    assert "kubectl annotate zoneunit public --namespace dns dns.appthrust.io/restore=adopt-matching" in ended.err
+
+
 EDITED = unit(a={"addresses": ["192.0.2.2"]})
 
 
