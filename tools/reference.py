@@ -138,6 +138,8 @@ def _waits() -> Iterator[str]:
         "condition's `observedGeneration`. It comes with every `ProviderChangeDeferred` of a RecordSet, unless the "
         "condition was written with a controller or CRD older than 0.4.0. Failed calls have only a reason. If the zone "
         "is missing at the provider, the cause `Zone` comes with the Zone's reason.\n\n"
+        "After more than 20 changes in a Zone at once, the statuses of its RecordSets can be two minutes late, and so "
+        "can `waitsFor`. Meanwhile, the Zone's status shows a pause or held deletions.\n\n"
         "| cause | reason | a person must act | meaning |\n| --- | --- | --- | --- |\n"
     )
     for cause, text in sorted(WAITS.items()):

@@ -98,7 +98,7 @@ WAITS: Mapping[WaitCause, WaitText] = {
     WaitCause.SUCCESSOR: WaitText(
         _DEFERRED,
         "The record stays until RecordSet {} can replace it; see that RecordSet's status. To delete the record now, "
-        "delete that RecordSet too.",
+        "delete all RecordSets that would replace it.",
         needs_person=True,
     ),
     WaitCause.PUT_BACK: WaitText(

@@ -46,3 +46,7 @@ def test_the_released_keep_finds_its_words_in_exactly_the_held_and_paused_deleti
 
     assert saying("unusually many") == {WaitCause.CONFIRMATION, WaitCause.RESTORED_DELETION}
     assert saying("paused") == {WaitCause.RESUME}
+
+
+def test_the_way_to_give_up_a_record_covers_several_successors() -> None:
+    assert "delete all RecordSets" in WAITS[WaitCause.SUCCESSOR].message
