@@ -205,3 +205,18 @@ def test_core_rests_while_more_revocations_wait_than_fit_into_a_pass(monkeypatch
             s.tenants.retain(claim)
         s.time.wait(80)
         assert (s.claims, answers(s), plan.call_count < 50) == ([], PUBLISHED, True)
+
+
+def test_a_namesake_of_a_retained_record_set_leaves_what_a_stranger_wrote_during_its_deletion() -> None:
+    with Simulation("route53") as s:
+        s.time.wait(90)
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(5)
+        s.provider.apply_late(20)
+        s.tenants.delete(WWW)
+        s.time.wait(15)
+        s.stranger.write("put", "www", "A")
+        s.tenants.retain(WWW)
+        s.time.wait(90)
+        publish(s)
+        assert (answers(s), status(s).startswith("ProviderConflict")) == (["192.0.9.1"], True)
