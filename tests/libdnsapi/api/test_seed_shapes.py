@@ -100,6 +100,7 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "yieldsTo",
         "orphaned",
         "restored",
+        "deletionRevokedAt",
         "rdata",
         "setIdentifier",
     },
