@@ -18,6 +18,7 @@ from e2e.toolchain.ways import Installed, MissingError, Way, find
 _HERE = Path(__file__).parent
 _MODULE = "helm.sh/helm/v4"
 _ARCHIVES = "https://get.helm.sh"
+_OLDEST = "3.17.3"
 
 
 class HelmMissingError(RuntimeError):
@@ -60,9 +61,25 @@ def find_helm(environ: Mapping[str, str] = os.environ) -> Path:
         raise HelmMissingError(f"{error}\nSet HELM, or install helm, micromamba or Go.") from None
 
 
-def _published() -> bytes:
+def find_oldest_helm(environ: Mapping[str, str] = os.environ) -> Path:
+    """Return the oldest Helm that we support: `$HELM3`, the cache, conda-forge, the official archives.
+
+    Raises HelmMissingError.
+    """
+    chosen = environ.get("HELM3")
+    ways = (
+        CondaPackage("helm", "kubernetes-helm", f"={_OLDEST}"),
+        Archive("Helm 3", cache_root() / "helm" / _OLDEST / "helm", lambda: _published(f"v{_OLDEST}")),
+    )
+    try:
+        return find("helm 3", "HELM3", Path(chosen) if chosen else None, ways)
+    except MissingError as error:
+        raise HelmMissingError(f"{error}\nSet HELM3, or install micromamba.") from None
+
+
+def _published(version: str | None = None) -> bytes:
     platform = f"{system()}-{machine()}"
-    url = f"{_ARCHIVES}/helm-{helm_version()}-{platform}.tar.gz"
+    url = f"{_ARCHIVES}/helm-{version or helm_version()}-{platform}.tar.gz"
     return member(checked(url, get(f"{url}.sha256sum").decode().split()[0]), f"{platform}/helm")
 
 
