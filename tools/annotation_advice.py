@@ -32,6 +32,11 @@ ANNOTATIONS: dict[str, Marking] = {
         "the token in `status.heldDeletions`",
         "Confirms exactly the deletions that were held when the token was issued. `kubectl dns confirm` sets it.",
     ),
+    names.END_DELAY_ANNOTATION: Marking(
+        "Zone",
+        "`status.waitingDeletions.newestSince`, or `NAME=TIME`, separated by commas",
+        "Ends the delay of the deletions that waited at that time, never of later ones. `kubectl dns confirm` sets it.",
+    ),
     names.KEEP_RECORDS_ANNOTATION: Marking(
         "Zone",
         "uids of deleted RecordSets, separated by commas",
@@ -45,9 +50,10 @@ ANNOTATIONS: dict[str, Marking] = {
     ),
     names.DELETION_POLICY_ANNOTATION: Marking(
         "RecordSet",
-        "`Delete` or `Retain`",
+        "`Delete`, `Retain` or `Immediate`",
         "With Retain, the record stays at the provider after a deletion ([keep records](../how-to/retain.md)). "
-        "With Delete, the default, it is deleted. Any other value holds a deletion that is not sent yet.",
+        "With Delete, the default, it is deleted. Immediate also skips the delay of a protected Zone. "
+        "Any other value holds a deletion that is not sent yet.",
     ),
     names.RELEASED_ANNOTATION: Marking(
         "RecordSet",

@@ -7,6 +7,7 @@ Core may have written the item by then, and the record would be published withou
 from collections import OrderedDict
 
 from core_controller.zoneunit.plan.retention import DELETE
+from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
@@ -63,5 +64,6 @@ def _is_admitted(old: RecordSet, new: RecordSet) -> bool:
 def _leaves_only_its_own_record(claim: RecordSet) -> bool:
     """Return whether a claim went with its finalizer in place, and neither adopts a record nor wants one to stay."""
     metadata = claim.metadata
-    is_plain = claim.spec.adoption is None and metadata.annotations.get(DELETION_POLICY_ANNOTATION, DELETE) == DELETE
+    policy = metadata.annotations.get(DELETION_POLICY_ANNOTATION, DELETE)
+    is_plain = claim.spec.adoption is None and policy in (DELETE, IMMEDIATE)
     return is_plain and RECORDSET_FINALIZER in metadata.finalizers and not metadata.deleting

@@ -43,6 +43,7 @@ class WaitCause(StrEnum):
     CONTROLLER = "Controller"
     HANDOVER = "Handover"
     DELETION_POLICY = "DeletionPolicy"
+    DELETION_DELAY = "DeletionDelay"
     LEDGER = "Ledger"
     COMPARISON = "Comparison"
 
@@ -153,6 +154,9 @@ WAITS: Mapping[WaitCause, WaitText] = {
         _DEFERRED, "{}", needs_person=True, meaning="The ZoneUnit is too large to store the change."
     ),
     WaitCause.SMALLER_BATCH: WaitText(_DEFERRED, "A batch with this change failed, so smaller ones are sent. {}"),
+    WaitCause.DELETION_DELAY: WaitText(
+        _DEFERRED, "The RecordSet was deleted in a protected Zone. Its record is left as it is until it is due."
+    ),
     # Core reports the next four, and also SUCCESSOR and MEMBER if it refuses the other RecordSet itself.
     WaitCause.CONTROLLER: WaitText(_PENDING, "Waiting for the provider controller to delete it from DNS."),
     WaitCause.HANDOVER: WaitText(_DEFERRED, "The record stays until RecordSet {} replaces it."),

@@ -196,6 +196,20 @@ spec:
                 type: array
                 description: 'Which RecordSets of other namespaces may attach; omitted: none. Those of the Zone''s
                   namespace always may.'
+              protection:
+                description: If present, even empty, records outlive their RecordSets for a while, so that a deletion
+                  can be taken back.
+                properties:
+                  deletionDelay:
+                    maxLength: 32
+                    type: string
+                    description: 'How long a record stays after its RecordSet is deleted: 0s to 168h. Omitted: 5m.'
+                    x-kubernetes-validations:
+                    - message: must be a duration from 0s to 168h in whole hours, minutes and seconds, such as 5m
+                        or 1h30m
+                      rule: self != '' && self.matches('^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && duration(self)
+                        <= duration('168h')
+                type: object
             required:
             - domainName
             - zoneClassRef
@@ -497,6 +511,29 @@ spec:
                 required:
                 - cause
                 - needsPerson
+                type: object
+              waitingDeletions:
+                description: Present while records of deleted RecordSets are still published because of spec.protection.
+                properties:
+                  count:
+                    description: How many record sets wait.
+                    minimum: 1
+                    type: integer
+                    format: int64
+                  nextDueAt:
+                    description: When the first delay ends. A hold, a pause or a blocked successor keeps a record
+                      longer.
+                    format: date-time
+                    type: string
+                  newestSince:
+                    description: When the newest wait began. As the annotation dns.appthrust.io/end-deletion-delay,
+                      it ends all these waits.
+                    format: date-time
+                    type: string
+                required:
+                - count
+                - nextDueAt
+                - newestSince
                 type: object
             type: object
         required:

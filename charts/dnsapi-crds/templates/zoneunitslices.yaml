@@ -295,8 +295,8 @@ spec:
                       maxLength: 253
                       minLength: 1
                       type: string
-                      description: 'With deletionRequested: the claim of this namespace that takes over, if its
-                        item is in another ledger object.'
+                      description: The claim that takes over from a deleted one. Without deletionDueAt, only if
+                        it is in another ledger object.
                     kept:
                       type: boolean
                       description: 'True: the claim ended with its namespace. The record set stays until another
@@ -336,6 +336,32 @@ spec:
                       type: string
                       description: When core took back deletionRequested. The item is then not allowed. A deletion
                         that was sent completes.
+                    deletionDueAt:
+                      format: date-time
+                      type: string
+                      description: 'The claim was deleted in a protected Zone: when core will request the deletion.
+                        The item is not allowed.'
+                    waitingSince:
+                      format: date-time
+                      type: string
+                      description: 'With deletionDueAt: when the delay began.'
+                    skipsDelay:
+                      enum:
+                      - Immediate
+                      - Withdrawal
+                      type: string
+                      description: 'Why a deletion in a protected Zone has no delay: the claim''s policy, or the
+                        end of the delegated zone.'
+                    movedFrom:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      description: 'With deletionDueAt: the deleted claim''s name, if a claim for another record
+                        set has needed that key.'
+                    returned:
+                      type: boolean
+                      description: True from the claim's return until it is programmed. Only the content that was
+                        published last is ours.
                   required:
                   - recordSetNamespace
                   - recordSetName

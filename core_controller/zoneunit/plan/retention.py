@@ -7,6 +7,7 @@ owns a retained record set: no policy and no quota applies to it, and only the o
 from enum import Enum
 
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
+from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import is_true, listed_uids
 from libdnsapi.api.dns.recordset import RecordSet
@@ -39,10 +40,13 @@ def fate_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> DeletionDeci
     if zone is not None and _is_kept(zone, claim):
         return DeletionDecision.STAYS
     asked = claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION, DELETE)
-    if asked == DELETE:
+    if asked in (DELETE, IMMEDIATE):
         return DeletionDecision.GOES
     if asked != RETAIN:
-        message = f"The annotation {DELETION_POLICY_ANNOTATION} must be {DELETE} or {RETAIN}. Correct or remove it."
+        message = (
+            f"The annotation {DELETION_POLICY_ANNOTATION} must be {DELETE} or {RETAIN} or {IMMEDIATE}. "
+            "Correct or remove it."
+        )
         return refused(Reason.DENIED_BY_POLICY, message)
     return DeletionDecision.STAYS if claim.metadata.namespace == key.namespace else _permission(key, zone)
 

@@ -8,6 +8,7 @@ from libdnsapi.api._references import immutable_reference
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
 from libdnsapi.api.dns._marker_report import MarkerReport
+from libdnsapi.api.dns._protection import Protection, WaitingDeletions
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, Pause, StatusWarning
 from libdnsapi.api.dns.references import LocalRef, ProviderPublic, ProviderRef, ZoneDomain
@@ -81,6 +82,8 @@ class ZoneSpec(WireModel):
     """Provider-specific instruction to take over an existing external zone; omitted: create one."""
     allowed_record_sets: tuple[AllowedRecordSetsRule, ...] | None = Field(default=None, max_length=100)
     """Which RecordSets of other namespaces may attach; omitted: none. Those of the Zone's namespace always may."""
+    protection: Protection | None = None
+    """If present, even empty, records outlive their RecordSets for a while, so that a deletion can be taken back."""
 
 
 class ZoneStatus(WireModel):
@@ -110,6 +113,8 @@ class ZoneStatus(WireModel):
     """For a public zone: the domains of the Zones below it, each with its delegation at the provider."""
     waits_for: WaitsFor | None = None
     """Present with the cause Comparison while the Zone stays Programmed although its provider cannot be read."""
+    waiting_deletions: WaitingDeletions | None = None
+    """Present while records of deleted RecordSets are still published because of spec.protection."""
 
 
 class Zone(KubernetesObject):

@@ -8,6 +8,7 @@ from pydantic import ConfigDict, Field
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._child_report import MAX_CHILDREN, ChildReport
 from libdnsapi.api.dns._marker_report import MarkerReport
+from libdnsapi.api.dns._protection import Protection
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import RecordContent, RecordType, ResolvedNSBody
 from libdnsapi.api.dns.notices import MAX_WARNINGS, REQUEST_MAX_LENGTH, HeldDeletions, StatusWarning
@@ -36,6 +37,8 @@ class ZoneTarget(WireModel):
     """The resolved ZoneClass."""
     adoption: JsonObject | None = Field(default=None, json_schema_extra=OPEN_OBJECT)
     """The adoption payload in the Provider's storage version."""
+    protection: Protection | None = None
+    """The Zone's protection."""
 
 
 class RestoredItem(WireModel):
@@ -73,7 +76,7 @@ class RecordSetItem(RecordContent):
     deletion_requested: bool | None = None
     """True: the claim is being deleted and the external record set must go."""
     replaced_by: str | None = Field(default=None, min_length=1, max_length=253)
-    """With deletionRequested: the claim of this namespace that takes over, if its item is in another ledger object."""
+    """The claim that takes over from a deleted one. Without deletionDueAt, only if it is in another ledger object."""
     kept: bool | None = None
     """True: the claim ended with its namespace. The record set stays until another claim replaces it."""
     yields_to: str | None = Field(default=None, min_length=1, max_length=63)
@@ -84,6 +87,16 @@ class RecordSetItem(RecordContent):
     """Present from a restore until the record set is programmed again."""
     deletion_revoked_at: datetime | None = None
     """When core took back deletionRequested. The item is then not allowed. A deletion that was sent completes."""
+    deletion_due_at: datetime | None = None
+    """The claim was deleted in a protected Zone: when core will request the deletion. The item is not allowed."""
+    waiting_since: datetime | None = None
+    """With deletionDueAt: when the delay began."""
+    skips_delay: Literal["Immediate", "Withdrawal"] | None = None
+    """Why a deletion in a protected Zone has no delay: the claim's policy, or the end of the delegated zone."""
+    moved_from: str | None = Field(default=None, min_length=1, max_length=253)
+    """With deletionDueAt: the deleted claim's name, if a claim for another record set has needed that key."""
+    returned: bool | None = None
+    """True from the claim's return until it is programmed. Only the content that was published last is ours."""
 
     @property
     def key(self) -> ObjectKey:
@@ -104,6 +117,16 @@ class RecordSetItem(RecordContent):
     def is_leaving(self) -> bool:
         """True if the record set must be deleted."""
         return bool(self.deletion_requested)
+
+    @property
+    def is_delayed(self) -> bool:
+        """True if the item outlives its deleted claim in a protected Zone, whether it is due or not."""
+        return self.deletion_due_at is not None
+
+    @property
+    def is_waiting(self) -> bool:
+        """True if the claim was deleted, and the record set must be left as it is."""
+        return self.is_delayed and not self.is_leaving
 
     @property
     def is_revoked(self) -> bool:

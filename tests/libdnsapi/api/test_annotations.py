@@ -21,7 +21,7 @@ from tools.annotation_advice import ANNOTATIONS
         ("RecordSet", "paused", "true", "has no effect on a RecordSet; it works on a Zone"),
         ("ZoneClass", "paused", "true", "has no effect on a ZoneClass; it works on a Zone"),
         ("RecordSet", "deletion-policy", "Retain", ""),
-        ("RecordSet", "deletion-policy", "retain", "will wait until it is corrected. Write Delete or Retain."),
+        ("RecordSet", "deletion-policy", "retain", "will wait until it is corrected. Write Delete or Retain or Imm"),
         ("Zone", "deletion-policy", "Retain", "it works on a RecordSet"),
         ("Zone", "allow-retain", "True", ""),
         ("Zone", "allow-retain", "1", "Write true or false"),

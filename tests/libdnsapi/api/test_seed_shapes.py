@@ -72,7 +72,10 @@ ROWS: list[tuple[type[KubernetesObject], str, str, str]] = [
 
 
 ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
+    (Zone, "spec"): {"protection"},
+    (ZoneUnit, "spec.zone"): {"protection"},
     (Zone, "status"): {
+        "waitingDeletions",
         "paused",
         "heldDeletions",
         "handledReconcileRequest",
@@ -101,6 +104,11 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "orphaned",
         "restored",
         "deletionRevokedAt",
+        "deletionDueAt",
+        "waitingSince",
+        "skipsDelay",
+        "movedFrom",
+        "returned",
         "rdata",
         "setIdentifier",
     },

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
+from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
@@ -67,7 +68,7 @@ def claim_of(key: ObjectKey, found: PartialObject) -> Claim:
     """Return the part of an object's metadata that is cached."""
     del key
     metadata = found.metadata
-    retains = metadata.annotations.get(DELETION_POLICY_ANNOTATION, "Delete") != "Delete"
+    retains = metadata.annotations.get(DELETION_POLICY_ANNOTATION, "Delete") not in ("Delete", IMMEDIATE)
     retains |= POLICY_ANNOTATION in metadata.annotations
     source = metadata.annotations.get(PIPELINE_ANNOTATION, "")[:_LONGEST_SOURCE]
     life = (metadata.creation_timestamp, metadata.deletion_timestamp) if metadata.deleting else None

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from datetime import datetime
 from functools import cached_property
 from typing import NamedTuple
 
@@ -142,6 +143,14 @@ class Item:
     """For an item that is deleted only to make room: the namespace of its successors."""
     restored: Restored | None = field(default=None, kw_only=True)
     """Set while the item's proofs are those of a backup."""
+    due_at: datetime | None = field(default=None, kw_only=True)
+    """Set if the item outlives its RecordSet in a protected Zone. Only core decides when it leaves."""
+    skips_delay: str = field(default="", kw_only=True)
+    """Why its deletion has no delay in a protected Zone: `Immediate` or `Withdrawal`."""
+    moved_from: ObjectKey | None = field(default=None, kw_only=True)
+    """The key under which a waiting item had its mark."""
+    returned: bool = field(default=False, kw_only=True)
+    """True if its RecordSet has come back, and core has not seen it programmed since."""
     zones_own: bool = False
     """True for the zone's own NS records. They are never ours to delete, whatever the ledger says."""
     facts: ItemFacts = ItemFacts()
@@ -156,6 +165,11 @@ class Item:
     def set_key(self) -> RecordSetKey:
         """Identifies the record set among those of its name."""
         return RecordSetKey(self.type, self.set_identifier)
+
+    @property
+    def waiting(self) -> bool:
+        """True if its RecordSet was deleted, and the record set must be left as it is."""
+        return self.due_at is not None and not self.leaving
 
     @property
     def is_unconfirmed(self) -> bool:

@@ -219,6 +219,10 @@ def _item(
         yields_to=item.yields_to or "",
         successor=ObjectKey(item.successor_namespace, item.replaced_by) if item.replaced_by else None,
         restored=read_restored(item, domain, dialect),
+        due_at=item.deletion_due_at,
+        skips_delay=item.skips_delay or "",
+        moved_from=ObjectKey(item.record_set_namespace, item.moved_from) if item.moved_from else None,
+        returned=bool(item.returned),
         zones_own=_is_zones_own(item),
         # The zone's own NS records are never ours. A mark on them is a mistake or a forgery.
         facts=replace(facts, mark=None) if _is_zones_own(item) else facts,

@@ -1,0 +1,84 @@
+"""How long a protected Zone delays a deletion. This module imports no models, so that commands start quickly."""
+
+import re
+from collections.abc import Iterable, Mapping
+from datetime import MAXYEAR, MINYEAR, UTC, datetime, timedelta
+from functools import lru_cache
+
+from libdnsapi.api.externaldns.names import GRACE_SPENT_ANNOTATION
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+
+DEFAULT_DELAY = timedelta(minutes=5)
+LONGEST_DELAY = timedelta(hours=168)
+SHORTEST_AFTER_GRACE = timedelta(minutes=1)
+"""What grace time leaves of the delay, so that the guard counts the deletions of the sources together."""
+MAX_WAITING = 500
+"""A namespace with this many waiting deletions in a Zone gets no new record sets there."""
+IMMEDIATE = "Immediate"
+WITHDRAWAL = "Withdrawal"
+DURATION_PATTERN = "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$"
+MOVED_SEPARATOR = "~"
+"""In the key of a moved item. No object name has it."""
+ALL_NAMES = ""
+
+
+def duration_of(text: object) -> timedelta | None:
+    """Return the duration of a text such as `1h30m`, or None if it is none."""
+    found = re.fullmatch(DURATION_PATTERN, text) if text and isinstance(text, str) else None
+    if found is None:
+        return None
+    hours, minutes, seconds = (int(part[:-1]) if part else 0 for part in found.groups())
+    return timedelta(hours=hours, minutes=minutes, seconds=seconds)
+
+
+def delay_of(deletion_delay: object) -> timedelta:
+    """Return the delay for a value of `deletionDelay`. A wrong value gives the longest, so that nothing goes early."""
+    delay = DEFAULT_DELAY if deletion_delay is None else duration_of(deletion_delay)
+    return LONGEST_DELAY if delay is None else min(delay, LONGEST_DELAY)
+
+
+def delay_for(delay: timedelta, annotations: Mapping[str, str]) -> timedelta:
+    """Return what is left of a Zone's delay for a RecordSet with these annotations."""
+    if annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE:
+        return timedelta()
+    spent = duration_of(annotations.get(GRACE_SPENT_ANNOTATION)) or timedelta()
+    return max(delay - spent, min(delay, SHORTEST_AFTER_GRACE))
+
+
+def is_acme_challenge(name: str, type_: str) -> bool:
+    """Return True for the TXT set of a DNS-01 challenge (RFC 8555, 8.4). `name` is a full or a relative name."""
+    return type_ == "TXT" and name.partition(".")[0].lower() == "_acme-challenge"
+
+
+def object_name(item_name: str) -> str:
+    """Return the name of the RecordSet that an item came from. A moved item keeps its first 240 characters."""
+    return item_name.partition(MOVED_SEPARATOR)[0]
+
+
+def ended_until(annotation: str, name: str) -> datetime | None:
+    """Return the newest `waitingSince` for which `end-deletion-delay` ends the wait at an owner name, or None."""
+    times = ended_waits(annotation)
+    return max((times[key] for key in (ALL_NAMES, name) if key in times), default=None)
+
+
+def end_wait(annotation: str, since: datetime, names: Iterable[str] = ()) -> str:
+    """Return the value of `end-deletion-delay` that also ends the waits up to `since`. Without names: all of them."""
+    added = dict.fromkeys(names, since)
+    times = {**ended_waits(annotation), **added} if added else {ALL_NAMES: since}
+    texts = ((name, at.astimezone(UTC).isoformat().replace("+00:00", "Z")) for name, at in sorted(times.items()))
+    return ",".join(f"{name}={at}" if name else at for name, at in texts)
+
+
+@lru_cache(maxsize=16)
+def ended_waits(annotation: str) -> Mapping[str, datetime]:
+    """Return the times in `end-deletion-delay` by owner name. Parts without a valid time are left out."""
+    parts = (part.strip().rpartition("=") for part in annotation.split(","))
+    return {name: at for name, _, text in parts if (at := _time_of(text)) is not None}
+
+
+def _time_of(text: str) -> datetime | None:
+    try:
+        at = datetime.fromisoformat(text)
+    except ValueError:
+        return None
+    return at.astimezone(UTC) if at.tzinfo is not None and MINYEAR < at.year < MAXYEAR else None
