@@ -176,6 +176,8 @@ class SourceEvaluation:
     withheld: tuple[SourceEndpoint, ...] = ()
     borrows_names: bool = False
     metadata: SourceMetadata | None = None
+    has_lapsed: bool = False
+    """True if the grace time of one of its holds is over."""
 
 
 def interchangeable(type_: RecordType) -> tuple[RecordType, ...]:

@@ -83,6 +83,10 @@ class Evaluations:
             if endpoint.name == host.hostname
         )
 
+    def lapsed(self, host: HostKey) -> set[SourceKey]:
+        """Return the objects that ask for a host name, and have a hold whose grace time is over."""
+        return {source for source in self._by_host.get(host, ()) if self._evaluations[source].has_lapsed}
+
     def is_held(self, key: SourceKey, host: HostKey) -> bool:
         """Whether an object must keep its records of a name: it is held, or not evaluated yet."""
         evaluation = self._evaluations.get(key)

@@ -36,6 +36,11 @@ class Grace(Generic[K, C]):
         self._length = length
         self._since: dict[K, dict[C, tuple[float, datetime]]] = {}
 
+    @property
+    def length(self) -> timedelta:
+        """The grace time."""
+        return self._length
+
     def ends(self, key: K, causes: Iterable[C]) -> dict[C, End]:
         """Return when the grace time of each of these causes ends. All other causes of the key are dropped."""
         before = self._since.pop(key, {})

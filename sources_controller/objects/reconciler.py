@@ -1,6 +1,7 @@
 """Reconciles one source object: evaluates it, times its holds and queues its host names."""
 
 from collections.abc import Callable, Collection, Mapping
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -91,7 +92,9 @@ class SourceReconciler:
             found = self._look(key, causes)
         ends = self._grace.ends(key, causes)
         over = frozenset(hold for hold, end in ends.items() if end.is_over)
-        return (self._look(key, over) if over else evaluation), ends
+        if over and (evaluation := self._look(key, over)) is not None:
+            evaluation = replace(evaluation, has_lapsed=True)
+        return evaluation, ends
 
     def _look(self, key: SourceKey, lapsed: Collection[SourceHold]) -> SourceEvaluation | None:
         """Evaluate an object. An unreadable one keeps its records, one that a filter hides has no endpoints."""

@@ -15,6 +15,11 @@ def deletion_notice(source: PipelineObject) -> Event:
         "the pipeline was deleted, but its RecordSets stay. To delete those that no other pipeline inherits:"
         f" kubectl delete recordsets --all-namespaces --selector {label}"
     )
+    if source.spec.protection is not None:
+        note += (
+            ". Its Zones stay protected: the records then wait for the deletion delay or for `kubectl dns confirm`,"
+            " and a Zone can be deleted only after its records"
+        )
     if source.spec.preview:
         note = "the preview was deleted, and so are its RecordSets. No record changes"
     return Event(reference_to(pipeline_resource(source.key), source), "Normal", "PipelineDeleted", note, "Delete")

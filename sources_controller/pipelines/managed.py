@@ -146,9 +146,8 @@ def inherited_objects(source: PipelineObject, pipeline: Pipeline, zones: Iterabl
 
 def _kept(source: PipelineObject, labels: dict[str, str], zones: Iterable[ObjectKey]) -> list[ManagedObject]:
     """Return inherited Zones, and those whose zone is not found. Their rules and permissions follow the pipeline."""
-    spec: JsonObject = {"allowedRecordSets": _admission(source)} if isinstance(source, ClusterDNSProvider) else {}
     return [
-        ManagedObject(ZONES, key, labels, spec, is_kept=True, annotations=_zone_annotations(source))
+        ManagedObject(ZONES, key, labels, _rules(source), is_kept=True, annotations=_zone_annotations(source))
         for key in sorted(zones)
     ]
 
@@ -160,6 +159,8 @@ def _zone_annotations(source: PipelineObject) -> JsonObject:
     exists already.
     """
     annotations: JsonObject = {ALLOW_ADOPTION_ANNOTATION: "true" if source.spec.take_over is not None else None}
+    if source.spec.protection is not None and source.spec.adoption == "Matching":
+        annotations = {}  # The permission also lets teams overwrite records, so it is the decision of the Zone's owner.
     return annotations if source.spec.preview else {**annotations, PREVIEW_ANNOTATION: None}
 
 
@@ -175,11 +176,18 @@ def _zone_class(spec: PipelineSpec, identity: str, parameters: JsonObject) -> Js
 
 
 def _zone(source: PipelineObject, class_name: str, found: FoundZone) -> JsonObject:
-    spec: JsonObject = {
+    return {
         "domainName": found.domain,
         "zoneClassRef": {"name": class_name},
         "provider": {"name": PROVIDERS[source.spec.type], "version": VERSION},
+        **_rules(source),
     }
+
+
+def _rules(source: PipelineObject) -> JsonObject:
+    """Return the fields of a Zone that follow its pipeline."""
+    protection = source.spec.protection
+    spec: JsonObject = {"protection": None if protection is None else protection.to_json()}
     if isinstance(source, ClusterDNSProvider):
         spec["allowedRecordSets"] = _admission(source)
     return spec

@@ -58,6 +58,7 @@ class TargetZone:
     """Public or private. None while it is unknown."""
     name_servers: tuple[str, ...] = ()
     children: tuple[ChildReport, ...] = field(default=(), hash=False)
+    is_protected: bool = False
 
     @property
     def is_route53(self) -> bool:
@@ -280,8 +281,9 @@ def _target(source: PipelineObject, zone: Zone) -> TargetZone:
     hosted_zone_id = str((_provider_data(zone) or {}).get("hostedZoneID") or "")
     visibility = managed_visibility(zone) if source.spec.is_managed else reported_visibility(zone)
     servers, children = zone.status.name_servers or (), zone.status.child_zones or ()
+    spec, is_protected = zone.spec, zone.spec.protection is not None
     return TargetZone(
-        zone.key, zone.spec.domain_name, zone.spec.provider, hosted_zone_id, visibility, servers, children
+        zone.key, spec.domain_name, spec.provider, hosted_zone_id, visibility, servers, children, is_protected
     )
 
 

@@ -15,7 +15,7 @@ from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
 from sources_controller.pipelines.managed import spec_problem
 from sources_controller.pipelines.model import Pipeline, PipelineObject
-from sources_controller.pipelines.status_notes import left_out, refused, without_records
+from sources_controller.pipelines.status_notes import held, left_out, refused, without_records
 from sources_controller.pipelines.visibility import ZONE_TYPE
 from sources_controller.records.outcomes import PASSING
 
@@ -102,7 +102,7 @@ def _verdict(state: PipelineState) -> Verdict:
     if problem is not None or state.refusal is not None:
         return _ready(ConditionStatus.FALSE, INVALID_SPEC, problem or state.refusal or "")
     verdict = _identity_verdict(state) or _zone_verdict(state)
-    notes = [*refused(state.pipeline, state.refused), *left_out(state.pipeline, state.private)]
+    notes = [*refused(state.pipeline, state.refused), *held(state.zones), *left_out(state.pipeline, state.private)]
     if verdict.is_true and not state.records and (causes := [*without_records(state.pipeline)]):
         notes += ["it has no records", *causes]
     return _ready(verdict.status, verdict.reason, "; ".join((verdict.message, *notes)))

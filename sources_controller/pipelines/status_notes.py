@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from sources_controller.pipelines.accounts.account import FoundZone
 from sources_controller.pipelines.model import Pipeline
@@ -19,6 +20,13 @@ def refused(pipeline: Pipeline, count: int) -> Iterator[str]:
         yield f"delete Zone {key}, which is an unused copy of another"
     for key, new_id in pipeline.replaced[:ZONES_SHOWN]:
         yield f"a zone was created anew: put {new_id} into spec.adoption of Zone {key}, so that its RecordSets can go"
+
+
+def held(zones: Sequence[Zone]) -> Iterator[str]:
+    """Yield the protected Zones that hold deletions. No RecordSet is left to say so."""
+    holding = [zone for zone in zones if zone.status.held_deletions and zone.spec.protection is not None]
+    for zone in holding[:ZONES_SHOWN]:
+        yield f"Zone {zone.key} holds deletions: check the filters, or run kubectl dns confirm {zone.key}"
 
 
 def left_out(pipeline: Pipeline, private: Sequence[FoundZone]) -> Iterator[str]:

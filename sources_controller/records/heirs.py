@@ -6,11 +6,18 @@ The record stays for them for one grace time, however many of them come and go. 
 from collections.abc import Sequence
 
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.meta import ObjectKey
 from sources_controller.objects.endpoints import LEFT_OUT_BY_FILTER, SourceEndpoint, SourceKey, interchangeable
+from sources_controller.objects.waits import Wait
 from sources_controller.pipelines.model import PipelineTable
 from sources_controller.pipelines.routing import route
 from sources_controller.records.published import comes_from, competes, pipeline_key
 from sources_controller.records.recordsets import Desired
+
+
+def wait_for_heirs(old: ObjectKey) -> Wait:
+    """Return the wait of a RecordSet for such objects."""
+    return Wait("heirs", old)
 
 
 def waiting_heirs(

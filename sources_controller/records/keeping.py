@@ -8,7 +8,12 @@ grace time: an object may be missing only while it is installed again.
 from dataclasses import replace
 
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns.names import POLICY_ANNOTATION, TAKES_KEPT_ANNOTATION, YIELDS_TO_ANNOTATION
+from libdnsapi.api.externaldns.names import (
+    GRACE_SPENT_ANNOTATION,
+    POLICY_ANNOTATION,
+    TAKES_KEPT_ANNOTATION,
+    YIELDS_TO_ANNOTATION,
+)
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.reasons import Reason
 from sources_controller.objects.waits import Wait
@@ -38,8 +43,9 @@ def plan_keeping(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired) -> Non
 
 
 def _annotations(pipeline: Pipeline) -> JsonObject:
-    """Return what a RecordSet that stays must say. It has `yields-to` only if its deletion failed."""
-    return {POLICY_ANNOTATION: None if pipeline.policy == "sync" else pipeline.policy, YIELDS_TO_ANNOTATION: None}
+    """Return what a RecordSet that stays must say. It has the last two only if its deletion failed."""
+    policy = None if pipeline.policy == "sync" else pipeline.policy
+    return {POLICY_ANNOTATION: policy, YIELDS_TO_ANNOTATION: None, GRACE_SPENT_ANNOTATION: None}
 
 
 def _heirs(

@@ -13,7 +13,7 @@
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
@@ -29,7 +29,7 @@ from sources_controller.objects.endpoints import SourceEndpoint, SourceKey
 from sources_controller.objects.waits import Wait
 from sources_controller.pipelines.model import Pipeline, PipelineTable
 from sources_controller.records.additions import with_additions
-from sources_controller.records.heirs import waiting_heirs
+from sources_controller.records.heirs import wait_for_heirs, waiting_heirs
 from sources_controller.records.object_names import has_own_name
 from sources_controller.records.patches import replacing
 from sources_controller.records.published import comes_from, contributors_of, pipeline_key, set_key
@@ -115,6 +115,8 @@ class Delete:
     identifier: str = ""
     yields_to: str = ""
     """If set, core is told first that the record may only be replaced, by a RecordSet of this namespace."""
+    grace_spent: timedelta = timedelta()
+    """If set, core is told first that the record has already stayed this long."""
 
 
 Action = Create | Update | Orphan | Mark | Delete
@@ -185,7 +187,7 @@ def _plan_unwanted(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired, stay
 
 
 def _stays_for_heirs(plan: HostPlan, old: RecordSet, snapshot: HostSnapshot, wanted: Desired) -> bool:
-    wait = Wait("heirs", old.key)
+    wait = wait_for_heirs(old.key)
     if wait in snapshot.waited or not (heirs := waiting_heirs(old, snapshot.endpoints, wanted, snapshot.table)):
         return False
     plan.waits.add(wait)

@@ -1,7 +1,12 @@
 """Executes the plan of a host name, with one write for each action, in order."""
 
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
-from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, ORPHANED_LABEL, YIELDS_TO_ANNOTATION
+from libdnsapi.api.externaldns.names import (
+    GRACE_SPENT_ANNOTATION,
+    HOSTNAME_ANNOTATION,
+    ORPHANED_LABEL,
+    YIELDS_TO_ANNOTATION,
+)
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.runtime.errors import (
     AlreadyExistsError,
@@ -133,8 +138,8 @@ class Publication:
 
     async def _delete(self, action: Delete) -> None:
         version = action.resource_version
-        if action.yields_to:
-            patch: JsonObject = {"metadata": {"annotations": {YIELDS_TO_ANNOTATION: action.yields_to}}}
+        if annotations := _for_core(action):
+            patch: JsonObject = {"metadata": {"annotations": annotations}}
             version = RecordSet.model_validate_json(
                 await self._patch(action.key, patch, version)
             ).metadata.resource_version
@@ -152,6 +157,13 @@ class Publication:
 
     def _count(self, pipeline: Pipeline, action: str) -> None:
         self._metrics.writes.labels(pipeline.full_name, action).inc()
+
+
+def _for_core(deletion: Delete) -> JsonObject:
+    """Return the annotations that a RecordSet gets before its deletion."""
+    seconds = int(deletion.grace_spent.total_seconds())
+    values = {YIELDS_TO_ANNOTATION: deletion.yields_to, GRACE_SPENT_ANNOTATION: f"{seconds}s" if seconds else ""}
+    return {name: value for name, value in values.items() if value}
 
 
 def _for_all(desired: DesiredRecordSet, reason: str, note: str) -> Refusals:

@@ -22,6 +22,7 @@ from sources_controller.records.previews import plan_host
 from sources_controller.records.publication import Publication
 from sources_controller.records.published import comes_from, contributors_of
 from sources_controller.records.recordsets import HostKey
+from sources_controller.records.spent_grace import with_spent_grace
 from sources_controller.records.withholding import Held
 
 BY_HOST = "host"
@@ -107,7 +108,9 @@ class HostReconciler:
         lapsed = frozenset(holding for holding, end in held.items() if end.is_over)
         waited = frozenset(wait for wait, end in waits.items() if end.is_over)
         if lapsed or waited:
-            plan = plan_host(replace(snapshot, lapsed=lapsed, waited=waited))
+            snapshot = replace(snapshot, lapsed=lapsed, waited=waited)
+            plan = plan_host(snapshot)
+        plan.actions = [*with_spent_grace(plan.actions, snapshot, self._evaluations.lapsed(key), self._grace.length)]
         running = {holding: end for holding, end in held.items() if not end.is_over}
         running |= {(source, _INHERITED): waits[wait] for source, wait in plan.heirs.items() if wait in waits}
         plan.findings += [self._kept(key, holding, end) for holding, end in running.items()]

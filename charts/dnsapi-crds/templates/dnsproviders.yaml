@@ -479,6 +479,19 @@ spec:
                 type: boolean
                 description: 'True: with upsert-only, a name whose objects are gone passes to another namespace
                   after the grace time.'
+              protection:
+                description: The protection of the Zones that the controller makes. Not with spec.zones.
+                properties:
+                  deletionDelay:
+                    maxLength: 32
+                    type: string
+                    description: 'How long a record stays after its RecordSet is deleted: 0s to 168h. Omitted: 5m.'
+                    x-kubernetes-validations:
+                    - message: must be a duration from 0s to 168h in whole hours, minutes and seconds, such as 5m
+                        or 1h30m
+                      rule: self != '' && self.matches('^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && duration(self)
+                        <= duration('168h')
+                type: object
             required:
             - type
             type: object
@@ -486,6 +499,9 @@ spec:
             - fieldPath: .zones
               message: zones is required when type is dns-api
               rule: self.type != 'dns-api' || has(self.zones)
+            - fieldPath: .protection
+              message: this pipeline makes no Zones, because it has spec.zones; set spec.protection in those Zones
+              rule: '!has(self.protection) || !has(self.zones)'
             - fieldPath: .zoneIDFilter
               message: zones on a DNS server have no id
               rule: self.type != 'rfc2136' || !has(self.zoneIDFilter)

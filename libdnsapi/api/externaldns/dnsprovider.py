@@ -15,6 +15,7 @@ from pydantic_core import PydanticCustomError
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.api.dns._protection import Protection
 from libdnsapi.api.dns.references import FullRef, LocalRef, NameRef
 from libdnsapi.api.dns.zone import AllowedNamespaces, NamePattern
 from libdnsapi.api.externaldns._described import (
@@ -238,6 +239,11 @@ class PublishedRecords(WireModel):
 
 _COMMON_RULES = (
     rule("self.type != 'dns-api' || has(self.zones)", "zones is required when type is dns-api", "zones"),
+    rule(
+        "!has(self.protection) || !has(self.zones)",
+        "this pipeline makes no Zones, because it has spec.zones; set spec.protection in those Zones",
+        "protection",
+    ),
     rule("self.type != 'rfc2136' || !has(self.zoneIDFilter)", "zones on a DNS server have no id", "zoneIDFilter"),
     *(
         rule(
@@ -365,6 +371,8 @@ class PipelineSpec(WireModel):
     """True: names are only compared with the provider. Remove it to switch; it cannot be added later."""
     namespace_handover: bool | None = None
     """True: with upsert-only, a name whose objects are gone passes to another namespace after the grace time."""
+    protection: Protection | None = None
+    """The protection of the Zones that the controller makes. Not with spec.zones."""
 
     @property
     def is_managed(self) -> bool:

@@ -1,0 +1,35 @@
+"""Finds the deletions that have waited for the grace time. A protected Zone shortens their delay. Pure.
+
+Only a grace time that ran out counts. An object that is deleted meanwhile may come back, and needs the whole delay.
+"""
+
+from collections.abc import Container, Iterable, Iterator
+from dataclasses import replace
+from datetime import timedelta
+
+from sources_controller.objects.endpoints import SourceKey
+from sources_controller.records.heirs import wait_for_heirs
+from sources_controller.records.plan import Action, Delete, HostSnapshot
+
+
+def with_spent_grace(
+    actions: Iterable[Action], snapshot: HostSnapshot, lapsed: Container[SourceKey], grace: timedelta
+) -> Iterator[Action]:
+    """Yield the actions of a plan. `lapsed` are the objects with a hold whose grace time is over."""
+    waited = {str(source) for source, _ in snapshot.lapsed}
+    waited |= {str(one.source) for one in snapshot.endpoints if one.withheld and one.source in lapsed}
+    for action in actions:
+        if isinstance(action, Delete) and _has_waited(action, snapshot, waited) and _is_delayed(action, snapshot):
+            yield replace(action, grace_spent=grace)
+        else:
+            yield action
+
+
+def _has_waited(deletion: Delete, snapshot: HostSnapshot, waited: set[str]) -> bool:
+    for_its_objects = bool(deletion.contributors) and waited.issuperset(deletion.contributors)
+    return for_its_objects or wait_for_heirs(deletion.key) in snapshot.waited
+
+
+def _is_delayed(deletion: Delete, snapshot: HostSnapshot) -> bool:
+    own = {one.zone_key for one in snapshot.existing if one.key == deletion.key}
+    return any(zone.is_protected and zone.key in own for zone in deletion.pipeline.zones)
