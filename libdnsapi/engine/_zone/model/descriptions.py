@@ -49,10 +49,10 @@ def _side(record_set: RecordSet, content: str, start: int, length: int) -> str:
     return f"{record_set.key.type} ({ttl}{part})"
 
 
-def shown(record_set: RecordSet, dialect: Dialect) -> str:
-    """Return type, set identifier, TTL and content of a record set for a message, shortened."""
-    what = dialect.shown(record_set)
-    ttl = "" if record_set.ttl is None else f"TTL {record_set.ttl}, "
+def shown(record_set: RecordSet, dialect: Dialect, *, hidden: bool = False) -> str:
+    """Return type, set identifier, TTL and content for a message, shortened. `hidden` leaves out the last two."""
+    what = "value not shown" if hidden else dialect.shown(record_set)
+    ttl = "" if hidden or record_set.ttl is None else f"TTL {record_set.ttl}, "
     member = f" {record_set.key.set_identifier!r}" if record_set.key.set_identifier else ""
     return f"{record_set.key.type}{member} ({ttl}{what if len(what) <= SHOWN else f'{what[:SHOWN]}…'})"
 

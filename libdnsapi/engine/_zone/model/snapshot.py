@@ -13,6 +13,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.engine._zone.model.items import Item, LedgerObject, Mark
 from libdnsapi.engine._zone.model.state import UnitState
+from libdnsapi.engine._zone.model.tenancy import UNPROTECTED, Tenancy
 from libdnsapi.engine.adapter import Dialect, ZonePolicy
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 
@@ -110,8 +111,14 @@ class ZoneSnapshot:
 
     @property
     def allows_adoption(self) -> bool:
-        """True if the Zone's owner allows adoptions although the zone is shared."""
+        """True if the Zone's owner allows adoptions although the zone is shared or protected."""
         return is_true(self.unit.metadata.annotations.get(ALLOW_ADOPTION_ANNOTATION))
+
+    @property
+    def tenancy(self) -> Tenancy:
+        """Who may see and adopt the records that no RecordSet owns."""
+        zone = self.unit.spec.zone
+        return UNPROTECTED if zone.protection is None else Tenancy(zone.ref.namespace, self.allows_adoption)
 
     @property
     def reconcile_request(self) -> str:

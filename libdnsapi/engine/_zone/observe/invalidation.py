@@ -18,7 +18,8 @@ def invalidate(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None:
     memory.give_new_chance(circumstances)
     memory.note_request(snapshot)
     is_newly_allowed = snapshot.allows_adoption and not memory.ledger_cache.allows_adoption
-    if is_newly_allowed and memory.content.records is not None and memory.content.is_shared:
+    needs_permission = memory.content.is_shared or snapshot.unit.spec.zone.protection is not None
+    if is_newly_allowed and memory.content.records is not None and needs_permission:
         memory.content.names_in_doubt(waiting_adoptions(snapshot, memory.content.records))
     memory.note_permission(allows_adoption=snapshot.allows_adoption)
     # Also while the provider cannot be read: old data must not refuse a new item.

@@ -151,7 +151,9 @@ def zone_context(
         read_again=observation.read_again,
         terminating=snapshot.terminating,
         zone_deleting=snapshot.zone_deleting,
-        adoption=AdoptionRules(may_adopt, covered_by_restore(snapshot, work.state), OwnMarkers(snapshot)),
+        adoption=AdoptionRules(
+            may_adopt, covered_by_restore(snapshot, work.state), OwnMarkers(snapshot), snapshot.tenancy
+        ),
     )
 
 

@@ -6,13 +6,15 @@ from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.attempts import Attempt
+from libdnsapi.engine._zone.model.descriptions import shown
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.record_sets import Seen, same_set
 from libdnsapi.engine._zone.model.replaced import ReplacedRecord
+from libdnsapi.engine._zone.model.tenancy import UNPROTECTED, Tenancy
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.evidence.revocations import after_revocation
 from libdnsapi.engine._zone.plan.evidence.writes import NO_EVIDENCE, Evidence
-from libdnsapi.engine.adapter import Dialect, RecordKey
+from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
 from libdnsapi.engine.errors import ServiceError
 
 _NO_ATTEMPT = Attempt()
@@ -28,6 +30,7 @@ class AdoptionRules:
     """Short hashes of the items that a restore may adopt if they match (annotation restore: adopt-matching)."""
     own_markers: Container[RecordKey] = frozenset()
     """The TXT record sets that come from RecordSets, so that a marker there proves nothing."""
+    tenancy: Tenancy = UNPROTECTED
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,6 +72,10 @@ class ZoneContext:
         """Return what became of the last tries to write an item, or to remove a marker."""
         return self.attempts.get(key, _NO_ATTEMPT)
 
+    def shown_to(self, item: Item, found: RecordSet) -> str:
+        """Describe a record set that may be somebody else's for an item's status."""
+        return shown(found, self.dialect, hidden=self.adoption.tenancy.hides_from(item))
+
     def state_of(self, item: Item) -> RecordState:
         """Return the state of an item's record set."""
         key, seen = item.key, self.records.get(item.name, ())
@@ -83,5 +90,6 @@ class ZoneContext:
             self.zone_id,
             self.is_shared,
             self.replaced.get(key),
+            hides_values=self.adoption.tenancy.hides_from(item),
         )
         return after_revocation(state) if item.revoked else state

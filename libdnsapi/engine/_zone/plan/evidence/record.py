@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.attempts import Attempt
+from libdnsapi.engine._zone.model.descriptions import shown
 from libdnsapi.engine._zone.model.items import Item, Mark
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome
 from libdnsapi.engine._zone.model.record_sets import Seen, blocked_by, in_place_of
@@ -35,6 +36,7 @@ class RecordState:
     is_shared: bool
     replaced: ReplacedRecord | None = None
     """The old content, if a change that is not atomic may have deleted it."""
+    hides_values: bool = False
 
     @property
     def key(self) -> ObjectKey:
@@ -104,6 +106,10 @@ class RecordState:
         """True if a lagging read can hide that a failed change has deleted the old content."""
         unseen = self.evidence.unseen
         return self.replaced is not None and unseen is not None and unseen.phase is Phase.UNPROVEN
+
+    def shown(self, found: RecordSet) -> str:
+        """Describe a record set that may be somebody else's for the item's status."""
+        return shown(found, self.dialect, hidden=self.hides_values)
 
     def mark_for(self, digest: str) -> Mark:
         """Return the ownership mark that the item gets for the content with this digest."""

@@ -25,7 +25,7 @@ def decide_foreign(state: RecordState, desired: RecordSet, observed: RecordSet, 
     """Take the record set over as it is, replace exactly what was read, or say why it is left alone."""
     item = state.item
     if item.restored and state.has_mark and not restores.may_overwrite(item):
-        return restores.conflict(item, observed, context.dialect)
+        return restores.conflict(state, observed)
     same = _is_same(item, desired, observed, context)
     if same and _is_meant(item, observed) and short_hash(item.key) in context.adoption.restored:
         return Keep(observed)
@@ -59,7 +59,7 @@ def _shared_conflict(state: RecordState, observed: RecordSet, context: ZoneConte
     """
     if context.adoption.allowed and not context.is_shared:
         return ""
-    there = f"{context.dialect.words.subject} has {shown(observed, context.dialect)}"
+    there = f"{context.dialect.words.subject} has {state.shown(observed)}"
     permission = f'the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}: "true", in one cluster at a time'
     if context.is_shared and is_marked(state) and not (same and state.item.adopts):
         return (
@@ -76,22 +76,34 @@ def _obstacle(item: Item, desired: RecordSet, observed: RecordSet, context: Zone
     if is_empty(observed):
         message = f"{provider} has a record set without values here, which no RecordSet owns. Delete it there."
         return Refuse(Reason.PROVIDER_CONFLICT, message)
+    if not context.adoption.tenancy.may_adopt(item):  # the same answer for any content, so that guessing tells nothing
+        message = (
+            f"{provider} already has {context.shown_to(item, observed)}, which no RecordSet of this Zone owns. The "
+            f'Zone is protected: to adopt it, ask its owner for the annotation {ALLOW_ADOPTION_ANNOTATION}: "true".'
+        )
+        return Refuse(Reason.PROVIDER_CONFLICT, message)
     if not item.adopts:
         message = (
-            f"{provider} already has {shown(observed, dialect)}, which no RecordSet of this Zone owns; this one asks "
-            f"for {shown(desired, dialect)}. Remove the other one, or adopt it."
+            f"{provider} already has {context.shown_to(item, observed)}, which no RecordSet of this Zone owns; this "
+            f"one asks for {shown(desired, dialect)}. Remove the other one, or adopt it."
         )
         return Refuse(Reason.PROVIDER_CONFLICT, message)
     if unproven := _unproven(item, observed, context):
         return unproven
     if not item.overwrites and not _is_same(item, desired, observed, context):
-        theirs, ours = difference(observed, desired, dialect)
+        theirs, ours = _both_sides(item, observed, desired, context)
         message = f"{provider} has {theirs}, this RecordSet {ours}. Make them equal to adopt it."
     elif not _is_meant(item, observed):
-        message = f"{provider} has {shown(observed, dialect)} in other records than spec.adoption names."
+        message = f"{provider} has {context.shown_to(item, observed)} in other records than spec.adoption names."
     else:
         return None
     return Refuse(Reason.EXTERNAL_RESOURCE_MISMATCH, message)
+
+
+def _both_sides(item: Item, observed: RecordSet, desired: RecordSet, context: ZoneContext) -> tuple[str, str]:
+    if context.adoption.tenancy.hides_from(item):  # even the place of the first difference would tell a value
+        return context.shown_to(item, observed), shown(desired, context.dialect)
+    return difference(observed, desired, context.dialect)
 
 
 def _is_meant(item: Item, observed: RecordSet) -> bool:
@@ -114,5 +126,5 @@ def _unproven(item: Item, observed: RecordSet, context: ZoneContext) -> Wait | R
         why = f"Its marker {first.key.name} proves nothing, because a RecordSet may have written it"
     else:
         return None
-    message = f"{dialect.words.subject} has {shown(observed, dialect)}. {why}, so it is left alone."
+    message = f"{dialect.words.subject} has {context.shown_to(item, observed)}. {why}, so it is left alone."
     return Refuse(Reason.EXTERNAL_RESOURCE_NOT_MARKED, message)

@@ -70,7 +70,7 @@ def _if_it_stays(owned: OwnedRecords, state: RecordState, desired: RecordSet, co
         case OwnedRecords(Ownership.OURS), _:
             return Put(desired)
         case OwnedRecords(Ownership.OURS_WITH_THEIRS, theirs=RecordSet() as added), _:
-            return added_by_others(added, state.dialect)
+            return added_by_others(added, state)
         case OwnedRecords(Ownership.THEIRS_WITH_OURS, ours=RecordSet() as ours), RecordSet() as observed:
             return Delete(observed, ours)
         case OwnedRecords(Ownership.THEIRS), RecordSet() as observed:

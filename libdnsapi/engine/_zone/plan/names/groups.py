@@ -10,6 +10,7 @@ from libdnsapi.engine._zone.model.decisions import Refuse
 from libdnsapi.engine._zone.model.descriptions import shown
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.record_sets import blocked_by, clash
+from libdnsapi.engine._zone.model.tenancy import UNPROTECTED, Tenancy
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.ownership import owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
@@ -17,7 +18,7 @@ from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine.adapter import Dialect, RecordSet
 
 
-def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect) -> None:
+def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect, tenancy: Tenancy = UNPROTECTED) -> None:
     """Cancel new contents that conflict with the other record sets at their name.
 
     Contents that fit the existing record sets have priority, then edits. A cancelled edit leaves its old content, so
@@ -28,7 +29,7 @@ def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect) -> 
     coming = sorted((item for item in live if item.key in draft.creates), key=lambda item: _rank(item, draft, dialect))
     while refused := _first_misfit(coming, draft, dialect):
         item, other = refused
-        message = _misfit_message(draft.creates[item.key], other, live, draft, dialect)
+        message = _misfit_message(item, other, live, draft, dialect, tenancy)
         coming = [each for each in coming if each.key != item.key]
         draft.cancel(item, Refuse(Reason.PROVIDER_CONFLICT, message))
 
@@ -47,22 +48,23 @@ def _first_misfit(coming: Iterable[Item], draft: NameDraft, dialect: Dialect) ->
 
 
 def _misfit_message(
-    desired: RecordSet, other: RecordSet, live: Iterable[Item], draft: NameDraft, dialect: Dialect
+    item: Item, other: RecordSet, live: Iterable[Item], draft: NameDraft, dialect: Dialect, tenancy: Tenancy
 ) -> str:
+    desired, found = draft.creates[item.key], shown(other, dialect, hidden=tenancy.hides_from(item))
     there = f"{dialect.words.subject} has" if other in draft.seen else "Another RecordSet asks for"
     if other.key.type != desired.key.type:
         return (
-            f"{there} {shown(other, dialect)} at this name, which excludes a record set of type {desired.key.type}. "
+            f"{there} {found} at this name, which excludes a record set of type {desired.key.type}. "
             "Delete that record, or choose another name or type."
         )
-    if any(item.set_key == other.key.set_key for item in live):
+    if any(each.set_key == other.key.set_key for each in live):
         advice = "Edit that member too; then one batch changes both."
     else:
         advice = (
             "No RecordSet of this Zone manages that member, so dnsapi cannot change it. Edit this RecordSet to match "
             "it."
         )
-    return f"{there} {shown(other, dialect)} at this name, and {clash(desired, other, dialect)}. {advice}"
+    return f"{there} {found} at this name, and {clash(desired, other, dialect)}. {advice}"
 
 
 def refuse_joining(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
@@ -72,12 +74,12 @@ def refuse_joining(states: Sequence[RecordState], draft: NameDraft, context: Zon
         theirs = next((each for each in draft.of_type(type_) if each.key.set_identifier), None)
         if theirs is None or any(_is_member(each, draft) for each in states if each.item.type == type_):
             continue
-        message = (
-            f"{context.dialect.words.subject} has {shown(theirs, context.dialect)}, which no RecordSet of this Zone "
-            "owns, and a new member would take traffic from it. Adopt a member first, or mark the zone as shared "
-            "and run `kubectl dns reconcile`."
-        )
         for item in (item for item in new if item.type == type_):
+            message = (
+                f"{context.dialect.words.subject} has {context.shown_to(item, theirs)}, which no RecordSet of this "
+                "Zone owns, and a new member would take traffic from it. Adopt a member first, or mark the zone as "
+                "shared and run `kubectl dns reconcile`."
+            )
             draft.cancel(item, Refuse(Reason.PROVIDER_CONFLICT, message))
 
 

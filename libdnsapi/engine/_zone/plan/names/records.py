@@ -84,7 +84,9 @@ def decide_name(states: Sequence[RecordState], draft: NameDraft, context: ZoneCo
     if free := [each for each in states if each not in held_up]:
         _decide_each(free, draft, context)
         refuse_joining(free, draft, context)
-        refuse_blocked([each.item for each in free if not each.leaves], draft, context.dialect)
+        refuse_blocked(
+            [each.item for each in free if not each.leaves], draft, context.dialect, context.adoption.tenancy
+        )
         wait_for_successors(free, draft, context)
         wait_for_delegation(free, held_up, draft, context)
         refuse_oversized([each.item for each in free], draft, context.dialect)

@@ -66,18 +66,18 @@ def in_the_way(state: RecordState, leaving: Sequence[RecordState]) -> Refuse | N
         owners = (each for each in leaving if each.item.set_key == other.key.set_key)
         if other.key.set_key != state.item.set_key and not any(map(owns, owners)):
             message = (
-                f"{state.dialect.words.subject} has {shown(other, state.dialect)} at this name. Record sets of "
+                f"{state.dialect.words.subject} has {state.shown(other)} at this name. Record sets of "
                 "one type cannot exist with and without a set identifier. Delete that one, or adopt it as it is."
             )
             return Refuse(Reason.PROVIDER_CONFLICT, message)
     return None
 
 
-def added_by_others(added: RecordSet, dialect: Dialect) -> Refuse:
+def added_by_others(added: RecordSet, state: RecordState) -> Refuse:
     """Refuse to edit a record set to which somebody else has added these records."""
     message = (
-        f"{dialect.words.provider} has {shown(added, dialect)} in this record set, and no RecordSet owns that value. "
-        "Remove it there, or add it to this RecordSet, which then owns it. Until then, edits wait."
+        f"{state.dialect.words.provider} has {state.shown(added)} in this record set, and no RecordSet owns that "
+        "value. Remove it there, or add it to this RecordSet, which then owns it. Until then, edits wait."
     )
     return Refuse(Reason.PROVIDER_CONFLICT, message)
 

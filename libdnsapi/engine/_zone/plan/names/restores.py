@@ -26,11 +26,11 @@ def may_overwrite(item: Item) -> bool:
     return item.overwrites and not (item.facts.mark and item.restored and item.restored.overwrote)
 
 
-def conflict(item: Item, observed: RecordSet, dialect: Dialect) -> Refuse:
+def conflict(state: RecordState, observed: RecordSet) -> Refuse:
     """Refuse a restored item whose record set is not proven to be ours."""
-    remedy = "Make the RecordSet equal" if item.facts.mark else "Adopt it"
+    remedy = "Make the RecordSet equal" if state.item.facts.mark else "Adopt it"
     message = (
-        f"{dialect.words.subject} has {shown(observed, dialect)}. The restored ledger does not prove that this "
+        f"{state.dialect.words.subject} has {state.shown(observed)}. The restored ledger does not prove that this "
         f"RecordSet wrote it, so it is left alone. {remedy}, or remove the record there."
     )
     return Refuse(Reason.PROVIDER_CONFLICT, message)
@@ -40,8 +40,10 @@ def unconfirmed(state: RecordState) -> Wait | Refuse:
     """Decide about an item that only the backup asks for. It waits if its confirmation may cause a write."""
     observed, dialect = state.observed, state.dialect
     if observed is not None and not owns(state) and not may_overwrite(state.item):
-        return conflict(state.item, observed, dialect)
-    there = shown(observed, dialect) if observed else "no such record, so it may have been deleted since the backup"
+        return conflict(state, observed)
+    there = "no such record, so it may have been deleted since the backup"
+    if observed is not None:
+        there = shown(observed, dialect) if owns(state) else state.shown(observed)
     return Wait(WaitCause.RESTORE, f"{dialect.words.subject} has {there}")
 
 

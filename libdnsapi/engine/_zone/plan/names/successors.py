@@ -26,7 +26,7 @@ def wait_for_successors(states: Sequence[RecordState], draft: NameDraft, context
             draft.cancel(old.item, Wait(WaitCause.SUCCESSOR, str(missing.key)))
     wait_for_members((*staying, *leaving), draft, context)
     if len(draft.affected) < changed:
-        refuse_blocked([each.item for each in staying], draft, context.dialect)
+        refuse_blocked([each.item for each in staying], draft, context.dialect, context.adoption.tenancy)
     if len(draft.creates) < created:  # a record that stays blocks a successor that earlier deletions counted on
         wait_for_successors(states, draft, context)
 

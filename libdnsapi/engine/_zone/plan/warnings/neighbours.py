@@ -71,9 +71,8 @@ def _left_alias(
             found.key.set_key == ("AAAA", item.set_identifier) and not found.foreign and snapshot.dialect.targets(found)
         )
         if is_alias and not _is_in_ledger(found, snapshot):
-            message = (
-                f"No RecordSet manages the {shown(found, snapshot.dialect)} at the same name, so it is not updated."
-            )
+            alias = shown(found, snapshot.dialect, hidden=snapshot.tenancy.hides_from(item))
+            message = f"No RecordSet manages the {alias} at the same name, so it is not updated."
             return (StatusWarning(reason=WarningReason.ALIAS_LEFT_BEHIND, message=message),)
     return ()
 
@@ -86,8 +85,9 @@ def _rival(item: Item, snapshot: ZoneSnapshot, records: Records) -> str:
     other = blocked_by(item.desired, (each for each in seen if each.foreign), dialect)
     if other is None:
         return ""
+    found = shown(other, dialect, hidden=snapshot.tenancy.hides_from(item))
     return (
-        f"{dialect.words.subject} also has {shown(other, dialect)} at this name, so answers can come from both. "
+        f"{dialect.words.subject} also has {found} at this name, so answers can come from both. "
         "Remove it there, or delete this RecordSet."
     )
 

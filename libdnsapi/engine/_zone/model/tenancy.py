@@ -1,0 +1,25 @@
+"""What a protected Zone withholds from RecordSets outside its namespace. Pure."""
+
+from dataclasses import dataclass
+
+from libdnsapi.engine._zone.model.items import Item
+
+
+@dataclass(frozen=True, slots=True)
+class Tenancy:
+    """Who may see and adopt the records that no RecordSet owns."""
+
+    zone_namespace: str = ""
+    """Empty if the Zone is not protected."""
+    allows_adoption: bool = False
+
+    def hides_from(self, item: Item) -> bool:
+        """Return True if an item's conflicts and warnings must not show the values of others."""
+        return self.zone_namespace not in ("", item.key.namespace)
+
+    def may_adopt(self, item: Item) -> bool:
+        """Return False if an adoption by this item lacks the permission of the Zone's owner."""
+        return self.allows_adoption or not self.hides_from(item)
+
+
+UNPROTECTED = Tenancy()
