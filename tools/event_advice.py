@@ -50,6 +50,10 @@ WARNINGS: dict[str, Advice] = {
         "The name is below a delegation or a DNAME, so resolvers look for it elsewhere.",
         "Create the record in the other zone, or remove the delegation or DNAME.",
     ),
+    WarningReason.SHARED_NAME: Advice(
+        "Another namespace has A, AAAA, HTTPS or SVCB at this name, so clients can reach either.",
+        "Delete or move one of the RecordSets. `spec.protection` on the Zone refuses new pairs.",
+    ),
     WarningReason.BELONGS_TO_OTHER_ZONE: Advice(
         "Another Zone exists for the subdomain that contains this name. A public one needs a delegation.",
         "Create the RecordSet in that Zone, too. Keep this one until resolvers reach that Zone.",

@@ -252,6 +252,7 @@ class WarningReason(StrEnum):
     NOT_DELEGATED = "NotDelegated"
     HIDES_RECORD_SETS = "HidesRecordSets"
     ENDS_WILDCARD = "EndsWildcard"
+    SHARED_NAME = "SharedName"
     ALIAS_LEFT_BEHIND = "AliasLeftBehind"
     DANGLING_TARGET = "DanglingTarget"
     ONLY_STANDBYS = "OnlyStandbys"

@@ -6,6 +6,7 @@ from libdnsapi.api.admission_warnings import ZONE_MISSING
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+from libdnsapi.dns._addresses import address_rivals, shared_name
 from libdnsapi.dns._child_zones import child_mismatch
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.readers import TenantReader
@@ -37,6 +38,9 @@ def surroundings(review: Review, mine: KnownRecordSet, zone: Zone, snapshot: Sna
         yield mismatch
     for advice in lasting_advice(mine, snapshot.visibility, domain, reader):
         yield advice.message
+    staying = (one for one in snapshot.record_sets if one.held and not one.leaving and one.name == mine.name)
+    for rival in address_rivals(mine, staying)[:1]:
+        yield shared_name(fqdn(mine.name, domain), rival)
     if review.operation is Operation.CREATE:
         for advice in passing_advice(mine, snapshot.visibility, domain, reader):
             yield advice.message

@@ -8,10 +8,11 @@ from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.contract.record_sets import ZonePairRules
+from libdnsapi.dns._addresses import ONE_NAMESPACE, address_owner
 from libdnsapi.dns._full_names import explained_refusal, meant_name
 from libdnsapi.dns.advice import name_advice, shared_set_advice
 from libdnsapi.dns.names import fqdn_problem
-from libdnsapi.dns.ownership import conflict, group_advice
+from libdnsapi.dns.ownership import NameConflict, conflict, group_advice
 from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.review import Review
 from webhook.validators import shape
@@ -107,13 +108,19 @@ def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot
         contract.storage if contract is not None else None, zone, snapshot.deadline, whole_items=False
     )
     owners = (one for one in snapshot.record_sets if one.held and one.key != known.key and one.name == known.name)
-    lost = conflict(known, owners, rules)
+    lost = conflict(known, owners, rules) or _address_conflict(known, zone, snapshot)
     if lost is not None:
         owner = lost.owner
         advice = shared_set_advice(owner.type, owner.key) if owner.type is known.type else ""
         advice = f" This RecordSet must wait: {lost.problem}." if lost.problem else group_advice(known, owner) or advice
         found.append(f"{owner.type} {owner.name} in Zone {zone.key} {BELONGS_TO}{owner.key}.{advice}")
     return found
+
+
+def _address_conflict(known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> NameConflict[KnownRecordSet] | None:
+    owners = (one for one in snapshot.record_sets if one.held and one.name == known.name)
+    owner = address_owner(known, owners) if zone.spec.protection is not None else None
+    return NameConflict(owner, ONE_NAMESPACE) if owner is not None else None
 
 
 def _allows(zone: Zone, record_set: KnownRecordSet, snapshot: Snapshot) -> bool:

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from core_controller.zoneunit.plan.addresses import entry_conflict
 from core_controller.zoneunit.plan.adoption import adoption_verdict, as_permitted, lacks_permission
 from core_controller.zoneunit.plan.decisions import (
     ClaimDecision,
@@ -91,7 +92,7 @@ def _lost_by_preview(name: NameState, item: RecordSetItem, wanted: RecordSetItem
     """Return the conflict if another claim has taken a preview's name. A preview owns nothing until it ends."""
     if not is_preview(item.adoption):
         return None
-    lost = name_conflict(name.snapshot, wanted, name.owners_but(wanted.key))
+    lost = entry_conflict(name.snapshot, wanted, name.owners_but(wanted.key))
     if lost is None and not is_preview(wanted.adoption):
         name.owners.append(ItemOwner(wanted))
     return lost

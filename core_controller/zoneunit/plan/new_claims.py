@@ -1,5 +1,6 @@
 """Decides about claims that have no item: admits, refuses or releases them."""
 
+from core_controller.zoneunit.plan.addresses import entry_conflict
 from core_controller.zoneunit.plan.adoption import adoption_verdict
 from core_controller.zoneunit.plan.decisions import (
     ClaimDecision,
@@ -14,7 +15,7 @@ from core_controller.zoneunit.plan.decisions import (
     without_finalizer,
 )
 from core_controller.zoneunit.plan.events import retained
-from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item, name_conflict
+from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict
 from core_controller.zoneunit.plan.retention import RETAIN, DeletionDecision, fate, outlives_namespace
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
@@ -38,7 +39,7 @@ def decide_newcomer(name: NameState, facts: ClaimFacts) -> ClaimDecision:
     owner = None
     if verdict is None:
         item = desired_item(facts)
-        lost = name_conflict(snapshot, item, name.owners)
+        lost = entry_conflict(snapshot, item, name.owners)
         if lost is None:
             return _admit(name, facts, item)
         verdict, owner = lost.verdict, lost.owner

@@ -7,13 +7,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 
 from core_controller.zoneunit.plan.actions import EmitEvent
+from core_controller.zoneunit.plan.addresses import shared_name_advice
 from core_controller.zoneunit.plan.child_zones import child_servers, placed_servers
 from core_controller.zoneunit.plan.orphans import orphan_advice
 from core_controller.zoneunit.plan.projection import zone_result
 from core_controller.zoneunit.plan.provider_warnings import provider_advice
 from core_controller.zoneunit.plan.restores import restore_advice
 from core_controller.zoneunit.plan.undelegated import undelegated_advice
-from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns.annotations import annotation_problems, is_true
 from libdnsapi.api.dns.notices import MAX_WARNINGS, WARNING_MAX_LENGTH, Delegation, Pause, StatusWarning
@@ -37,7 +38,9 @@ report an alias that was left behind.
 """
 
 
-def with_notices(snapshot: UnitSnapshot, facts: ClaimFacts, status: RecordSetStatus) -> RecordSetStatus:
+def with_notices(
+    snapshot: UnitSnapshot, group: NameGroup, facts: ClaimFacts, status: RecordSetStatus
+) -> RecordSetStatus:
     """Return a RecordSet's status with its full name and warnings.
 
     A settled status from an earlier release gets these fields only with its next change, or from the backfill.
@@ -48,7 +51,7 @@ def with_notices(snapshot: UnitSnapshot, facts: ClaimFacts, status: RecordSetSta
         name, delegation, warnings = was.fqdn, was.delegation, _as_warnings(_deletion_advice(facts))
     else:
         name, delegation = _full_name(snapshot, status.conditions, claim), _delegation(facts)
-        warnings = _as_warnings(_record_set_advice(snapshot, facts, name, delegation))
+        warnings = _as_warnings(_record_set_advice(snapshot, group, facts, name, delegation))
     notices = {"fqdn": name, "delegation": delegation, "warnings": warnings}
     conditions = tuple(_named(each, claim, name) for each in status.conditions)
     found = status.model_copy(update={"conditions": conditions, **notices})
@@ -126,13 +129,14 @@ def _named(condition: Condition, claim: RecordSet, name: str | None) -> Conditio
 
 
 def _record_set_advice(
-    snapshot: UnitSnapshot, facts: ClaimFacts, name: str | None, delegation: Delegation | None
+    snapshot: UnitSnapshot, group: NameGroup, facts: ClaimFacts, name: str | None, delegation: Delegation | None
 ) -> Iterator[Advice]:
     claim, zone = facts.claim, snapshot.zone
     if zone is not None and name is not None and facts.placed:
         reader = TenantReader(claim.metadata.namespace, facts.namespace_labels, zone, snapshot.other_zones)
         yield from lasting_advice(facts.neighbour, facts.visibility, zone.spec.domain_name, reader)
         yield from provider_advice(facts)
+        yield from shared_name_advice(facts, group, name)
         if delegation is Delegation.ABANDONED:
             yield _lost_zone(name) if facts.has_lost_zone else abandoned_advice(facts.neighbour, zone.spec.domain_name)
     yield from _annotation_advice("RecordSet", claim.metadata.annotations)

@@ -198,7 +198,7 @@ def _record_set_write(snapshot: UnitSnapshot, group: NameGroup, decision: ClaimD
         projected = projected.model_copy(update={"zone": resolved_zone(claim)})
     if (servers := followed_servers(claim, decision.place)) is not None:
         projected = projected.model_copy(update={"name_servers": servers})
-    status = with_notices(snapshot, decision.facts, projected)
+    status = with_notices(snapshot, group, decision.facts, projected)
     if status == claim.status:
         return None
     owner = next((facts.claim for facts in group.claims if facts.claim.key == decision.owner), None)

@@ -1,0 +1,47 @@
+"""A, AAAA, HTTPS and SVCB of one name in several namespaces: a warning, and in a protected Zone a conflict."""
+
+from collections.abc import Iterator, Sequence
+
+from core_controller.zoneunit.plan.ownership import ItemOwner, LostName, name_conflict, subject
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.verdicts import refused
+from libdnsapi.dns._addresses import ONE_NAMESPACE, address_owner, address_rivals, shared_name
+from libdnsapi.dns.advice import Advice
+
+
+def entry_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Sequence[ItemOwner]) -> LostName | None:
+    """Return why an item cannot become an owner of its name, or None. Those that are owners already stay."""
+    lost = name_conflict(snapshot, item, owners)
+    if lost is not None or snapshot.zone is None or snapshot.zone.spec.protection is None:
+        return lost
+    owner = address_owner(ItemOwner(item), (one for one in owners if _counts(one.item, item)))
+    if owner is None:
+        return None
+    message = f"{subject(item)} conflicts with {owner.type} of RecordSet {owner.key}: {ONE_NAMESPACE}.{_end(owner)}"
+    return LostName(refused(Reason.RECORD_SET_CONFLICT, message), owner.key)
+
+
+def shared_name_advice(facts: ClaimFacts, group: NameGroup, name: str) -> Iterator[Advice]:
+    """Yield the warning for a claim whose item stands beside such an item of another namespace."""
+    mine = next((place.item for place in facts.own_places), None)
+    if mine is None or len(group.items) == 1:
+        return
+    deleted = {one.claim.key for one in group.claims if one.claim.metadata.deleting}
+    items = (place.item for place in group.items if place.item is not None and place.item.key not in deleted)
+    staying = (ItemOwner(item) for item in items if not item.is_leaving and not is_preview(item.adoption))
+    for rival in address_rivals(ItemOwner(mine), staying)[:1]:
+        yield Advice(WarningReason.SHARED_NAME, shared_name(name, rival))
+
+
+def _counts(owner: RecordSetItem, new: RecordSetItem) -> bool:
+    """Return False for a record that has outlived its namespace: nobody would ever delete it to free the name."""
+    return not owner.kept and (is_preview(new.adoption) or not is_preview(owner.adoption))
+
+
+def _end(owner: ItemOwner) -> str:
+    if (due := owner.item.deletion_due_at) is not None:
+        return f" That RecordSet was deleted. Its record stays at least until {due:%Y-%m-%dT%H:%M:%SZ}."
+    return " The name is free once that record is deleted." if owner.leaving else ""

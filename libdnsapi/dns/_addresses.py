@@ -1,0 +1,40 @@
+"""The types that tell clients where to connect. Whoever has one of them at a name can take the others' clients."""
+
+from collections.abc import Iterable
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:  # commands start without pydantic
+    from libdnsapi.dns.ownership import C, NameClaim
+
+ADDRESS_TYPES = frozenset({"A", "AAAA", "HTTPS", "SVCB"})
+ONE_NAMESPACE = "in a protected Zone, A, AAAA, HTTPS and SVCB of one name belong to one namespace"
+
+
+def address_rivals(claim: "NameClaim", owners: Iterable["C"]) -> "list[C]":
+    """Return the owners of the name that have another of these types in another namespace, sorted by key."""
+    others = ADDRESS_TYPES - {claim.type} if claim.type in ADDRESS_TYPES else ()
+    rivals = (one for one in owners if one.type in others and _namespace(one) != claim.key.namespace)
+    return sorted(rivals, key=lambda one: one.key)
+
+
+def address_owner(claim: "NameClaim", owners: Iterable["C"]) -> "C | None":
+    """Return the owner that keeps a new RecordSet out of a protected Zone, or None.
+
+    A namespace that has this type already may go on: a pair from before the protection must survive a renaming.
+    """
+    listed = list(owners)
+    has_type = any((one.key.namespace, one.type) == (claim.key.namespace, claim.type) for one in listed)
+    return None if has_type else next(iter(address_rivals(claim, listed)), None)
+
+
+def shared_name(name: str, rival: "NameClaim") -> str:
+    """Return the warning for a RecordSet beside such a rival. `name` is the full name."""
+    return (
+        f"{name} also has {rival.type} from RecordSet {rival.key}, so its clients can reach either namespace. "
+        "Keep A, AAAA, HTTPS and SVCB of one name in one namespace."
+    )
+
+
+def _namespace(owner: "NameClaim") -> str:
+    """Return the namespace that an owner counts for: that of its successors, if it is being handed over."""
+    return getattr(owner, "successor_namespace", owner.key.namespace)
