@@ -64,7 +64,7 @@ the hosted zone) or `many`.
 """,
     "The Route 53 controller: zones": """\
 `zone` is `namespace/name` of the Zone. `state` of a record set is `programmed`, `pending`, `deferred`, `failed`,
-`unknown`, `leaving`, `withheld` or `preview`.
+`unknown`, `leaving`, `waiting` (its RecordSet was deleted in a protected Zone), `withheld` or `preview`.
 """,
 }
 """What the objects in the code do not say: the values of labels."""

@@ -15,7 +15,7 @@ from libdnsapi.engine._zone.model.work import paused, previewed
 from libdnsapi.engine.adapter import Dialect, RecordSet
 
 ELEMENTS = (1, 3, 10, 30, 100, 300, 1000)
-STATES = ("programmed", "pending", "deferred", "failed", "unknown", "leaving", "withheld", "preview")
+STATES = ("programmed", "pending", "deferred", "failed", "unknown", "leaving", "waiting", "withheld", "preview")
 _WAITING = {Reason.PROVIDER_CHANGE_PENDING.value: "pending", Reason.PROVIDER_CHANGE_DEFERRED.value: "deferred"}
 
 
@@ -113,8 +113,8 @@ def states(snapshot: ZoneSnapshot, plan: Plan) -> dict[str, int]:
 
 def _state(snapshot: ZoneSnapshot, plan: Plan, key: ObjectKey) -> str:
     item, result = snapshot.items[key], plan.status.items.get(key)
-    if item.leaving:
-        return "leaving"
+    if item.leaving or item.waiting:
+        return "leaving" if item.leaving else "waiting"
     if item.preview or not item.allowed:
         return "preview" if item.preview else "withheld"
     fact = result.programmed if result is not None and result.programmed is not None else item.facts.programmed

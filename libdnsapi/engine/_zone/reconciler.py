@@ -35,6 +35,7 @@ from libdnsapi.engine._zone.plan.cleanup import needs_provider
 from libdnsapi.engine._zone.plan.planner import make_plan
 from libdnsapi.engine._zone.plan.sending.choice import allowance, submit
 from libdnsapi.engine._zone.plan.sending.pacing import is_imminent
+from libdnsapi.engine._zone.plan.sending.zone_size import with_batch_counted
 from libdnsapi.engine._zone.plan.zone.acceptance import Extent, accept, in_scope
 from libdnsapi.engine.adapter import Dialect, Service, ServiceSource
 from libdnsapi.engine.errors import ServiceError
@@ -156,7 +157,7 @@ class ZoneUnitReconciler:
             if is_imminent(plan, allowed, snapshot.now - since):
                 memory.ledger_cache.batch_imminent(since)
                 return replace(plan, wake_at=snapshot.now + allowed.wait), False
-            plan = submit(plan, plan.waiting, allowed, snapshot.now)
+            plan = with_batch_counted(snapshot, submit(plan, plan.waiting, allowed, snapshot.now))
         self._metrics.note(snapshot, observation, plan)
         return plan, await self._applier.apply(snapshot, plan, memory, service)
 

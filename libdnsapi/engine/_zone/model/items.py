@@ -6,6 +6,7 @@ from datetime import datetime
 from functools import cached_property
 from typing import NamedTuple
 
+from libdnsapi.api._deletion_delay import is_acme_challenge
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns._adoption import MarkerSettings
@@ -16,6 +17,7 @@ from libdnsapi.dns._targets import Target
 from libdnsapi.engine._zone.model.restored import Restored
 from libdnsapi.engine._zone.model.state import item_hash
 from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.ledger._zone_size import record_hash
 
 _TRUE = ConditionStatus.TRUE.value
 
@@ -145,6 +147,8 @@ class Item:
     """Set while the item's proofs are those of a backup."""
     due_at: datetime | None = field(default=None, kw_only=True)
     """Set if the item outlives its RecordSet in a protected Zone. Only core decides when it leaves."""
+    waiting_since: datetime | None = field(default=None, kw_only=True)
+    """With `due_at`: when its delay began."""
     skips_delay: str = field(default="", kw_only=True)
     """Why its deletion has no delay in a protected Zone: `Immediate` or `Withdrawal`."""
     moved_from: ObjectKey | None = field(default=None, kw_only=True)
@@ -175,6 +179,21 @@ class Item:
     def is_unconfirmed(self) -> bool:
         """True if only a backup asks for this item, or for its deletion."""
         return self.restored is not None and not self.restored.confirmed
+
+    @property
+    def short_hash(self) -> str:
+        """Identifies the item in the deletion guard's lists. It is `short_hash(key)`, but faster."""
+        return self.hash[:4].hex()
+
+    @property
+    def record_hash(self) -> str:
+        """Identifies the record set in the zone, whichever item owns it."""
+        return record_hash(self.name, self.type, self.set_identifier)
+
+    @property
+    def is_challenge(self) -> bool:
+        """True for the TXT records of an ACME challenge."""
+        return is_acme_challenge(self.name, self.type)
 
     def mark_in(self, zone_id: str) -> Mark:
         """Return the ownership mark that the item gets in this zone when it is programmed."""
@@ -227,6 +246,11 @@ class LedgerObject:
         for item in self.items:
             found[item.name] = (*found.get(item.name, ()), item)
         return found
+
+    @cached_property
+    def published(self) -> frozenset[str]:
+        """The hashes of the record sets that are ours, without ACME challenges."""
+        return frozenset(item.record_hash for item in self.items if item.facts.mark and not item.is_challenge)
 
     @cached_property
     def restless(self) -> tuple[ObjectKey, ...]:

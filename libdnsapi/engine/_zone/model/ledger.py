@@ -220,6 +220,7 @@ def _item(
         successor=ObjectKey(item.successor_namespace, item.replaced_by) if item.replaced_by else None,
         restored=read_restored(item, domain, dialect),
         due_at=item.deletion_due_at,
+        waiting_since=item.waiting_since,
         skips_delay=item.skips_delay or "",
         moved_from=ObjectKey(item.record_set_namespace, item.moved_from) if item.moved_from else None,
         returned=bool(item.returned),

@@ -1,12 +1,11 @@
 """The possible results for one record set, and their messages."""
 
 from dataclasses import dataclass, replace
-from hashlib import sha256
 
 from libdnsapi.api._waits import GIVE_UP_MESSAGE, WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns.notices import HeldDeletions, StatusWarning
-from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.items import ConditionValue, Item, Mark
@@ -39,9 +38,15 @@ class RecordOutcome:
     """The record set's warnings. None leaves them unchanged."""
 
 
-def held_message(held: HeldDeletions) -> str:
+def held_message(held: HeldDeletions, *, protected: bool = False) -> str:
     """Return the message that tells the Zone's owner about held deletions and how to confirm them."""
     gone = f" {held.already_deleted} others were deleted shortly before." if held.already_deleted else ""
+    if protected:
+        return (
+            f"{held.count} deletions are held in this protected Zone. To keep the records, apply their manifests "
+            "again. To delete them, run `kubectl dns confirm`, which annotates the Zone with "
+            f"{CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
+        )
     return (
         f"{held.count} deletions are held because they are unusually many, or follow a restore. To keep the "
         "records, run `kubectl dns keep`. To delete them, annotate the Zone with "
@@ -186,8 +191,3 @@ def may_follow_child(item: Item, snapshot: ZoneSnapshot) -> bool:
     if item.type != "NS" or not claims_programmed(item):
         return False
     return any(snapshot.objects[key].generation != snapshot.objects[key].observed_generation for key in item.places)
-
-
-def short_hash(key: ObjectKey) -> str:
-    """Return eight hex digits that identify an item, for lists that would be too long with whole keys."""
-    return sha256(str(key).encode()).hexdigest()[:8]

@@ -17,6 +17,7 @@ from pydantic import Field, ValidationError, ValidationInfo, field_validator, mo
 
 from libdnsapi.api.meta import JsonObject, ObjectKey, WireModel
 from libdnsapi.engine._zone.model.replaced import ReplacedRecord
+from libdnsapi.ledger._zone_size import SizeHistory
 
 ACCOUNT_FORM = "1:"
 """The prefix of an account's digest. A digest with another prefix was calculated differently and is ignored."""
@@ -217,7 +218,7 @@ class UnansweredRemovals(WireModel):
     record_sets: tuple[str, ...]
 
 
-class DeletionGuard(WireModel):
+class DeletionGuard(SizeHistory):
     """The state of the guard against mass deletion."""
 
     managed: int = 0
@@ -238,8 +239,8 @@ class DeletionGuard(WireModel):
     """The last token that the owner was told."""
     told_at: datetime | None = None
     """When the owner was told."""
-    confirmed: tuple[str, ...] = ()
-    """Short hashes of the items whose deletion the owner has confirmed."""
+    within_limits: bool = False
+    """True if only the Zone's protection causes the hold. Urgent deletions then pass it."""
     used_token: str = ""
     """The last token that was used. Each token works once."""
     unanswered: tuple[UnansweredRemovals, ...] = ()
@@ -332,6 +333,12 @@ class UnitState(WireModel):
     def changing(self) -> frozenset[bytes]:
         """The hashes of all items in stored changes."""
         return frozenset[bytes]().union(*(change.contents for change in self.pending_record_set_changes))
+
+    @property
+    def deleting(self) -> frozenset[bytes]:
+        """The hashes of the items whose record sets a stored change deletes."""
+        changes = self.pending_record_set_changes
+        return frozenset(key for change in changes for key, content in change.contents.items() if content == NOTHING)
 
     @property
     def has_external(self) -> bool:

@@ -9,7 +9,7 @@ from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.actions import Action, Notice, ReadAgain, Waiting
-from libdnsapi.engine._zone.model.items import ConditionValue
+from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.ledger import fact
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine._zone.model.observation import ZoneSight
@@ -69,9 +69,23 @@ def is_shared(snapshot: ZoneSnapshot, sight: ZoneSight) -> bool:
     return sight.is_shared or (isinstance(policy, ZonePolicy) and is_true(policy.tags.get(api_names.SHARED_TAG)))
 
 
+def is_protected(snapshot: ZoneSnapshot) -> bool:
+    """Return True if the Zone is protected, or was when a deletion began that is not over."""
+    has_field = snapshot.unit.spec.zone.protection is not None
+    return has_field or any(item.due_at for item in snapshot.restless.values())
+
+
 def managed_count(snapshot: ZoneSnapshot) -> int:
-    """Return the number of record sets that are ours."""
+    """Return the number of record sets that are ours. In a protected Zone, ACME challenges do not count."""
+    if snapshot.unit.spec.zone.protection is not None:
+        return sum(len(each.published) for each in snapshot.objects.values())
     return len(snapshot.items) - sum(item.facts.mark is None for item in snapshot.restless.values())
+
+
+def is_deleted(item: Item, work: ZoneWork) -> bool:
+    """Return True if the item's deletion is complete, in this plan or in its status."""
+    result = work.items.get(item.key)
+    return item.facts.deletion_completed if result is None else result.deletion_completed
 
 
 def override_live(snapshot: ZoneSnapshot, work: ZoneWork, said: dict[ObjectKey, RecordOutcome]) -> None:

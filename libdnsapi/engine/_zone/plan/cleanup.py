@@ -16,7 +16,7 @@ from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import Observation, ZoneSight
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import ZONE_CHANGE, named
-from libdnsapi.engine._zone.model.work import ZoneWork, is_shared, paused, zone_condition, zone_notice
+from libdnsapi.engine._zone.model.work import ZoneWork, is_protected, is_shared, paused, zone_condition, zone_notice
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent
 from libdnsapi.engine._zone.plan.zone.assembly import assemble, with_held, zone_fact, zone_failed, zone_unprogrammed
@@ -42,7 +42,7 @@ _BY_HAND = (
 def waits_for_claims(snapshot: ZoneSnapshot) -> bool:
     """Return True if the unit must stay for its Zone, or a record for its RecordSet. It then works as usual."""
     return snapshot.unit_stays or any(
-        key in snapshot.live_claims and not item.leaving for key, item in snapshot.items.items()
+        item.waiting or (key in snapshot.live_claims and not item.leaving) for key, item in snapshot.items.items()
     )
 
 
@@ -216,7 +216,7 @@ def _waiting(
     programmed = zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
     if observation.reading is not None:
         programmed = zone_failed(snapshot, observation.reading) or programmed
-    condition = with_held(programmed, work.held)
+    condition = with_held(programmed, work.held, protected=is_protected(snapshot))
     return assemble(snapshot, observation, _outcome(snapshot, acceptance, condition), work)
 
 

@@ -11,7 +11,7 @@ from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import ZONE_CHANGE, PendingZoneChange, named
-from libdnsapi.engine._zone.model.work import ZoneWork, override_live, paused, zone_condition, zone_notice
+from libdnsapi.engine._zone.model.work import ZoneWork, is_protected, override_live, paused, zone_condition, zone_notice
 from libdnsapi.engine._zone.plan.cleanup import clean_up, deletes_zones, waits_for_claims
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent, accept, own_account
@@ -172,7 +172,7 @@ def _in_zone(
     programmed = _zone_programmed(snapshot, observation, work, zone, untagged, networks)
     outcome = ZoneOutcome(
         accepted=zone_fact(snapshot, acceptance.accepted),
-        programmed=None if programmed is None else with_held(programmed, work.held),
+        programmed=None if programmed is None else with_held(programmed, work.held, protected=is_protected(snapshot)),
         name_servers=zone.name_servers or None,
         data=snapshot.dialect.zone_data(zone),
         children=() if zone.private else child_reports(snapshot, observation.records),

@@ -19,12 +19,12 @@ from libdnsapi.engine._zone.model.outcomes import (
     reconciling,
     says_nothing_new,
     says_programmed,
-    short_hash,
     under_way,
     unprogrammed,
     unseen,
     while_unaccepted,
 )
+from libdnsapi.ledger._zone_size import short_hash
 
 __all__ = [
     "ACCEPTED_MESSAGE",

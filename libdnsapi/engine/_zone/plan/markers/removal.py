@@ -14,7 +14,6 @@ from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.marker_survey import Marker, MarkerSurvey, marker_key
 from libdnsapi.engine._zone.model.observation import Observation
-from libdnsapi.engine._zone.model.outcomes import short_hash
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import item_hash
 from libdnsapi.engine._zone.model.work import ZoneWork, paused, zone_notice
@@ -33,6 +32,7 @@ from libdnsapi.engine._zone.plan.markers.listing import survey
 from libdnsapi.engine._zone.plan.names.records import RecordPlan
 from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.failures import failure_message
+from libdnsapi.ledger._zone_size import short_hash
 
 LAG_PAUSE = timedelta(seconds=15)
 """The time between two reads of markers that are still listed after the provider accepted their removal."""

@@ -8,7 +8,6 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.decisions import Decision, Keep, Put, Refuse, Wait
 from libdnsapi.engine._zone.model.descriptions import difference, in_full, shown
 from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine._zone.model.outcomes import short_hash
 from libdnsapi.engine._zone.model.record_sets import is_empty
 from libdnsapi.engine._zone.model.ttls import adjusted
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
@@ -17,6 +16,7 @@ from libdnsapi.engine._zone.plan.evidence.ownership import is_marked
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.names import restores
 from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.ledger._zone_size import short_hash
 
 OWNER_SHOWN = 64
 

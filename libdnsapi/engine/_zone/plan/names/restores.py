@@ -12,13 +12,14 @@ from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.decisions import Refuse, Wait
 from libdnsapi.engine._zone.model.descriptions import shown
 from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine._zone.model.outcomes import RecordOutcome, short_hash
+from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import DeletionGuard, Restore, UnitState
 from libdnsapi.engine._zone.model.work import ZoneWork
 from libdnsapi.engine._zone.plan.evidence.ownership import owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import Dialect, RecordSet
+from libdnsapi.ledger._zone_size import short_hash
 
 
 def may_overwrite(item: Item) -> bool:

@@ -2,7 +2,7 @@
 
 It counts the wanted deletions together with those of the last ten minutes. If the total exceeds both limits, all wanted
 deletions are held until the Zone's owner confirms exactly these with a one-time token. While any deletion is held, each
-further one is held too. Neither time nor a smaller number ends a hold.
+further one is held too. Neither time nor a smaller number ends a hold. `protection.py` adds more causes.
 """
 
 from collections.abc import Iterable, Sequence
@@ -12,16 +12,16 @@ from hashlib import sha256
 
 from libdnsapi.engine._pacing_limits import HOLD_NOTICE_DELAY
 from libdnsapi.engine._zone.model.changes import ChangeGroup
-from libdnsapi.engine._zone.model.outcomes import short_hash
 from libdnsapi.engine._zone.model.state import DeletionGuard, Removals
 from libdnsapi.engine._zone.plan.sending.unanswered_deletions import maybe_deleted
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.ledger._zone_size import short_hash
 
 TOKEN_LENGTH = 12
 REMINDER = timedelta(minutes=45)
 """The time after which the Event is repeated. The API server deletes Events after an hour."""
 _NOTHING_HELD = DeletionGuard().model_dump(
-    include={"held_since", "held", "deleted", "token", "token_since", "told_token", "told_at"}
+    include={"held_since", "held", "deleted", "token", "token_since", "told_token", "told_at", "within_limits"}
 )
 
 
@@ -44,6 +44,16 @@ class GuardCase:
     leaving: frozenset[str] = frozenset()
     doomed: frozenset[str] = frozenset()
     restored: frozenset[str] = frozenset()
+    protected: bool = False
+    """True in a protected Zone. The fields below are set only there."""
+    waiting: frozenset[str] = frozenset()
+    """The items whose deletion will be planned later. They count and are held at once."""
+    endangered: bool = False
+    """True if a hold begins although the limits are kept."""
+    urgent: frozenset[str] = frozenset()
+    """The items that such a hold does not stop."""
+    uncounted: frozenset[str] = frozenset()
+    """The items that are never held or counted, as if they were confirmed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,32 +73,45 @@ def judge(
     removals: Sequence[ChangeGroup], guard: DeletionGuard, case: GuardCase, settings: ZoneUnitSettings
 ) -> GuardVerdict:
     """Decide which deletions may go now."""
-    confirmed = frozenset(guard.confirmed)
+    confirmed = case.uncounted.union(guard.confirmed)
     free = [group for group in removals if _hashes(group) <= confirmed]
     wanted = [group for group in removals if not _hashes(group) <= confirmed]
     still_confirmed = confirmed & (_all_hashes(free) | case.leaving)
     guard = guard.model_copy(update={"confirmed": tuple(sorted(still_confirmed))})
     if removals:  # old counts alone are no reason to write
         guard = _in_window(guard, case, settings)
-    held_items = _still_held(guard, _all_hashes(wanted), case)
-    coming = len(case.doomed - confirmed - _all_hashes(wanted))
-    unanswered = maybe_deleted(guard, removals)
-    uncounted = _deletions(wanted) + coming + unanswered
-    is_free = case.exempt or not (held_items or (wanted and _too_many(uncounted, guard, case, settings)))
-    if is_free and case.restored.isdisjoint(_all_hashes(wanted)):
+    asked = _all_hashes(wanted) | (case.waiting - confirmed)
+    held_items = _still_held(guard, asked, case)
+    coming = len((case.doomed | case.waiting) - confirmed - _all_hashes(wanted))
+    recent = _in_window(guard, case, settings)
+    unanswered = maybe_deleted(recent, removals)
+    is_over = bool(asked) and _too_many(_deletions(wanted) + coming + unanswered, recent, case, settings)
+    is_over |= bool(held_items) and not guard.within_limits
+    within_limits = (case.exempt or not is_over) and case.restored.isdisjoint(asked)
+    passing = case.urgent if within_limits else frozenset()
+    if within_limits and (case.exempt or not (held_items - passing or case.endangered)):
         return GuardVerdict((*free, *wanted), (), guard.model_copy(update=_NOTHING_HELD))
     if guard.held_since is None or not held_items:
-        deleted = unanswered + sum(entry.count for entry in guard.removals)
+        deleted = unanswered + sum(entry.count for entry in recent.removals)
         guard = guard.model_copy(update={**_NOTHING_HELD, "held_since": case.now, "deleted": deleted})
-    before, guard = guard.held, guard.model_copy(update={"held": tuple(sorted(held_items | _all_hashes(wanted)))})
+    guard = _holding(guard.model_copy(update={"within_limits": within_limits}), (held_items | asked) - passing, case)
+    if case.confirmation == guard.token != guard.used_token:
+        return GuardVerdict((*free, *wanted), (), _confirmed(guard))
+    free.extend(group for group in wanted if _hashes(group) <= passing)
+    held = tuple(group for group in wanted if not _hashes(group) <= passing)
+    return GuardVerdict(tuple(free), held, guard, guard.token)
+
+
+def _holding(guard: DeletionGuard, items: Iterable[str], case: GuardCase) -> DeletionGuard:
+    """Return the guard that holds these items. Another set of items gets another token."""
+    before, guard = guard.held, guard.model_copy(update={"held": tuple(sorted(items))})
     token = guard.token if guard.held == before else _token(guard, case)
-    if case.confirmation == token and guard.used_token != token:
-        names = tuple(sorted({*guard.held, *guard.confirmed}))
-        released = guard.model_copy(update={**_NOTHING_HELD, "confirmed": names, "used_token": token})
-        return GuardVerdict((*free, *wanted), (), released)
-    if token != guard.token:
-        guard = guard.model_copy(update={"token": token, "token_since": case.now})
-    return GuardVerdict(tuple(free), tuple(wanted), guard, token)
+    return guard if token == guard.token else guard.model_copy(update={"token": token, "token_since": case.now})
+
+
+def _confirmed(guard: DeletionGuard) -> DeletionGuard:
+    names = tuple(sorted({*guard.held, *guard.confirmed}))
+    return guard.model_copy(update={**_NOTHING_HELD, "confirmed": names, "used_token": guard.token, "sizes": ()})
 
 
 def _still_held(guard: DeletionGuard, wanted: set[str], case: GuardCase) -> set[str]:
@@ -96,7 +119,8 @@ def _still_held(guard: DeletionGuard, wanted: set[str], case: GuardCase) -> set[
     if guard.held_since is None:
         return set()
     if guard.held:
-        return set(guard.held) & (wanted | case.leaving)
+        held = set(guard.held) & (wanted | case.leaving) - case.uncounted
+        return held | wanted if case.protected else held  # a waiting item can move to another key
     return wanted or set(case.leaving) - set(guard.confirmed)  # earlier releases did not store the items
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
+from functools import reduce
 
 from libdnsapi.api import names as api_names
 from libdnsapi.api._waits import WaitCause
@@ -10,24 +11,35 @@ from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import Notice
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.ledger import Seen
 from libdnsapi.engine._zone.model.marker_survey import is_marker, marker_key
-from libdnsapi.engine._zone.model.outcomes import short_hash
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
-from libdnsapi.engine._zone.model.state import NOTHING, DeletionGuard
-from libdnsapi.engine._zone.model.work import ZoneWork, managed_count
+from libdnsapi.engine._zone.model.state import DeletionGuard
+from libdnsapi.engine._zone.model.work import ZoneWork, is_deleted, is_protected, managed_count
 from libdnsapi.engine._zone.plan.names.records import RecordPlan
 from libdnsapi.engine._zone.plan.sending import deletions
+from libdnsapi.engine._zone.plan.sending.protection import with_protection
+from libdnsapi.engine._zone.plan.sending.zone_size import without_ended_ages
+from libdnsapi.ledger._zone_size import short_hash
 
 
-def guarded(snapshot: ZoneSnapshot, plan: RecordPlan, work: ZoneWork, *, exempt: bool) -> list[ChangeGroup]:
+def guarded(
+    snapshot: ZoneSnapshot, plan: RecordPlan, work: ZoneWork, records: Seen, *, exempt: bool
+) -> list[ChangeGroup]:
     """Return the changes that the deletion guard allows. At a name with held deletions, the other changes still go.
 
     The guard also counts deletions that wait for a later batch, so one confirmation covers all of them.
     """
-    removals = {group.name: removal for group in plan.groups if (removal := _removal(group, snapshot)) is not None}
+    removals = [removal for group in plan.groups if (removal := _removal(group, snapshot)) is not None]
     later = [removal for group in plan.later if (removal := _removal(group, snapshot)) is not None]
-    case = _case(snapshot, work, exempt=exempt)
-    verdict = deletions.judge((*removals.values(), *later), work.state.deletion_guard, case, snapshot.settings)
+    case, guard = _case(snapshot, work, exempt=exempt), work.state.deletion_guard
+    if is_protected(snapshot):
+        case = with_protection(case, list(items_of((*removals, *later), snapshot)), snapshot, records, work)
+        removals = [part for removal in removals for part in _parts(removal, case)]
+        guard = without_ended_ages(snapshot, guard)
+    else:
+        guard = guard.model_copy(update={"young": (), "sizes": ()})
+    verdict = deletions.judge((*removals, *later), guard, case, snapshot.settings)
     guard = verdict.guard
     work.state = work.state.model_copy(update={"deletion_guard": guard})
     if guard.held_since is not None:
@@ -36,9 +48,11 @@ def guarded(snapshot: ZoneSnapshot, plan: RecordPlan, work: ZoneWork, *, exempt:
         work.held = HeldDeletions(count=len(guard.held), since=since, token=verdict.token, **deleted)
         cause = WaitCause.CONFIRMATION if case.restored.isdisjoint(guard.held) else WaitCause.RESTORED_DELETION
         report_waiting(verdict.held, snapshot, work, cause)
-        _tell_of_held(snapshot, guard, outcomes.held_message(work.held), work)
-    held_groups = {group.name: group for group in verdict.held if group not in later}
-    rests = (_without(group, held_groups[group.name]) if group.name in held_groups else group for group in plan.groups)
+        _tell_of_held(snapshot, guard, outcomes.held_message(work.held, protected=case.protected), work)
+    held: dict[str, list[ChangeGroup]] = {}
+    for group in (group for group in verdict.held if group not in later):
+        held.setdefault(group.name, []).append(group)
+    rests = (reduce(_without, held.get(group.name, ()), group) for group in plan.groups)
     return [group for group in rests if group.record_sets]
 
 
@@ -46,10 +60,14 @@ def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.
     metadata, guard = snapshot.unit.metadata, work.state.deletion_guard
     confirmation = metadata.annotations.get(api_names.CONFIRM_DELETIONS_ANNOTATION, "")
     undecided = snapshot.restless.values() if guard.confirmed or guard.held_since else ()
-    asked = (item for item in undecided if item.leaving or item.revoked)  # else a revocation would end a hold
-    leaving = {short_hash(item.key) for item in asked if not _is_deleted(item, work)}
+    # A revocation alone must not end a hold.
+    asked = (item for item in undecided if item.leaving or item.waiting or item.revoked)
+    leaving = {item.short_hash for item in asked if not is_deleted(item, work)}
     if work.markers is not None and work.markers.report.removing and (guard.confirmed or guard.held_since):
         leaving.update(short_hash(marker_key(name)) for name in work.markers.due)
+    if metadata.deleting and snapshot.unit.spec.zone.protection is not None:  # these may go with the zone
+        unclaimed = {short_hash(key) for key in snapshot.items.keys() - snapshot.live_claims}
+        leaving.update(unclaimed.intersection((*guard.held, *guard.confirmed)))
     if snapshot.foreign:
         leaving.update(guard.held)  # their items may be in the slices that do not count yet
     return deletions.GuardCase(
@@ -67,15 +85,9 @@ def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.
 def _doomed(snapshot: ZoneSnapshot, work: ZoneWork) -> frozenset[str]:
     """Return the items of terminating namespaces whose deletion was not sent yet."""
     items = [snapshot.items[key] for key in snapshot.doomed]
-    changes = snapshot.state.pending_record_set_changes if items else ()
-    sent = {key for change in changes for key, content in change.contents.items() if content == NOTHING}
-    published = (item for item in items if item.facts.mark is not None and not _is_deleted(item, work))
-    return frozenset(short_hash(item.key) for item in published if not (item.leaving and item.hash in sent))
-
-
-def _is_deleted(item: Item, work: ZoneWork) -> bool:
-    result = work.items.get(item.key)
-    return item.facts.deletion_completed if result is None else result.deletion_completed
+    sent = snapshot.state.deleting if items else ()
+    published = (item for item in items if item.facts.mark is not None and not is_deleted(item, work))
+    return frozenset(item.short_hash for item in published if not (item.leaving and item.hash in sent))
 
 
 def _tell_of_held(snapshot: ZoneSnapshot, guard: DeletionGuard, message: str, work: ZoneWork) -> None:
@@ -103,6 +115,13 @@ def _removal(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup | None:
         record_set for record_set in group.gone if any(each.set_key == record_set.key.set_key for each in goes)
     )
     return ChangeGroup(group.name, gone, (), goes) if goes else None
+
+
+def _parts(removal: ChangeGroup, case: deletions.GuardCase) -> tuple[ChangeGroup, ...]:
+    """Split the deletions of a name if some of them may pass a hold."""
+    keys = (short_hash(each.key) for each in removal.affected)
+    may_pass = any(key in case.urgent or key in case.uncounted for key in keys)
+    return removal.steps if may_pass and removal.removal else (removal,)
 
 
 def _without(group: ChangeGroup, removal: ChangeGroup) -> ChangeGroup:

@@ -6,10 +6,9 @@ They are stored with the intent, so that a crash loses none. They have names, so
 from collections.abc import Iterable
 from datetime import datetime
 
-from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.changes import ChangeGroup
-from libdnsapi.engine._zone.model.outcomes import short_hash
 from libdnsapi.engine._zone.model.state import DeletionGuard, UnansweredRemovals
+from libdnsapi.ledger._zone_size import record_hash, short_hash
 
 
 def before_call(guard: DeletionGuard, batch: Iterable[ChangeGroup], now: datetime) -> DeletionGuard:
@@ -45,4 +44,4 @@ def _counted(guard: DeletionGuard, batch: Iterable[ChangeGroup]) -> set[str]:
     """Return the unconfirmed deletions. Only these count, so only these can take the place of earlier ones."""
     confirmed = frozenset(guard.confirmed)
     groups = (group for group in batch if any(short_hash(each.key) not in confirmed for each in group.affected))
-    return {short_hash(ObjectKey(group.name, " ".join(each.key.set_key))) for group in groups for each in group.gone}
+    return {record_hash(group.name, *each.key.set_key) for group in groups for each in group.gone}

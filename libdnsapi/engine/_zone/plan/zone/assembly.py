@@ -56,11 +56,12 @@ def zone_programmed(snapshot: ZoneSnapshot, zone: ProviderZone) -> ConditionValu
     return ConditionValue(ConditionStatus.TRUE, Reason.PROGRAMMED, message, snapshot.zone_generation)
 
 
-def with_held(said: ConditionValue, held: HeldDeletions | None) -> ConditionValue:
+def with_held(said: ConditionValue, held: HeldDeletions | None, *, protected: bool = False) -> ConditionValue:
     """Return the zone's Programmed condition with a message about held deletions, if there are any."""
     if held is None:
         return said
-    return said._replace(message=f"{said.message} {outcomes.held_message(held)}".lstrip()).because(said.cause)
+    message = outcomes.held_message(held, protected=protected)
+    return said._replace(message=f"{said.message} {message}".lstrip()).because(said.cause)
 
 
 def assemble(

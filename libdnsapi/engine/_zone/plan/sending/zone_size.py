@@ -1,0 +1,76 @@
+"""Keeps the sizes of a protected Zone and the ages of its record sets. Pure."""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from datetime import datetime
+
+from libdnsapi.engine._zone.model.actions import Plan, SubmitChanges
+from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.ledger import at_names
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import DeletionGuard
+from libdnsapi.ledger._zone_size import DAY, STEP, record_hash, zone_age
+
+
+def counted(snapshot: ZoneSnapshot, guard: DeletionGuard, unmarked: Iterable[Item] = ()) -> set[str]:
+    """Return the record sets that make up the Zone's size. `unmarked` are items whose marks may not be stored yet."""
+    found = _published(snapshot).union(item.record_hash for item in unmarked)
+    if confirmed := frozenset(guard.confirmed):
+        found -= {item.record_hash for item in snapshot.restless.values() if item.short_hash in confirmed}
+    return found if zone_age(snapshot.unit, snapshot.now) < DAY else found.difference(_young(snapshot, guard))
+
+
+def without_ended_ages(snapshot: ZoneSnapshot, guard: DeletionGuard) -> DeletionGuard:
+    """Forget the ages of record sets that were deleted, retained or never created."""
+    young = _young(snapshot, guard)
+    if not young or snapshot.foreign:
+        return guard
+    changing = snapshot.state.changing
+    sent = {item.record_hash for item in snapshot.restless.values() if item.hash in changing}
+    gone = young.keys() - _published(snapshot) - sent
+    return guard.with_young({one: at for one, at in young.items() if one not in gone}) if gone else guard
+
+
+def with_batch_counted(snapshot: ZoneSnapshot, plan: Plan) -> Plan:
+    """Store what the plan's batch creates and deletes together with its intent, so that a crash loses nothing."""
+    batch = [group for action in plan.actions if isinstance(action, SubmitChanges) for group in action.batch]
+    if not batch or snapshot.unit.spec.zone.protection is None:
+        return plan
+    guard, now = plan.status.state.deletion_guard, snapshot.now
+    if gone := {record_hash(group.name, *each.key.set_key) for group in batch for each in group.gone}:
+        before = counted(snapshot, guard)
+        guard = guard.with_deletions(len(before), len(gone & before), now)
+    if zone_age(snapshot.unit, now) >= STEP:  # earlier ones are as old as the Zone
+        young = _young(snapshot, guard)
+        guard = guard.with_young(dict(_creations(batch, snapshot, young)) | young)
+    state = plan.status.state.model_copy(update={"deletion_guard": guard})
+    return replace(plan, status=replace(plan.status, state=state))
+
+
+def _young(snapshot: ZoneSnapshot, guard: DeletionGuard) -> dict[str, datetime]:
+    items = snapshot.restless.values() if guard.young else ()
+    return guard.young_at(snapshot.now, {item.record_hash: item.waiting_since for item in items if item.waiting_since})
+
+
+def _published(snapshot: ZoneSnapshot) -> set[str]:
+    return set[str]().union(*(each.published for each in snapshot.objects.values()))
+
+
+def _creations(
+    batch: list[ChangeGroup], snapshot: ZoneSnapshot, young: dict[str, datetime]
+) -> Iterator[tuple[str, datetime]]:
+    """Yield the young record sets that a batch creates. A successor is as old as its oldest predecessor."""
+    items = at_names({group.name for group in batch}, snapshot.objects, snapshot.items)
+    for group in (group for group in batch if not group.puts_back):
+        existing = {each.key.set_key for each in group.before}
+        written = (snapshot.items[each.key] for each in group.affected if each.digest and each.set_key not in existing)
+        for new in (item for item in written if item.facts.mark is None and not item.is_challenge):
+            earlier = [old.record_hash for old in items[group.name] if _precedes(old, new, snapshot)]
+            if all(each in young for each in earlier):
+                yield new.record_hash, min((young[each] for each in earlier), default=snapshot.now)
+
+
+def _precedes(old: Item, new: Item, snapshot: ZoneSnapshot) -> bool:
+    is_ending = (old.leaving or old.waiting) and old.facts.mark is not None
+    return is_ending and (old.type == new.type or snapshot.dialect.excludes(new.type, old.type))

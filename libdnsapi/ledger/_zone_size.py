@@ -1,0 +1,148 @@
+"""Decides whether deletions would leave too little of a protected Zone. Pure.
+
+The provider controller stores what this needs together with a change, so time alone causes no write. It stores which
+record sets are young, not which are old: whatever it does not know counts, and so is protected.
+"""
+
+from collections.abc import Iterable, Mapping
+from collections.abc import Set as AbstractSet
+from datetime import datetime, timedelta
+from hashlib import sha256
+from typing import Self
+
+from pydantic import ValidationError
+
+from libdnsapi.api._deletion_delay import is_acme_challenge
+from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
+from libdnsapi.api.meta import ObjectKey, WireModel
+from libdnsapi.dns.names import fqdn
+
+DAY = timedelta(hours=24)
+STEP = timedelta(hours=1)
+"""Times are rounded by less than this, always towards more protection."""
+SMALLEST_LOSS = 5
+MOST_YOUNG = 2000
+"""Limits the size of the ZoneUnit. Further new record sets count like old ones."""
+
+
+def is_too_small(left: int, largest: int) -> bool:
+    """Return True if so few record sets may be left only after a confirmation."""
+    return left * 2 < largest and largest - left >= SMALLEST_LOSS
+
+
+def zone_age(unit: ZoneUnit, now: datetime) -> timedelta:
+    """Return the age of a Zone's ledger. On its first day, young record sets count too."""
+    return now - (unit.metadata.creation_timestamp or now)
+
+
+def short_hash(key: ObjectKey) -> str:
+    """Return eight hex digits that identify an item, for lists that would be too long with whole keys."""
+    return sha256(str(key).encode()).hexdigest()[:8]
+
+
+def record_hash(name: str, type_: str, set_identifier: str) -> str:
+    """Return what identifies a record set, whichever RecordSet owns it. `name` is the full name."""
+    return short_hash(ObjectKey(name, f"{type_} {set_identifier}"))
+
+
+class Creations(WireModel):
+    """The record sets that were created in the hour after `at`."""
+
+    at: datetime
+    record_sets: tuple[str, ...]
+
+
+class EarlierSize(WireModel):
+    """The largest size before the deletions of one hour. `at` is the time of the last one."""
+
+    at: datetime
+    size: int
+    deleted: int
+
+
+class SizeHistory(WireModel):
+    """The part of the deletion guard's state that the size of a Zone depends on."""
+
+    confirmed: tuple[str, ...] = ()
+    """Short hashes of the items whose deletion needs no further confirmation."""
+    young: tuple[Creations, ...] = ()
+    sizes: tuple[EarlierSize, ...] = ()
+
+    def young_at(self, now: datetime, waiting_since: Mapping[str, datetime]) -> dict[str, datetime]:
+        """Return the record sets that are younger than a day, with the times of their creation.
+
+        One that waits for its deletion gets no older. Otherwise a long delay would make every preview count.
+        """
+        created = ((one, each.at) for each in self.young for one in each.record_sets)
+        return {one: at for one, at in created if waiting_since.get(one, now) - at < DAY}
+
+    def largest(self, size: int, now: datetime) -> int:
+        """Return the largest size of the last day. Record sets that left without a deletion are no loss."""
+        largest, deleted = size, 0
+        for each in reversed(self._recent(now)):
+            deleted += each.deleted
+            largest = max(largest, min(each.size, size + deleted))
+        return largest
+
+    def holds(self, counted: AbstractSet[str], going: AbstractSet[str], now: datetime) -> bool:
+        """Return True if the deletion of `going` leaves too few of the record sets that count."""
+        lost = len(going & counted)
+        return lost > 0 and is_too_small(len(counted) - lost, self.largest(len(counted), now))
+
+    def with_deletions(self, size: int, deleted: int, now: datetime) -> Self:
+        """Return a copy that knows of these deletions. `size` is the size before them."""
+        if not deleted:
+            return self
+        sizes = self._recent(now)
+        if sizes and _hour(sizes[-1].at) == _hour(now):
+            last = sizes.pop()
+            size, deleted = max(size, last.size), deleted + last.deleted
+        return self.model_copy(update={"sizes": (*sizes, EarlierSize(at=now, size=size, deleted=deleted))})
+
+    def with_young(self, created: Mapping[str, datetime]) -> Self:
+        """Return a copy in which exactly these record sets are young."""
+        hours: list[tuple[datetime, list[str]]] = []
+        for at, one in sorted((at, one) for one, at in created.items())[:MOST_YOUNG]:
+            if not hours or at - hours[-1][0] >= STEP:
+                hours.append((at, []))
+            hours[-1][1].append(one)
+        young = tuple(Creations(at=at, record_sets=tuple(found)) for at, found in hours)
+        return self.model_copy(update={"young": young})
+
+    def _recent(self, now: datetime) -> list[EarlierSize]:
+        return [each for each in self.sizes if now - each.at < DAY]
+
+
+def would_hold(
+    unit: ZoneUnit, published: Iterable[RecordSetItem], going: Iterable[RecordSetItem], now: datetime
+) -> bool:
+    """Return True if a protected Zone would be too small after these deletions.
+
+    `published` are the items that have a record. `going` are those among them that wait or would be deleted.
+    """
+    history, domain = _stored(unit), unit.spec.zone.domain_name
+    confirmed = frozenset(history.confirmed)
+
+    def hashes(items: Iterable[RecordSetItem]) -> dict[str, datetime]:
+        named = ((fqdn(each.name, domain), each) for each in items if short_hash(each.key) not in confirmed)
+        return {
+            record_hash(name, each.type.value, each.set_identifier or ""): each.waiting_since or now
+            for name, each in named
+            if not is_acme_challenge(name, each.type.value)
+        }
+
+    lost = hashes(going)
+    young = history.young_at(now, lost) if zone_age(unit, now) >= DAY else {}
+    return history.holds(hashes(published).keys() - young, lost.keys(), now)
+
+
+def _stored(unit: ZoneUnit) -> SizeHistory:
+    state = (unit.status.provider.state if unit.status.provider else None) or {}
+    try:
+        return SizeHistory.model_validate(state.get("deletionGuard", {}))
+    except ValidationError:
+        return SizeHistory()
+
+
+def _hour(at: datetime) -> float:
+    return at.timestamp() // STEP.total_seconds()
