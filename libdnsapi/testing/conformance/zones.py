@@ -2,8 +2,9 @@
 
 from datetime import timedelta
 
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
-from libdnsapi.testing.items import a, leaving, txt
+from libdnsapi.testing.items import UNIT, a, leaving, txt
 
 
 class TestZones:
@@ -72,6 +73,23 @@ class TestZones:
         await world.annotate(confirm_deletions=deletions.token)
         await world.run()
         await world.check(*items[8:])
+
+    async def test_a_small_protected_zone_is_not_emptied_without_a_confirmation(self, provider: ProviderSetup) -> None:
+        """The limits alone would let these deletions go."""
+        world = await TestedZone.open(provider)
+        items = [a(f"n{number}") for number in range(6)]
+        await world.edit(ZONE_UNITS, UNIT, {"spec": {"zone": {"protection": {}}}})
+        await world.set_items(*items)
+        await world.run()
+        await world.set_items(*map(leaving, items[:5]), items[5])
+        await world.run()
+        await world.check(*items)
+        deletions = world.held_deletions()
+        assert deletions is not None
+
+        await world.annotate(confirm_deletions=deletions.token)
+        await world.run()
+        await world.check(items[5])
 
     async def test_a_deleted_zone_leaves_what_is_not_ours(self, provider: ProviderSetup) -> None:
         """RecordSets go with their record sets; the zone stays, with what others have in it."""

@@ -83,3 +83,13 @@ async def test_drift_is_counted_from_nought_so_that_alerts_see_the_first() -> No
     await world.step()
 
     assert registry.get_sample_value("route53_drift_total", ZONE) == 0
+
+
+async def test_waiting_records_have_their_own_state_and_the_zone_stays_programmed() -> None:
+    registry = CollectorRegistry()
+    world = World(metrics=ZoneMetrics(registry, "route53"))
+    for item in (a("www"), a("www", allowed=False, deletionDueAt="2026-01-01T00:05:00Z")):
+        await world.set_items(item)
+        await world.run()
+    assert registry.get_sample_value("route53_zone_record_sets", {**ZONE, "state": "waiting"}) == 1
+    assert registry.get_sample_value("route53_zone_programmed", ZONE) == 1
