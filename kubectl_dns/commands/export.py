@@ -14,6 +14,7 @@ from kubectl_dns.objects import claims, sharing, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal import output
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.states import State
 
 Remark = tuple[str, Entry, str]
@@ -73,6 +74,8 @@ def export(zone: Document, record_sets: Sequence[Document], shape: str) -> None:
     for what, one, why in remarks:
         _remark(what, one.record, why)
     _not_live([one for one in exported if one.summary.state is not State.LIVE])
+    if shape == "manifests":
+        _lack_permission(zone, exported, record_sets)
     for advice in _advice(zone, shape):
         output.say(f"  {advice}")
 
@@ -87,6 +90,17 @@ def _advice(zone: Document, shape: str) -> Iterator[str]:
         yield manifests.PRIVATE if shape == "manifests" else files.PRIVATE
     if shape == "manifests" and manifests.lacks_zone_id(zone):
         yield "The zone's id is not known. Before a restore, set the Zone's spec.adoption."
+
+
+def _lack_permission(zone: Document, records: Sequence[ClaimedRecord], record_sets: Sequence[Document]) -> None:
+    """List the RecordSets whose manifests adopt a record, which a protected Zone refuses to other namespaces."""
+    tenants = (one for one in record_sets if sharing.needs_permission(zone, one["metadata"]["namespace"]))
+    keys = {claims.key_of(one) for one in tenants if "adoption" in manifests.of_record_set(one)["spec"]}
+    found = [one for one in records if one.owner in keys]
+    for one in found:
+        _remark("needs permission", one, "it is outside the protected Zone's namespace")
+    if found:
+        output.say(f"  For a restore, annotate the Zone with {ALLOW_ADOPTION_ANNOTATION}=true until these are live.")
 
 
 def _not_live(records: Sequence[ClaimedRecord]) -> None:

@@ -1,7 +1,8 @@
-"""Zones that several clusters share. There, taking over a record needs the permission of the Zone's owner."""
+"""Zones that are shared or protected. There, taking over a record needs the permission of the Zone's owner."""
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.zone_facts import allows, is_protected
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, SHARED_TAG
@@ -22,3 +23,9 @@ def is_shared(cluster: Cluster, zone: Document) -> bool:
         return False
     tags = (found["spec"].get("parameters") or {}).get("tags") if found else None
     return isinstance(tags, dict) and is_true(str(tags.get(SHARED_TAG)))
+
+
+def needs_permission(zone: Document, namespace: str) -> bool:
+    """Return True if the Zone's protection keeps a RecordSet of this namespace from adopting a record."""
+    is_tenant = is_protected(zone) and namespace != zone["metadata"]["namespace"]
+    return is_tenant and not allows(zone, ALLOW_ADOPTION_ANNOTATION)

@@ -17,6 +17,11 @@ def is_private(zone: Zone | None) -> bool:
     return bool(zone and (zone.get("status") or {}).get("visibility") == PRIVATE)
 
 
+def is_protected(zone: Zone) -> bool:
+    """Return True if a Zone has `spec.protection`, even an empty one."""
+    return zone["spec"].get("protection") is not None
+
+
 def allows(zone: Zone, annotation: str) -> bool:
     """Return True if a Zone's owner has given a permission."""
     return is_true((zone["metadata"].get("annotations") or {}).get(annotation))
