@@ -55,6 +55,12 @@ ANNOTATIONS: dict[str, Marking] = {
         "With Delete, the default, it is deleted. Immediate also skips the delay of a protected Zone. "
         "Any other value holds a deletion that is not sent yet.",
     ),
+    names.MOVE_TO_ANNOTATION: Marking(
+        "RecordSet",
+        "a namespace",
+        "With Retain: the RecordSet of the same name there gets the record before any other, if it exists at the "
+        "deletion. It needs `adoption`, but `allow-adoption` only in a shared zone. `kubectl dns move` sets it.",
+    ),
     names.RELEASED_ANNOTATION: Marking(
         "RecordSet",
         "its uid",
@@ -74,7 +80,8 @@ ANNOTATIONS: dict[str, Marking] = {
         "Zone",
         "`true`, in any case",
         "RecordSets of other namespaces may take over records with `whenDifferent: Overwrite` or by `marker`, within "
-        "the names and types that the Zone allows them. They keep adopted records after you remove it.",
+        "the names and types that the Zone allows them. In a protected Zone they need it for every adoption. "
+        "They keep adopted records after you remove it.",
     ),
     names.PREVIEW_ANNOTATION: Marking(
         "Zone",

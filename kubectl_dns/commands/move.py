@@ -17,7 +17,7 @@ from kubectl_dns.objects.zone_facts import allows
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, DELETION_POLICY_ANNOTATION
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.states import State, summarise
 
 PAUSE_SECONDS = 1.0
@@ -36,6 +36,8 @@ def command(
     connection: ConnectionOptions, *, recordset: str, target: str, whole: bool, timeout: str, dry_run: bool
 ) -> int:
     """Move a RecordSet to another namespace. Its DNS record does not change.
+
+    In a protected Zone, the A, AAAA, HTTPS and SVCB RecordSets of its name move together.
 
     If the command is interrupted, run it again: it continues where it stopped.
     """
@@ -68,7 +70,9 @@ def _moves(cluster: Cluster, old: ZoneKey, new: ZoneKey, *, whole: bool) -> list
     if named.before is None and named.after is None:
         raise CommandError(f"there is no RecordSet {'/'.join(old)}")
     moves = [one for one in with_siblings(cluster, named) if not one.is_done]
-    if not whole and (others := [one.old[1] for one in moves if one is not named]):
+    if not whole and (
+        others := [one.old[1] for one in moves if one is not named and one.spec["type"] == named.spec["type"]]
+    ):
         raise CommandError(
             f"RecordSet {'/'.join(old)} is a member of a group, and a group belongs to one namespace",
             f"To move it together with {', '.join(others)}, add --group.",
@@ -83,7 +87,7 @@ def _hand_over(cluster: Cluster, moves: Sequence[Move]) -> None:
         output.say(f"RecordSet {'/'.join(one.new)} is created. It takes over the record next.")
     for one in moves:
         if one.before is not None and not one.before["metadata"].get("deletionTimestamp"):
-            annotate(cluster, "recordsets", one.old, {DELETION_POLICY_ANNOTATION: "Retain"})
+            annotate(cluster, "recordsets", one.old, one.annotations)
             unchanged = {"preconditions": {"uid": one.before["metadata"]["uid"]}}
             cluster.request("DELETE", f"{collection('recordsets', one.old[0])}/{one.old[1]}", unchanged)
             output.say(f"RecordSet {'/'.join(one.old)} is being deleted. Its DNS record stays.")

@@ -11,6 +11,7 @@ from libdnsapi.api.names import (
     GROUP,
     KEEP_RECORDS_ANNOTATION,
     LIST_MARKERS_ANNOTATION,
+    MOVE_TO_ANNOTATION,
     RECONCILE_REQUEST_ANNOTATION,
     RECREATE_ZONE_ANNOTATION,
     REMOVE_MARKERS_ANNOTATION,
@@ -27,6 +28,7 @@ PASSING = {
     RECREATE_ZONE_ANNOTATION,
     LIST_MARKERS_ANNOTATION,
     REMOVE_MARKERS_ANNOTATION,
+    MOVE_TO_ANNOTATION,
 }
 """Annotations for one-time requests, which a manifest must not keep."""
 PRIVATE = "This Zone is private. Before a restore, make sure that its ZoneClass has zoneType: Private."

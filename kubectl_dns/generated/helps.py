@@ -786,6 +786,9 @@ Usage: kubectl dns move [OPTIONS] [NAMESPACE/]RECORDSET
 
   Move a RecordSet to another namespace. Its DNS record does not change.
 
+  In a protected Zone, the A, AAAA, HTTPS and SVCB RecordSets of its name move
+  together.
+
   If the command is interrupted, run it again: it continues where it stopped.
 
 Options:

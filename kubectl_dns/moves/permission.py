@@ -5,24 +5,44 @@ from collections.abc import Sequence
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.validation import new_value_problem
 from kubectl_dns.moves.selection import Move, is_made_by_source, wanted
-from kubectl_dns.objects import claims, sharing
+from kubectl_dns.objects import claims, rivals, sharing
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.objects.zone_facts import allows
+from kubectl_dns.objects.zone_facts import allows, is_protected
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import ZoneSpec
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION
 from libdnsapi.api.states import State, summarise
+from libdnsapi.dns._addresses import ADDRESS_TYPES, ONE_NAMESPACE
 from libdnsapi.dns.policy import policy_refusal
 
 
 def check(cluster: Cluster, moves: Sequence[Move]) -> None:
-    """Raise CommandError unless all RecordSets can move. They have one Zone, name and type."""
+    """Raise CommandError unless all RecordSets can move. They have one Zone and name."""
     waiting = [(one, one.before) for one in moves if one.before is not None]
     for one, before in waiting:
         _check_object(one, before)
-    if waiting:
-        _check_zone(cluster, waiting[0][1], moves[0].new[0])
+    if not waiting:
+        return
+    olds, target = [before for _, before in waiting], moves[0].new[0]
+    zone = cluster.get("zones", *claims.zone_of(olds[0])[::-1])
+    for before in {one["spec"]["type"]: one for one in olds}.values():
+        _check_zone(cluster, zone, before, target)
+    if not any("deletionTimestamp" in one["metadata"] for one in olds):  # else it is too late to stop
+        _check_name(cluster, zone, olds, target)
+
+
+def _check_name(cluster: Cluster, zone: Document, olds: Sequence[Document], target: str) -> None:
+    source = olds[0]["metadata"]["namespace"]
+    listed = claims.widest(cluster, "recordsets", source)[0]
+    if not is_protected(zone):
+        rivals.refuse(olds, listed, target)  # a core that knows no protection also ignores `move-to`
+        return
+    for one in (one for one in listed if rivals.place(one) == rivals.place(olds[0]) and claims.has_name(one)):
+        key, type_ = claims.key_of(one), one["spec"]["type"]
+        if key[0] not in {source, target} and {type_, olds[0]["spec"]["type"]} <= ADDRESS_TYPES:
+            message = f"RecordSet {'/'.join(key)} has {type_} at this name, and {ONE_NAMESPACE}"
+            raise CommandError(message, f"First delete that RecordSet, or move it to {source}.")
 
 
 def _check_object(move: Move, before: Document) -> None:
@@ -46,9 +66,8 @@ def _check_object(move: Move, before: Document) -> None:
         raise CommandError(f"another RecordSet {'/'.join(move.new)} already exists")
 
 
-def _check_zone(cluster: Cluster, before: Document, target: str) -> None:
+def _check_zone(cluster: Cluster, zone: Document, before: Document, target: str) -> None:
     key = claims.zone_of(before)
-    zone = cluster.get("zones", key[1], key[0])
     if before["metadata"]["namespace"] != key[0] and not allows(zone, ALLOW_RETAIN_ANNOTATION):
         raise CommandError(
             f"Zone {'/'.join(key)} does not let RecordSets of other namespaces keep their records",

@@ -5,8 +5,9 @@ from collections.abc import Iterator, Sequence
 
 from kubectl_dns.moves.selection import Move
 from kubectl_dns.terminal import yaml_output
-from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 
+MANAGER = "--field-manager=dnsapi"
+"""Flux removes the fields of kubectl's own managers."""
 WITHOUT_ADOPTION = '[{"op": "remove", "path": "/spec/adoption"}]'
 
 
@@ -16,11 +17,13 @@ def moving(moves: Sequence[Move], flags: Sequence[str]) -> Iterator[str]:
     for one in (one for one in moves if one.after is None):
         yield f"{shlex.join(['kubectl', 'create', '--filename', '-', *shown])} <<'END'"
         yield f"{yaml_output.text(one.copy, width=1000)}END"
-    for namespace, name in (one.old for one in moves if one.before is not None):
-        before = ["recordset", name, "--namespace", namespace, *shown]
-        yield shlex.join(["kubectl", "annotate", *before, "--overwrite", f"{DELETION_POLICY_ANNOTATION}=Retain"])
-        yield shlex.join(["kubectl", "delete", *before])
+    for one in (one for one in moves if one.before is not None):
+        before = ["recordset", one.old[1], "--namespace", one.old[0], *shown]
+        yield shlex.join(
+            ["kubectl", "annotate", *before, "--overwrite", MANAGER, *map("=".join, one.annotations.items())]
+        )
+        yield shlex.join(["kubectl", "delete", *before, "--wait=false"])  # it may wait for the next deletion
     for namespace, name in (one.new for one in moves):
         after = ["recordset", name, "--namespace", namespace, *shown]
         yield shlex.join(["kubectl", "wait", *after, "--for=condition=Programmed", "--timeout=5m"])
-        yield shlex.join(["kubectl", "patch", *after, "--type=json", f"--patch={WITHOUT_ADOPTION}"])
+        yield shlex.join(["kubectl", "patch", *after, MANAGER, "--type=json", f"--patch={WITHOUT_ADOPTION}"])

@@ -6,8 +6,11 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.exports.manifests import written_metadata
 from kubectl_dns.objects import claims, members
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.rivals import place
+from kubectl_dns.objects.zone_facts import is_protected
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, ORPHANED_LABEL, SOURCES_GROUP
-from libdnsapi.api.names import API_VERSION
+from libdnsapi.api.names import API_VERSION, DELETION_POLICY_ANNOTATION, MOVE_TO_ANNOTATION
+from libdnsapi.dns._addresses import ADDRESS_TYPES
 
 ADOPTION = {"enabled": True}
 
@@ -34,6 +37,11 @@ class Move:
             "name": self.new[1],
         }
         return {"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": metadata, "spec": self.spec}
+
+    @property
+    def annotations(self) -> dict[str, str]:
+        """What the old RecordSet must say when it is deleted: its record stays, and is meant for the copy."""
+        return {DELETION_POLICY_ANNOTATION: "Retain", MOVE_TO_ANNOTATION: self.new[0]}
 
     @property
     def is_done(self) -> bool:
@@ -66,21 +74,32 @@ def wanted(claim: Document) -> Document:
 
 
 def with_siblings(cluster: Cluster, named: Move) -> list[Move]:
-    """Return the moves of a RecordSet's whole group, also of members that an interrupted run has half moved."""
+    """Return the moves of all RecordSets that belong together, also of those that an interrupted run has half moved.
+
+    These are the members of a group, and in a protected Zone the address types of a name.
+    """
     claim = named.before or named.after or {}
-    if not members.identifier(claim["spec"]):
+    zone = claims.readable_zone(cluster, claims.zone_of(claim))
+    addresses = zone is not None and is_protected(zone) and claim["spec"]["type"] in ADDRESS_TYPES
+    if not members.identifier(claim["spec"]) and not addresses:
         return [named]
     (source, _), (target, _) = named.old, named.new
     old, new = ({one["metadata"]["name"]: one for one in cluster.list("recordsets", ns)} for ns in (source, target))
-    names = {name for name, one in old.items() if _is_sibling(one, claim) and claims.has_name(one)}
-    names |= {name for name, one in new.items() if _is_sibling(one, claim) and _is_copy(one) and name not in old}
+    owners = (one for name, one in old.items() if claims.has_name(one) and (name in new or not _ends(one, claim)))
+    copies = (one for name, one in new.items() if _is_copy(one) and name not in old)
+    names = {one["metadata"]["name"] for one in (*owners, *copies) if _is_sibling(one, claim, addresses=addresses)}
     others = sorted(names - {named.old[1]})
     return [named, *(Move((source, name), (target, name), old.get(name), new.get(name)) for name in others)]
 
 
-def _is_sibling(one: Document, other: Document) -> bool:
-    places = [(claims.zone_of(claim), claim["spec"]["name"], claim["spec"]["type"]) for claim in (one, other)]
-    return places[0] == places[1] and bool(members.identifier(one["spec"]))
+def _is_sibling(one: Document, other: Document, *, addresses: bool) -> bool:
+    is_member = one["spec"]["type"] == other["spec"]["type"] and bool(members.identifier(one["spec"]))
+    return place(one) == place(other) and (is_member or (addresses and one["spec"]["type"] in ADDRESS_TYPES))
+
+
+def _ends(one: Document, named: Document) -> bool:
+    """Return True for a deleted RecordSet of another type. A copy would bring it back."""
+    return "deletionTimestamp" in one["metadata"] and one["spec"]["type"] != named["spec"]["type"]
 
 
 def _is_copy(claim: Document) -> bool:

@@ -35,12 +35,14 @@ RELEASED_ANNOTATION = f"{GROUP}/released"
 """On a deleted RecordSet: core writes the object's uid here before it lets a retained record go."""
 DELETION_POLICY_ANNOTATION = f"{GROUP}/deletion-policy"
 """On a RecordSet: what its deletion does with the record at the provider: Delete (default), Immediate or Retain."""
+MOVE_TO_ANNOTATION = f"{GROUP}/move-to"
+"""On a RecordSet with Retain: the namespace whose RecordSet of the same name gets the record."""
 ALLOW_RETAIN_ANNOTATION = f"{GROUP}/allow-retain"
 """On a Zone: "true" allows RecordSets of other namespaces to leave their records at the provider."""
 ALLOW_ADOPTION_ANNOTATION = f"{GROUP}/allow-adoption"
 """On a Zone: "true" allows RecordSets of other namespaces to take over records that differ, or by their marker.
 
-In a shared zone, every adoption needs it.
+In a shared zone, every adoption needs it. In a protected Zone, every adoption by another namespace does.
 """
 IGNORE_DELEGATIONS_ANNOTATION = f"{GROUP}/ignore-delegations"
 """On a Zone: "true" lets its deletion continue while a RecordSet with `ns.fromZone` still delegates to it."""

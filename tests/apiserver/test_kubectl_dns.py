@@ -315,7 +315,10 @@ def test_a_record_moves_to_another_namespace_once_the_zone_permits_it(dns: Progr
     assert (pending.status, "is not live" in pending.err) == (2, True)
     assert (refused.status, "does not let RecordSets of other namespaces" in refused.err) == (2, True)
     assert (interrupted.status, waiting["spec"]["adoption"]) == (4, {"enabled": True})
-    assert old["metadata"]["annotations"] == {"dns.appthrust.io/deletion-policy": "Retain"}
+    assert old["metadata"]["annotations"] == {
+        "dns.appthrust.io/deletion-policy": "Retain",
+        "dns.appthrust.io/move-to": OWNER,
+    }
     assert old["metadata"]["deletionTimestamp"]
     assert finished.status == 0, finished.err
     assert "adoption" not in kube.get(api, "RecordSet", OWNER, "moved")["spec"]

@@ -307,6 +307,10 @@ spec:
                       type: string
                       description: 'With deletionRequested: the namespace of the claims that take over, which replacedBy
                         then refers to.'
+                    adoptionPermitted:
+                      type: boolean
+                      description: 'True: the record set''s former owner has moved it to this claim, so a protected
+                        Zone lets the claim adopt it.'
                     orphaned:
                       type: boolean
                       description: 'True: the claim does not exist. The item is then not allowed, either.'

@@ -16,6 +16,7 @@ from core_controller.zoneunit.plan.decisions import (
     with_finalizer,
     without_finalizer,
 )
+from core_controller.zoneunit.plan.moves import still_permitted
 from core_controller.zoneunit.plan.ownership import ItemOwner, LostName, desired_item, leaving, name_conflict
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict, zone_refuses
 from core_controller.zoneunit.plan.restores import after_restore
@@ -65,6 +66,7 @@ def _decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: Re
     snapshot, owner = name.snapshot, None
     wanted, stays = as_permitted(snapshot, facts, desired_item(facts)), as_permitted(snapshot, facts, item)
     wanted = after_restore(facts.claim, place, wanted)
+    wanted = still_permitted(place, wanted)
     verdict = record_verdict(snapshot, name.zone, facts, unchanged=wanted == stays)
     verdict = verdict or adoption_verdict(snapshot, facts, wanted)
     if verdict is None and (lost := _lost_by_preview(name, item, wanted)):

@@ -6,6 +6,7 @@ from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
 from core_controller.zoneunit.plan.existing_claims import decide_evicted, decide_holder
 from core_controller.zoneunit.plan.kept_items import decide_kept
 from core_controller.zoneunit.plan.members import refused_members
+from core_controller.zoneunit.plan.moves import find_moves, wait_for_copy
 from core_controller.zoneunit.plan.new_claims import decide_newcomer
 from core_controller.zoneunit.plan.orphans import note_orphans
 from core_controller.zoneunit.plan.ownership import age, displaced_items, leaving, name_owners, newest_places
@@ -33,7 +34,8 @@ def decide_name(
     handovers = make_room(name, group)
     places = {facts.claim.key: newest_places(facts.placed).get(facts.claim.key) for facts in group.claims}
     newcomers = sorted((facts for facts in group.claims if places[facts.claim.key] is None), key=age)
-    entering = [decide_newcomer(name, facts) for facts in newcomers]
+    moves = find_moves(name, group)
+    entering = [decide_newcomer(name, facts, moves) for facts in newcomers]
     for handover in handovers.values():
         hand_over(name, handover, entering)
     decisions = list(entering)
@@ -49,6 +51,7 @@ def decide_name(
             refused = refused_entry(entering, decisions) if facts.claim.metadata.deleting else {}
             decisions.append(
                 decide_kept(name, facts, place)
+                or wait_for_copy(facts, place, moves, entering)
                 or wait_for_refused(name, facts, place, refused, group)
                 or decide_holder(name, facts, place, group)
             )

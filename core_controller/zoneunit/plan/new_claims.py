@@ -1,5 +1,7 @@
 """Decides about claims that have no item: admits, refuses or releases them."""
 
+from collections.abc import Sequence
+
 from core_controller.zoneunit.plan.addresses import entry_conflict
 from core_controller.zoneunit.plan.adoption import adoption_verdict
 from core_controller.zoneunit.plan.decisions import (
@@ -15,6 +17,7 @@ from core_controller.zoneunit.plan.decisions import (
     without_finalizer,
 )
 from core_controller.zoneunit.plan.events import retained
+from core_controller.zoneunit.plan.moves import Move, owners_for, with_permission
 from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict
 from core_controller.zoneunit.plan.retention import RETAIN, DeletionDecision, fate, outlives_namespace
@@ -26,7 +29,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
 
 
-def decide_newcomer(name: NameState, facts: ClaimFacts) -> ClaimDecision:
+def decide_newcomer(name: NameState, facts: ClaimFacts, moves: Sequence[Move] = ()) -> ClaimDecision:
     """Decide about a claim without an item. If it is admitted, it becomes an owner of the name."""
     snapshot = name.snapshot
     if facts.claim.metadata.deleting:
@@ -38,8 +41,8 @@ def decide_newcomer(name: NameState, facts: ClaimFacts) -> ClaimDecision:
         verdict = earlier_claim_leaves(facts)
     owner = None
     if verdict is None:
-        item = desired_item(facts)
-        lost = entry_conflict(snapshot, item, name.owners)
+        item = with_permission(snapshot, desired_item(facts), moves)
+        lost = entry_conflict(snapshot, item, owners_for(name, item.key, moves))
         if lost is None:
             return _admit(name, facts, item)
         verdict, owner = lost.verdict, lost.owner

@@ -62,6 +62,7 @@ KNOWN: Mapping[str, Known] = {
     names.LIST_MARKERS_ANNOTATION: Known(_ZONE),
     names.REMOVE_MARKERS_ANNOTATION: Known(_ZONE),
     names.DELETION_POLICY_ANNOTATION: Known(_RECORD_SET, ("Delete", "Retain", "Immediate")),
+    names.MOVE_TO_ANNOTATION: Known(_RECORD_SET),
     names.RELEASED_ANNOTATION: Known(_RECORD_SET),
     names.RESTORE_ANNOTATION: Known(("ZoneUnit",), ("adopt-matching", "review")),
     names.RESTORED_ANNOTATION: Known(("ZoneUnit", "ZoneUnitSlice")),

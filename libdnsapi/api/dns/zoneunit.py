@@ -81,6 +81,8 @@ class RecordSetItem(RecordContent):
     """True: the claim ended with its namespace. The record set stays until another claim replaces it."""
     yields_to: str | None = Field(default=None, min_length=1, max_length=63)
     """With deletionRequested: the namespace of the claims that take over, which replacedBy then refers to."""
+    adoption_permitted: bool | None = None
+    """True: the record set's former owner has moved it to this claim, so a protected Zone lets the claim adopt it."""
     orphaned: bool | None = None
     """True: the claim does not exist. The item is then not allowed, either."""
     restored: RestoredItem | None = None

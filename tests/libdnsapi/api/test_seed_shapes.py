@@ -103,6 +103,7 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "yieldsTo",
         "orphaned",
         "restored",
+        "adoptionPermitted",
         "deletionRevokedAt",
         "deletionDueAt",
         "waitingSince",

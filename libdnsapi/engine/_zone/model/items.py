@@ -133,6 +133,8 @@ class Item:
     """True if it does not overwrite one that differs only in its TTL."""
     marker: MarkerSettings | None = field(default=None, kw_only=True)
     """If set, only a record set with this owner's marker may be taken over."""
+    adoption_permitted: bool = field(default=False, kw_only=True)
+    """True if the record set's former owner has moved it to this item."""
     preview: bool = field(default=False, kw_only=True)
     """True if the item is only compared with the provider."""
     allowed: bool = True

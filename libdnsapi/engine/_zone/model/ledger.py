@@ -212,6 +212,7 @@ def _item(
         overwrites=common.when_different == "Overwrite",
         keeps_ttl=adoption.keeps_ttl,
         marker=common.marker,
+        adoption_permitted=bool(item.adoption_permitted),
         preview=is_preview(item.adoption),
         allowed=item.is_allowed,
         leaving=item.is_leaving,

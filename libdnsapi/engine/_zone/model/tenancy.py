@@ -19,7 +19,7 @@ class Tenancy:
 
     def may_adopt(self, item: Item) -> bool:
         """Return False if an adoption by this item lacks the permission of the Zone's owner."""
-        return self.allows_adoption or not self.hides_from(item)
+        return self.allows_adoption or item.adoption_permitted or not self.hides_from(item)
 
 
 UNPROTECTED = Tenancy()
