@@ -19,6 +19,7 @@ from tests.simulation.actors.stranger import Stranger
 from tests.simulation.actors.tenants import Tenants
 from tests.simulation.judge.history import UNSTORED
 from tests.simulation.judge.objects import COMPARISON
+from tests.simulation.world.process import MOST_DELETIONS
 from tests.simulation.world.providers import PROVIDERS
 from tests.simulation.world.vpcs import listed
 from tests.simulation.world.world import Stage, World
@@ -42,14 +43,20 @@ class Cluster:
         """All RecordSets."""
         return [str(key) for key in self.world.api.keys(RECORD_SETS)]
 
+    @property
+    def waiting(self) -> list[str]:
+        """The RecordSets that are gone, and whose items are not."""
+        return sorted(map(str, self.world.judge.objects.released))
+
 
 class Simulation(Cluster):
     """Begins with a new Zone. Each step raises BrokenPromiseError, and so does the end of a `with` block.
 
     A second cluster, `green`, has no Zone at first, and can only adopt. `tags` and `vpcs` belong to the first class.
+    The guard holds more than `most_deletions` deletions in ten minutes.
     """
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 — the options of a story
         self,
         provider: str,
         *,
@@ -57,8 +64,11 @@ class Simulation(Cluster):
         clusters: int = 1,
         tags: JsonObject | None = None,
         vpcs: Sequence[str] = (),
+        protected: bool = False,
+        most_deletions: int = MOST_DELETIONS,
     ) -> None:
-        stage, deletion = Stage(PROVIDERS[provider]), {"zoneDeletionPolicy": "Delete" if deletes_zones else "Retain"}
+        stage = Stage(PROVIDERS[provider], most_deletions)
+        deletion = {"zoneDeletionPolicy": "Delete" if deletes_zones else "Retain"}
         private = {"zoneType": "Private", "vpcs": listed(*vpcs)} if vpcs else {}
         super().__init__(
             stage, {"zoneCreationPolicy": "Create", **deletion, **private} | ({"tags": tags} if tags else {})
@@ -67,6 +77,8 @@ class Simulation(Cluster):
         if clusters > 1:
             self.green = Cluster(stage, {"zoneCreationPolicy": "Deny", **deletion, "tags": {"cluster": "green"}})
             self.clusters.append(self.green)
+        if protected:
+            self.owner.protect()
         self.owner.create_zone()
 
     def __enter__(self) -> Self:
@@ -89,6 +101,7 @@ class Simulation(Cluster):
         stage.wait(
             max(0, *(each.works_again_at - stage.zone.now for each in networks)) + (1 + len(networks)) * COMPARISON
         )
+        self._end_waits()
         self._check_end()
         rests_since = stage.zone.now
         stage.wait(COMPARISON)
@@ -97,6 +110,10 @@ class Simulation(Cluster):
                 judge.broken(
                     "It ends", f"something was written at {judge.last_write:.2f} s, long after the last change"
                 )
+        self._delete_everything()
+
+    def _delete_everything(self) -> None:
+        stage = self.time
         for cluster in self.clusters:
             cluster.owner.resume()
             cluster.owner.allow_retain(allowed=True)
@@ -105,10 +122,20 @@ class Simulation(Cluster):
             for cluster in self.clusters:
                 cluster.owner.confirm()
             stage.wait(120)
+        for _ in range(2):
+            self._end_waits(confirms=True)
         # A comparison may just have removed a marker that a deleted RecordSet had claimed. The history follows later.
         if any(judge.last_write > stage.zone.now - UNSTORED for judge in stage.judges):
             stage.wait(UNSTORED)
         self._check_end()
+
+    def _end_waits(self, *, confirms: bool = False) -> None:
+        """A record with a long delay would go while everything has to be at rest."""
+        for cluster in (each for each in self.clusters if each.waiting):
+            cluster.owner.end_wait()
+            if confirms:
+                cluster.owner.confirm()
+            self.time.wait(COMPARISON)
 
     def _check_end(self) -> None:
         for judge in self.time.judges:

@@ -124,7 +124,9 @@ class Machine:
             self._network.accidents.append(Accident("history", skip, applied, happen_to_history))
 
     def delay_watch(self, process: str, kind: str, seconds: float) -> None:
-        self._processes[process].connection.stalled_until[kind] = self._network.clock.monotonic() + seconds
+        now = self._network.clock.monotonic()
+        self._processes[process].connection.stalled_until[kind] = now + seconds
+        self._network.stalls[process].append((now, now + seconds))
         self._network.out_of_order(seconds)
 
     async def _die(self, route: Route, down_for: float) -> None:

@@ -38,6 +38,11 @@ class GitOps:
             self._world.wait(pause)
             self._tenants.delete(*surplus)
 
+    def uninstall(self) -> None:
+        """Delete all that was applied. The next sync installs it again."""
+        self._tenants.delete(*sorted(self._applied))
+        self._applied = set()
+
     def _apply(self, claim: str, manifest: Manifest, *, force: bool) -> None:
         """An object that terminates takes the edit, and goes all the same."""
         world, key, (name, type_, series) = self._world, ObjectKey(*claim.split("/")), manifest

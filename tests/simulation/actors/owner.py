@@ -1,9 +1,11 @@
 """What the Zone's owner does."""
 
 import json
+from datetime import datetime
 
 from pydantic import JsonValue
 
+from libdnsapi.api._deletion_delay import end_wait
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
@@ -11,7 +13,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION, SHARED_TAG
 from tests.core_controller.zoneunit.objects import allow
-from tests.simulation.actors.contents import DELEGATING_TYPES, TYPES
+from tests.simulation.actors.contents import DELEGATING_TYPES, TYPES, owner_name
 from tests.simulation.world.records import DOMAIN
 from tests.simulation.world.vpcs import listed
 from tests.simulation.world.world import CLASS, ZONE, World
@@ -24,6 +26,7 @@ class Owner:
 
     def __init__(self, world: World) -> None:
         self._world = world
+        self._protection: JsonValue = None
 
     def create_zone(self) -> None:
         """Create the Zone. It adopts the provider's zone if there is one. A second cluster first sets the tag."""
@@ -36,10 +39,29 @@ class Owner:
             self.share()
         spec = {"domainName": DOMAIN, "zoneClassRef": {"name": "public"}, "provider": world.reference}
         spec["allowedRecordSets"] = [allow(".*", *ALLOWED)]
+        if self._protection is not None:
+            spec["protection"] = self._protection
         if world.zone.id and world.provider.zone_field:
             spec["adoption"] = {world.provider.zone_field: world.zone.id}
         metadata = {"name": ZONE.name, "annotations": {"dns.appthrust.io/allow-retain": "true"}}
         world.run(world.api.create(ZONES, ZONE.namespace, {"metadata": metadata, "spec": spec}))
+
+    def protect(self, delay: str | None = None) -> None:
+        """Protect the Zone, also one that is created later. Without a delay, it gets the default."""
+        self._protection = {"deletionDelay": delay} if delay else {}
+        self._world.patch(ZONES, ZONE, {"spec": {"protection": {"deletionDelay": delay}}})
+
+    def unprotect(self) -> None:
+        self._protection = None
+        self._world.patch(ZONES, ZONE, {"spec": {"protection": None}})
+
+    def end_wait(self, *names: str) -> None:
+        """End the wait of the records at these names, or of all that the Zone's status counts. A hold stays."""
+        zone = self._world.api.read(ZONES, ZONE) or {}
+        if newest := zone.get("status", {}).get("waitingDeletions", {}).get("newestSince"):
+            old = zone["metadata"].get("annotations", {}).get("dns.appthrust.io/end-deletion-delay", "")
+            value = end_wait(old, datetime.fromisoformat(newest), [*map(owner_name, names)])
+            self._world.annotate(ZONES, ZONE, "end-deletion-delay", value)
 
     def share(self) -> None:
         """Set the tag with another tool."""

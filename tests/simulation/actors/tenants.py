@@ -111,6 +111,11 @@ class Tenants:
     def retain(self, claim: str, *, policy: str | None = "Retain") -> None:
         self._world.annotate(RECORD_SETS, _key(claim), "deletion-policy", policy)
 
+    def delete_at_once(self, *claims: str) -> None:
+        for claim in claims:
+            self.retain(claim, policy="Immediate")
+        self.delete(*claims)
+
     def abandon(self, claim: str) -> None:
         """Delete a RecordSet and keep its record."""
         self.retain(claim)

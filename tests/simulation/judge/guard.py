@@ -2,10 +2,10 @@
 
 from collections.abc import Callable, Iterable
 from hashlib import sha256
+from math import inf
 
 from tests.simulation.judge.objects import LONGEST_CALL, Document, Objects
 from tests.simulation.judge.writes import KeyWrite
-from tests.simulation.world.process import MOST_DELETIONS
 from tests.simulation.world.records import Key
 
 WINDOW = 600 - LONGEST_CALL
@@ -23,7 +23,8 @@ class GuardJudge:
     def written(self, parts: Iterable[KeyWrite]) -> None:
         new = {part.key: part.write.sent_at for part in parts if part.is_unconfirmed_deletion}
         self._deleted_at |= new
-        if new and sum(time > self._objects.now - WINDOW for time in self._deleted_at.values()) > MOST_DELETIONS:
+        recent = sum(time > self._objects.now - WINDOW for time in self._deleted_at.values())
+        if new and recent > self._objects.most_deletions:
             self._broken("Every deletion was asked for", "too many record sets went without a confirmation")
 
     def unit_changed(self, unit: Document, *, gone: bool) -> None:
@@ -36,5 +37,7 @@ class GuardJudge:
         for claim in self._objects.claims.values():
             if hold and claim.deleting:
                 claim.tokens.add(hold["token"])
-            claim.is_held = claim.leaves and sha256(str(claim).encode()).hexdigest()[:8] in held
+            keys = (f"{claim.namespace}/{name}" for name in claim.item_names or [claim.name])
+            claim.is_held = claim.leaves and any(sha256(key.encode()).hexdigest()[:8] in held for key in keys)
+            claim.held_since = min(claim.held_since, self._objects.now) if claim.is_held else inf
             claim.was_held |= claim.is_held

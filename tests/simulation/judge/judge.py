@@ -6,7 +6,7 @@ from datetime import datetime
 from math import inf
 
 from libdnsapi.testing.clock import START
-from tests.simulation.judge import delegation, groups, statuses
+from tests.simulation.judge import delegation, groups, protection, statuses
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.guard import GuardJudge
 from tests.simulation.judge.history import HistoryJudge
@@ -16,6 +16,9 @@ from tests.simulation.judge.objects import Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.propagation import Propagation
 from tests.simulation.judge.shifts import half_shifts
+from tests.simulation.judge.sizes import SizeJudge
+from tests.simulation.judge.teams import early_entries
+from tests.simulation.judge.waiting import WaitingClaims
 from tests.simulation.judge.waits import false_waits
 from tests.simulation.judge.writes import Finding, KeyWrite
 from tests.simulation.judge.zones import ZoneJudge
@@ -59,6 +62,7 @@ class Judge:
         self._guard = GuardJudge(self.objects, self.broken)
         self._propagation = Propagation(self.objects)
         self._names = NameJudge()
+        self._waiting, self._sizes = WaitingClaims(self.objects), SizeJudge(self.objects)
         self.last_write = 0.0
         """When we last wrote anything but a reminder."""
         self._findings: list[Finding] = []
@@ -77,6 +81,7 @@ class Judge:
         since = statuses.last_comparison(self.objects)
         for claim in self.objects.claims.values():
             self._found(statuses.false_claims(claim, self.ownership, since))
+        self._found(protection.overdue(self.objects, self.ownership))
         if self._findings:
             raise BrokenPromiseError(*self._findings[0])
 
@@ -114,9 +119,12 @@ class Judge:
         ours = [*self._parts_for_claims(write)] if in_time else []
         self.ownership.markers.note(write, by_stranger=not in_time)
         is_ending = self.zone.deletes and self.objects.zone_deleted_at < inf
+        is_ending = is_ending and not self.objects.is_protected(self.objects.zone_deleted_at)
         guarded = not Excuse.ZONE_DELETED_UNGUARDED.covers(is_ending and any(part.deletes for part in ours))
         for part in ours:
             self._found((*part.findings(guarded=guarded), *groups.joins(part), *half_shifts(part)))
+            self._found(protection.findings(part))
+        self._found(self._sizes.findings(ours))
         if guarded:
             self._guard.written(ours)
         self._found(self._names.findings(ours))
@@ -149,6 +157,8 @@ class Judge:
         self._found(false_waits(kind, document))
         if self.delegation.takes(kind, document, gone=event == "DELETED"):
             return
+        protection.note_obstacles(self.objects, self.ownership)
+        self._waiting.object_changed(kind, document, gone=event == "DELETED")
         match kind:
             case "ZoneClass":
                 self.zone.class_changed(document)
@@ -182,7 +192,11 @@ class Judge:
             since = max((time for time in self.ownership.written_at[claim.key] if time < asked_at), default=-inf)
             self._found(statuses.false_claims(claim, self.ownership, since))
         self.ownership.claim_changed(claim)
-        if gone:
+        if claim.deleted_at == self.objects.now or (gone and not claim.deleting):
+            protection.restart_delays(claim, self.objects, self.ownership)
+        if gone and self._waiting.outlives_its_object(claim):
+            self.objects.claim_released(claim)
+        elif gone:
             self._claim_gone(claim)
 
     def _claim_gone(self, claim: Claim) -> None:
@@ -221,7 +235,7 @@ class Judge:
         entries = {_claim_key(entry): entry for entry in ledger.get("status", {}).get("recordSets", ())}
         for item in ledger["spec"].get("recordSets", ()):
             claim, entry = self.objects.claims.get(_claim_key(item)), entries.get(_claim_key(item), {})
-            if claim is None or item.get("adoption", {}).get("preview"):
+            if claim is None or item.get("adoption", {}).get("preview") or self._waiting.is_left_behind(item):
                 continue
             self._found(self._propagation.entry_changed(claim, entry))
             if entry.get("deletionCompleted"):
@@ -230,12 +244,19 @@ class Judge:
             if item.get("deletionRequested"):
                 claim.leaves = claim.deleting
                 continue
-            claim.placed_at = min(claim.placed_at, self.objects.now)
-            self.ownership.claim_changed(claim)
+            self._placed(claim)
             if said["status"] == "True" and not claim.was_programmed:
                 self._first_programmed(claim)
             if said["status"] == "True" and not self._has_changes and said["observedGeneration"] in claim.versions:
                 self.ownership.settle(claim.key, claim.versions[said["observedGeneration"]].content)
+        for claim in self._waiting.ended():
+            self._claim_gone(claim)
+
+    def _placed(self, claim: Claim) -> None:
+        if claim.placed_at == inf and self.objects.was_protected:
+            self._found(early_entries(claim, self.objects, self.ownership))
+        claim.placed_at = min(claim.placed_at, self.objects.now)
+        self.ownership.claim_changed(claim)
 
     def _first_programmed(self, claim: Claim) -> None:
         claim.was_programmed, ownership = True, self.ownership

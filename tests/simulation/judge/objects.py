@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.world.network import Network
+from tests.simulation.world.process import MOST_DELETIONS
 from tests.simulation.world.records import MISSING_CHECK, Key, Record, Routing, full_name, routed
 
 Document = dict[str, Any]
@@ -21,6 +22,7 @@ PREPARATION = 2
 """Seconds from the last look at the ledger to the call."""
 COMPARISON = 13 * 60
 """Seconds within which every zone is compared with the provider."""
+ADDRESS_TYPES = frozenset({"A", "AAAA", "HTTPS", "SVCB"})
 
 
 class Version(NamedTuple):
@@ -64,6 +66,25 @@ class Claim:
     was_held: bool = False
     tokens: set[str] = field(default_factory=set)
     """The tokens for held deletions that were shown since its deletion."""
+    held_since: float = inf
+    immediate: set[bool] = field(default_factory=set)
+    """For each version since its deletion: whether the deletion policy was Immediate."""
+    waits_since: float = inf
+    """When the ledger of a protected Zone stored its deletion."""
+    released_at: float = inf
+    """When its object went, and its item stayed. The claim is then gone only with its item."""
+    item_names: list[str] = field(default_factory=list)
+    requested_at: float = inf
+    """When core first asked for the deletion of its waiting record."""
+    wait_ended_at: float = inf
+    unblocked_at: float = -inf
+    """When a successor that surely held its record up was deleted."""
+    blocked_until: float = -inf
+    """Until when a successor may have held its record up."""
+    stopped_until: float = -inf
+    """Until when a pause, a hold or the Zone's end held its record up."""
+    inherits: bool = False
+    """It came for a waiting record."""
 
     def __str__(self) -> str:
         return f"{self.namespace}/{self.name}"
@@ -82,7 +103,24 @@ class Claim:
 
     @property
     def deletion_policy(self) -> str:
-        return _annotation(self.document, "deletion-policy") or "Delete"
+        """Immediate counts as Delete."""
+        policy = _annotation(self.document, "deletion-policy")
+        return "Delete" if policy in {"", "Immediate"} else policy
+
+    @property
+    def may_be_immediate(self) -> bool:
+        return True in self.immediate
+
+    @property
+    def may_pass_the_hold(self) -> bool:
+        return self.may_be_immediate and bool(self.key.member)
+
+    @property
+    def is_challenge(self) -> bool:
+        return self.key.type == "TXT" and self.key.name.startswith("_acme-challenge.")
+
+    def shares_clients_with(self, other: "Claim") -> bool:
+        return self.key.name == other.key.name and {self.key.type, other.key.type} <= ADDRESS_TYPES
 
     @property
     def contents(self) -> list[Content]:
@@ -108,6 +146,7 @@ class Objects:
     def __init__(self, network: Network) -> None:
         self.network = network
         self.claims: dict[tuple[str, str], Claim] = {}
+        """By namespace and name. Those without an object have their uid in place of the name."""
         self.former: list[Claim] = []
         self.zone: Document = {}
         self.zone_deleted_at = inf
@@ -122,6 +161,23 @@ class Objects:
         self.requests: dict[str, float] = {}
         self.confirmed: set[str] = set()
         self.terminating: dict[str, float] = {}
+        self.confirmed_at = self.zone_created_at = -inf
+        self.most_deletions = MOST_DELETIONS
+        self.delays: list[tuple[float, float | None]] = [(-inf, None)]
+        """Since when the Zone has which deletion delay. None: it is not protected."""
+        self._ended_waits = {""}
+
+    @property
+    def was_protected(self) -> bool:
+        return len(self.delays) > 1
+
+    @property
+    def released(self) -> list[Claim]:
+        return [each for each in self.claims.values() if each.released_at < inf]
+
+    def is_protected(self, since: float) -> bool:
+        """Return True if the controllers must have taken the Zone for protected ever since this time."""
+        return self.was_protected and None not in self.believable(self.delays, since)
 
     @property
     def now(self) -> float:
@@ -194,13 +250,20 @@ class Objects:
             claim.deleted_at = min(claim.deleted_at, self.now)
             claim.may_be_deleted |= claim.deletion_policy == "Delete"
             claim.may_be_retained |= retains
+            claim.immediate.add(_annotation(document, "deletion-policy") == "Immediate")
         return claim
+
+    def claim_released(self, claim: Claim) -> None:
+        claim.released_at, claim.document = self.now, claim.document | {"status": {}}
+        self.claims[claim.namespace, claim.document["metadata"]["uid"]] = self.claims.pop((claim.namespace, claim.name))
 
     def claim_gone(self, claim: Claim) -> None:
         claim.gone_at = self.now
-        self.former.append(self.claims.pop((claim.namespace, claim.name)))
+        name = claim.name if claim.released_at == inf else claim.document["metadata"]["uid"]
+        self.former.append(self.claims.pop((claim.namespace, name)))
 
     def zone_changed(self, document: Document, *, gone: bool) -> None:
+        self.zone_created_at = self.zone_created_at if self.zone else self.now
         self.zone = {} if gone else document
         self.zone_deleted_at = (
             min(self.zone_deleted_at, self.now) if "deletionTimestamp" in document["metadata"] else inf
@@ -210,6 +273,7 @@ class Objects:
         )
         for history, value in (
             (self.policies, pattern),
+            (self.delays, deletion_delay(document)),
             (self.pauses, _annotation(document, "paused") == "true"),
             (self.permissions, _annotation(document, "allow-adoption") == "true"),
             (self._retain_permissions, _annotation(document, "allow-retain") == "true"),
@@ -222,7 +286,18 @@ class Objects:
             claim.kept_since, claim.may_be_retained = min(claim.kept_since, self.now), True
             claim.retains_since = min(claim.retains_since, self.now)
         self.requests.setdefault(_annotation(document, "reconcile-request"), self.now)
-        self.confirmed.add(_annotation(document, "confirm-deletions"))
+        self._note_confirmations(document)
+
+    def _note_confirmations(self, zone: Document) -> None:
+        """The end of a wait counts only for what was deleted before it."""
+        if (token := _annotation(zone, "confirm-deletions")) not in self.confirmed:
+            self.confirmed.add(token)
+            self.confirmed_at = self.now
+        for entry in {*_annotation(zone, "end-deletion-delay").split(",")} - self._ended_waits:
+            self._ended_waits.add(entry)
+            for claim in self.claims.values():
+                if claim.deleting and entry.rpartition("=")[0] in {"", claim.document["spec"]["name"]}:
+                    claim.wait_ended_at = min(claim.wait_ended_at, self.now)
 
     def namespace_changed(self, document: Document) -> None:
         metadata = document["metadata"]
@@ -236,6 +311,14 @@ def condition(status: Document, type_: str) -> Document:
     """Return a condition of a status, or an empty one."""
     found = (each for each in status.get("conditions", ()) if each["type"] == type_)
     return next(found, {"status": "", "reason": "", "message": ""})
+
+
+def deletion_delay(zone: Document) -> float | None:
+    """Return seconds, or None for a Zone without protection."""
+    if "protection" not in zone["spec"]:
+        return None
+    parts = re.findall(r"(\d+)([hms])", zone["spec"]["protection"].get("deletionDelay", "5m"))
+    return sum(int(number) * {"h": 3600, "m": 60, "s": 1}[unit] for number, unit in parts)
 
 
 def _routing(spec: Document) -> Routing:

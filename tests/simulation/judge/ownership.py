@@ -79,7 +79,8 @@ class Ownership:
         last = self.written_at[record.key][-1:]
         is_proven = any(claim.placed_at < time and self._objects.network.worked(time - 1, time + 1) for time in last)
         is_drift = self._compares and is_proven and not self.zone.may_be_shared
-        return self.owners[record.key] == {claim} and (record.id in self.ours or is_drift)
+        owners = {each for each in self.owners[record.key] if each.released_at == inf}
+        return owners == {claim} and (record.id in self.ours or is_drift)
 
     def had(self, key: Key, wanted: Content, since: float) -> bool:
         """Return True if the provider had this content at any time since."""
@@ -165,6 +166,9 @@ class Ownership:
             owners = self.owners[heir.key]
             if heir.placed_at < inf and any(old.may_be_deleted and old.namespace == heir.namespace for old in owners):
                 owners.add(heir)
+            if heir.placed_at < inf and not heir.deleting and any(old.waits_since < inf for old in owners):
+                owners.add(heir)
+                heir.inherits = True
 
     def _offer(self, claim: Claim, *, in_doubt: bool) -> None:
         """Grant a claim what it may take after a read."""
@@ -189,7 +193,8 @@ class Ownership:
             return False
         places = self.markers.places(claim.key, claim.marked_by, self.shown_at(time))
         is_marked = not claim.marked_by or any(self.was_read(name, claim.placed_at, time) for name in places)
-        is_open = not self.zone.is_shared(time) or any(self._objects.believable(self._objects.permissions, time))
+        is_guarded = self.zone.is_shared(time) or (claim.namespace != "dns" and self._objects.is_protected(time))
+        is_open = not is_guarded or any(self._objects.believable(self._objects.permissions, time))
         if not (is_marked and is_open and any(self._objects.permits(claim, time))):
             return False
         is_current = not claim.marked_by or bool(self.markers.places(claim.key, claim.marked_by, self.records))

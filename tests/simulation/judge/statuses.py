@@ -8,6 +8,7 @@ from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.markers import marker_names
 from tests.simulation.judge.objects import COMPARISON, REACTION, Claim, Document, Objects, condition
 from tests.simulation.judge.ownership import Ownership, content
+from tests.simulation.judge.protection import must_be_released
 from tests.simulation.judge.shifts import waits_for_sibling
 from tests.simulation.judge.writes import Finding
 from tests.simulation.world.records import Key, at
@@ -35,8 +36,10 @@ def last_comparison(objects: Objects) -> float:
 
 def unfinished(objects: Objects, ownership: Ownership) -> Iterator[Finding]:
     """Find RecordSets that are not in a final state."""
-    for claim in objects.claims.values():
-        if not _is_final(claim, objects, ownership) and not waits_for_sibling(claim, objects):
+    for claim in (each for each in objects.claims.values() if each.released_at == inf):
+        if must_be_released(claim, objects):
+            yield "It ends", f"{claim} was deleted in a protected Zone, and is still there"
+        elif not _is_final(claim, objects, ownership) and not waits_for_sibling(claim, objects):
             said = [claim.condition(type_) for type_ in ("Accepted", "Programmed")]
             yield "It ends", f"{claim} still says {[(each['reason'], each['message']) for each in said]}"
 
@@ -60,10 +63,15 @@ def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
         return _may_wait(claim, objects, ownership)
     if accepted["reason"] == "RecordSetConflict":
         others = (each for each in objects.claims.values() if each.key.name == claim.key.name and each is not claim)
-        return any(claim.is_preview or not other.is_preview for other in others)
+        return any(claim.is_preview or not (other.is_preview or _is_free(other, claim)) for other in others)
     if accepted["reason"] == "NotAllowedByZone":
         return refusals.is_not_allowed(claim, objects)
     return accepted["status"] == "False" or _has_result(claim, programmed, objects, ownership)
+
+
+def _is_free(old: Claim, new: Claim) -> bool:
+    """A waiting record is no conflict for its own namespace."""
+    return old.released_at < inf and old.kept_since == inf and old.namespace == new.namespace
 
 
 def _has_result(claim: Claim, programmed: Document, objects: Objects, ownership: Ownership) -> bool:

@@ -4,11 +4,11 @@ from collections.abc import Iterable, Iterator
 from math import inf
 
 from libdnsapi.engine.adapter import Guard
+from tests.simulation.judge.delays import came_back_in_time, due_at, is_protected
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.markers import marker_names, markers_at
 from tests.simulation.judge.objects import PREPARATION, Claim, Content, Objects
 from tests.simulation.judge.ownership import Ownership, content
-from tests.simulation.world.process import MOST_DELETIONS
 from tests.simulation.world.providers import SimulatedProvider
 from tests.simulation.world.records import Key, at, beside, misfits
 from tests.simulation.world.zone import Write
@@ -81,7 +81,8 @@ class KeyWrite:
         """True if a published record goes for good, and nobody confirmed that."""
         asking = [claim for claim in self.owners if claim.may_be_deleted and claim.was_programmed]
         is_confirmed = any(claim.tokens & self.objects.confirmed for claim in asking)
-        return self.deletes and not self.is_replaced and bool(asking) and not is_confirmed
+        is_exempt = self.objects.was_protected and all(claim.is_challenge for claim in asking)
+        return self.deletes and not self.is_replaced and bool(asking) and not is_confirmed and not is_exempt
 
     @property
     def _kept(self) -> Content:
@@ -161,6 +162,8 @@ class KeyWrite:
 
     def _may_write(self, claim: Claim) -> bool:
         """Return True if a claim in the ledger asks for the new records, and a policy admitted it then."""
+        if self.objects.noticed(claim.waits_since, self.write.sent_at):
+            return False
         versions = (version for version in claim.versions.values() if content(self.added) <= version.content)
         return claim.placed_at < inf and any(self._was_admitted(claim, each.since) for each in versions)
 
@@ -205,7 +208,7 @@ class KeyWrite:
         ended_at = self.objects.terminating.get(asking[0].namespace, inf)
         if asking[0].deleted_at > ended_at and self.objects.network.worked(ended_at, self.write.sent_at):
             going = [each for each in self.objects.claims.values() if each.namespace == asking[0].namespace]
-            if sum(map(self._goes, going)) > MOST_DELETIONS:
+            if sum(map(self._goes, going)) > self.objects.most_deletions:
                 yield "Every deletion was asked for", f"{asking[0]} went with its namespace before the guard acted"
 
     def _goes(self, claim: Claim) -> bool:
@@ -226,9 +229,11 @@ class KeyWrite:
 
     def _excuses_gap(self, olds: list[Claim], new: Claim) -> bool:
         objects = self.objects
+        is_open = not olds or not all(is_protected(old, objects) for old in olds)
+        is_ending = objects.zone_deleted_at < inf or new.namespace in objects.terminating
         return (
-            Excuse.GAP_BETWEEN_NAMESPACES.covers(any(old.namespace != new.namespace for old in olds))
-            or Excuse.GAP_AT_THE_END.covers(objects.zone_deleted_at < inf or new.namespace in objects.terminating)
+            Excuse.GAP_BETWEEN_NAMESPACES.covers(is_open and any(old.namespace != new.namespace for old in olds))
+            or Excuse.GAP_AT_THE_END.covers(is_open and is_ending)
             or Excuse.MEMBERS_DELETED_UNSEEN.covers(self.key.member and self._had_other_members())
         )
 
@@ -237,4 +242,18 @@ class KeyWrite:
         came_in_time = new.real_since <= old.deleted_at or self.objects.noticed(new.placed_at, sent_at)
         since = min(new.real_since, old.deleted_at, sent_at)
         is_admitted = all(self.objects.admissions(new, since)) and all(self.objects.permits(new, since))
+        if is_protected(old, self.objects):
+            came_in_time = came_in_time or came_back_in_time(old, new, self.objects, sent_at)
+            is_admitted = is_admitted and (new.namespace == old.namespace or not self._has_rival(new, old))
         return came_in_time and is_admitted
+
+    def _has_rival(self, new: Claim, old: Claim) -> bool:
+        """Return True if a third claim still had the name when the old one was due, so that the new one was refused."""
+        claims = (*self.objects.claims.values(), *self.objects.former)
+        return any(
+            each.key.group == new.key.group
+            or self.provider.excludes(each.key, new.key)
+            or (each.shares_clients_with(new) and each.namespace != new.namespace)
+            for each in claims
+            if each not in (old, new) and each.placed_at < inf and each.deleted_at > due_at(old, self.objects)
+        )

@@ -29,12 +29,14 @@ LONGEST_RETRY = 30
 class Pipeline:
     """The one pipeline. It is `managed`, or selects Zones for the `cluster`, or for one `tenant`."""
 
-    def __init__(self, world: SourcesWorld, form: str, policy: str) -> None:
+    def __init__(self, world: SourcesWorld, form: str, policy: str, *, protected: bool = False) -> None:
         self._world, self._is_managed = world, form == "managed"
         self._resource = DNS_PROVIDERS if form == "tenant" else CLUSTER_DNS_PROVIDERS
         self._key = ObjectKey("team-a" if form == "tenant" else "", "main")
         self._spec = {"type": "aws", "policy": policy, "config": {"aws-routing-policies": "true"}}
+        self._protection = {"protection": {}} if protected else {}
         if self._is_managed:
+            self._spec |= self._protection
             self._spec["config"]["aws-account-id"] = ACCOUNT
             self._spec |= {"allowedNamespaces": SELECTOR, "allowedRecords": {"name": {"pattern": ".*"}}}
         else:
@@ -75,8 +77,14 @@ class Pipeline:
             if zone.id and not self._is_managed:
                 spec = {"domainName": zone.domain, "zoneClassRef": {"name": "public"}, "provider": PROVIDER}
                 spec |= {"adoption": {"hostedZoneId": zone.id}, "allowedRecordSets": [allow()]}
-                body = {"metadata": {"labels": {"dns": "yes"}}, "spec": spec}
+                body = {"metadata": {"labels": {"dns": "yes"}}, "spec": spec | self._protection}
                 self._world.put(ZONES, ObjectKey(HOME, zone.domain), body)
+
+    def confirm(self) -> None:
+        """Confirm the deletions that the Zones hold."""
+        for key in self._world.api.keys(ZONES):
+            if held := (self._world.api.read(ZONES, key) or {}).get("status", {}).get("heldDeletions"):
+                self._world.annotate(ZONES, key, "confirm-deletions", held["token"])
 
     def _add_class(self) -> None:
         identity = {"accountID": ACCOUNT, "region": "us-east-1", "credentials": {"runtime": {}}}

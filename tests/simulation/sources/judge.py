@@ -1,9 +1,12 @@
 """The judge of the stories about the sources. It sees the objects and the logs of both hosted zones."""
 
 from collections.abc import Callable, Iterable, Sequence
+from itertools import pairwise
 from math import inf
 from typing import Self
 
+from tests.simulation.judge import protection
+from tests.simulation.judge.delays import ROUNDING
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.judge.names import PROMISE
 from tests.simulation.judge.objects import REACTION, Document
@@ -19,6 +22,8 @@ from tests.simulation.world.zone import Write, Zone
 
 INHERITANCE = 90
 """Seconds of undisturbed work in which a new pipeline must have taken over what it would have made."""
+SHORTEST_DELAY = 60
+"""Seconds that grace time leaves of a deletion delay."""
 
 
 class ZoneLog:
@@ -97,13 +102,33 @@ class SourcesJudge:
         for record in sorted(before - after):
             if record in self._strangers:
                 self.broken("Strangers are safe", f"a stranger's record was changed or deleted: {record}")
-            elif not _replaces(write, record) and not self.published.at(record.key.name):
-                self.broken("Every deletion was asked for", f"a record without a RecordSet was deleted: {record}")
+            elif not _replaces(write, record):
+                self._check_deletion(record, zone.domain, write.sent_at)
             for family in FAMILIES:
                 self._check_loss(record, family, earlier, write)
         for record in sorted(after - before):
             if record.key.type == "AAAA" and not resolve(earlier, record.key.name, "AAAA").service:
                 self._check_first_ipv6(record.key, zone.domain)
+
+    def _check_deletion(self, record: Record, domain: str, sent_at: float) -> None:
+        if not self.published.at(record.key.name):
+            self.broken("Every deletion was asked for", f"a record without a RecordSet was deleted: {record}")
+        owners = self.published.owners(domain, record.key)
+        if owners and all(map(self._delay, owners)) and sent_at < (due := min(map(self._due_at, owners))):
+            self.broken(protection.PROMISE, f"{owners[0].key} was deleted, but is not due before {due:.0f} s")
+
+    def _delay(self, made: Made) -> float:
+        return self.published.delay(made, self._calm_before(made.deleted_at)) if made.deleted_at < inf else 0
+
+    def _due_at(self, made: Made) -> float:
+        """The delay includes the grace time, which cannot begin while the record is wanted."""
+        delay, wanted_until = self._delay(made), -inf
+        for moment, following in pairwise(self.objects.moments):
+            end = min(following.since, made.deleted_at)
+            is_seen = moment.since <= self._calm_before(end)
+            if is_seen and _would_make(moment, made) and not self._zones[1].id:
+                wanted_until = self._calm_before(end)
+        return max(made.deleted_at + min(delay, SHORTEST_DELAY), wanted_until + delay) - ROUNDING
 
     def _check_first_ipv6(self, key: Key, domain: str) -> None:
         """Clients with both families prefer IPv6, so it must not begin with a standby while the others have none."""
@@ -122,7 +147,8 @@ class SourcesJudge:
             decided_at = min(write.sent_at, owner.deleted_at)
             since, is_ending = self._calm_before(decided_at), owner.namespace in self.published.terminating
             moments, is_replaced = self.objects.since(since), _replaces(write, record)
-            loss = Loss(family, before, after, owner, moments, write.sent_at, is_ending, is_replaced)
+            when_due = self.objects.since(self._calm_before(write.sent_at, 3 * REACTION)) if self._delay(owner) else []
+            loss = Loss(family, before, after, owner, moments, write.sent_at, is_ending, is_replaced, when_due)
             self._found(loss.findings())
 
     def _check_change(self, made: Made) -> None:

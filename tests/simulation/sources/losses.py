@@ -28,17 +28,29 @@ class Loss:
     """Whether the owner's namespace is being deleted."""
     is_replaced: bool
     """Whether the same write gives the name another record."""
+    when_due: list[Moment]
+    """In a protected Zone: all that they may have taken for the present when the record was due."""
 
     def findings(self) -> Iterator[Finding]:
         owner = self.owner
         what = f"clients of {owner.key.name} {self.family} get {self.after.records} for {self.before.records}"
+        if self.when_due and all(self._is_back(each) for each in self.when_due):
+            yield PROMISE, f"{what}, although it was asked for again before it was due"
         if owner.by_hand:
             return
         is_wanted = all(_service(self._wishes(each), self.family) > self.after.service for each in self.moments)
-        if is_wanted and not Excuse.GAP_AT_THE_END.covers(self.is_ending):
+        if is_wanted and not Excuse.GAP_AT_THE_END.covers(self.is_ending and not self.when_due):
             yield PROMISE, f"{what}, although {self._wishes(self.moments[-1])[0].source} asks for it"
         elif not self.is_replaced and _never_deletes(owner, self.moments):
             yield "Every deletion was asked for", f"{what}, although no pipeline with the policy sync covers it"
+
+    def _is_back(self, moment: Moment) -> bool:
+        """Return True if one namespace, whichever, asks for the name, and a pipeline covers it."""
+        wishes = [each for each in moment.wishes if each.targets and each.host == self.owner.key.name]
+        is_covered = len({each.namespace for each in wishes}) == 1 and moment.policies(
+            wishes[0].namespace, wishes[0].host
+        )
+        return bool(is_covered) and agree(wishes) and _service(wishes, self.family) > self.after.service
 
     def _wishes(self, moment: Moment) -> list[Wish]:
         """An object with a mistake keeps only its own records."""

@@ -34,6 +34,11 @@ class Results:
     def findings(self) -> Iterator[Finding]:
         for namespace in self.published.terminating:
             yield "It ends", f"the namespace {namespace} is still being deleted"
+        yield from self._orphans()
+        for host in sorted({each.host for each in self.moment.wishes}):
+            yield from self._wrong_answer(host)
+
+    def _orphans(self) -> Iterator[Finding]:
         for domain, zone in self.zones.items():
             for record in zone.records.values():
                 if record not in self.strangers | self.outlived and not self.published.owners(domain, record.key):
@@ -41,8 +46,9 @@ class Results:
         for made in self.published.made.values():
             if self._is_left_over(made):
                 yield "No orphan", f"nobody in {made.namespace} asks for {made.key}, and its RecordSet stays"
-        for host in sorted({each.host for each in self.moment.wishes}):
-            yield from self._wrong_answer(host)
+        for made in self.published.waiting:
+            if all(each.gone_at < inf for each in self.published.at(made.key.name)):
+                yield "It ends", f"{made.key} has no successor, and still waits"
 
     def _is_left_over(self, made: Made) -> bool:
         wishes = (each for each in self.moment.wishes if each.namespace == made.namespace)

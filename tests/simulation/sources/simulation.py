@@ -29,10 +29,11 @@ class Neighbour(Stranger):
 class SourcesSimulation(Simulation):
     """Begins with one pipeline, in one of the forms that `Pipeline` names."""
 
-    def __init__(self, provider: str, *, pipeline: str, policy: str = "sync") -> None:
+    def __init__(self, provider: str, *, pipeline: str, policy: str = "sync", protected: bool = False) -> None:
         self.time = Stage(PROVIDERS[provider])
         self.world = world = SourcesWorld(self.time)
-        self.platform, self.pipeline, self.teams = Platform(world), Pipeline(world, pipeline, policy), Teams(world)
+        self.platform, self.teams = Platform(world), Teams(world)
+        self.pipeline = Pipeline(world, pipeline, policy, protected=protected)
         self.provider, self.machine, self.stranger = FaultyProvider(world), Machine(world), Neighbour(world)
 
     def answer(self, name: str, type_: str = "A") -> list[str]:
@@ -46,7 +47,7 @@ class SourcesSimulation(Simulation):
         self.platform.install_kinds()
         self.pipeline.add_zones()
         self.time.wait(max(0, network.works_again_at - judge.now) + COMPARISON + 2 * GRACE)
-        judge.check_end()
+        self._check_end()
         rests_since = judge.now
         self.world.processes["sources"].kill(1)
         self.time.wait(GRACE + 60)
@@ -55,7 +56,7 @@ class SourcesSimulation(Simulation):
         self._change_all_addresses()
         self.teams.delete(*self.teams.apps)
         self.time.wait(GRACE + 120)
-        judge.check_end()
+        self._check_end()
 
     def _change_all_addresses(self) -> None:
         """A name that gets no more updates looks right until its address changes."""
@@ -65,4 +66,12 @@ class SourcesSimulation(Simulation):
         for source in self.teams.apps:
             self.teams.apply(source, balancer="last", gateway="east", accepted=True, mistyped=False, refused=False)
         self.time.wait(GRACE + 180)
+        self._check_end()
+
+    def _check_end(self) -> None:
+        """First let the records go that wait, or are held."""
+        for _ in range(3):
+            if self.world.judge.published.waiting:
+                self.pipeline.confirm()
+                self.time.wait(GRACE + 120)
         self.world.judge.check_end()

@@ -46,7 +46,7 @@ class Account(SimulatedRoute53, IdentityAdapter[Route53Identity]):
 
 
 class SourcesWorld(World):
-    """It begins with the parent's hosted zone and three processes. The guard has its usual limits, and never acts."""
+    """It begins with the parent's hosted zone and three processes. The guard has its usual limits."""
 
     def __init__(self, stage: Stage) -> None:
         self.provider, self.clock, self.run, self.wait = stage.provider, stage.clock, stage.run, stage.wait

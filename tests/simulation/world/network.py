@@ -34,6 +34,8 @@ class Network:
         self.accidents: list[Accident] = []
         self.counts = counts
         self.crashes: dict[Route, list[float]] = {"core": [], "engine": [], "sources": []}
+        self.stalls: dict[str, list[tuple[float, float]]] = {"core": [], "engine": [], "sources": []}
+        """For each process: from when to when one of its watches delivered nothing."""
         self.failed_pages: list[float] = []
         """When a write of the history failed."""
         self.late_until = -inf

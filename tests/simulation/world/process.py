@@ -78,13 +78,31 @@ def assemble_core(manager: Manager) -> None:
     add_zoneunit(_core_settings(), manager)
 
 
-def assemble_engine(provider_name: str, dialect: Dialect, connect: Callable[[], Service], manager: Manager) -> None:
+def assemble_engine(
+    provider_name: str,
+    dialect: Dialect,
+    connect: Callable[[], Service],
+    manager: Manager,
+    *,
+    most_deletions: int = MOST_DELETIONS,
+) -> None:
     """Add the controller of zones. Classes and identities are accepted from the start."""
-    assemble_instance(CONTROLLER_NAME, provider_name, dialect, Accounts(connect()), manager)
+    assemble_instance(
+        CONTROLLER_NAME, provider_name, dialect, Accounts(connect()), manager, most_deletions=most_deletions
+    )
 
 
-def assemble_instance(name: str, provider_name: str, dialect: Dialect, adapter: object, manager: Manager) -> None:
-    controller, settings = ProviderController(NAMES, ACCOUNTS, dialect, None), _engine_settings(name, provider_name)
+def assemble_instance(
+    name: str,
+    provider_name: str,
+    dialect: Dialect,
+    adapter: object,
+    manager: Manager,
+    *,
+    most_deletions: int = MOST_DELETIONS,
+) -> None:
+    controller = ProviderController(NAMES, ACCOUNTS, dialect, None)
+    settings = _engine_settings(name, provider_name, most_deletions)
     caches = shared_caches(controller, settings, manager)
     add_zone_units(controller, settings, manager, caches, PlainParameters(dialect), adapter)
 
@@ -102,12 +120,12 @@ def _core_settings() -> CoreSettings:
 
 
 @cache
-def _engine_settings(controller_name: str, provider_name: str) -> EngineSettings:
+def _engine_settings(controller_name: str, provider_name: str, most_deletions: int) -> EngineSettings:
     return EngineSettings(
         _cli_parse_args=[],
         controller_name=controller_name,
         provider_name=provider_name,
         workers=1,
-        max_delete_count=MOST_DELETIONS,
+        max_delete_count=most_deletions,
         max_delete_percent=1,
     )

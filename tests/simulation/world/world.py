@@ -23,7 +23,14 @@ from tests.simulation.world.clock import VirtualClock
 from tests.simulation.world.cluster import ApiServer
 from tests.simulation.world.network import Network
 from tests.simulation.world.plain import ACCOUNT
-from tests.simulation.world.process import CONTROLLER_NAME, Events, Process, assemble_core, assemble_engine
+from tests.simulation.world.process import (
+    CONTROLLER_NAME,
+    MOST_DELETIONS,
+    Events,
+    Process,
+    assemble_core,
+    assemble_engine,
+)
 from tests.simulation.world.providers import SimulatedProvider
 from tests.simulation.world.records import CHILD_DOMAIN
 from tests.simulation.world.zone import Zone
@@ -36,11 +43,12 @@ LONGEST_RUN = 200
 class Stage:
     """What all clusters have in common: the time, and the zone at the provider."""
 
-    def __init__(self, provider: SimulatedProvider) -> None:
+    def __init__(self, provider: SimulatedProvider, most_deletions: int = MOST_DELETIONS) -> None:
         random.seed(0)  # the services spread their timers with it
         self.provider, self.clock, self.counts = provider, VirtualClock(), Counter[str]()
         self.zone = Zone(self.clock, self.counts, provider.excludes, provider.id_form, provider.removes_orphans)
         self.child = Zone(self.clock, self.counts, provider.excludes, "ZC{:011d}", domain=CHILD_DOMAIN)
+        self.most_deletions = most_deletions
         self.judges: list[Judge] = []
         self._closing = ExitStack()
         self._log = self._closing.enter_context(capture_logs())
@@ -83,12 +91,13 @@ class World:
         new_judge = {"azure": AzureJudge, "bridge": BridgeJudge}.get(provider.chart, usual)
         self.judge = new_judge(provider, self.zone, self.child, self.network, deletes_zones=deletes_zones)
         self.zone.logs[self.network], self.child.logs[self.network] = self.judge, self.judge.delegation
+        self.judge.objects.most_deletions = limit = stage.most_deletions
         stage.judges.append(self.judge)
         self.api.watchers.append(self.judge.object_changed)
         self._install()
         connect = provider.serve([Calls(zone, self.network) for zone in (self.zone, self.child)], provider.dialect)
         self.connect = self.judge.server = connect
-        engine = partial(assemble_engine, self.reference["name"], provider.dialect, connect)
+        engine = partial(assemble_engine, self.reference["name"], provider.dialect, connect, most_deletions=limit)
         self.processes = {
             route: Process(route, self.api, self.network, self.events, assemble)
             for route, assemble in (("core", assemble_core), ("engine", engine))

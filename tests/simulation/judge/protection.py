@@ -1,0 +1,111 @@
+"""The promises about the records that wait in a protected Zone."""
+
+from collections.abc import Iterator
+from math import inf
+
+from libdnsapi.engine.adapter import Guard
+from tests.simulation.judge.delays import delays, due_at, is_protected
+from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.judge.objects import COMPARISON, Claim, Objects
+from tests.simulation.judge.ownership import Ownership, content
+from tests.simulation.judge.writes import Finding, KeyWrite
+from tests.simulation.world.records import at
+
+PROMISE = "A deletion can be taken back"
+PROMPTLY = 200
+"""Seconds in which a record that is due is deleted, and the deletion has propagated."""
+
+
+def findings(part: KeyWrite) -> Iterator[Finding]:
+    if part.objects.was_protected and part.owners and part.removed:
+        yield from _is_due(part)
+        yield from _spares_replacements(part)
+        yield from _is_needed(part)
+
+
+def _is_due(part: KeyWrite) -> Iterator[Finding]:
+    objects, sent_at = part.objects, part.write.sent_at
+    asking = [each for each in part.owners if each.may_be_deleted]
+    if not asking or not part.deletes or part.is_replaced or part._withdraws():
+        return
+    if sent_at < (due := min(due_at(each, objects) for each in asking)):
+        yield PROMISE, f"{part.key} was deleted, but is not due before {due:.0f} s"
+    is_ending = objects.is_protected(sent_at) and objects.noticed(objects.zone_deleted_at, sent_at)
+    if is_ending and part.is_unconfirmed_deletion and not any(each.may_pass_the_hold for each in asking):
+        yield PROMISE, f"{part.key} went with its Zone without a confirmation"
+
+
+def _spares_replacements(part: KeyWrite) -> Iterator[Finding]:
+    """From the deletion until a successor is live, nothing is drift: only what we have published is ours."""
+    ownership, guard = part.ownership, part.provider.dialect.traits.guard
+    if not all(_has_only_old_content(each, part) for each in part.owners):
+        return
+    known = ownership.own_contents[part.key] | ownership.unanswered[part.key]
+    values = frozenset().union(*known)
+    theirs = [each for each in part.removed if each.id not in ownership.ours and not content([each]) <= values]
+    shown = ownership.shown_at(part.write.sent_at)
+    is_unseen = guard is not Guard.CONTENT and part._was_just_read() and all(shown.get(x.id) != x for x in theirs)
+    if theirs and not Excuse.WRITTEN_AFTER_READ.covers(is_unseen):
+        yield "Strangers are safe", f"what had replaced a waiting record was changed or deleted: {theirs}"
+
+
+def _has_only_old_content(claim: Claim, part: KeyWrite) -> bool:
+    if claim.waits_since < inf:
+        return part.objects.noticed(claim.waits_since, part.write.sent_at) or (part.deletes and not part._withdraws())
+    has_written = any(time > claim.placed_at for time in part.ownership.written_at[claim.key])
+    is_new = claim.inherits and not (claim.was_programmed or claim.overwrites or has_written)
+    return is_new and part.objects.network.worked(claim.placed_at, part.write.sent_at)
+
+
+def _is_needed(part: KeyWrite) -> Iterator[Finding]:
+    """Equal content costs no write. At the bridge, the judge sees no TTLs and cannot tell."""
+    write = part.write
+    contents = {content(at(each, part.key)) for each in (write.before, write.after, part.ownership.shown)}
+    is_takeover = part.writers and all(each.inherits and not each.was_programmed for each in part.writers)
+    is_calm = is_takeover and part.objects.network.worked(part.writers[0].placed_at, write.sent_at)
+    if len(contents) == 1 and is_calm and part.provider.chart != "bridge":
+        yield PROMISE, f"{part.writers[0]} wrote the content that {part.key} already had"
+
+
+def restart_delays(new: Claim, objects: Objects, ownership: Ownership) -> None:
+    """A successor is deleted. If it was never live, the records that it held up wait again."""
+    for old in objects.released:
+        since = max(new.real_since, old.deleted_at)
+        is_successor = old.namespace == new.namespace and (old.key == new.key or ownership.excludes(old.key, new.key))
+        if is_successor and not new.was_programmed and objects.noticed(since, objects.now):
+            is_admitted = all((*objects.admissions(new, since), *objects.permits(new, since)))
+            old.unblocked_at = objects.now if is_admitted else old.unblocked_at
+
+
+def note_obstacles(objects: Objects, ownership: Ownership) -> None:
+    """Call this before the objects change, so that each claim knows until when it had a reason to wait."""
+    is_stopped = objects.pauses[-1][1] or not objects.zone or "heldDeletions" in objects.zone.get("status", {})
+    for old in objects.released:
+        if is_stopped or old.kept_since < inf or (objects.zone_deleted_at < inf and old.wait_ended_at == inf):
+            old.stopped_until = objects.now
+        if any(_may_hold_up(old, new, ownership) for new in objects.at(old.key.name)):
+            old.blocked_until = objects.now
+
+
+def _may_hold_up(old: Claim, new: Claim, ownership: Ownership) -> bool:
+    competes = new.key.group == old.key.group or ownership.excludes(new.key, old.key)
+    is_let_in = new.namespace == old.namespace or new.placed_at < inf
+    is_live = new.condition("Programmed")["status"] == new.condition("Accepted")["status"] == "True"
+    return competes and is_let_in and new.released_at == inf and not is_live
+
+
+def overdue(objects: Objects, ownership: Ownership) -> Iterator[Finding]:
+    """What is due goes, unless it is held."""
+    note_obstacles(objects, ownership)
+    for old in objects.released:
+        delay = max(each or 0 for each in delays(old, objects, inf))
+        is_immediate = old.immediate == {True} and old.blocked_until == -inf
+        due = max(old.released_at, old.blocked_until) + (0 if is_immediate else delay)
+        since = max(due, old.stopped_until) + PROMPTLY
+        if objects.now > since and objects.network.worked(objects.now - COMPARISON - delay, objects.now):
+            yield "It ends", f"the record of {old} has been due since {due:.0f} s, and still waits"
+
+
+def must_be_released(claim: Claim, objects: Objects) -> bool:
+    """Return True for a deleted RecordSet that nothing may hold: its record waits without it."""
+    return bool(objects.zone) and claim.deletion_policy == "Delete" and is_protected(claim, objects)

@@ -1,0 +1,28 @@
+"""When a protected Zone may give a name to another namespace."""
+
+from collections.abc import Iterator
+from math import inf
+
+from tests.simulation.judge.delays import due_at
+from tests.simulation.judge.objects import Claim, Objects
+from tests.simulation.judge.ownership import Ownership
+from tests.simulation.judge.writes import Finding
+
+
+def early_entries(new: Claim, objects: Objects, ownership: Ownership) -> Iterator[Finding]:
+    """Judge a claim at the moment at which it enters the ledger."""
+    others = [each for each in objects.at(new.key.name) if each.placed_at < inf and each is not new]
+    continues_a_pair = any((each.namespace, each.key.type) == (new.namespace, new.key.type) for each in others)
+    for old in (each for each in others if each.namespace != new.namespace and _has_its_name(each, objects, ownership)):
+        if old.deleting and (old.key.group == new.key.group or ownership.excludes(old.key, new.key)):
+            yield "One owner", f"{new} got its name before the record of {old} was due"
+        elif new.shares_clients_with(old) and objects.is_protected(objects.now) and not continues_a_pair:
+            yield "One owner", f"{new} got addresses at the name of {old}"
+
+
+def _has_its_name(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
+    """A held record is not due."""
+    if claim.may_be_retained or ownership.owners[claim.key] != {claim} or not ownership.ours_at(claim.key):
+        return False
+    is_held = not claim.tokens & objects.confirmed and objects.noticed(claim.held_since, objects.now)
+    return is_held or objects.now < due_at(claim, objects)
