@@ -17,6 +17,10 @@ _ANNOTATIONS_CHANGE = (
     "(has(object.metadata.annotations) != has(oldObject.metadata.annotations)"
     " || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
 )
+_FINALIZERS_STAY = (
+    "(has(object.metadata.finalizers) && has(oldObject.metadata.finalizers)"
+    " && object.metadata.finalizers == oldObject.metadata.finalizers)"
+)
 
 NOT_LEAVING: JsonObject = {
     "name": "not-being-deleted",
@@ -31,6 +35,11 @@ SPEC_CHANGES: JsonObject = {
 LEDGER_CHANGES: JsonObject = {
     "name": "spec-annotations-or-status-change",
     "expression": f"{_NO_UPDATE} || {_ON_STATUS} || {_SPEC_CHANGES} || {_ANNOTATIONS_CHANGE}",
+}
+EDITED_OR_APPLIED_LATE: JsonObject = {
+    "name": "edited-or-applied-while-deleted",
+    "expression": f"{_NO_UPDATE} || (has(object.metadata.deletionTimestamp)"
+    f" ? {_FINALIZERS_STAY} : ({_SPEC_CHANGES} || {_ANNOTATIONS_CHANGE}))",
 }
 NOT_WITH_NAMESPACE: JsonObject = {
     "name": "not-with-its-namespace",
@@ -54,8 +63,11 @@ def conditions_for_object(accounts: Sequence[str]) -> list[JsonObject]:
 
 
 def conditions_for_warning(accounts: Sequence[str]) -> list[JsonObject]:
-    """Skip our controllers, objects that are being deleted, and updates that change neither spec nor annotations."""
-    return [*not_by_controllers(accounts), NOT_LEAVING, LEDGER_CHANGES]
+    """Skip our controllers, and updates that change neither spec nor annotations.
+
+    Of an object that is being deleted, skip only changes of finalizers: a revert often applies it unchanged.
+    """
+    return [*not_by_controllers(accounts), EDITED_OR_APPLIED_LATE]
 
 
 def conditions_for_ledger(accounts: Sequence[str]) -> list[JsonObject]:

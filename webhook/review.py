@@ -89,6 +89,11 @@ class Review:
         """True if the annotations have changed."""
         return object_at(self.object, "metadata", "annotations") != object_at(self.old, "metadata", "annotations")
 
+    @property
+    def changes_finalizers(self) -> bool:
+        """True if the finalizers have changed."""
+        return value_at(self.object, "metadata", "finalizers") != value_at(self.old, "metadata", "finalizers")
+
     def changes(self, field: str) -> bool:
         """Return True if this top-level field has changed. Always True for a new object."""
         return self.operation is not Operation.UPDATE or self.object.get(field) != self.old.get(field)

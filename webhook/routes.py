@@ -88,15 +88,16 @@ class AdmissionEntry:
         return {Operation.CREATE: self.create, Operation.UPDATE: self.update}.get(review.operation)
 
     def leaves_alone(self, review: Review) -> bool:
-        """Return True if an update needs no check: it changes only metadata, or the object is being deleted."""
+        """Return True if an update needs no check. `conditions.py` tells the API server the same."""
         if review.operation is not Operation.UPDATE:
             return False
         if review.is_status:
             return not review.changes("status") or (review.is_leaving and not self.ledger)
         if self.ledger:
             return not review.changes("spec") and not review.changes_annotations
-        changes = review.changes("spec") or (self.warns and review.changes_annotations)
-        return review.is_leaving or not changes
+        if review.is_leaving:
+            return not self.warns or review.changes_finalizers
+        return not (review.changes("spec") or (self.warns and review.changes_annotations))
 
 
 def _warning(resource: ResourceType, rule: Rule | None = None) -> AdmissionEntry:

@@ -249,3 +249,13 @@ def test_an_annotation_without_effect_is_answered_when_it_is_set(webhook: Webhoo
     }
     assert not said["True"]
     assert ["Write true or false." in text for text in said["yes"]] == [True]
+
+
+def test_an_unchanged_apply_to_a_terminating_object_gets_a_warning(webhook: WebhookProcess, kube: Kube) -> None:
+    document = changed(_named(objects.record_set(), "late"), metadata__finalizers=[FINALIZER])
+    path, same = kube.path(API, "RecordSet", NAMESPACE, "late"), {"spec": kube.apply(document)["spec"]}
+    assert not _warnings(kube, "PATCH", path, same)
+    kube.request("DELETE", path)
+    [warning] = _warnings(kube, "PATCH", path, same)
+    assert "is being deleted, and applying it does not stop that" in warning
+    assert not _warnings(kube, "PATCH", path, {"metadata": {"finalizers": None}})

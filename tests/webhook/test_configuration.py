@@ -77,10 +77,7 @@ def test_rules_name_operations_and_resources(name: str, operations: list[str], r
         ("zone.validate.dns.appthrust.io", ["not-by-our-controllers", "not-being-deleted", "spec-or-status-changes"]),
         ("zoneunit.validate.dns.appthrust.io", ["not-by-our-controllers", "spec-annotations-or-status-change"]),
         ("delete-zoneunit.validate.dns.appthrust.io", ["not-by-our-controllers"]),
-        (
-            "zone.warn.dns.appthrust.io",
-            ["not-by-our-controllers", "not-being-deleted", "spec-annotations-or-status-change"],
-        ),
+        ("zone.warn.dns.appthrust.io", ["not-by-our-controllers", "edited-or-applied-while-deleted"]),
         ("delete-zone.warn.dns.appthrust.io", ["not-by-our-controllers"]),
         ("delete-recordset.warn.dns.appthrust.io", ["not-by-our-controllers", "first-deletion"]),
     ],

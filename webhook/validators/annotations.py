@@ -9,15 +9,22 @@ from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.documents import object_at, text_at, value_at
 from webhook.review import Review
 from webhook.validators.snapshot import Snapshot
+from webhook.validators.terminating import terminating_warnings
 
 Rule = Callable[[Review, Snapshot], AdmissionAnswer]
 
 
 def preview_annotations(kind: str, rule: Rule | None = None) -> Rule:
-    """Return a rule that runs another rule and then warns about annotations without effect."""
+    """Return a rule that runs another rule and then warns about annotations without effect.
+
+    For an object that is being deleted, a warning about that replaces the other rule.
+    """
 
     def preview(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
-        answer = rule(review, snapshot) if rule is not None else ALLOWED
+        if review.is_leaving:
+            answer = AdmissionAnswer(warnings=tuple(terminating_warnings(kind, review)))
+        else:
+            answer = rule(review, snapshot) if rule is not None else ALLOWED
         return (
             AdmissionAnswer(warnings=(*answer.warnings, *_warnings(kind, review)))
             if review.changes_annotations

@@ -706,10 +706,8 @@ webhooks:
     matchConditions:
       - name: "not-by-our-controllers"
         expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
-      - name: "not-being-deleted"
-        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
-      - name: "spec-annotations-or-status-change"
-        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
+      - name: "edited-or-applied-while-deleted"
+        expression: "request.operation != 'UPDATE' || (has(object.metadata.deletionTimestamp) ? (has(object.metadata.finalizers) && has(oldObject.metadata.finalizers) && object.metadata.finalizers == oldObject.metadata.finalizers) : ((has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))))"
     failurePolicy: "Ignore"
     sideEffects: "None"
     admissionReviewVersions:
@@ -769,10 +767,8 @@ webhooks:
     matchConditions:
       - name: "not-by-our-controllers"
         expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
-      - name: "not-being-deleted"
-        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
-      - name: "spec-annotations-or-status-change"
-        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
+      - name: "edited-or-applied-while-deleted"
+        expression: "request.operation != 'UPDATE' || (has(object.metadata.deletionTimestamp) ? (has(object.metadata.finalizers) && has(oldObject.metadata.finalizers) && object.metadata.finalizers == oldObject.metadata.finalizers) : ((has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))))"
     failurePolicy: "Ignore"
     sideEffects: "None"
     admissionReviewVersions:
@@ -834,10 +830,8 @@ webhooks:
     matchConditions:
       - name: "not-by-our-controllers"
         expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
-      - name: "not-being-deleted"
-        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
-      - name: "spec-annotations-or-status-change"
-        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
+      - name: "edited-or-applied-while-deleted"
+        expression: "request.operation != 'UPDATE' || (has(object.metadata.deletionTimestamp) ? (has(object.metadata.finalizers) && has(oldObject.metadata.finalizers) && object.metadata.finalizers == oldObject.metadata.finalizers) : ((has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))))"
     failurePolicy: "Ignore"
     sideEffects: "None"
     admissionReviewVersions:
@@ -868,10 +862,8 @@ webhooks:
     matchConditions:
       - name: "not-by-our-controllers"
         expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
-      - name: "not-being-deleted"
-        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
-      - name: "spec-annotations-or-status-change"
-        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
+      - name: "edited-or-applied-while-deleted"
+        expression: "request.operation != 'UPDATE' || (has(object.metadata.deletionTimestamp) ? (has(object.metadata.finalizers) && has(oldObject.metadata.finalizers) && object.metadata.finalizers == oldObject.metadata.finalizers) : ((has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))))"
     failurePolicy: "Ignore"
     sideEffects: "None"
     admissionReviewVersions:
@@ -902,10 +894,8 @@ webhooks:
     matchConditions:
       - name: "not-by-our-controllers"
         expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
-      - name: "not-being-deleted"
-        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
-      - name: "spec-annotations-or-status-change"
-        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
+      - name: "edited-or-applied-while-deleted"
+        expression: "request.operation != 'UPDATE' || (has(object.metadata.deletionTimestamp) ? (has(object.metadata.finalizers) && has(oldObject.metadata.finalizers) && object.metadata.finalizers == oldObject.metadata.finalizers) : ((has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))))"
     failurePolicy: "Ignore"
     sideEffects: "None"
     admissionReviewVersions:
@@ -936,10 +926,8 @@ webhooks:
     matchConditions:
       - name: "not-by-our-controllers"
         expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
-      - name: "not-being-deleted"
-        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
-      - name: "spec-annotations-or-status-change"
-        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
+      - name: "edited-or-applied-while-deleted"
+        expression: "request.operation != 'UPDATE' || (has(object.metadata.deletionTimestamp) ? (has(object.metadata.finalizers) && has(oldObject.metadata.finalizers) && object.metadata.finalizers == oldObject.metadata.finalizers) : ((has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))))"
     failurePolicy: "Ignore"
     sideEffects: "None"
     admissionReviewVersions:
@@ -970,10 +958,8 @@ webhooks:
     matchConditions:
       - name: "not-by-our-controllers"
         expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
-      - name: "not-being-deleted"
-        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
-      - name: "spec-annotations-or-status-change"
-        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
+      - name: "edited-or-applied-while-deleted"
+        expression: "request.operation != 'UPDATE' || (has(object.metadata.deletionTimestamp) ? (has(object.metadata.finalizers) && has(oldObject.metadata.finalizers) && object.metadata.finalizers == oldObject.metadata.finalizers) : ((has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))))"
     failurePolicy: "Ignore"
     sideEffects: "None"
     admissionReviewVersions:
@@ -1004,10 +990,8 @@ webhooks:
     matchConditions:
       - name: "not-by-our-controllers"
         expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
-      - name: "not-being-deleted"
-        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
-      - name: "spec-annotations-or-status-change"
-        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
+      - name: "edited-or-applied-while-deleted"
+        expression: "request.operation != 'UPDATE' || (has(object.metadata.deletionTimestamp) ? (has(object.metadata.finalizers) && has(oldObject.metadata.finalizers) && object.metadata.finalizers == oldObject.metadata.finalizers) : ((has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))))"
     failurePolicy: "Ignore"
     sideEffects: "None"
     admissionReviewVersions:
@@ -1038,10 +1022,8 @@ webhooks:
     matchConditions:
       - name: "not-by-our-controllers"
         expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
-      - name: "not-being-deleted"
-        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
-      - name: "spec-annotations-or-status-change"
-        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
+      - name: "edited-or-applied-while-deleted"
+        expression: "request.operation != 'UPDATE' || (has(object.metadata.deletionTimestamp) ? (has(object.metadata.finalizers) && has(oldObject.metadata.finalizers) && object.metadata.finalizers == oldObject.metadata.finalizers) : ((has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))))"
     failurePolicy: "Ignore"
     sideEffects: "None"
     admissionReviewVersions:
@@ -1072,10 +1054,8 @@ webhooks:
     matchConditions:
       - name: "not-by-our-controllers"
         expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
-      - name: "not-being-deleted"
-        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
-      - name: "spec-annotations-or-status-change"
-        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
+      - name: "edited-or-applied-while-deleted"
+        expression: "request.operation != 'UPDATE' || (has(object.metadata.deletionTimestamp) ? (has(object.metadata.finalizers) && has(oldObject.metadata.finalizers) && object.metadata.finalizers == oldObject.metadata.finalizers) : ((has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))))"
     failurePolicy: "Ignore"
     sideEffects: "None"
     admissionReviewVersions:
@@ -1106,10 +1086,8 @@ webhooks:
     matchConditions:
       - name: "not-by-our-controllers"
         expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
-      - name: "not-being-deleted"
-        expression: "request.operation != 'UPDATE' || !has(object.metadata.deletionTimestamp)"
-      - name: "spec-annotations-or-status-change"
-        expression: "request.operation != 'UPDATE' || (has(request.subResource) && request.subResource == 'status') || (has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
+      - name: "edited-or-applied-while-deleted"
+        expression: "request.operation != 'UPDATE' || (has(object.metadata.deletionTimestamp) ? (has(object.metadata.finalizers) && has(oldObject.metadata.finalizers) && object.metadata.finalizers == oldObject.metadata.finalizers) : ((has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))))"
     failurePolicy: "Ignore"
     sideEffects: "None"
     admissionReviewVersions:
