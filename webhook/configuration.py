@@ -13,6 +13,7 @@ from pathlib import Path
 import orjson
 
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
+from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject
 from webhook.conditions import (
     FIRST_DELETION,
@@ -22,12 +23,11 @@ from webhook.conditions import (
     conditions_for_object,
     conditions_for_warning,
 )
-from webhook.review import Operation
 from webhook.routes import ENTRIES, AdmissionEntry
 
 NAME = "dnsapi-webhook"
 TIMEOUT_SECONDS = 10
-LOG_TIMEOUT_SECONDS = 1
+SHORTEST_TIMEOUT_SECONDS = 1
 """The shortest timeout that Kubernetes allows. If the webhook hangs, each deletion waits this long."""
 
 ClientConfigFor = Callable[[str], JsonObject]
@@ -69,12 +69,12 @@ def _hooks(entry: AdmissionEntry, accounts: Sequence[str]) -> list[JsonObject]:
     operations = [word for word, rule in (("CREATE", entry.create), ("UPDATE", entry.update)) if rule]
     if operations:
         hooks.append(_hook(entry, "", operations, _conditions(entry, accounts)))
-    if entry.delete:
+    if entry.delete and entry.resource == RECORD_SETS:  # these are deleted by the thousand
+        hook = _hook(entry, "delete-", ["DELETE"], [*conditions_for_deletion(accounts), FIRST_DELETION])
+        hooks.append(hook | {"timeoutSeconds": SHORTEST_TIMEOUT_SECONDS})
+    elif entry.delete:
         own = [NOT_WITH_NAMESPACE] if entry.resource == ZONE_HISTORIES else []
         hooks.append(_hook(entry, "delete-", ["DELETE"], [*conditions_for_deletion(accounts), *own]))
-    elif Operation.DELETE in entry.logged:
-        hook = _hook(entry, "delete-", ["DELETE"], [*conditions_for_deletion(accounts), FIRST_DELETION])
-        hooks.append(hook | {"timeoutSeconds": LOG_TIMEOUT_SECONDS})
     return hooks
 
 

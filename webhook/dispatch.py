@@ -67,7 +67,7 @@ class Dispatcher:
         if rule is None or entry.leaves_alone(review):
             return ALLOWED
         try:
-            answer = rule(review, await self._lookup.gather(entry, review))
+            return rule(review, await self._lookup.gather(entry, review))
         except RecursionError:
             answer = failed("the object is nested too deeply", AdmissionRefusal.INVALID)
         except Exception as error:  # an error in a rule must not close the connection without an answer
@@ -76,7 +76,7 @@ class Dispatcher:
                 "review failed", object=where, error=type(error).__name__, frames=frames(error)
             )
             answer = failed("the object could not be checked; the webhook's log says why")
-        return AdmissionAnswer(warnings=answer.warnings) if entry.warns else answer
+        return ALLOWED if entry.warns else answer
 
     def _malformed(self, entry: AdmissionEntry, error: MalformedReviewError, body: bytes) -> Reply:
         if uid := error.uid or _uid(body):

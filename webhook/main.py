@@ -88,6 +88,7 @@ def _lookup(settings: WebhookSettings, manager: Manager, found: Caches) -> Clust
         manager.client,
         found,
         contracts,
+        manager.clock,
         controllers=settings.controller_names,
         ledger_writers=settings.ledger_writer_names,
     )

@@ -1,7 +1,7 @@
 """The table of URL paths with their kinds and rules. Pure. To add a kind, add a file and an entry here.
 
-Paths like `/validate-<group>-<version>-<kind>` can refuse a request. Paths like `/warn-<group>-<version>-<kind>` only
-warn.
+Paths like `/validate-<group>-<version>-<kind>` can refuse a request. Paths like `/warn-<group>-<version>-<kind>` warn,
+and no request depends on them. Their only refusal is that of a protected Zone's deletion.
 """
 
 from collections.abc import Callable
@@ -25,6 +25,7 @@ from webhook.answer import AdmissionAnswer
 from webhook.review import Operation, Review
 from webhook.validators import (
     any_identity,
+    deletions,
     dnsprovider,
     overlaps,
     previews,
@@ -52,8 +53,9 @@ DELETIONS = frozenset({Operation.DELETE})
 class AdmissionEntry:
     """One path with its kind and rules. An operation without a rule is allowed.
 
-    With `ledger`, a change of spec or annotations is checked, even if the object is being deleted. With `warns`, the
-    entry never refuses a request and also sees changed annotations. `logged` has the operations whose user is logged.
+    With `ledger`, a change of spec or annotations is checked, even if the object is being deleted. With `warns`, a
+    request passes if it cannot be checked, and the entry also sees changed annotations. `logged` has the operations
+    whose user is logged.
     """
 
     resource: ResourceType
@@ -74,7 +76,7 @@ class AdmissionEntry:
 
     @property
     def guards_deletion(self) -> bool:
-        """True if this entry can refuse deletions. It must then accept objects of any stored size."""
+        """True if deletions depend on this entry. It must then accept objects of any stored size."""
         return self.delete is not None and not self.warns
 
     def rule(self, review: Review) -> Rule | None:
@@ -188,11 +190,13 @@ ENTRIES = (
         resource=ZONES,
         create=preview_annotations("Zone"),
         update=preview_annotations("Zone", previews.preview_zone_update),
-        delete=previews.preview_zone_delete,
+        delete=deletions.check_zone_delete,
         warns=True,
         logged=DELETIONS,
     ),
-    replace(_warning(RECORD_SETS, previews.preview_record_set), logged=DELETIONS),
+    replace(
+        _warning(RECORD_SETS, previews.preview_record_set), delete=deletions.preview_record_set_delete, logged=DELETIONS
+    ),
     _warning(DNS_PROVIDERS, overlaps.preview_overlaps),
     _warning(CLUSTER_DNS_PROVIDERS, overlaps.preview_cluster_overlaps),
     _warning(ZONE_CLASSES),

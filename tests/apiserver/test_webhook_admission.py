@@ -10,7 +10,7 @@ import pytest
 from e2e.controlplane import ControlPlane
 from e2e.kube import Kube, KubeError
 from e2e.polling import eventually
-from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER, ZONE_FINALIZER
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import Document, changed
 from tests.apiserver.webhooks import CONFIGURATION, NAMESPACE, WebhookProcess, admission, placed
@@ -259,3 +259,51 @@ def test_an_unchanged_apply_to_a_terminating_object_gets_a_warning(webhook: Webh
     [warning] = _warnings(kube, "PATCH", path, same)
     assert "is being deleted, and applying it does not stop that" in warning
     assert not _warnings(kube, "PATCH", path, {"metadata": {"finalizers": None}})
+
+
+def _protected(kube: Kube, name: str) -> str:
+    """Create a protected Zone with one RecordSet. Return the Zone's path once the webhook knows both."""
+    kube.apply(_named(objects.zone(spec__protection={}, metadata__finalizers=[ZONE_FINALIZER]), name))
+    kube.apply(_named(objects.record_set(spec__zoneRef__name=name, metadata__finalizers=[RECORDSET_FINALIZER]), name))
+    zone, record_set = (kube.path(API, kind, NAMESPACE, name) for kind in ("Zone", "RecordSet"))
+    eventually(lambda: _warnings(kube, "DELETE", f"{record_set}?dryRun=All"), what="the warning of the delay")
+    eventually(lambda: "is protected" in _refusal(kube, f"{zone}?dryRun=All"), what="the refusal")
+    return zone
+
+
+def _refusal(kube: Kube, path: str) -> str:
+    try:
+        kube.request("DELETE", path)
+    except KubeError as error:
+        return error.message
+    return ""
+
+
+def test_a_protected_zone_in_use_is_deleted_only_while_the_webhook_is_down(webhook: WebhookProcess, kube: Kube) -> None:
+    path = _protected(kube, "guarded")
+    collection = f"{kube.path(API, 'Zone', NAMESPACE)}?fieldSelector=metadata.name%3Dguarded"
+    for deleted in (path, f"{path}?gracePeriodSeconds=0&propagationPolicy=Orphan", collection):
+        assert f"in use by 1 RecordSet: {NAMESPACE}/guarded" in _refusal(kube, deleted)
+    assert "deletionTimestamp" not in kube.request("GET", path)["metadata"]
+    webhook.stop()
+    try:
+        assert not _refusal(kube, path)
+        with pytest.raises(KubeError, match=r"spec\.protection\.deletionDelay"):
+            kube.merge_patch(API, "Zone", NAMESPACE, "guarded", {"spec": {"protection": {"deletionDelay": "soon"}}})
+    finally:
+        webhook.start()
+
+
+@pytest.mark.parametrize("delay", ["5", "", "-1s", "169h", "168h1s", "1d", "5 m", "5M", "5m\n", "9" * 30 + "h", 300])
+def test_a_wrong_deletion_delay_is_refused_with_its_path(webhook: WebhookProcess, kube: Kube, delay: str | int) -> None:
+    with pytest.raises(KubeError, match=r"spec\.protection\.deletionDelay"):
+        kube.create(_named(objects.zone(spec__protection={"deletionDelay": delay}), "wrong-delay"))
+
+
+def test_a_wrong_deletion_policy_gets_a_warning_with_its_path_at_each_step(webhook: WebhookProcess, kube: Kube) -> None:
+    _protected(kube, "misspelt")
+    path = kube.path(API, "RecordSet", NAMESPACE, "misspelt")
+    for method, policy in (("PATCH", "immediate"), ("DELETE", ""), ("PATCH", "Now")):
+        patch = {"metadata": {"annotations": {DELETION_POLICY_ANNOTATION: policy}}} if policy else None
+        [warning] = _warnings(kube, method, path, patch)
+        assert f"metadata.annotations[{DELETION_POLICY_ANNOTATION}]" in warning

@@ -16,6 +16,7 @@ from libdnsapi.contract.cel.engine import Deadline
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.visibility import Visibility, visibility
+from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import KubernetesError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from webhook.documents import object_at, text_at
@@ -41,6 +42,7 @@ class ClusterLookup:
         client: Kubernetes,
         caches: Caches,
         contracts: Contracts,
+        clock: Clock,
         *,
         controllers: frozenset[str],
         ledger_writers: frozenset[str],
@@ -49,6 +51,7 @@ class ClusterLookup:
         self._client = client
         self._caches = caches
         self._contracts = contracts
+        self._clock = clock
         self._controllers = controllers
         self._ledger_writers = ledger_writers
 
@@ -111,13 +114,16 @@ class ClusterLookup:
         record_sets = self._caches.record_sets.of(review.key)
         namespaces = {review.namespace, *(known.key.namespace for known in record_sets)}
         found = self._delegations(review.key) if review.operation is Operation.DELETE else ()
-        return Snapshot(record_sets=record_sets, labels=self._labels(namespaces), delegations=found)
+        labels, leaving = self._labels(namespaces), self._leaving(review)
+        return Snapshot(record_sets=record_sets, labels=labels, delegations=found, namespace_leaving=leaving)
 
     def _delegations(self, key: ObjectKey) -> tuple[tuple[Zone, KnownRecordSet], ...]:
         zone = self._caches.zones.fitting(key)
         return () if zone is None else tuple(delegations(zone, self._caches.record_sets, self._caches.zones))
 
     async def _record_set_preview(self, review: Review) -> Snapshot:
+        if review.operation is Operation.DELETE:
+            return Snapshot(zone=self._cached_zone(review), now=self._clock.now())
         if not review.changes("spec"):
             return Snapshot()
         zone, labels = self._cached_zone(review) or await self._live_zone(review), self._labels([review.namespace])
@@ -206,8 +212,8 @@ class ClusterLookup:
 
 def zone_key(review: Review) -> ObjectKey:
     """Return the key of the Zone that a reviewed RecordSet names."""
-    namespace = text_at(review.object, "spec", "zoneRef", "namespace") or review.namespace
-    return ObjectKey(namespace, text_at(review.object, "spec", "zoneRef", "name"))
+    reference = object_at(review.object or review.old, "spec", "zoneRef")
+    return ObjectKey(text_at(reference, "namespace") or review.namespace, text_at(reference, "name"))
 
 
 def cpu_deadline(cpu: Callable[[], float] = time.thread_time) -> Deadline:

@@ -18,9 +18,11 @@ def trim_class(document: JsonObject) -> None:
 
 
 def trim_zone(document: JsonObject) -> None:
-    """Keep a Zone's spec without the adoption, its conditions, its name servers and its visibility."""
+    """Keep a Zone's spec without the adoption, its conditions, name servers, visibility and waiting deletions."""
     object_at(document, "spec").pop("adoption", None)
-    _keep_status(document, (ConditionType.ACCEPTED, ConditionType.PROGRAMMED), "nameServers", "visibility")
+    _keep_status(
+        document, (ConditionType.ACCEPTED, ConditionType.PROGRAMMED), "nameServers", "visibility", "waitingDeletions"
+    )
 
 
 def trim_record_set(document: JsonObject) -> None:

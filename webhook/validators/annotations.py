@@ -1,10 +1,10 @@
 """Warnings for all kinds about annotations with our own prefixes that have no effect."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 
 from libdnsapi.api.dns.annotations import annotation_problems
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, DELETION_POLICY_ANNOTATION
 from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.documents import object_at, text_at, value_at
 from webhook.review import Review
@@ -36,9 +36,20 @@ def preview_annotations(kind: str, rule: Rule | None = None) -> Rule:
 
 def _warnings(kind: str, review: Review) -> Iterator[str]:
     found = object_at(review.object, "metadata", "annotations")
-    yield from annotation_problems(kind, {name: value for name, value in found.items() if isinstance(value, str)})
+    texts = {name: value for name, value in found.items() if isinstance(value, str)}
+    if kind == "RecordSet":
+        yield from policy_warnings(texts)
+        texts.pop(DELETION_POLICY_ANNOTATION, None)
+    yield from annotation_problems(kind, texts)
     if kind == "Zone":
         yield from _token_warnings(review.object)
+
+
+def policy_warnings(annotations: Mapping[str, str]) -> Iterator[str]:
+    """Yield the warning for a RecordSet's wrong deletion policy, with the field's path."""
+    if (policy := annotations.get(DELETION_POLICY_ANNOTATION)) is not None:
+        for problem in annotation_problems("RecordSet", {DELETION_POLICY_ANNOTATION: policy}):
+            yield f"metadata.annotations[{DELETION_POLICY_ANNOTATION}]: {problem}"
 
 
 def _token_warnings(zone: JsonObject) -> Iterator[str]:

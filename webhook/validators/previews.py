@@ -38,11 +38,11 @@ def preview_zone_update(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     if not lost:
         return ALLOWED
     least = "At least " if len(foreign) > seen else ""
-    message = f"{least}{_counted(lost)} will no longer be allowed by this Zone"
+    message = f"{least}{counted(lost)} will no longer be allowed by this Zone"
     if going := _predecessors(lost, foreign):
-        loss = f"Deletions do not wait for a forbidden successor, so these may lose their records: {_named(going)}"
-        return AdmissionAnswer(warnings=(f"{message}: {_named(lost)}", loss))
-    return AdmissionAnswer(warnings=(f"{message} (DNS stays as it is): {_named(lost)}",))
+        loss = f"Deletions do not wait for a forbidden successor, so these may lose their records: {named(going)}"
+        return AdmissionAnswer(warnings=(f"{message}: {named(lost)}", loss))
+    return AdmissionAnswer(warnings=(f"{message} (DNS stays as it is): {named(lost)}",))
 
 
 def preview_zone_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
@@ -55,9 +55,9 @@ def preview_zone_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     warnings: list[str] = []
     if waiting:
         verb = "is" if len(waiting) == 1 else "are"
-        warnings.append(f"The Zone stays until {_counted(waiting)} {verb} deleted: {_named(waiting)}")
+        warnings.append(f"The Zone stays until {counted(waiting)} {verb} deleted: {named(waiting)}")
     if others:
-        warnings.append(f"{_counted(others)} without an accepted record will have no Zone: {_named(others)}")
+        warnings.append(f"{counted(others)} without an accepted record will have no Zone: {named(others)}")
     return AdmissionAnswer(warnings=(*warnings, *left_delegations(review, snapshot)))
 
 
@@ -94,7 +94,7 @@ def _with_way_out(refusal: str, spec: RecordSetSpec, known: KnownRecordSet, zone
 def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> list[str]:
     found: list[str] = []
     holds = any(other.held and other.key == known.key for other in snapshot.record_sets)
-    if zone.metadata.deleting and not holds:
+    if zone.metadata.deleting and not holds and zone.status.waiting_deletions is None:  # else it may be coming back
         found.append(f"Zone {zone.key} is being deleted.")
     accepted = find_condition(zone.status.conditions, ConditionType.ACCEPTED)
     if accepted is not None and accepted.is_false:
@@ -127,11 +127,13 @@ def _allows(zone: Zone, record_set: KnownRecordSet, snapshot: Snapshot) -> bool:
     return zone_refusal(zone, record_set, snapshot) is None
 
 
-def _counted(record_sets: Sequence[KnownRecordSet]) -> str:
+def counted(record_sets: Sequence[KnownRecordSet]) -> str:
+    """Return a text such as `2 RecordSets`."""
     return f"{len(record_sets)} RecordSet{'' if len(record_sets) == 1 else 's'}"
 
 
-def _named(record_sets: Sequence[KnownRecordSet]) -> str:
+def named(record_sets: Sequence[KnownRecordSet]) -> str:
+    """Return the first keys, and the number of the others."""
     names = ", ".join(str(record_set.key) for record_set in record_sets[:NAMED])
     return f"{names} and {len(record_sets) - NAMED} more" if len(record_sets) > NAMED else names
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from datetime import datetime
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
@@ -102,6 +103,7 @@ class Snapshot:
     - `labels`: labels by namespace
     - `ledger_writers`: users and groups that may write ZoneUnits and slices
     - `controllers`: the users of our own controllers
+    - `now`: for a deleted RecordSet, the time in UTC
     - `deadline`: returns True when a Provider's rules have used up their time
     """
 
@@ -123,4 +125,5 @@ class Snapshot:
     labels: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     ledger_writers: frozenset[str] = frozenset()
     controllers: frozenset[str] = frozenset()
+    now: datetime | None = None
     deadline: Deadline = unlimited

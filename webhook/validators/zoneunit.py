@@ -9,7 +9,7 @@ from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.problems import Problem
 from webhook.answer import ALLOWED, AdmissionAnswer, forbidden
-from webhook.documents import text_at
+from webhook.documents import text_at, value_at
 from webhook.review import Review
 from webhook.validators import shape, statuses
 from webhook.validators.immutability import immutable_problems
@@ -60,11 +60,14 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
 def validate_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     """Refuse to delete a ZoneUnit while its Zone exists, because its deletion starts the cleanup at the provider.
 
-    While a delegation follows the Zone, only core deletes the ZoneUnit, even in a namespace that is being deleted.
+    If the Zone is protected or a delegation follows it, only core deletes the ZoneUnit, even with its namespace.
     """
     answer = ledger_deletion(review, snapshot, "ZoneUnit", "Zone", "delete the Zone instead")
-    is_followed = snapshot.owner is not None and any(record.child == review.key for _, record in snapshot.delegations)
-    if answer == ALLOWED and is_followed and not is_controller(review.user, snapshot):
+    if answer != ALLOWED or snapshot.owner is None or is_controller(review.user, snapshot):
+        return answer
+    if value_at(review.old, "spec", "zone", "protection") is not None:
+        return forbidden(f"Zone {review.key} is protected, so core deletes its ZoneUnit last; see the Zone's status")
+    if any(record.child == review.key for _, record in snapshot.delegations):
         return forbidden(f"core deletes ZoneUnit {review.key} after the delegation to its Zone is withdrawn")
     return answer
 

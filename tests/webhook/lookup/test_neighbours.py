@@ -14,6 +14,7 @@ from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.contract.versions import compile_contract
 from libdnsapi.runtime.manager import Manager
+from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.manifests import document
 from tests.webhook.objects import allowed_rule, changed, condition, creation, deletion, record_set, zone
@@ -73,7 +74,7 @@ async def lookup(server: FakeKubernetes, *more: KnownRecordSet) -> AsyncIterator
         await asyncio.wait_for(found.complete(), 90)
         for known in more:
             found.record_sets.move(None, known)
-        yield ClusterLookup(server, found, contracts, controllers=frozenset(), ledger_writers=frozenset())
+        yield ClusterLookup(server, found, contracts, FakeClock(), controllers=frozenset(), ledger_writers=frozenset())
     finally:
         manager.stop()
         await process

@@ -1,0 +1,101 @@
+"""The deletion of a protected Zone, of its ledger and of its RecordSets, judged from the webhook's own caches."""
+
+from datetime import timedelta
+
+import orjson
+import pytest
+
+from libdnsapi.api.meta import NAMESPACES, JsonObject
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER, ZONE_FINALIZER
+from libdnsapi.runtime.metrics import Metrics
+from libdnsapi.testing.clock import FakeClock
+from libdnsapi.testing.kubernetes import FakeKubernetes
+from tests.webhook.lookup.test_neighbours import cluster, lookup, warnings
+from tests.webhook.objects import NOW, changed, condition, creation, deletion, envelope, record_set, zone, zone_unit
+from webhook.dispatch import Dispatcher
+from webhook.documents import text_at
+from webhook.metrics import Measures
+
+PROTECTED = zone(spec__protection={}, metadata__finalizers=[ZONE_FINALIZER])
+WAITING = changed(PROTECTED, status={"waitingDeletions": {"count": 1, "nextDueAt": NOW, "newestSince": NOW}})
+ENDING = changed(WAITING, metadata__deletionTimestamp=NOW)
+USER = record_set(metadata__finalizers=[RECORDSET_FINALIZER])
+PREVIEW = changed(USER, spec__adoption={"preview": True})
+STRANGER = record_set(
+    metadata__namespace="stranger",
+    spec__zoneRef__namespace="app",
+    status={"conditions": [condition("Accepted", "False", "NotAllowedByZone")]},
+)
+
+
+async def refusal(server: FakeKubernetes, document: JsonObject, verb: str = "warn") -> str:
+    path = f"/{verb}-dns-appthrust-io-v1alpha1-{str(document['kind']).lower()}"
+    async with lookup(server) as asked:
+        dispatcher = Dispatcher(asked, Measures(Metrics().registry))
+        reply = await dispatcher.reply(path, orjson.dumps(envelope(deletion(document))))
+    return text_at(orjson.loads(reply.body), "response", "status", "message")
+
+
+@pytest.mark.parametrize(
+    ("deleted", "claim", "told"),
+    [
+        pytest.param(PROTECTED, USER, "in use by 1 RecordSet: app/www", id="in use"),
+        pytest.param(WAITING, STRANGER, "kubectl dns confirm app/example-com", id="records wait"),
+        pytest.param(PROTECTED, changed(USER, metadata__deletionTimestamp=NOW), "still wait", id="about to wait"),
+        pytest.param(PROTECTED, STRANGER, "", id="a stranger's refused RecordSet"),
+        pytest.param(PROTECTED, PREVIEW, "", id="a preview"),
+        pytest.param(ENDING, USER, "", id="deleted already"),
+        pytest.param(changed(WAITING, spec__protection=None), USER, "", id="not protected"),
+        pytest.param(changed(WAITING, metadata__finalizers=None), USER, "", id="released"),
+    ],
+)
+async def test_a_protected_zone_stays_while_it_has_records(deleted: JsonObject, claim: JsonObject, told: str) -> None:
+    found = await refusal(cluster(claim, zones=(deleted,)), deleted)
+    assert told in found
+    assert bool(found) is bool(told) is found.endswith("first remove spec.protection.")
+
+
+async def test_a_protected_zone_is_deleted_with_its_namespace_and_its_ledger_only_after_it() -> None:
+    server, unit = cluster(USER, zones=(WAITING,)), zone_unit(spec__zone__protection={})
+    server.seed(NAMESPACES, {"metadata": {"name": "app", "deletionTimestamp": NOW, "finalizers": ["a"]}})
+    assert not await refusal(server, WAITING)
+    assert "core deletes its ZoneUnit last" in await refusal(server, unit, "validate")
+    assert not await refusal(cluster(), unit, "validate")
+
+
+def after(minutes: int) -> str:
+    return f"stays until {FakeClock().now() + timedelta(minutes=minutes):%Y-%m-%dT%H:%M:%SZ}."
+
+
+def with_policy(policy: str) -> JsonObject:
+    return changed(USER, metadata__annotations={DELETION_POLICY_ANNOTATION: policy})
+
+
+@pytest.mark.parametrize(
+    ("its_zone", "claim", "told"),
+    [
+        (PROTECTED, USER, after(5)),
+        (changed(PROTECTED, spec__protection={"deletionDelay": "1h30m"}), with_policy("Delete"), after(90)),
+        (ENDING, USER, "until its owner runs `kubectl dns confirm app/example-com`"),
+        (PROTECTED, with_policy("immediate"), f"metadata.annotations[{DELETION_POLICY_ANNOTATION}]"),
+        (zone(), with_policy(""), "will wait until it is corrected"),
+        (changed(PROTECTED, spec__protection={"deletionDelay": "0s"}), USER, ""),
+        (zone(), USER, ""),
+        (PROTECTED, with_policy("Immediate"), ""),
+        (PROTECTED, with_policy("Retain"), ""),
+        (PROTECTED, changed(USER, spec__type="TXT", spec__name="_acme-challenge.www"), ""),
+        (PROTECTED, PREVIEW, ""),
+        (PROTECTED, STRANGER, ""),
+    ],
+)
+async def test_who_deletes_a_record_set_learns_how_long_it_stays(
+    its_zone: JsonObject, claim: JsonObject, told: str
+) -> None:
+    found = await warnings(cluster(zones=(its_zone,)), deletion(claim))
+    assert len(found) == bool(told)
+    assert told in "".join(found)
+
+
+async def test_a_record_set_that_may_be_coming_back_is_not_told_that_it_is_refused() -> None:
+    assert not await warnings(cluster(zones=(ENDING,)), creation(record_set()))
+    assert await warnings(cluster(zones=(changed(ENDING, status=None),)), creation(record_set()))

@@ -1,0 +1,70 @@
+"""What a user is told at the deletion of a Zone or RecordSet. While the webhook is down, every deletion passes."""
+
+from collections.abc import Iterator
+
+from libdnsapi.api._deletion_delay import delay_for, is_acme_challenge
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER, ZONE_FINALIZER
+from webhook.answer import ALLOWED, AdmissionAnswer, in_use
+from webhook.documents import text_at, value_at
+from webhook.review import Review
+from webhook.validators import shape
+from webhook.validators.annotations import policy_warnings
+from webhook.validators.previews import counted, named, preview_zone_delete
+from webhook.validators.snapshot import Snapshot
+
+
+def check_zone_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
+    """Refuse to delete a protected Zone that still has records. Warn about the effects of any other deletion."""
+    obstacle = _obstacle(review, snapshot) if _is_guarded(review, snapshot) else ""
+    if not obstacle:
+        return preview_zone_delete(review, snapshot)
+    return in_use(f"Zone {review.key} is protected, and {obstacle}. To delete it anyway, first remove spec.protection.")
+
+
+def _is_guarded(review: Review, snapshot: Snapshot) -> bool:
+    """Return True if a refusal can save a protected Zone.
+
+    It cannot if the Zone or its namespace is being deleted already. A Zone without core's finalizer, as after
+    `release`, takes no record with it.
+    """
+    finalizers = value_at(review.old, "metadata", "finalizers")
+    is_served = isinstance(finalizers, list) and ZONE_FINALIZER in finalizers
+    is_lost = snapshot.namespace_leaving or bool(text_at(review.old, "metadata", "deletionTimestamp"))
+    return value_at(review.old, "spec", "protection") is not None and is_served and not is_lost
+
+
+def _obstacle(review: Review, snapshot: Snapshot) -> str:
+    """Return what keeps the Zone, or "". Anybody can refer to a Zone, so only RecordSets in its ledger count."""
+    holders = [one for one in snapshot.record_sets if one.held]
+    if users := [one for one in holders if not one.leaving]:
+        return f"in use by {counted(users)}: {named(users)}. Delete the RecordSets before the Zone"
+    if holders or value_at(review.old, "status", "waitingDeletions", "count"):
+        return f"records still wait for their deletion. Try again later, or run `kubectl dns confirm {review.key}`"
+    return ""
+
+
+def preview_record_set_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
+    """Warn if the record does not go with its RecordSet now."""
+    record_set = shape.read(RecordSet, review.old, bulky=review.bulky)
+    if isinstance(record_set, tuple) or RECORDSET_FINALIZER not in record_set.metadata.finalizers:
+        return ALLOWED
+    return AdmissionAnswer(warnings=(*policy_warnings(record_set.metadata.annotations), *_delay(record_set, snapshot)))
+
+
+def _delay(record_set: RecordSet, snapshot: Snapshot) -> Iterator[str]:
+    """Yield how long the record stays. The text names no RecordSet, because kubectl prints equal warnings only once."""
+    zone, spec, annotations = snapshot.zone, record_set.spec, record_set.metadata.annotations
+    if zone is None or zone.spec.protection is None or snapshot.now is None:
+        return
+    is_deleted = annotations.get(DELETION_POLICY_ANNOTATION, "Delete") == "Delete"
+    if not is_deleted or is_preview(spec.adoption) or is_acme_challenge(spec.name, spec.type):
+        return
+    if zone.metadata.deleting:
+        until = f"until its owner runs `kubectl dns confirm {zone.key}`"
+    elif delay := delay_for(zone.spec.protection.delay, annotations):
+        until = f"until {snapshot.now + delay:%Y-%m-%dT%H:%M:%SZ}"
+    else:
+        return
+    yield f"Zone {zone.key} is protected: the record stays {until}. To undo the deletion, apply the RecordSet again."
