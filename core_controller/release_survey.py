@@ -1,5 +1,6 @@
 """What `release` finds: the objects with our finalizers, and what stays at the providers."""
 
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TypeVar
@@ -98,6 +99,20 @@ def remainders(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], names
     return found
 
 
+def _waiting_warnings(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], namespaces: Namespaces) -> list[str]:
+    """Name the records that people believe to be deleted. Only the released ledgers still know them."""
+    names = defaultdict[ObjectKey, list[str]](list)
+    for key, ledger in (*((one.key, one) for one in units), *((one.unit_key, one) for one in slices)):
+        gone = {status.key for status in ledger.status.record_sets if status.deletion_completed}
+        waiting = (item for item in ledger.spec.record_sets if item.is_delayed and item.key not in gone)
+        names[key] += (f"{item.name} {item.type}" for item in waiting)
+    return [
+        f"in Zone {key}, these records of deleted RecordSets stay at the provider too: {', '.join(sorted(set(found)))}"
+        for key, found in sorted(names.items())
+        if found and (not namespaces or key.namespace in namespaces)
+    ]
+
+
 def _is_programmed(status: RecordSetItemStatus) -> bool:
     return status.provider is not None and bool(status.provider.state) and not status.deletion_completed
 
@@ -171,6 +186,7 @@ async def survey(client: Kubernetes, namespaces: Namespaces, discover: Discovery
         for key in (*no_units, *no_slices)
         if not namespaces or key.namespace in namespaces
     ]
+    found.warnings.extend(_waiting_warnings(zones, pieces, namespaces))
     found.left.extend((*remainders(zones, pieces, namespaces), *unread))
     return found
 

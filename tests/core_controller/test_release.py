@@ -332,3 +332,17 @@ def test_a_provider_that_publishes_no_data_is_shown_by_its_zones_id() -> None:
     unit = ZoneUnit.model_validate({"metadata": metadata, "spec": SPECS[ZONE_UNITS], "status": status})
 
     assert [one.data for one in remainders([unit], [], ())] == [{"zoneID": "files.example"}]
+
+
+async def test_a_release_names_the_records_that_wait_for_their_deletion(api: FakeKubernetes) -> None:
+    def waiting(name: str) -> JsonObject:
+        key: JsonObject = {"recordSetNamespace": "team", "recordSetName": name, "observedGeneration": 1}
+        return key | {"name": name, "type": "A", "allowed": False, "deletionDueAt": "2026-01-01T00:00:00Z"}
+
+    for resource, name, held in ((ZONE_UNITS, "example-com", "a"), (ZONE_UNIT_SLICES, "example-com-0", "cd")):
+        await api.merge_patch(resource, ObjectKey("team", name), {"spec": {"recordSets": [*map(waiting, held)]}})
+
+    assert (await survey(api, (), AsyncMock(return_value=[]))).warnings == [
+        "in Zone team/example-com, these records of deleted RecordSets stay at the provider too: a A, c A"
+    ]
+    assert not (await survey(api, ("beside",), AsyncMock(return_value=[]))).warnings
