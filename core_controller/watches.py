@@ -12,6 +12,7 @@ from core_controller.zoneunit.caches import (
     BY_PROVIDER,
     CoreCaches,
 )
+from core_controller.zoneunit.delay_watches import DelayWatches
 from core_controller.zoneunit.delegations import Delegations
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import Neighbours
@@ -69,6 +70,7 @@ class Mappers:
         self._caches.zone_classes.add_listener(self.zone_class)
         self._caches.providers.add_listener(self.provider)
         self._caches.namespaces.add_listener(self.namespace)
+        DelayWatches(self._caches, self._names, self._all).attach()
 
     def record_set(self, change: Change[RecordSet]) -> None:
         """Mark a claim's owner name in its Zone, unless the only change is the status that core wrote."""

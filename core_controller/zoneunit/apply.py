@@ -11,6 +11,7 @@ from typing import assert_never
 import structlog
 
 from core_controller.zoneunit.caches import CoreCaches, observe_claim
+from core_controller.zoneunit.delay_checks import DelayChecks
 from core_controller.zoneunit.delegation_checks import DelegationChecks
 from core_controller.zoneunit.namespace_checks import confirm_namespaces
 from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES, FEW_WRITES
@@ -58,6 +59,7 @@ class CoreApplier:
         self._caches = caches
         self._ledgers = Ledgers(client, caches.units, caches.slices)
         self._delegations = DelegationChecks(client, caches, self._ledgers)
+        self.delay_checks = DelayChecks(client, caches, self._ledgers)
         self._recorder = recorder
         self._statuses = statuses
         self._few = asyncio.Semaphore(CONCURRENT_WRITES)
@@ -72,6 +74,7 @@ class CoreApplier:
         """
         await self._delegations.confirm(plan)
         await confirm_namespaces(self._client, self._caches.namespaces, plan.namespaces)
+        await self.delay_checks.confirm_releases(unit, plan)
         unsafe = await self._unsafe_releases(unit, plan)
         late: list[Failure] = [(release, _unseen(release)) for release in unsafe]
         finalizers = [a for a in plan.actions if isinstance(a, SetFinalizers) and a not in unsafe]

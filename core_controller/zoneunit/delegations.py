@@ -33,13 +33,17 @@ def parent_zones(caches: CoreCaches, child: Zone) -> Iterator[tuple[Zone, str]]:
 
 
 def parent_claims(caches: CoreCaches, child: Zone) -> Iterator[ParentClaim]:
-    """Yield the claims with `ns.fromZone` at a Zone's domain whose namespace may name this Zone."""
+    """Yield the claims with `ns.fromZone` at a Zone's domain whose namespace may name it, and delayed items."""
     for parent, name in parent_zones(caches, child):
+        entries = LedgerEntries(caches, parent.key)
         keys = caches.record_sets.by_index(BY_ZONE_AND_NAME, unit_and_name(parent.key, name))
         for claim in filter(None, map(caches.record_sets.fitting, keys)):
             may_name = claim.key.namespace in {child.key.namespace, parent.key.namespace}
             if claim.child_key is not None and may_name and child_problem(claim) is None:
-                yield ParentClaim(claim, parent, LedgerEntries(caches, parent.key).of_claim(claim.key))
+                yield ParentClaim(claim.key, claim, parent, entries.of_claim(claim.key))
+        for place in entries.of_name(name):
+            if place.item is not None and place.item.is_delayed:
+                yield ParentClaim(place.item.key, None, parent, (place,))
 
 
 class Delegations:
@@ -92,6 +96,10 @@ class Delegations:
         claims = self._caches.record_sets
         for claim in filter(None, map(claims.fitting, claims.by_index(BY_CHILD, str(child)))):
             self._mark(claim.zone_key, (claim.spec.name,))
+        zone = self._caches.zones.fitting(child)
+        for parent, name in parent_zones(self._caches, zone) if zone is not None and zone.metadata.deleting else ():
+            if any(room.delays.names for room in self._caches.rooms.of(parent.key)):
+                self._mark(parent.key, (name,))
 
     def _mark_deleted_children(self, parent: Zone) -> None:
         for key in self._caches.zones.by_index(DELETED_BELOW, parent.spec.domain_name):

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from core_controller.payloads import Payloads
-from core_controller.zoneunit.caches import BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
+from core_controller.zoneunit.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
 from core_controller.zoneunit.delegations import parent_claims, parent_zones
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import VisibleZone
@@ -117,7 +117,15 @@ class CoreGatherer:
             items=items,
             owners={placed.item.key: self._owner(unit, placed) for placed in items if placed.item is not None},
             unreadable=frozenset(each.item.key for each in items if each.item and self._is_unreadable(each.item.key)),
+            ending=self._ending(view.zone, name, items) if view is not None else (),
         )
+
+    def _ending(self, parent: Zone, name: str, items: Iterable[PlacedItem]) -> tuple[Zone, ...]:
+        if not any(each.item is not None and each.item.is_delayed and each.item.ns for each in items):
+            return ()
+        zones = self._caches.zones
+        children = filter(None, map(zones.fitting, zones.by_index(BY_DOMAIN, fqdn(name, parent.spec.domain_name))))
+        return tuple(zone for zone in children if zone.metadata.deleting and self._is_emptied(zone))
 
     async def _facts(
         self, entries: LedgerEntries, claim: RecordSet, view: VisibleZone | None, contract: Contract | None

@@ -9,15 +9,19 @@ from core_controller.zoneunit.gather import CoreGatherer
 from core_controller.zoneunit.pacing.limits import NAMES_A_PASS
 from core_controller.zoneunit.plan import UnitPlan, plan
 from core_controller.zoneunit.plan.actions import Action, WriteRecordSetStatus, WriteZoneStatus
+from core_controller.zoneunit.plan.due import namespaces_to_compare, next_look
+from core_controller.zoneunit.plan.removed_kinds import without_removed
 from core_controller.zoneunit.refusals import LedgerRefusedError, PartlyFailedError
 from core_controller.zoneunit.removed_kinds import with_removals
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
+from core_controller.zoneunit.timers import NameTimers
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.workqueue import WorkQueue
 
+SHORTEST_TIMER = timedelta(milliseconds=10)
 NEXT_LOOK = timedelta(seconds=10)
 """When waiting names of an earlier pass are decided again. Their own timer may have started this pass."""
 
@@ -93,13 +97,14 @@ class CoreReconciler:
         self._queue = queue
         self._clock = clock
         self._client = client
+        self._timers: dict[ObjectKey, NameTimers] = {}
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Run one pass. If a write fails, raise its error and mark its names again, after all others."""
         now = self._take(key)
         try:
-            snapshot = await self._gatherer.snapshot(key, now, self._clock.now())
-            snapshot = await with_removals(self._client, snapshot)
+            snapshot = await self._snapshot(key, now)
+            self._set_timers(without_removed(snapshot))
             decided = plan(snapshot)
             failed = await self._carry_out(key, snapshot, decided)
         except BaseException:
@@ -114,6 +119,22 @@ class CoreReconciler:
         if failed is not None:
             raise failed.cause from failed
         return Result(requeue_after=decided.requeue_after or (NEXT_LOOK if self._dirty.has_waiting(key) else None))
+
+    async def _snapshot(self, key: ObjectKey, names: tuple[str, ...]) -> UnitSnapshot:
+        """Read the caches. If a deletion seems due, compare them with the API server and read them again."""
+        snapshot = await self._gatherer.snapshot(key, names, self._clock.now())
+        if namespaces := namespaces_to_compare(snapshot):
+            current = await self._applier.delay_checks.current_namespaces(key, namespaces)
+            snapshot = replace(await self._gatherer.snapshot(key, names, self._clock.now()), current_namespaces=current)
+        return await with_removals(self._client, snapshot)
+
+    def _set_timers(self, snapshot: UnitSnapshot) -> None:
+        timers = self._timers.pop(snapshot.key, None) or NameTimers()
+        for group in snapshot.groups:
+            timers.put(group.name, next_look(snapshot, group))
+        if (first := timers.first()) is not None:
+            self._timers[snapshot.key] = timers
+            self._queue.add_after(snapshot.key, max(first - self._clock.now(), SHORTEST_TIMER))
 
     async def _carry_out(self, key: ObjectKey, snapshot: UnitSnapshot, decided: UnitPlan) -> PartlyFailedError | None:
         """Apply the plan and return its failures. They delay only the statuses of the affected claims."""
@@ -131,6 +152,8 @@ class CoreReconciler:
     def _take(self, key: ObjectKey) -> tuple[str, ...]:
         """Return the owner names of this pass; if there are more, queue the unit again."""
         changed = self._dirty.take(key)
+        if key in self._timers:
+            changed.names.update(dict.fromkeys(self._timers[key].take(self._clock.now())))
         try:
             names = self._gatherer.all_names(key) if changed.everything else tuple(changed.names)
         except BaseException:

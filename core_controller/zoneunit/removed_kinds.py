@@ -26,6 +26,7 @@ async def with_removals(client: Kubernetes, snapshot: UnitSnapshot) -> UnitSnaps
 def _objects(snapshot: UnitSnapshot) -> Iterator[tuple[ResourceType, KubernetesObject | None]]:
     yield ZONES, snapshot.zone
     yield ZONE_UNITS, snapshot.unit
+    yield from ((ZONES, zone) for group in snapshot.groups for zone in group.ending)
     for facts in (facts for group in snapshot.groups for facts in group.claims):
         if not _is_requested(facts):
             yield RECORD_SETS, facts.claim

@@ -1,17 +1,21 @@
 """The immutable input of one pass over one unit: everything that the planner may use, including the time."""
 
-from collections.abc import Mapping
+from collections import Counter
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import Enum
 
+from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns._protection import Protection, WaitingDeletions
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import END_DELAY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.contract.conversion import ConversionOutcome
 from libdnsapi.contract.versions import Contract
@@ -92,6 +96,17 @@ class PlacedItem:
         return condition is not None and condition.is_true
 
     @property
+    def reason(self) -> str:
+        """The reason of the provider's Programmed condition, or ""."""
+        said = find_condition(self.status.conditions if self.status is not None else (), ConditionType.PROGRAMMED)
+        return said.reason if said is not None else ""
+
+    @property
+    def cause(self) -> str:
+        """What the provider waits for, or ""."""
+        return self.status.waits_for.cause if self.status is not None and self.status.waits_for is not None else ""
+
+    @property
     def may_have_record(self) -> bool:
         """False only if the item has no mark and the provider's latest result says that it could not be published."""
         condition = (
@@ -150,7 +165,9 @@ class ChildZone:
 class ParentClaim:
     """A claim with `ns.fromZone` at the domain of a deleted Zone."""
 
-    claim: RecordSet
+    key: ObjectKey
+    claim: RecordSet | None
+    """None if only its delayed item is left."""
     zone: Zone
     """The parent Zone."""
     placed: tuple[PlacedItem, ...]
@@ -181,6 +198,11 @@ class ClaimFacts:
         return tuple(place for place in self.placed if place.item is not None and is_item_of(place.item, self.claim))
 
     @property
+    def delayed_places(self) -> tuple[PlacedItem, ...]:
+        """The places of an item with its key that needs no claim any more."""
+        return tuple(place for place in self.placed if place.item is not None and place.item.is_delayed)
+
+    @property
     def neighbour(self) -> PublishedClaim:
         """The claim as its neighbours see it."""
         return PublishedClaim(self.claim)
@@ -196,6 +218,19 @@ class NameGroup:
     owners: Mapping[ObjectKey, OwnerState]
     unreadable: frozenset[ObjectKey] = frozenset()
     """Claims that count as missing only because they cannot be parsed."""
+    ending: tuple[Zone, ...] = ()
+    """If a delegation waits for its deletion here: the Zones of this domain whose ledger is deleted next."""
+
+
+@dataclass(frozen=True, slots=True)
+class DelayedItems:
+    """The items of one ledger object that outlive their claims in a protected Zone."""
+
+    names: Mapping[ObjectKey, str] = field(default_factory=dict)
+    """The owner name of each."""
+    namespaces: Mapping[str, int] = field(default_factory=dict)
+    """How many of their records are not deleted yet, by namespace."""
+    summary: WaitingDeletions | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -220,6 +255,15 @@ class ObjectUsage:
     """The sorted keys of its items without a claim."""
     has_unconfirmed: bool = False
     """True if it has items whose claims or deletions come from a backup."""
+    delays: DelayedItems = field(default_factory=DelayedItems)
+
+
+def full_namespaces(rooms: Iterable[ObjectUsage]) -> frozenset[str]:
+    """Return the namespaces that have reached the limit of waiting deletions."""
+    counts = Counter[str]()
+    for room in rooms:
+        counts.update(room.delays.namespaces)
+    return frozenset(namespace for namespace, count in counts.items() if count >= MAX_WAITING)
 
 
 @dataclass(frozen=True, slots=True)
@@ -282,6 +326,24 @@ class UnitSnapshot:
     """The same as `unwritable` for the Zone's finalizer; empty if it could be written."""
     removed: frozenset[str] = frozenset()
     """The uids of the objects that are deleted because their CRD is."""
+    current_namespaces: frozenset[str] = frozenset()
+    """Namespaces whose RecordSets were just compared with the API server. Only their items can be due."""
+
+    @property
+    def protection(self) -> Protection | None:
+        """The Zone's protection. It lasts until the ledger has lost it too."""
+        asked = self.zone.spec.protection if self.zone is not None else None
+        return asked or (self.unit.spec.zone.protection if self.unit is not None else None)
+
+    @property
+    def waiting(self) -> int:
+        """The number of records that have outlived their claims and are not deleted yet."""
+        return sum(room.delays.summary.count for room in self.rooms if room.delays.summary is not None)
+
+    @property
+    def ended_waits(self) -> str:
+        """The Zone's annotation `end-deletion-delay`."""
+        return self.zone.metadata.annotations.get(END_DELAY_ANNOTATION, "") if self.zone is not None else ""
 
     def is_removed(self, found: RecordSet | Zone | ZoneUnit | None) -> bool:
         """Return whether an object is deleted because its CRD is."""

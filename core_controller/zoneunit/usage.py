@@ -1,8 +1,12 @@
 """How full every ledger object is; updated with each change, so that placement reads no objects."""
 
+from collections import Counter
+from collections.abc import Mapping
+
 import orjson
 
-from core_controller.zoneunit.snapshot import ObjectUsage
+from core_controller.zoneunit.snapshot import DelayedItems, ObjectUsage
+from libdnsapi.api.dns._protection import WaitingDeletions
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
@@ -26,6 +30,11 @@ class Rooms:
     def has(self, unit: ObjectKey, ref: LedgerRef) -> bool:
         """Return whether a ledger object belongs to a unit."""
         return ref in self._units.get(unit, {})
+
+    def delayed(self, unit: ObjectKey, ref: LedgerRef) -> Mapping[ObjectKey, str]:
+        """Return the owner names of a ledger object's delayed items."""
+        room = self._units.get(unit, {}).get(ref)
+        return room.delays.names if room is not None else {}
 
     def foreign(self, unit: ObjectKey) -> frozenset[LedgerRef]:
         """Return the slices of another ZoneUnit of the same name, which may be gone, and objects from a backup."""
@@ -77,7 +86,24 @@ def _room(ref: LedgerRef, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> O
         from_backup=is_from_backup(ledger),
         orphans=tuple(sorted(item.key for item in ledger.spec.record_sets if item.orphaned)),
         has_unconfirmed=any(map(_waits_for_operator, ledger.spec.record_sets)),
+        delays=_delays(ledger),
     )
+
+
+def _delays(ledger: ZoneUnit | ZoneUnitSlice) -> DelayedItems:
+    delayed = [(item, item.deletion_due_at) for item in ledger.spec.record_sets if item.deletion_due_at is not None]
+    names = {item.key: item.name for item, _ in delayed}
+    gone = {entry.key for entry in ledger.status.record_sets if entry.deletion_completed}
+    left = [(item, due_at) for item, due_at in delayed if item.key not in gone]
+    if not left:
+        return DelayedItems(names)
+    records = {(item.key.namespace, item.name, item.type, item.set_identifier) for item, _ in left}  # a move has two
+    summary = WaitingDeletions(
+        count=len(records),
+        next_due_at=min(due_at for _, due_at in left),
+        newest_since=max(item.waiting_since or due_at for item, due_at in left),
+    )
+    return DelayedItems(names, Counter(record[0] for record in records), summary)
 
 
 def _waits_for_operator(item: RecordSetItem) -> bool:

@@ -6,7 +6,7 @@
 # Retain, the guard, the pause, and what adapters send and read
 - rule: A misspelt deletion policy deletes nothing
   function: core.plan.retention:fate_in
-  old: asked == DELETE
+  old: asked in (DELETE, IMMEDIATE)
   new: asked != RETAIN
   provider: rules
 - rule: Retain needs the Zone's permission
@@ -397,7 +397,7 @@
   provider: rfc2136
 - rule: Retain keeps a record
   function: core.plan.retention:fate_in
-  old: 'if asked == DELETE:'
+  old: 'if asked in (DELETE, IMMEDIATE):'
   new: 'if True:'
   provider: cloudflare
 - rule: Retain ends a deletion that was not sent yet

@@ -1,6 +1,7 @@
 """The actions that a pass can plan. `apply` executes each with one write."""
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from datetime import timedelta
 
 from libdnsapi.api.conditions import Condition
@@ -105,3 +106,5 @@ class UnitPlan:
     """The Zone whose ledger this pass deletes. The API server is first checked for a remaining delegation."""
     namespaces: tuple[str, ...] = ()
     """Namespaces whose end would keep a record that this pass deletes. The API server is asked first."""
+    left_waiting: Mapping[LedgerRef, set[ObjectKey]] = field(default_factory=dict)
+    """The delayed items whose claims this pass releases. The live ledger is checked first."""

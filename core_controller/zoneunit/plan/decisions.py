@@ -78,7 +78,7 @@ def without_finalizer(
     if RECORDSET_FINALIZER not in finalizers:
         return None
     left = tuple(name for name in finalizers if name != RECORDSET_FINALIZER)
-    return _set(facts, left, unplaced=unplaced, events=events)
+    return _set(facts, left, unplaced=unplaced and not facts.delayed_places, events=events)
 
 
 def is_released(claim: RecordSet) -> bool:

@@ -16,11 +16,13 @@ from core_controller.zoneunit.plan.decisions import (
     with_finalizer,
     without_finalizer,
 )
+from core_controller.zoneunit.plan.delays import after_its_claim
 from core_controller.zoneunit.plan.moves import still_permitted
 from core_controller.zoneunit.plan.ownership import ItemOwner, LostName, desired_item, leaving, name_conflict
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict, zone_refuses
 from core_controller.zoneunit.plan.restores import after_restore
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate
+from core_controller.zoneunit.plan.returns import until_proven
 from core_controller.zoneunit.plan.revocations import answer_due_in, revoke
 from core_controller.zoneunit.plan.successors import holds_predecessor, replaced_by
 from core_controller.zoneunit.plan.withdrawals import decide_withdrawal
@@ -44,7 +46,7 @@ def decide_holder(name: NameState, facts: ClaimFacts, place: PlacedItem, group: 
         return _decide_deleted(name, facts, place, item, group)
     if not is_item_of(item, claim):
         if not item.is_leaving:
-            name.placement.update(place, leaving(item))  # no pass over its own name would see it
+            name.placement.update(place, after_its_claim(name.snapshot, item))  # no pass over its own name would see it
         return ClaimDecision(facts, earlier_claim_leaves(facts))
     if (withdrawal := decide_withdrawal(name, facts, place)) is not None:
         return withdrawal
@@ -65,6 +67,7 @@ def _decide_live(name: NameState, facts: ClaimFacts, place: PlacedItem, item: Re
     """Update the item if the edited claim is accepted; mark it as not allowed if the Zone's policy refuses it now."""
     snapshot, owner = name.snapshot, None
     wanted, stays = as_permitted(snapshot, facts, desired_item(facts)), as_permitted(snapshot, facts, item)
+    wanted = until_proven(place, wanted)
     wanted = after_restore(facts.claim, place, wanted)
     wanted = still_permitted(place, wanted)
     verdict = record_verdict(snapshot, name.zone, facts, unchanged=wanted == stays)

@@ -22,7 +22,7 @@ def _is_changed_member(facts: ClaimFacts) -> bool:
     claim = facts.claim
     if not claim.spec.set_identifier or claim.metadata.deleting or is_preview(claim.spec.adoption):
         return False
-    return all(place.generation != claim.metadata.generation for place in facts.placed)
+    return bool(facts.delayed_places) or all(place.generation != claim.metadata.generation for place in facts.placed)
 
 
 def _is_refused(snapshot: UnitSnapshot, zone: ZoneVerdicts, facts: ClaimFacts) -> bool:

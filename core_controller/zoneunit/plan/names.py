@@ -3,6 +3,8 @@
 from collections import Counter
 
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
+from core_controller.zoneunit.plan.delayed_items import decide_delayed, let_others_in
+from core_controller.zoneunit.plan.delays import after_its_claim, decide_delay
 from core_controller.zoneunit.plan.existing_claims import decide_evicted, decide_holder
 from core_controller.zoneunit.plan.kept_items import decide_kept
 from core_controller.zoneunit.plan.members import refused_members
@@ -12,6 +14,7 @@ from core_controller.zoneunit.plan.orphans import note_orphans
 from core_controller.zoneunit.plan.ownership import age, displaced_items, leaving, name_owners, newest_places
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
+from core_controller.zoneunit.plan.returns import returns_to
 from core_controller.zoneunit.plan.successors import is_handing_over, refused_entry, wait_for_refused
 from core_controller.zoneunit.plan.yielding import hand_over, make_room
 from core_controller.zoneunit.snapshot import NameGroup, OwnerState, UnitSnapshot
@@ -27,12 +30,14 @@ def decide_name(
     """Decide about every claim of one owner name, and put the changes of its items into `placement`."""
     if not snapshot.orphans:  # these end with their ledger
         note_orphans(group, placement)
-    _clean_up(group, placement)
+    _clean_up(snapshot, group, placement)
     evicted = _evict(snapshot, group, placement)
     owners = name_owners(snapshot, group, evicted)
     name = NameState(snapshot, zone, owners, placement, refused_members(snapshot, zone, group))
     handovers = make_room(name, group)
+    is_open = let_others_in(name, group)
     places = {facts.claim.key: newest_places(facts.placed).get(facts.claim.key) for facts in group.claims}
+    places.update({facts.claim.key: None for facts in group.claims if returns_to(facts)})
     newcomers = sorted((facts for facts in group.claims if places[facts.claim.key] is None), key=age)
     moves = find_moves(name, group)
     entering = [decide_newcomer(name, facts, moves) for facts in newcomers]
@@ -41,6 +46,9 @@ def decide_name(
     decisions = list(entering)
     for facts in sorted(group.claims, key=lambda facts: facts.claim.metadata.deleting):  # successors come first
         place = places[facts.claim.key]
+        if place is not None and facts.claim.key not in handovers and (delay := decide_delay(name, facts, place)):
+            decisions.append(delay)
+            continue
         if place is None or is_handing_over(name, facts, place, entering, group):
             continue
         if facts.claim.key in evicted:
@@ -55,6 +63,7 @@ def decide_name(
                 or wait_for_refused(name, facts, place, refused, group)
                 or decide_holder(name, facts, place, group)
             )
+    decide_delayed(name, group, decisions, is_open=is_open)
     return decisions
 
 
@@ -70,7 +79,7 @@ def _evict(snapshot: UnitSnapshot, group: NameGroup, placement: ItemPlacement) -
     return frozenset(evicted)
 
 
-def _clean_up(group: NameGroup, placement: ItemPlacement) -> None:
+def _clean_up(snapshot: UnitSnapshot, group: NameGroup, placement: ItemPlacement) -> None:
     """Remove old copies of moved items and items whose deletion is over; mark items of former claims as deleted.
 
     The old copy of a moved item goes first: if it outlived the new one it would count as the item again. It goes only
@@ -87,9 +96,11 @@ def _clean_up(group: NameGroup, placement: ItemPlacement) -> None:
             if newest[key].is_reported:
                 placement.remove(placed, successor=newest[key])
             continue
-        was_too_late = placed.item.is_revoked and placed.is_clean
-        if (was_too_late or group.owners.get(key) is OwnerState.DELETED) and not placed.item.is_leaving:
+        was_too_late = (placed.item.is_revoked or placed.item.is_waiting) and placed.is_clean
+        if was_too_late and not placed.item.is_leaving:
             placement.update(placed, leaving(placed.item))
+        elif group.owners.get(key) is OwnerState.DELETED and not (placed.item.is_leaving or placed.item.is_delayed):
+            placement.update(placed, after_its_claim(snapshot, placed.item))
         claim = claims.get(key)
         if placed.item.is_leaving and _is_released(claim, placed.item) and places[key] == 1 and placed.is_clean:
             placement.remove(placed)
@@ -99,4 +110,6 @@ def _is_released(claim: RecordSet | None, item: RecordSetItem) -> bool:
     """Return whether a deleted item may go. A deleted claim and a withdrawn delegation lose their finalizer first."""
     if claim is None or RECORDSET_FINALIZER not in claim.metadata.finalizers:
         return True
-    return not claim.metadata.deleting and (claim.child_key is None or claim.spec.type is not item.type)
+    return not claim.metadata.deleting and (
+        item.is_delayed or claim.child_key is None or claim.spec.type is not item.type
+    )

@@ -16,11 +16,13 @@ from core_controller.zoneunit.plan.decisions import (
     with_finalizer,
     without_finalizer,
 )
+from core_controller.zoneunit.plan.delays import over_the_limit
 from core_controller.zoneunit.plan.events import retained
 from core_controller.zoneunit.plan.moves import Move, owners_for, with_permission
 from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict
 from core_controller.zoneunit.plan.retention import RETAIN, DeletionDecision, fate, outlives_namespace
+from core_controller.zoneunit.plan.returns import returns_to, take_back
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -37,7 +39,7 @@ def decide_newcomer(name: NameState, facts: ClaimFacts, moves: Sequence[Move] = 
     verdict = record_verdict(snapshot, name.zone, facts) or rules_verdict(snapshot, facts)
     if verdict is None and facts.claim.spec.adoption is not None:
         verdict = adoption_verdict(snapshot, facts, desired_item(facts))
-    if verdict is None and any(placed.status is not None for placed in facts.placed):
+    if verdict is None and any(placed.status is not None for placed in facts.placed) and not returns_to(facts):
         verdict = earlier_claim_leaves(facts)
     owner = None
     if verdict is None:
@@ -62,6 +64,8 @@ def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDeci
         return ClaimDecision(facts, undecided(Reason.RECONCILING, message))
     if not name.placement.can_hold(item):
         return ClaimDecision(facts, too_large(), finalizers=without_finalizer(facts))
+    if (full := over_the_limit(name, item)) is not None and not _had_item(snapshot, facts):
+        return ClaimDecision(facts, full, finalizers=without_finalizer(facts))
     finalizers = with_finalizer(facts)
     if finalizers is not None and item.key in snapshot.unwritable:
         return ClaimDecision(facts, finalizer_refused(snapshot.unwritable[item.key]), finalizers=finalizers)
@@ -75,6 +79,8 @@ def _place(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDeci
     """Put the item of a claim that has its finalizer into the ledger."""
     if item.key in name.snapshot.refusals.claims:
         return ClaimDecision(facts, unwritable_item(name.snapshot, facts))
+    if (place := returns_to(facts)) is not None:
+        return take_back(name, facts, place, item)
     ref = name.placement.place(item)
     if ref is None:  # can_hold said otherwise
         return ClaimDecision(facts, too_large())

@@ -9,6 +9,7 @@ from itertools import chain
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.addresses import shared_name_advice
 from core_controller.zoneunit.plan.child_zones import child_servers, placed_servers
+from core_controller.zoneunit.plan.due import waiting_deletions
 from core_controller.zoneunit.plan.orphans import orphan_advice
 from core_controller.zoneunit.plan.projection import zone_result
 from core_controller.zoneunit.plan.provider_warnings import provider_advice
@@ -69,6 +70,7 @@ def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
         update={
             "paused": (zone.status.paused or now) if paused else None,
             "held_deletions": target.held_deletions if target is not None else None,
+            "waiting_deletions": waiting_deletions(snapshot) if unit is not None else None,
             "handled_reconcile_request": target.handled_reconcile_request if target is not None else None,
             "child_zones": target.child_zones if target is not None else None,
             "markers": target.markers if target is not None else None,

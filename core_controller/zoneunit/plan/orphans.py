@@ -15,7 +15,7 @@ def note_orphans(group: NameGroup, placement: ItemPlacement) -> None:
     """Mark the items whose RecordSet is missing, and unmark those whose RecordSet is back."""
     for placed in group.items:
         item = placed.item
-        if item is None or placed.foreign or item.key in group.unreadable:
+        if item is None or item.is_delayed or placed.foreign or item.key in group.unreadable:
             continue
         if item.is_leaving and not item.is_unconfirmed:
             continue  # its deletion was requested in this cluster, and goes on

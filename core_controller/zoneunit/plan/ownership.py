@@ -129,7 +129,7 @@ def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[Obj
     for key, placed in newest_places(group.items).items():
         state = group.owners.get(key, OwnerState.MISSING)
         if placed.item is not None:
-            goes = key in going or state is OwnerState.DELETED
+            goes = key in going or state is OwnerState.DELETED or placed.item.is_delayed
             found.append(ItemOwner(leaving(placed.item) if goes else placed.item, state))
     return found
 
@@ -154,6 +154,7 @@ def displaced_items(snapshot: UnitSnapshot, group: NameGroup) -> list[PlacedItem
         for key, placed in newest_places(group.items).items()
         if placed.item is not None
         and not placed.item.is_leaving
+        and not placed.item.is_delayed
         and not is_preview(placed.item.adoption)
         and key in claims
         and group.owners[key] is OwnerState.PRESENT
@@ -179,6 +180,12 @@ def name_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Iterable[
     owner, what = found.owner, subject(item)
     if found.problem:
         message = f"{what} conflicts with RecordSet {owner.key}: {found.problem}"
+    elif owner.item.deletion_due_at is not None:
+        message = (
+            f"The record of the deleted RecordSet {owner.key.namespace}/{owner.item.moved_from or owner.key.name} "
+            f"stays until {owner.item.deletion_due_at:%Y-%m-%dT%H:%M:%SZ}, or longer if the Zone holds its deletion. "
+            "This RecordSet can take over then."
+        )
     elif owner.leaving:
         message = f"{what} is still being deleted for RecordSet {owner.key}. The name is free after that."
     elif owner.item.kept:

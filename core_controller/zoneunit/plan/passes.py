@@ -38,8 +38,8 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus
-from libdnsapi.api.meta import reference_to
-from libdnsapi.api.names import ZONE_FINALIZER
+from libdnsapi.api.meta import ObjectKey, reference_to
+from libdnsapi.api.names import RECORDSET_FINALIZER, ZONE_FINALIZER
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
 from libdnsapi.ledger.edits import EditLedger, LedgerRef
@@ -81,7 +81,17 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
         children,
         snapshot.zone if deletes else None,
         namespaces=assumed_namespaces(snapshot.groups),
+        left_waiting=_left_waiting(decided),
     )
+
+
+def _left_waiting(decided: Decided) -> dict[LedgerRef, set[ObjectKey]]:
+    found: dict[LedgerRef, set[ObjectKey]] = {}
+    for _, decision in decided:
+        if decision.finalizers is not None and RECORDSET_FINALIZER not in decision.finalizers.finalizers:
+            for place in decision.facts.delayed_places:
+                found.setdefault(place.ref, set()).add(decision.facts.claim.key)
+    return found
 
 
 def _restore_first(snapshot: UnitSnapshot, core: Verdict | None, actions: tuple[Action, ...]) -> UnitPlan:
@@ -287,6 +297,8 @@ def _awaits_result(snapshot: UnitSnapshot, decision: ClaimDecision) -> bool:
     place = decision.place
     if place is None or place.foreign or decision.verdict is None:
         return False
+    if place.item is not None and place.item.returned:
+        return False  # there may be thousands, so a watch marks them
     if place.unobserved and place.item is not None and place.item.restored is not None:
         return True
     counts = decision.verdict.is_true or decision.facts.child is not None

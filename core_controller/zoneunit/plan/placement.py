@@ -46,6 +46,14 @@ class ItemPlacement:
         self._put(ref, item, added=size)
         return ref
 
+    def add(self, ref: LedgerRef, item: RecordSetItem) -> None:
+        """Put a new item into this object even if it is full. Use it only for one that replaces another there."""
+        self._put(ref, item, added=item_bytes(item))
+
+    def planned(self, ref: LedgerRef, key: ObjectKey) -> RecordSetItem | None:
+        """Return the item that this pass writes into an object, or None."""
+        return self.edits[ref].upserts.get(key) if ref in self.edits else None
+
     def can_hold(self, item: RecordSetItem) -> bool:
         """Return whether an item fits into a ledger object of its own."""
         return item_bytes(item) + SLICE_OVERHEAD_BYTES <= self.limits.object_bytes

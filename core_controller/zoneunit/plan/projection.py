@@ -33,6 +33,7 @@ HELD_BACK = "The last accepted version stays published until this one is accepte
 UNDER_WAY = frozenset({Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING})
 """The reasons of a Programmed condition that mean "no result yet"."""
 _NO_ZONE = frozenset({Reason.ZONE_NOT_RESOLVED, Reason.INVALID_ZONE_REF})
+_ABOUT_DELETION = frozenset({WaitCause.DELETION_DELAY, WaitCause.CONFIRMATION, WaitCause.RESTORED_DELETION})
 _ABOUT_POLICY = frozenset({Reason.DENIED_BY_POLICY, Reason.NOT_ALLOWED_BY_ZONE, Reason.ZONE_NOT_RESOLVED})
 """The reasons with which `retention.fate` leaves a deletion undecided."""
 
@@ -56,10 +57,12 @@ def item_result(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) ->
     if entry is not None and _may_be_of_other_servers(facts.claim, place):
         conditions = tuple(c for c in entry.conditions if c.type != ConditionType.PROGRAMMED or not c.is_true)
         entry = entry.model_copy(update={"conditions": conditions})
+    if entry is not None and item is not None and item.returned and place.cause in _ABOUT_DELETION:
+        return entry.model_copy(update={"conditions": ()})
     if entry is None or item is None or not _is_older(entry.conditions, facts.claim):
         return entry
     wanted = as_permitted(snapshot, facts, desired_item(facts))
-    if not place.unobserved and wanted == item.model_copy(update={"allowed": None, "restored": None}):
+    if not place.unobserved and wanted == item.model_copy(update={"allowed": None, "restored": None, "returned": None}):
         return entry
     return entry.model_copy(update={"conditions": ()})
 

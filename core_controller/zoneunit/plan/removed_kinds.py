@@ -45,6 +45,7 @@ def _group(snapshot: UnitSnapshot, group: NameGroup) -> NameGroup:
     return replace(
         group,
         claims=tuple(_without_child(snapshot, facts) for facts in group.claims if facts.claim.key not in missing),
+        ending=tuple(zone for zone in group.ending if not snapshot.is_removed(zone)),
         owners={key: OwnerState.MISSING if key in missing else state for key, state in group.owners.items()},
     )
 

@@ -14,6 +14,7 @@ from core_controller.zoneunit.plan.actions import Action, UnitPlan
 from core_controller.zoneunit.plan.decisions import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem
 from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
 from libdnsapi.ledger.edits import EditLedger
 
@@ -24,11 +25,21 @@ _NO_ANSWER = frozenset({Reason.PROVIDER_UNAVAILABLE, Reason.RECONCILING})
 
 def revoke(name: NameState, facts: ClaimFacts) -> None:
     """Take back the request to delete a claim's record set, if there is one."""
-    request = dict.fromkeys(("deletion_requested", "replaced_by", "yields_to"))
-    revoked = {**request, "allowed": False, "deletion_revoked_at": name.snapshot.now.replace(microsecond=0)}
     for place in facts.own_places:
         if place.item is not None and place.item.is_leaving:
-            name.placement.update(place, place.item.model_copy(update=revoked))
+            name.placement.update(place, revoked(place.item, name.snapshot.now))
+
+
+def revoked(item: RecordSetItem, now: datetime) -> RecordSetItem:
+    """Return the item without its request to delete, if it has one."""
+    request = dict.fromkeys(("deletion_requested", "replaced_by", "yields_to"))
+    taken_back = {**request, "allowed": False, "deletion_revoked_at": now.replace(microsecond=0)}
+    return item.model_copy(update=taken_back) if item.is_leaving else item
+
+
+def is_answered(place: PlacedItem) -> bool:
+    """Return True if the provider has seen a revocation, and no deletion is on its way."""
+    return not place.unobserved and place.reason not in {*_NO_ANSWER, Reason.PROVIDER_CHANGE_PENDING}
 
 
 def answer_due_in(place: PlacedItem, now: datetime) -> timedelta | None:

@@ -14,14 +14,17 @@ from core_controller.zoneunit.plan.ownership import leaving, newest_places
 from core_controller.zoneunit.plan.projection import removal
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate, fate_in
 from core_controller.zoneunit.plan.shared_children import is_shared
-from core_controller.zoneunit.snapshot import ClaimFacts, ParentClaim, PlacedItem
+from core_controller.zoneunit.snapshot import ClaimFacts, ParentClaim, PlacedItem, UnitSnapshot
+from libdnsapi.api._deletion_delay import WITHDRAWAL
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
+from libdnsapi.dns._child_zones import name_servers
 
 
 def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision | None:
@@ -36,7 +39,7 @@ def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> 
         wish = fate(name.snapshot, facts.claim)
         if wish is not DeletionDecision.GOES:
             return ClaimDecision(facts, wish, place) if isinstance(wish, Verdict) else None
-        item = leaving(item)
+        item = withdrawn(name.snapshot, item)
         name.placement.update(place, item)
     verdict = undecided(
         Reason.ZONE_NOT_RESOLVED,
@@ -46,6 +49,19 @@ def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> 
     finalizers = without_finalizer(facts, unplaced=False) if is_over else None
     marked = PlacedItem(place.ref, item, place.status, place.foreign, place.unobserved)
     return ClaimDecision(facts, verdict, marked, finalizers, programmed=removal(place.status))
+
+
+def withdrawn(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
+    """Return the item with its deletion requested. In a protected Zone it tells the guard why."""
+    if snapshot.protection is None and not item.is_delayed:
+        return leaving(item)
+    return leaving(item).model_copy(update={"skips_delay": WITHDRAWAL, "yields_to": None})
+
+
+def delegates_to(item: RecordSetItem, child: Zone, parent: ObjectKey) -> bool:
+    """Return True if an item without a claim has a Zone's name servers, and its namespace may name that Zone."""
+    may_name = item.key.namespace in {child.key.namespace, parent.namespace}
+    return may_name and item.ns is not None and not set(item.ns.name_servers).isdisjoint(name_servers(child))
 
 
 def awaited(child: Zone, unit: ZoneUnit | None, parents: Iterable[ParentClaim]) -> ParentClaim | None:
@@ -58,7 +74,11 @@ def awaited(child: Zone, unit: ZoneUnit | None, parents: Iterable[ParentClaim]) 
 def _delegates(parent: ParentClaim, child: Zone) -> bool:
     """Return whether a claim has a record that delegates to a Zone, or is about to get one, and does not retain it."""
     claim = parent.claim
-    place = newest_places(parent.placed).get(claim.key)
+    place = newest_places(parent.placed).get(parent.key)
+    if place is not None and place.item is not None and place.item.is_delayed:
+        return delegates_to(place.item, child, parent.zone.key) and not place.is_clean
+    if claim is None:
+        return False
     is_leaving = place is not None and place.item is not None and place.item.is_leaving
     if not is_leaving and fate_in(parent.zone.key, parent.zone, claim) is DeletionDecision.STAYS:
         return False
@@ -79,6 +99,6 @@ def waiting_message(child: Zone, unit: ZoneUnit | None, parent: ParentClaim) -> 
     else:
         cause = "See its status."
     return (
-        f"The Zone waits until RecordSet {parent.claim.key} has withdrawn its delegation. {cause} To continue and "
+        f"The Zone waits until RecordSet {parent.key} has withdrawn its delegation. {cause} To continue and "
         f'risk a takeover of the domain, set the annotation {IGNORE_DELEGATIONS_ANNOTATION}: "true".'
     )

@@ -57,6 +57,8 @@ def hand_over(name: NameState, handover: Handover, entering: Sequence[ClaimDecis
 
 
 def _heirs(name: NameState, old: RecordSetItem, group: NameGroup) -> list[ClaimFacts]:
+    if old.is_delayed:
+        return []
     own = next((facts for facts in group.claims if facts.claim.key == old.key), None)
     if own is None:
         asking = [facts for facts in group.claims if _may_take(facts, old)] if old.kept else []

@@ -32,6 +32,13 @@ class LedgerCache:
     """Since when statuses and polling wait for a small change that the budget is about to allow."""
     allows_adoption: bool = False
     """Whether the Zone allowed adoption at the last decision."""
+    ended_delays: dict[ObjectKey, object] = field(default_factory=dict)
+    """The items whose names were read again because their deletion delay had ended."""
+
+    def newly_ended(self, ended: dict[ObjectKey, object]) -> list[ObjectKey]:
+        """Store the items whose delay has ended, and return those that are new or different."""
+        known, self.ended_delays = self.ended_delays, ended
+        return [key for key, cause in ended.items() if known.get(key) != cause]
 
     def change_arrived(self) -> None:
         """Note an event that the next plan must look at."""

@@ -178,6 +178,11 @@ class Item:
         return self.due_at is not None and not self.leaving
 
     @property
+    def was_unattended(self) -> bool:
+        """True if the record set is or was without a RecordSet. Other content there is no drift, but a stranger's."""
+        return self.due_at is not None or self.returned
+
+    @property
     def is_unconfirmed(self) -> bool:
         """True if only a backup asks for this item, or for its deletion."""
         return self.restored is not None and not self.restored.confirmed
@@ -208,7 +213,7 @@ class Item:
         if facts.mark is None or facts.rejected or facts.deletion_completed or self.leaving or not self.allowed:
             return False
         accepted, programmed = facts.accepted, facts.programmed
-        if accepted is None or programmed is None or len(self.places) != 1 or self.restored:
+        if accepted is None or programmed is None or len(self.places) != 1 or self.restored or self.returned:
             return False
         return programmed.status == accepted.status == _TRUE
 

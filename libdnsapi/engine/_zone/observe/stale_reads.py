@@ -6,6 +6,8 @@ publish the name. Reading a name takes one call, but the next drift check may be
 
 from collections.abc import Container
 
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.record_sets import blocked_by, same_set
@@ -32,6 +34,16 @@ def waiting_adoptions(snapshot: ZoneSnapshot, records: Records) -> set[str]:
     return {name for item in items for name in (item.name, *needed_markers(item, records, snapshot.dialect))}
 
 
+def ended_delays(snapshot: ZoneSnapshot) -> dict[ObjectKey, object]:
+    """Return the items whose wait is over, each with what has ended it. Their names are read once for each value.
+
+    A stranger may have replaced the record since the last comparison.
+    """
+    token = snapshot.unit.metadata.annotations.get(CONFIRM_DELETIONS_ANNOTATION)
+    ended = (item for item in snapshot.restless.values() if item.was_unattended and not item.waiting)
+    return {item.key: (item.due_at, item.successor, token) for item in ended}
+
+
 def were_read(newest: ZoneSnapshot, observed: ZoneSnapshot, records: Records) -> bool:
     """Return True if the reads for the `observed` snapshot are also valid for the newest one.
 
@@ -40,7 +52,7 @@ def were_read(newest: ZoneSnapshot, observed: ZoneSnapshot, records: Records) ->
     late, read = (
         {(item.key, item.generation) for item in _doubtful_items(each, records)} for each in (newest, observed)
     )
-    return late <= read
+    return late <= read and ended_delays(newest).items() <= ended_delays(observed).items()
 
 
 def _doubtful_items(snapshot: ZoneSnapshot, records: Records) -> list[Item]:

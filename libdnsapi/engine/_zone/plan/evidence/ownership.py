@@ -70,8 +70,16 @@ def own_records(state: RecordState) -> RecordSet | None:
     if state.item.restored is not None:
         return observed if any(proves(state, observed) for proves in PROOFS_AFTER_RESTORE) else None
     if places := sorted({*record_ids.in_status(state, observed), *record_ids.in_writes(state, observed)}):
-        return observed if len(places) == len(observed.values) else picked(observed, places)
-    return observed if any(proves(state, observed) for proves in PROOFS) else None
+        return _if_published(state, observed if len(places) == len(observed.values) else picked(observed, places))
+    return _if_published(state, observed) if any(proves(state, observed) for proves in PROOFS) else None
+
+
+def _if_published(state: RecordState, own: RecordSet) -> RecordSet | None:
+    """Return None for content that the item has not published, if its RecordSet was deleted in a protected Zone."""
+    if not state.item.was_unattended or state.dialect.digest(own) in state.evidence.all_contents:
+        return own
+    is_written = 0 < len(record_ids.in_writes(state, own)) == len(own.values)
+    return own if is_written or _is_as_marked(state, own) or _altered_content(state, own) else None
 
 
 def is_marked(state: RecordState) -> bool:

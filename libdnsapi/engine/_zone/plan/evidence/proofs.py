@@ -31,14 +31,14 @@ def store_proofs(states: Iterable[RecordState], work: ZoneWork) -> None:
 
 def _with_proof(state: RecordState, result: RecordOutcome) -> RecordOutcome:
     if not owns(state):
-        if state.is_shared and state.evidence.applied_content:
+        if (state.is_shared or state.item.was_unattended) and state.evidence.applied_content:
             return replace(result, mark=_as_written(state))
         return without_mark(result) if state.evidence.has_deletion else result
     own = own_records(state)
     digest = state.dialect.digest(own) if own else ""
     # Elsewhere the mark also covers drift. That must not count as ours if the zone becomes shared.
     is_proven = state.is_shared or state.item.restored is not None or digest in state.evidence.all_contents
-    mark = state.mark_for(digest) if own and is_proven else _as_written(state)
+    mark = state.mark_for(digest) if own and (is_proven or state.item.was_unattended) else _as_written(state)
     return replace(result, mark=mark, data=state.dialect.record_set_data(own) if own else None)
 
 

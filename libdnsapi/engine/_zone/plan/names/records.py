@@ -15,6 +15,7 @@ from libdnsapi.engine._zone.model.snapshot import earliest
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.names.decision import Heir, decide_leaving, decide_staying, decide_withheld
+from libdnsapi.engine._zone.plan.names.delays import waiting_outcome
 from libdnsapi.engine._zone.plan.names.delegations import wait_for_delegation
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine._zone.plan.names.groups import refuse_blocked, refuse_joining
@@ -104,9 +105,12 @@ def _decide_each(states: Sequence[RecordState], draft: NameDraft, context: ZoneC
         is_served = item.allowed and context.serving
         if item.revoked and any(other.has_mark and not other.item.revoked for other in twins):
             draft.take(state, Complete())  # its successor has taken the record set over without a write
+        elif item.waiting:
+            draft.outcomes[item.key] = waiting_outcome(state, twins)
         # Of two items for one record set, only the programmed one is managed until core removes the other.
         elif twins and not (is_served and state.has_mark and not any(other.has_mark for other in twins)):
-            draft.take(state, Wait(WaitCause.DUPLICATE))
+            is_next = is_served and all(other.item.waiting for other in twins)  # core is about to hand it over
+            draft.take(state, Wait(WaitCause.READ if is_next else WaitCause.DUPLICATE))
         elif not is_served:
             draft.take(state, decide_withheld(state))
         elif item.invalid_adoption:

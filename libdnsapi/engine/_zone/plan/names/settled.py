@@ -7,13 +7,14 @@ from libdnsapi.engine._zone.model.record_sets import in_place_of
 from libdnsapi.engine._zone.model.ttls import adjusted
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
+from libdnsapi.engine._zone.plan.names.delays import is_reported
 
 
 def is_settled(states: Sequence[RecordState], context: ZoneContext) -> bool:
-    """Return True if all items of a name are programmed, and the provider shows the same."""
+    """Return True if all items of a name wait for their deletion, or are programmed as the provider shows."""
     if len(states) > 1 and len({each.item.set_key for each in states}) < len(states):
         return False
-    return all(_is_settled(each, context) for each in states)
+    return all(is_reported(each) if each.item.waiting else _is_settled(each, context) for each in states)
 
 
 def _is_settled(state: RecordState, context: ZoneContext) -> bool:

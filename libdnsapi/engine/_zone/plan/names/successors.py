@@ -24,11 +24,20 @@ def wait_for_successors(states: Sequence[RecordState], draft: NameDraft, context
         missing = next((new for new in successors if new.key not in draft.creates), None)
         if missing and (old.key in draft.affected or _is_refused_with(old, missing, draft)):
             draft.cancel(old.item, Wait(WaitCause.SUCCESSOR, str(missing.key)))
+        elif old.key in draft.affected and _would_go_early(old.item, staying, draft):
+            draft.cancel(old.item, Wait(WaitCause.SUCCESSOR, str(old.item.successor)))
     wait_for_members((*staying, *leaving), draft, context)
     if len(draft.affected) < changed:
         refuse_blocked([each.item for each in staying], draft, context.dialect, context.adoption.tenancy)
     if len(draft.creates) < created:  # a record that stays blocks a successor that earlier deletions counted on
         wait_for_successors(states, draft, context)
+
+
+def _would_go_early(old: Item, staying: Sequence[RecordState], draft: NameDraft) -> bool:
+    """Return True if a waiting record was released only for a successor, and that is neither there nor created."""
+    if old.due_at is None or not old.yields_to:
+        return False
+    return not any(new.key == old.successor and (new.has_mark or new.key in draft.creates) for new in staying)
 
 
 def _is_refused_with(old: RecordState, new: RecordState, draft: NameDraft) -> bool:

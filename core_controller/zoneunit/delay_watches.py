@@ -1,0 +1,83 @@
+"""Marks the names of delayed items when something changes that they wait for, other than their own entries."""
+
+from collections.abc import Callable
+
+from core_controller.zoneunit.caches import BY_CLAIM, CoreCaches
+from core_controller.zoneunit.neighbours import Mark
+from core_controller.zoneunit.snapshot import full_namespaces
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import END_DELAY_ANNOTATION, PAUSED_ANNOTATION, RESTORE_ANNOTATION
+from libdnsapi.ledger.edits import LedgerRef
+from libdnsapi.runtime.store import Change
+
+
+class DelayWatches:
+    """Listens to the caches. It marks nothing in a unit without delayed or returned items."""
+
+    def __init__(self, caches: CoreCaches, mark: Mark, mark_all: Callable[[ObjectKey], None]) -> None:
+        """Store the caches, and the functions that ask for a pass over some or all names of a unit."""
+        self._caches = caches
+        self._mark = mark
+        self._mark_all = mark_all
+        self._full: dict[ObjectKey, frozenset[str]] = {}
+
+    def attach(self) -> None:
+        """Register the listeners, after those of `caches.rooms`."""
+        self._caches.record_sets.add_listener(self._record_set)
+        self._caches.zones.add_listener(self._zone)
+        self._caches.units.add_listener(self._zone)
+        self._caches.units.add_listener(self._ledger)
+        self._caches.slices.add_listener(self._ledger)
+
+    def _record_set(self, change: Change[RecordSet]) -> None:
+        """Mark the delayed item that has a claim's key under another owner name."""
+        claim = change.new or change.old
+        if claim is None:
+            return
+        unit, slices = claim.zone_key, self._caches.slices.by_index(BY_CLAIM, str(claim.key))
+        for ref in (LedgerRef(unit), *(LedgerRef(key, is_slice=True) for key in slices)):
+            name = self._caches.rooms.delayed(unit, ref).get(claim.key)
+            if name is not None and name != claim.spec.name:
+                self._mark(unit, (name,))
+
+    def _zone(self, change: Change[Zone] | Change[ZoneUnit]) -> None:
+        delayed = [room.delays.names for room in self._caches.rooms.of(change.key) if room.delays.names]
+        if delayed and _decides_due(change.old) != _decides_due(change.new):
+            self._mark(change.key, [name for names in delayed for name in names.values()])
+
+    def _ledger(self, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> None:
+        """Mark the items for which the provider's answer may be no more than a new observedGeneration."""
+        ledger = change.new or change.old
+        if ledger is None:
+            return
+        unit = ledger.unit_key if isinstance(ledger, ZoneUnitSlice) else ledger.key
+        names = [item.name for item in ledger.spec.record_sets if item.is_waiting or item.returned]
+        if names and (observed := _observed(ledger)) and observed != _observed(change.old):
+            self._mark(unit, names)
+        if unit in self._full or any(item.is_delayed for item in ledger.spec.record_sets):
+            self._note_full(unit)
+
+    def _note_full(self, unit: ObjectKey) -> None:
+        full = full_namespaces(self._caches.rooms.of(unit))
+        if self._full.pop(unit, frozenset()) - full:
+            self._mark_all(unit)
+        if full:
+            self._full[unit] = full
+
+
+def _decides_due(found: Zone | ZoneUnit | None) -> tuple[object, ...]:
+    if found is None:
+        return ()
+    target = found.status.zone if isinstance(found, ZoneUnit) else None
+    notes = map(found.metadata.annotations.get, (END_DELAY_ANNOTATION, PAUSED_ANNOTATION, RESTORE_ANNOTATION))
+    return (*notes, target is not None and target.held_deletions is not None)
+
+
+def _observed(ledger: ZoneUnit | ZoneUnitSlice | None) -> int:
+    """Return the generation if the provider has reported on it, or 0."""
+    generation = ledger.metadata.generation if ledger is not None else 0
+    return generation if ledger is not None and ledger.status.observed_generation == generation else 0

@@ -1,0 +1,88 @@
+"""Finds the claims that want the place of a delayed item, and decides when the provider may replace it."""
+
+from collections.abc import Mapping, Sequence
+
+from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
+from core_controller.zoneunit.plan.ownership import ItemOwner, age, desired_item, name_conflict, newest_places
+from core_controller.zoneunit.plan.record_acceptance import record_verdict, zone_admits
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
+
+Decisions = Mapping[ObjectKey, ClaimDecision]
+
+
+def own_successors(name: NameState, group: NameGroup, old: RecordSetItem) -> list[ClaimFacts]:
+    """Return the claims of the item's namespace that conflict with it, or else the members that replace it."""
+    near = [new for new in _asking(name, group) if new.claim.key.namespace == old.key.namespace]
+    return [new for new in near if _conflicts(name, new, old)] or [new for new in near if _joins(group, new, old)]
+
+
+def foreign_successors(name: NameState, group: NameGroup, old: RecordSetItem) -> list[ClaimFacts]:
+    """Return the claims of other namespaces that wait for the item's place. Invalid ones keep no record alive."""
+    far = (new for new in _asking(name, group) if new.claim.key.namespace != old.key.namespace)
+    valid = (new for new in far if live_place(new) or record_verdict(name.snapshot, name.zone, new) is None)
+    return [new for new in valid if _conflicts(name, new, old)]
+
+
+def live_place(facts: ClaimFacts) -> PlacedItem | None:
+    """Return the place of a claim's stored item, if the provider may publish that."""
+    place = newest_places(facts.own_places).get(facts.claim.key)
+    return place if place is not None and _is_served(place.item) else None
+
+
+def ready_successor(
+    name: NameState, place: PlacedItem, successors: Sequence[ClaimFacts], decisions: Decisions
+) -> ObjectKey | None:
+    """Return the successor to name in the request, or None if the provider would not see all that it needs.
+
+    An item must be stored already, or enter with the same write. One refused member is enough to wait: without it,
+    the others would get its traffic. Only one can be named, so members in several other objects must be reported.
+    """
+    ready: dict[ObjectKey, PlacedItem] = {}
+    for new in successors:
+        key, stored, decision = new.claim.key, live_place(new), decisions.get(new.claim.key)
+        if stored is not None and _is_served(name.placement.planned(stored.ref, key) or stored.item):
+            ready[key] = stored
+        elif _is_served(name.placement.planned(place.ref, key)):
+            ready[key] = place
+        elif new.claim.spec.set_identifier and decision is not None and decision.owner is None:
+            return None
+    far = {key: each for key, each in ready.items() if each.ref != place.ref}
+    if len({each.ref for each in far.values()}) > 1 and not all(each.is_reported for each in far.values()):
+        return None
+    return min(far or ready, default=None)
+
+
+def _is_served(item: RecordSetItem | None) -> bool:
+    return item is not None and item.is_allowed and not item.is_leaving and not is_preview(item.adoption)
+
+
+def _asking(name: NameState, group: NameGroup) -> list[ClaimFacts]:
+    live = (new for new in group.claims if not new.claim.metadata.deleting and not is_preview(new.claim.spec.adoption))
+    return sorted((new for new in live if zone_admits(name.snapshot, name.zone, new)), key=age)
+
+
+def _conflicts(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
+    is_published = any(each.is_marked and not (each.item and each.item.is_delayed) for each in new.own_places)
+    if is_published and new.claim.spec.type is not old.type and new.claim.key.name != old.replaced_by:
+        return False  # the provider has both, whatever core knows of its rules
+    staying = ItemOwner(old.model_copy(update={"deletion_requested": None}))
+    return name_conflict(name.snapshot, desired_item(new), [staying]) is not None
+
+
+def _joins(group: NameGroup, new: ClaimFacts, old: RecordSetItem) -> bool:
+    """Return True for a member that is new to the item's group, or that the provider refuses beside the others.
+
+    A member that only comes back replaces no other: the rest of its group may follow.
+    """
+    spec = new.claim.spec
+    if spec.type is not old.type or not (spec.set_identifier and old.set_identifier):
+        return False
+    place = live_place(new)
+    if new.claim.key.name == old.replaced_by or (place is not None and place.reason == Reason.PROVIDER_CONFLICT):
+        return True
+    items = (each.item for each in group.items if each.item is not None and not is_preview(each.item.adoption))
+    return not any((item.type, item.set_identifier) == (spec.type, spec.set_identifier) for item in items)

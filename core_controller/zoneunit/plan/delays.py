@@ -1,0 +1,106 @@
+"""Begins the delay of a deletion in a protected Zone: the item stores the request, and then the claim is released.
+
+`delayed_items` decides what becomes of such an item, and `returns` gives it back to a claim with its key.
+"""
+
+from datetime import timedelta
+
+from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState, without_finalizer
+from core_controller.zoneunit.plan.ownership import leaving
+from core_controller.zoneunit.plan.retention import DeletionDecision, fate, outlives_namespace
+from core_controller.zoneunit.plan.returns import AWAITS_PROVIDER
+from core_controller.zoneunit.plan.revocations import revoked
+from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot, is_item_of
+from libdnsapi.api._deletion_delay import (
+    DEFAULT_DELAY,
+    IMMEDIATE,
+    MAX_WAITING,
+    delay_for,
+    ended_waits,
+    is_acme_challenge,
+)
+from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import undecided
+
+_NO_DELAY = dict.fromkeys(("deletion_due_at", "waiting_since", "skips_delay", "replaced_by"))
+
+
+def gets_delay(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
+    """Return True if this item would outlive its claim."""
+    if snapshot.protection is None or item.is_leaving:
+        return False
+    return not is_preview(item.adoption) and not is_acme_challenge(item.name, item.type.value)
+
+
+def decide_delay(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision | None:
+    """Decide about a claim whose key has an item that waits, or is going to. Return None for other claims."""
+    item, claim, snapshot = place.item, facts.claim, name.snapshot
+    if item is not None and item.is_delayed and not claim.metadata.deleting:
+        return ClaimDecision(facts, AWAITS_PROVIDER)  # the item moves to another key first
+    if item is None or not claim.metadata.deleting or not (item.is_delayed or gets_delay(snapshot, item)):
+        return None
+    is_own = is_item_of(item, claim)
+    goes = not is_own or (fate(snapshot, claim) is DeletionDecision.GOES and not outlives_namespace(snapshot, facts))
+    if not item.is_delayed:
+        if not goes:
+            return None
+        name.placement.update(place, _for_claim(snapshot, item, claim) if is_own else delayed(snapshot, item))
+    elif not goes and _had_the_item(claim) and not place.is_clean:
+        name.placement.update(place, revoked(item, snapshot.now).model_copy(update={**_NO_DELAY, "returned": True}))
+    elif sum(each.item is not None for each in facts.placed) == 1:  # an old copy would outrank a claim that returns
+        return ClaimDecision(facts, None, finalizers=without_finalizer(facts, unplaced=False))
+    return ClaimDecision(facts, None)
+
+
+def over_the_limit(name: NameState, item: RecordSetItem) -> Verdict | None:
+    """Return why a new name must wait, or None. No quota counts the records of deleted claims."""
+    snapshot, namespace = name.snapshot, item.key.namespace
+    if not gets_delay(snapshot, item) or any(
+        one.leaving and one.successor_namespace == namespace for one in name.owners
+    ):
+        return None
+    if sum(room.delays.namespaces.get(namespace, 0) for room in snapshot.rooms) < MAX_WAITING:
+        return None
+    return undecided(
+        Reason.OWNER_STATE_NOT_RESOLVED,
+        f"At least {MAX_WAITING} deleted records of this namespace wait in Zone {snapshot.key}. New names are "
+        "published when there are fewer. The Zone's owner can end the wait with `kubectl dns confirm`.",
+    )
+
+
+def after_its_claim(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
+    """Return the item of a claim that is known to be deleted, although core did not release it."""
+    return delayed(snapshot, item) if gets_delay(snapshot, item) else leaving(item)
+
+
+def delayed(snapshot: UnitSnapshot, item: RecordSetItem, delay: timedelta | None = None) -> RecordSetItem:
+    """Return the item with a delay that begins now. The default is the Zone's."""
+    if delay is None:
+        delay = timedelta() if item.skips_delay else _zone_delay(snapshot)
+    due_at = snapshot.now + delay + (timedelta(seconds=1) - timedelta.resolution if delay else timedelta())
+    # Whatever the clocks say, no earlier request to end the wait may cover this deletion.
+    since = max((snapshot.now, *(at + timedelta.resolution for at in ended_waits(snapshot.ended_waits).values())))
+    wait = {"allowed": False, "deletion_due_at": due_at.replace(microsecond=0), "waiting_since": since}
+    return item.model_copy(update={**dict.fromkeys(("replaced_by", "kept", "orphaned", "returned")), **wait})
+
+
+def _for_claim(snapshot: UnitSnapshot, item: RecordSetItem, claim: RecordSet) -> RecordSetItem:
+    annotations = claim.metadata.annotations
+    if annotations.get(DELETION_POLICY_ANNOTATION) == IMMEDIATE:
+        item = item.model_copy(update={"skips_delay": IMMEDIATE})
+    return delayed(snapshot, item, delay_for(_zone_delay(snapshot), annotations))
+
+
+def _zone_delay(snapshot: UnitSnapshot) -> timedelta:
+    return DEFAULT_DELAY if snapshot.protection is None else snapshot.protection.delay
+
+
+def _had_the_item(claim: RecordSet) -> bool:
+    """Return False for a released claim, and for a later one of this key that was never admitted."""
+    has_result = find_condition(claim.status.conditions, ConditionType.PROGRAMMED) is not None
+    return has_result and RECORDSET_FINALIZER in claim.metadata.finalizers

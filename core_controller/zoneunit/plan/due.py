@@ -1,0 +1,74 @@
+"""Decides when a waiting item is due, and when core must look at it again."""
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+
+from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
+from libdnsapi.api._deletion_delay import ended_until
+from libdnsapi.api.dns._protection import WaitingDeletions
+from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.names import PAUSED_ANNOTATION
+from libdnsapi.ledger._restores import is_in_review
+
+CACHE_RETRY = timedelta(seconds=10)
+"""When the cache is compared with the API server again, if it was behind."""
+
+
+def is_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
+    """Return True if only a successor can keep a waiting record any longer."""
+    return item.key.namespace in snapshot.current_namespaces and _seems_due(snapshot, item)
+
+
+def is_paused(snapshot: UnitSnapshot) -> bool:
+    """Return True if the provider would not delete now. It must not find a request when it goes on."""
+    zone, unit = snapshot.zone, snapshot.unit
+    if unit is None or is_in_review(unit):
+        return True
+    return any(is_true(each.metadata.annotations.get(PAUSED_ANNOTATION)) for each in (zone, unit) if each is not None)
+
+
+def is_held(snapshot: UnitSnapshot) -> bool:
+    """Return True while deletions wait for a confirmation."""
+    target = snapshot.unit.status.zone if snapshot.unit is not None else None
+    return target is not None and target.held_deletions is not None
+
+
+def namespaces_to_compare(snapshot: UnitSnapshot) -> frozenset[str]:
+    """Return the namespaces with items that are due, unless the cache lacks one of their RecordSets."""
+    items = (item for group in snapshot.groups for item in _waiting(group))
+    return frozenset(item.key.namespace for item in items if _seems_due(snapshot, item))
+
+
+def next_look(snapshot: UnitSnapshot, group: NameGroup) -> datetime | None:
+    """Return when a name must be decided again. The end of any other wait is a watch event."""
+    items = list(_waiting(group))
+    times = [item.deletion_due_at for item in items if item.deletion_due_at and item.deletion_due_at > snapshot.now]
+    if any(_seems_due(snapshot, item) and not is_due(snapshot, item) for item in items):
+        times.append(snapshot.now + CACHE_RETRY)
+    return min(times, default=None)
+
+
+def waiting_deletions(snapshot: UnitSnapshot) -> WaitingDeletions | None:
+    """Return the summary for the Zone's status."""
+    parts = [room.delays.summary for room in snapshot.rooms if room.delays.summary is not None]
+    if not parts:
+        return None
+    due_at, since = min(part.next_due_at for part in parts), max(part.newest_since for part in parts)
+    return WaitingDeletions(count=snapshot.waiting, next_due_at=due_at, newest_since=since)
+
+
+def _waiting(group: NameGroup) -> Iterator[RecordSetItem]:
+    return (each.item for each in group.items if each.item and each.item.is_waiting and not each.item.replaced_by)
+
+
+def _seems_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
+    if is_paused(snapshot) or (is_held(snapshot) and not item.skips_delay):
+        return False
+    if snapshot.zone is None and (
+        snapshot.is_removed(snapshot.unit) or not (snapshot.unit and snapshot.unit.metadata.deleting)
+    ):
+        return False  # without its Zone, no claim could take the record back
+    ended = ended_until(snapshot.ended_waits, item.name)
+    is_ended = ended is not None and item.waiting_since is not None and item.waiting_since <= ended
+    return is_ended or (item.deletion_due_at is not None and item.deletion_due_at <= snapshot.now)
