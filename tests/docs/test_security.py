@@ -17,7 +17,8 @@ def defined() -> set[str]:
 
 def test_every_test_that_the_threat_model_names_exists() -> None:
     assert len(NAMED) > 20
-    assert [name for name in NAMED if name not in defined()] == []
+    known = defined()
+    assert [name for name in NAMED if name not in known] == []
 
 
 def test_every_threat_has_a_proof() -> None:

@@ -32,8 +32,9 @@ def test_a_line_that_cannot_be_listed_is_an_error(source: str, message: str) -> 
 
 
 def test_the_page_lists_every_line_worst_first() -> None:
-    levels = [line.level for line in log_lines()]
+    lines, text = log_lines(), page()
+    levels = [line.level for line in lines]
 
     assert levels == sorted(levels, key=["error", "warning", "info", "debug"].index)
-    assert all(f"| {line.level} | `{line.event}` |" in page() for line in log_lines())
-    assert {line.process for line in log_lines()} == {"every process", "core", "sources", "providers", "webhook"}
+    assert all(f"| {line.level} | `{line.event}` |" in text for line in lines)
+    assert {line.process for line in lines} == {"every process", "core", "sources", "providers", "webhook"}

@@ -9,9 +9,10 @@ from tools.metrics import SECTIONS, names, page, rows
 
 def test_the_page_names_every_metric_once() -> None:
     listed = [row.name for register in SECTIONS.values() for row in rows(register)]
+    text = page()
 
     assert len(listed) == len(set(listed))
-    assert all(f"| `{name}` |" in page() for name in listed)
+    assert all(f"| `{name}` |" in text for name in listed)
 
 
 @pytest.mark.spec("R53-EV-004")
@@ -20,8 +21,9 @@ def test_the_page_names_every_metric_of_the_route53_controller() -> None:
     AwsMetrics(registry)
     ZoneMetrics(registry, "route53")
     served = {f"{family.name}_total" if family.type == "counter" else family.name for family in registry.collect()}
+    text = page()
 
-    assert {name for name in served if f"| `{name}` |" not in page()} == set()
+    assert {name for name in served if f"| `{name}` |" not in text} == set()
 
 
 def test_names_are_those_that_are_served() -> None:

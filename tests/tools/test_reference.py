@@ -51,9 +51,10 @@ def test_every_kind_has_a_section_and_its_rules() -> None:
 
 def test_every_annotation_that_people_write_is_described() -> None:
     annotations = {value for name, value in vars(names).items() if name.endswith("_ANNOTATION")}
+    page = reference.api_page()
 
     assert set(ANNOTATIONS) == annotations
-    assert all(f"| `{name}` |" in reference.api_page() for name in annotations)
+    assert all(f"| `{name}` |" in page for name in annotations)
 
 
 def test_what_the_route_53_provider_takes_is_described() -> None:
