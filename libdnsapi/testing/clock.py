@@ -10,8 +10,12 @@ TURNS = 25
 
 async def settle(turns: int = TURNS) -> None:
     """Let all tasks run until each one is blocked."""
+    ready, idle = getattr(asyncio.get_running_loop(), "_ready", True), 0  # other loops do not show their queue
     for _ in range(turns):
         await asyncio.sleep(0)
+        idle = 0 if ready else idle + 1
+        if idle > 1:  # the second turn has looked at the sockets
+            return
 
 
 class FakeClock:
