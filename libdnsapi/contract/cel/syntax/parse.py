@@ -4,7 +4,7 @@ The parser is a singleton and stores nothing between texts. Only its tree is use
 which returns wrong results for map with three arguments.
 """
 
-from functools import cache
+from functools import cache, lru_cache
 
 from celpy.celparser import CELParseError, CELParser
 from lark import Token, Tree
@@ -48,6 +48,7 @@ _LOGIC = {"conditionalor": "||", "conditionaland": "&&"}
 Child = Tree[Token] | Token
 
 
+@lru_cache(maxsize=256)  # Providers and their versions share most rules
 def parse(text: str) -> Node:
     """Return the tree of an expression. Raise CompileError if it is not valid CEL or is nested too deeply."""
     scanned = scan(text)
