@@ -103,6 +103,8 @@ programs: $(VENV)
 .PHONY: test check lint types contracts drift unit unit-route53 unit-plugin unit-others long served apiserver dns-servers charts e2e faults soak
 .PHONY: kubernetes-versions upgrade simulation $(SIMULATION) simulate mutations upgrade-first upgrade-later faults-and-upgrade
 .PHONY: alerts charts-others
+# Every stack starts an API server, which spends less time on garbage if it may take more memory.
+test: export GOGC ?= 400
 test: $(VENV) ## everything: check, long tests, the simulation, API server tests, chart tests, the end-to-end suite, a short bad day, an upgrade
 	@$(PARTS) --first programs lint --waiting $(WAITING) --computing $(COMPUTING)
 	$(call say,everything passed)

@@ -3,6 +3,8 @@
 `pytest --hypothesis-profile=search` looks for new ones instead, as many as ten times more.
 """
 
+import gc
+
 from hypothesis import HealthCheck, settings
 
 from e2e.guard.fixtures import guard, only_loopback, only_loopback_at_the_end, plain_children
@@ -10,6 +12,7 @@ from e2e.guard.fixtures import guard, only_loopback, only_loopback_at_the_end, p
 __all__ = ["only_loopback", "only_loopback_at_the_end", "plain_children"]
 
 guard()
+gc.set_threshold(50_000)  # with the default, a tenth of the time goes into looking for garbage
 
 _PATIENT = settings(deadline=None, suppress_health_check=[HealthCheck.too_slow], print_blob=True)
 """Nothing here measures time: a machine may be slow, or do other things meanwhile."""
@@ -17,3 +20,7 @@ _PATIENT = settings(deadline=None, suppress_health_check=[HealthCheck.too_slow],
 settings.register_profile("same", _PATIENT, derandomize=True, database=None)
 settings.register_profile("search", _PATIENT, max_examples=1000)
 settings.load_profile("same")
+
+
+def pytest_collection_finish() -> None:
+    gc.freeze()  # modules and tests live until the end
