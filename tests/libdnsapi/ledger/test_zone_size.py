@@ -20,7 +20,7 @@ def test_too_small_is_less_than_half_and_at_least_five_fewer(largest: int, left:
 
 @pytest.mark.parametrize("seed", range(10))
 def test_the_largest_size_is_that_of_the_last_day_or_at_most_an_hour_more(seed: int) -> None:
-    random, history, now, size = Random(seed), SizeHistory(), START, 0
+    random, history, now, size = Random(seed), SizeHistory(), START, 0  # noqa: S311 — seeded examples
     sizes: list[tuple[datetime, int]] = []
     for _ in range(150):
         now += timedelta(minutes=random.choice((0, 1, 20, 59, 61, 400)))
@@ -35,7 +35,7 @@ def test_the_largest_size_is_that_of_the_last_day_or_at_most_an_hour_more(seed: 
 
 @pytest.mark.parametrize("seed", range(10))
 def test_a_record_set_counts_after_a_day_or_at_most_an_hour_sooner(seed: int) -> None:
-    random, history, now = Random(seed), SizeHistory(), START
+    random, history, now = Random(seed), SizeHistory(), START  # noqa: S311 — seeded examples
     created: dict[str, datetime] = {}
     for number in range(100):
         now += timedelta(minutes=random.choice((0, 1, 20, 59, 61, 400)))
