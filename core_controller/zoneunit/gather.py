@@ -111,9 +111,10 @@ class CoreGatherer:
         keys = self._caches.record_sets.by_index(BY_ZONE_AND_NAME, unit_and_name(unit, name))
         claims = [claim for key in keys if (claim := self._claim(key)) is not None]
         items = entries.of_name(name)
+        delayed = {each.item.key.namespace for each in items if each.item is not None and each.item.is_delayed}
         return NameGroup(
             name=name,
-            claims=tuple([await self._facts(entries, claim, view, contract) for claim in claims]),
+            claims=tuple([await self._facts(entries, claim, view, contract, delayed) for claim in claims]),
             items=items,
             owners={placed.item.key: self._owner(unit, placed) for placed in items if placed.item is not None},
             unreadable=frozenset(each.item.key for each in items if each.item and self._is_unreadable(each.item.key)),
@@ -128,7 +129,12 @@ class CoreGatherer:
         return tuple(zone for zone in children if zone.metadata.deleting and self._is_emptied(zone))
 
     async def _facts(
-        self, entries: LedgerEntries, claim: RecordSet, view: VisibleZone | None, contract: Contract | None
+        self,
+        entries: LedgerEntries,
+        claim: RecordSet,
+        view: VisibleZone | None,
+        contract: Contract | None,
+        delayed: set[str],
     ) -> ClaimFacts:
         zone = view.zone if view is not None else None
         namespace = self._caches.namespaces.fitting(ObjectKey("", claim.metadata.namespace))
@@ -141,6 +147,7 @@ class CoreGatherer:
             namespace_deleting=namespace is not None and namespace.metadata.deleting,
             child=self._child(claim, zone),
             has_lost_zone=view is not None and view.has_lost_zone(claim),
+            comes_back=claim.key.namespace in delayed,
         )
         return facts if view is None or facts.child is None else replace(facts, visibility=_following(facts, view))
 
@@ -153,7 +160,7 @@ class CoreGatherer:
         return ChildZone(domain, zone, ends=zone is not None and is_deleted and self._is_emptied(zone))
 
     def _is_emptied(self, zone: Zone) -> bool:
-        """Return whether a Zone has a ledger in which none of its claims has an item, and no other cluster uses it."""
+        """Return whether a Zone has a ledger without claims and waiting records, and no other cluster uses it."""
         try:
             require_whole_ledger(self._caches.slices, zone.key)
             unit = self._caches.units.get(zone.key)
@@ -161,7 +168,8 @@ class CoreGatherer:
             return False
         entries = LedgerEntries(self._caches, zone.key)
         is_empty = unit is not None and keeps(unit, zone) and not self._holders(zone.key, entries)
-        return is_empty and is_shared(zone, unit) is False
+        waits = any(room.delays.summary for room in self._caches.rooms.of(zone.key))
+        return is_empty and not waits and is_shared(zone, unit) is False
 
     def _other_zones(self, groups: Iterable[NameGroup]) -> dict[ObjectKey, Zone]:
         seen = [facts.visibility for group in groups for facts in group.claims]
@@ -199,13 +207,13 @@ class CoreGatherer:
         return tuple(sorted(key for key in placed_keys if key in asking or self._is_unreadable(key)))
 
     def _orphans(self, unit: ObjectKey, entries: LedgerEntries) -> tuple[PlacedItem, ...]:
-        """Return the items whose claim is gone or asks for another Zone. Kept ones go only with their zone."""
+        """Return the items whose claim is gone or asks for another Zone. Kept and delayed ones have their own end."""
         asking = set(self._claim_keys(unit))
         return tuple(
             placed
             for placed in entries.all()
             if placed.item is not None and placed.item.key not in asking and not self._is_unreadable(placed.item.key)
-            if not placed.item.kept
+            if not (placed.item.kept or placed.item.is_delayed)
         )
 
     def _is_unreadable(self, key: ObjectKey) -> bool:

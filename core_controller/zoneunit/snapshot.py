@@ -191,6 +191,8 @@ class ClaimFacts:
     """None without `ns.fromZone`, without the parent Zone, or if the claim may not name that child."""
     has_lost_zone: bool = False
     """The claim delegates to a Zone whose hosted zone is gone."""
+    comes_back: bool = False
+    """True if a record of its namespace waits for its deletion at this name."""
 
     @property
     def own_places(self) -> tuple[PlacedItem, ...]:
@@ -339,6 +341,11 @@ class UnitSnapshot:
     def waiting(self) -> int:
         """The number of records that have outlived their claims and are not deleted yet."""
         return sum(room.delays.summary.count for room in self.rooms if room.delays.summary is not None)
+
+    @property
+    def is_in_use(self) -> bool:
+        """True if claims or waiting records keep the ledger of a deleted Zone."""
+        return bool(self.holders or self.waiting)
 
     @property
     def ended_waits(self) -> str:

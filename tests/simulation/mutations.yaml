@@ -9,6 +9,12 @@
   old: asked in (DELETE, IMMEDIATE)
   new: asked != RETAIN
   provider: rules
+- rule: A deleted ledger ends no delay
+  function: core.gather:CoreGatherer._orphans
+  old: placed.item.kept or placed.item.is_delayed
+  new: placed.item.kept
+  provider: route53
+  story: test_a_ledger_that_is_deleted_without_protection_ends_no_delay
 - rule: Retain needs the Zone's permission
   seed: 1
   function: core.plan.retention:_permission

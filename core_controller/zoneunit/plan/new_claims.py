@@ -59,7 +59,7 @@ def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDeci
     A claim whose finalizer cannot be written does not block the name for others.
     """
     snapshot = name.snapshot
-    if snapshot.unit is not None and snapshot.unit.metadata.deleting:
+    if snapshot.unit is not None and snapshot.unit.metadata.deleting and returns_to(facts) is None:
         message = f"ZoneUnit {snapshot.key} is being deleted. New record sets wait."
         return ClaimDecision(facts, undecided(Reason.RECONCILING, message))
     if not name.placement.can_hold(item):

@@ -132,7 +132,7 @@ def _zone_exists(check: RecordCheck) -> Verdict | None:
 
 def _zone_stays(check: RecordCheck) -> Verdict | None:
     zone = check.snapshot.zone
-    if zone is None or not zone.metadata.deleting or check.facts.placed:
+    if zone is None or not zone.metadata.deleting or check.facts.placed or check.facts.comes_back:
         return None
     return refused(Reason.ZONE_NOT_ACCEPTED, f"Zone {zone.key} is being deleted.")
 

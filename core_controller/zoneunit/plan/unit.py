@@ -1,8 +1,8 @@
 """The ZoneUnit and its slices as objects: created for an accepted Zone, kept up to date, and deleted with it.
 
-The order of a deletion: the claims with an item go first, then the delegations with `ns.fromZone`, then the ZoneUnit's
-deletion is requested, then the provider cleans up, then core releases the slices, the ZoneUnit and at last the Zone. A
-missing object never proves anything.
+The order of a deletion: the claims with an item and the waiting records go first, then the delegations with
+`ns.fromZone`, then the ZoneUnit's deletion is requested, then the provider cleans up, then core releases the slices,
+the ZoneUnit and at last the Zone. A missing object never proves anything.
 """
 
 from core_controller.zoneunit.plan.actions import Action, CreateUnit, DeleteLedger, SetFinalizers
@@ -119,7 +119,7 @@ def waiting_verdict(snapshot: UnitSnapshot) -> Verdict | None:
     zone, unit = snapshot.zone, snapshot.unit
     if zone is None or (unit is not None and not keeps(unit, zone)):
         return None
-    if zone.metadata.deleting and snapshot.holders:
+    if zone.metadata.deleting and snapshot.is_in_use:
         return pending(_remaining(snapshot))
     if zone.metadata.deleting:
         parent = awaited(zone, unit, snapshot.parents) if unit is not None else None
@@ -145,6 +145,11 @@ def _deleted_ledger(snapshot: UnitSnapshot) -> Verdict:
 
 
 def _remaining(snapshot: UnitSnapshot) -> str:
+    if not snapshot.holders:
+        return (
+            "The Zone waits for the records of deleted RecordSets. To keep them, apply the RecordSets again. To delete "
+            f"them now, run `kubectl dns confirm {snapshot.key}`."
+        )
     some = ", ".join(str(key) for key in snapshot.holders[:NAMED])
     more = f" and {len(snapshot.holders) - NAMED} more" if len(snapshot.holders) > NAMED else ""
     return f"The Zone waits for its RecordSets. Delete or move them first: {some}{more}."
@@ -166,7 +171,7 @@ def deletion_actions(snapshot: UnitSnapshot) -> tuple[Action, ...]:
         return emptied
     if unit.metadata.deleting:
         return (*emptied, *_unit_release(snapshot))
-    if zone is not None and zone.metadata.deleting and not snapshot.holders:
+    if zone is not None and zone.metadata.deleting and not snapshot.is_in_use:
         meta = unit.metadata
         return (*emptied, DeleteLedger(LedgerRef(snapshot.key), meta.uid, meta.resource_version))
     return emptied

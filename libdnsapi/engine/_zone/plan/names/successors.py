@@ -50,7 +50,7 @@ def _is_refused_with(old: RecordState, new: RecordState, draft: NameDraft) -> bo
 def succeeds(new: Item, old: Item, draft: NameDraft, context: ZoneContext) -> bool:
     """Return True if `new` needs the place of `old`, or is a member of its group that does not exist yet."""
     namespace = old.yields_to or old.key.namespace
-    if new.key.namespace != namespace or context.zone_deleting:
+    if new.key.namespace != namespace or (context.zone_deleting and old.due_at is None):
         return False
     if not old.yields_to and (namespace in context.terminating or not (new.allowed and context.serving)):
         return False
