@@ -32,6 +32,8 @@ def let_others_in(name: NameState, group: NameGroup) -> bool:
 
     All items of the name become free together. Otherwise the first would be deleted while the last still blocks.
     """
+    if not any(foreign_successors(name, group, item) for _, item in _delayed(group)):
+        return False
     free = [(place, item) for place, item in _delayed(group) if not own_successors(name, group, item)]
     asking = [new for _, item in free for new in foreign_successors(name, group, item)]
     if not asking:
@@ -78,7 +80,7 @@ def _is_given_up(name: NameState, group: NameGroup, place: PlacedItem, item: Rec
     """Return True if another namespace may replace the record. The guard must have judged the deletion before."""
     if item.is_leaving:
         return not foreign_successors(name, group, item)
-    is_judged = place.cause == WaitCause.DELETION_DELAY and not place.unobserved and not is_held(name.snapshot)
+    is_judged = place.cause == WaitCause.DELETION_DELAY and not item.is_revoked and not is_held(name.snapshot)
     return is_judged and not item.replaced_by and is_due(name.snapshot, item)
 
 

@@ -1,6 +1,6 @@
 """Finds the claims that want the place of a delayed item, and decides when the provider may replace it."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
 from core_controller.zoneunit.plan.ownership import ItemOwner, age, desired_item, name_conflict, newest_places
@@ -16,13 +16,13 @@ Decisions = Mapping[ObjectKey, ClaimDecision]
 
 def own_successors(name: NameState, group: NameGroup, old: RecordSetItem) -> list[ClaimFacts]:
     """Return the claims of the item's namespace that conflict with it, or else the members that replace it."""
-    near = [new for new in _asking(name, group) if new.claim.key.namespace == old.key.namespace]
+    near = _asking(name, (new for new in group.claims if new.claim.key.namespace == old.key.namespace))
     return [new for new in near if _conflicts(name, new, old)] or [new for new in near if _joins(group, new, old)]
 
 
 def foreign_successors(name: NameState, group: NameGroup, old: RecordSetItem) -> list[ClaimFacts]:
     """Return the claims of other namespaces that wait for the item's place. Invalid ones keep no record alive."""
-    far = (new for new in _asking(name, group) if new.claim.key.namespace != old.key.namespace)
+    far = _asking(name, (new for new in group.claims if new.claim.key.namespace != old.key.namespace))
     valid = (new for new in far if live_place(new) or record_verdict(name.snapshot, name.zone, new) is None)
     return [new for new in valid if _conflicts(name, new, old)]
 
@@ -60,8 +60,8 @@ def _is_served(item: RecordSetItem | None) -> bool:
     return item is not None and item.is_allowed and not item.is_leaving and not is_preview(item.adoption)
 
 
-def _asking(name: NameState, group: NameGroup) -> list[ClaimFacts]:
-    live = (new for new in group.claims if not new.claim.metadata.deleting and not is_preview(new.claim.spec.adoption))
+def _asking(name: NameState, claims: Iterable[ClaimFacts]) -> list[ClaimFacts]:
+    live = (new for new in claims if not new.claim.metadata.deleting and not is_preview(new.claim.spec.adoption))
     return sorted((new for new in live if zone_admits(name.snapshot, name.zone, new)), key=age)
 
 
