@@ -47,6 +47,10 @@ ACCEPTED = {
         ZONE_CLASS, spec__allowedZones__namespaces={"from": "Selector", "selector": {}}
     ),
     "a zone": ZONE,
+    "a protected zone": changed(ZONE, spec__protection={}),
+    **{
+        f"the delay {text}": changed(ZONE, spec__protection={"deletionDelay": text}) for text in ("0s", "1h30m", "168h")
+    },
     "a single-label zone": changed(ZONE, spec__domainName="internal"),
     "a zone that admits by labels": changed(
         ZONE,
@@ -89,6 +93,14 @@ NULL_MX = {"preference": 0, "exchange": "."}
 MX = {"preference": 10, "exchange": "mail.example.net"}
 
 REFUSED: dict[str, tuple[Document, str, str]] = {
+    **{
+        f"the delay {text!r}": (
+            changed(ZONE, spec__protection={"deletionDelay": text}),
+            "spec.protection.deletionDelay",
+            "from 0s to 168h",
+        )
+        for text in ("", "5", "-1s", "2d", "168h1s", "999999h")
+    },
     "a delegation with name servers and a Zone": (
         record_set("NS", nameServers=["ns1.example.net"], fromZone={"name": "child"}),
         "spec.ns",
