@@ -31,6 +31,7 @@ def findings(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     yield from leaders.findings(cluster, namespace, installed)
     yield providers.accounts(cluster, installed)
     yield zones(cluster)
+    yield from protection(cluster, namespace)
     yield records(cluster, namespace)
 
 
@@ -96,6 +97,16 @@ def zones(cluster: Cluster) -> Finding:
     return Finding("zones", result, message, "runbooks/DnsapiZoneNotProgrammed.md", ALL_ZONES)
 
 
+def protection(cluster: Cluster, namespace: str) -> Iterator[Finding]:
+    """Yield a finding if Zones lack protection. That is a choice, so it is no warning."""
+    found = [one for one in claims.widest(cluster, "zones", namespace)[0] if not zone_facts.is_protected(one)]
+    if names := [
+        "/".join(claims.key_of(one)) + " (set it in its pipeline)" * zone_facts.is_managed(one) for one in found
+    ]:
+        message = f"{output.count(len(names), 'Zone has', 'Zones have')} no spec.protection: {some(names)}"
+        yield Finding("protection", ExplanationResult.INFO, message, "reference/protection.md")
+
+
 def _held(found: Sequence[Document]) -> Finding | None:
     """Return a warning about Zones whose changes or delegation wait for a person."""
     said = _warned(found, WarningReason.NOT_DELEGATED)
@@ -128,6 +139,7 @@ def _record_sets(cluster: Cluster, namespace: str) -> Finding:
     found, whole = claims.widest(cluster, "recordsets", namespace)
     left = [one for one in unclaimed.widest(cluster, namespace)[0] if whole or claims.key_of(one)[0] == namespace]
     listed = claims.records(found + left, {}, claims.zones_of(cluster, found + left))
+    listed = [one for one in listed if one.problem or not one.due_at]  # a delay is normal, and can last for days
     states, needing = Counter(one.summary.state for one in listed), sum(bool(one.problem) for one in listed)
     where = "" if whole else f" of {namespace}"
     wrong = [f"{states[state]} {state}" for state in State if states[state] and state is not State.LIVE]

@@ -16,7 +16,7 @@ from kubectl_dns.inputs.options import (
     namespace_of,
 )
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, members, unclaimed
+from kubectl_dns.objects import claims, members, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal import output
@@ -55,6 +55,8 @@ def command(
     """List record sets with their full names.
 
     PATTERN is a full name, with * for any part of it: '*.shop.example.com'. rset/NAME is one RecordSet.
+
+    If you may read the ledger, records that wait for their deletion in a protected Zone are listed with their time.
     """
     namespace = namespace_of(connection, everywhere=all_namespaces)
     is_object = pattern is not None and typed_names.without_kind("recordsets", pattern) != pattern
@@ -74,7 +76,8 @@ def command(
     tests += [record_filters.owned_by(str(owner), namespace, records) for owner in owners]
     shown = [one for one in records if all(test(one) for test in tests)]
     _print(shown, shape, namespace, problems=bool(filters["problems"]))
-    if not whole and filters["points_to"]:
+    may_miss = filters["points_to"] or not shown or any(map(zone_facts.waiting_deletions, zones.values()))
+    if may_miss and not whole:
         output.say(unclaimed.UNSEEN)
     if shape != "json":
         output.say(f"{output.count(len(shown), 'record set')} of {len(found)} in {namespace or 'all namespaces'}.")
@@ -128,7 +131,7 @@ def _row(one: ClaimedRecord, *, wide: bool) -> tuple[str, ...]:
         "" if one.ttl is None else str(one.ttl),
         value,
         f"[{one.set_identifier}] {members.described(one.routing)}" if one.set_identifier else "",
-        "/".join(one.owner) + (f" ({one.unclaimed})" if one.unclaimed else ""),
+        "/".join(one.owner) + (f" ({one.why_unclaimed})" if one.unclaimed else ""),
         "/".join(one.zone),
         output.Sign(one.summary.state.value),
         one.problem,

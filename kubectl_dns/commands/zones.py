@@ -108,6 +108,8 @@ def notices(zone: Document) -> list[str]:
     if hold := status.get("heldDeletions"):
         deletions, key = output.count(hold["count"], "deletion"), "/".join(claims.key_of(zone))
         found.append(f"{deletions} held: kubectl dns confirm {key}, or kubectl dns keep {key}")
+    elif delayed := status.get("waitingDeletions"):
+        found.append(f"{output.count(delayed['count'], 'deletion')} waiting")
     if paused := status.get("paused"):
         found.append(f"paused since {paused['since']}")
     reasons = (one["reason"] for one in status.get("warnings") or ())

@@ -1,5 +1,6 @@
 """Explains why a record set is live or not: the steps from its Zone to the provider, and who can act."""
 
+import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
@@ -9,6 +10,7 @@ from kubectl_dns.explain.waits import WAIT_ADVICE
 from kubectl_dns.objects import problems, zone_facts
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, ClaimedRecord
 from kubectl_dns.objects.claims import Document
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, ZONE_OWNER
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.reasons import Reason
@@ -83,9 +85,21 @@ class Explanation:
     @property
     def actions(self) -> list[Action]:
         """Who can fix the first step that failed, and how. Faults of the RecordSet itself follow: they outlast it."""
+        if self.record.due_at:
+            return [*self._while_it_waits()]
+        return [_UNCLAIMED[self.record.unclaimed][1]] if self.record.unclaimed else self._remedies()
+
+    def _while_it_waits(self) -> Iterator[Action]:
+        record = self.record
+        yield Action(AUTHOR, f"To keep the record, apply its manifest again in namespace {record.owner[0]}.")
+        if record.summary.waits_for == WaitCause.DELETION_DELAY:
+            command = shlex.join(["kubectl", "dns", "confirm", "/".join(record.zone), record.name])
+            yield Action(ZONE_OWNER, f"To delete it now: {command}")
+        else:
+            yield from self._remedies()
+
+    def _remedies(self) -> list[Action]:
         stopped = self.stopped
-        if self.record.unclaimed:
-            return [_UNCLAIMED[self.record.unclaimed][1]]
         if stopped is not None and stopped.id == "answer":
             return [Action(ZONE_OWNER, self._after_an_edit)]
         if stopped is not None and stopped.id in {"deletion", "provider"}:
@@ -136,7 +150,10 @@ def steps(claim: Document, record: ClaimedRecord, zone: Document | None) -> Iter
     yield _zone(record, zone)
     value = record.shown + ("" if record.ttl is None else f", TTL {record.ttl}")
     yield Step("claim", ExplanationResult.OK, f"RecordSet {'/'.join(record.owner)}: {value}")
-    if record.unclaimed:
+    if record.due_at and record.summary.waits_for:
+        yield Step("deletion", ExplanationResult.WAIT, f"the RecordSet was deleted. {record.summary.message}")
+        return
+    if record.unclaimed in _UNCLAIMED:
         yield _UNCLAIMED[record.unclaimed][0]
     generation = claim["metadata"].get("generation", 0)
     status = claim.get("status") or {}

@@ -24,8 +24,8 @@ WAIT_ADVICE: Mapping[str, tuple[str, str]] = {
     WaitCause.LEDGER: (OPERATOR, "Follow the message of the condition Accepted."),
     WaitCause.DELETION_POLICY: (
         AUTHOR,
-        f"Set the annotation {DELETION_POLICY_ANNOTATION} to Delete or Retain. For Retain outside the Zone's "
-        f"namespace, the Zone needs {ALLOW_RETAIN_ANNOTATION}=true.",
+        f"Set the annotation {DELETION_POLICY_ANNOTATION} to Delete, Immediate or Retain. For Retain outside the "
+        f"Zone's namespace, the Zone needs {ALLOW_RETAIN_ANNOTATION}=true.",
     ),
 }
 """The actor, and a template for `str.format`."""

@@ -8,6 +8,7 @@ from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.names import (
     CLOUDFLARE_PROVIDER,
     CONFIRM_DELETIONS_ANNOTATION,
+    END_DELAY_ANNOTATION,
     GROUP,
     KEEP_RECORDS_ANNOTATION,
     LIST_MARKERS_ANNOTATION,
@@ -22,6 +23,7 @@ KEPT = ("labels", "annotations")
 """The metadata fields that a manifest keeps, besides name and namespace."""
 PASSING = {
     "kubectl.kubernetes.io/last-applied-configuration",
+    END_DELAY_ANNOTATION,
     CONFIRM_DELETIONS_ANNOTATION,
     KEEP_RECORDS_ANNOTATION,
     RECONCILE_REQUEST_ANNOTATION,

@@ -10,8 +10,10 @@ from libdnsapi.api.states import Summary
 FROM_ZONE = "ZONE "
 """The prefix of the value shown for `ns.fromZone` while the child Zone's name servers are unknown."""
 UNCLAIMED = "unclaimed"
-"""The key that marks a ledger item in the form of a RecordSet. Its value is the item's field that says why."""
-KEPT, ORPHANED = "kept", "orphaned"
+"""The key that marks a ledger item in the form of a RecordSet. Its value says why."""
+KEPT, ORPHANED, WAITING = "kept", "orphaned", "waiting"
+DUE_AT = "deletionDueAt"
+"""The field of a waiting item, also in the form of a RecordSet."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +37,14 @@ class ClaimedRecord:
     """The reason why it needs a person, if it does."""
     deleted: bool = False
     unclaimed: str = ""
-    """KEPT or ORPHANED if only the ledger has it. `owner` is then the RecordSet that it had."""
+    """KEPT, ORPHANED or WAITING if only the ledger has it. `owner` is then the RecordSet that it had."""
+    due_at: str = ""
+    """When the delay of a waiting record ends."""
+
+    @property
+    def why_unclaimed(self) -> str:
+        """The word in `unclaimed`, with the time if no person has to act first."""
+        return f"{self.unclaimed} until {self.due_at}" if self.due_at and self.summary.state.passes else self.unclaimed
 
     @property
     def title(self) -> str:
@@ -81,6 +90,7 @@ class ClaimedRecord:
             "message": self.summary.message,
             "problem": self.problem or None,
             "unclaimed": self.unclaimed or None,
+            DUE_AT: self.due_at or None,
         }
 
 

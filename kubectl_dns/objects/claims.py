@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 from kubectl_dns.objects import members, problems
-from kubectl_dns.objects.claimed_record import FROM_ZONE, UNCLAIMED, ClaimedRecord, as_reference
+from kubectl_dns.objects.claimed_record import DUE_AT, FROM_ZONE, UNCLAIMED, ClaimedRecord, as_reference
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api._resource_aliases import shown_alias
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
@@ -53,6 +53,7 @@ def record(
         problem=problems.problem(claim, summary, known.get(zone), known.values()),
         deleted=bool(metadata.get("deletionTimestamp")),
         unclaimed=claim.get(UNCLAIMED, ""),
+        due_at=claim.get(DUE_AT, ""),
     )
 
 

@@ -1,18 +1,16 @@
-"""Records that only a ledger has: their RecordSet ended with its namespace (kept), or is missing (orphaned)."""
+"""Records that only a ledger has: their RecordSet ended with its namespace, is missing, or was deleted a while ago."""
 
 from collections.abc import Iterator
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims
-from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, UNCLAIMED
+from kubectl_dns.objects import claims, waiting
+from kubectl_dns.objects.claimed_record import DUE_AT, KEPT, ORPHANED, UNCLAIMED
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
-from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.reasons import Reason
 
 UNSEEN = "You may not read all ledgers (ZoneUnits), so records that outlived their RecordSet can be missing here."
-_ACCEPTED = {"type": ConditionType.ACCEPTED, "status": ConditionStatus.TRUE, "reason": Reason.ACCEPTED}
 
 
 def widest(cluster: Cluster, namespace: str) -> tuple[list[Document], bool]:
@@ -33,11 +31,16 @@ def read(cluster: Cluster, namespace: str) -> tuple[list[Document], bool]:
 
 
 def _of(ledger: ledgers.Ledger) -> Iterator[Document]:
+    yield from waiting.of(ledger)
     for item, entry in ledger.pairs():
-        if (item.get(KEPT) or item.get(ORPHANED)) and not entry.get("deletionCompleted"):
+        if (item.get(KEPT) or item.get(ORPHANED)) and DUE_AT not in item and not entry.get("deletionCompleted"):
             claim = ledger.as_claim(item)
             name = claims.record(claim, ledger.domains).name
-            status = {"fqdn": name, "conditions": [_ACCEPTED, *_programmed(entry)], "warnings": entry.get("warnings")}
+            status = {
+                "fqdn": name,
+                "conditions": [ledgers.ACCEPTED, *_programmed(entry)],
+                "warnings": entry.get("warnings"),
+            }
             status["waitsFor"] = entry.get("waitsFor")
             yield claim | {"status": status, UNCLAIMED: KEPT if item.get(KEPT) else ORPHANED}
 

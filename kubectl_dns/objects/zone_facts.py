@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, PAUSED_ANNOTATION
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise
@@ -76,6 +77,21 @@ def held_deletions(zone: Zone) -> int:
     """Return how many deletions wait for a confirmation."""
     held = (zone.get("status") or {}).get("heldDeletions")
     return int(held["count"]) if held and held.get("token") != _annotation(zone, CONFIRM_DELETIONS_ANNOTATION) else 0
+
+
+def waiting_deletions(zone: Zone) -> int:
+    """Return how many records of deleted RecordSets are still published because of the Zone's protection."""
+    return int(((zone.get("status") or {}).get("waitingDeletions") or {}).get("count", 0))
+
+
+def delays_deletions(zone: Zone) -> bool:
+    """Return True if records can wait in a Zone. They go on waiting when its protection is removed."""
+    return is_protected(zone) or waiting_deletions(zone) > 0
+
+
+def is_managed(zone: Zone) -> bool:
+    """Return True if a pipeline has made a Zone."""
+    return (zone["metadata"].get("labels") or {}).get(MANAGED_BY_LABEL) == MANAGED_BY
 
 
 def _annotation(zone: Zone, name: str) -> str:

@@ -3,15 +3,22 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from datetime import UTC, datetime
 
 from kubectl_dns.client.cluster import Cluster, collection, conditions
 from kubectl_dns.objects import claims
+from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document, ZoneKey
-from libdnsapi.api.condition_types import ConditionType
+from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+from libdnsapi.api._deletion_delay import object_name
+from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.names import RESTORE_ANNOTATION
+from libdnsapi.api.reasons import Reason
 
 RESOURCES = {"ZoneUnit": "zoneunits", "ZoneUnitSlice": "zoneunitslices"}
 REVIEW = "review"
+ACCEPTED = {"type": ConditionType.ACCEPTED, "status": ConditionStatus.TRUE, "reason": Reason.ACCEPTED}
+"""The condition of an item in the form of a RecordSet."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,6 +48,11 @@ class Ledger:
         """True if it waits for the operator to finish a restore."""
         return is_in_review(self.unit) or any(is_left_over(item) or is_unconfirmed(item) for item, _ in self.pairs())
 
+    @property
+    def holds_deletions(self) -> bool:
+        """True if deletions wait for a confirmation."""
+        return bool(((self.unit.get("status") or {}).get("zone") or {}).get("heldDeletions"))
+
     def pairs(self) -> Iterator[tuple[Document, Document]]:
         """Yield each item with its entry, which may be empty."""
         for one in self.objects:
@@ -49,7 +61,8 @@ class Ledger:
 
     def as_claim(self, item: Document) -> Document:
         """Return an item in the form of a RecordSet, to be shown like one."""
-        namespace, name = owner(item)
+        namespace, key = owner(item)
+        name = item.get("movedFrom") or object_name(key)
         spec = {**item, "zoneRef": self.unit["spec"]["zone"]["ref"]}
         return {"kind": "RecordSet", "metadata": {"namespace": namespace, "name": name}, "spec": spec}
 
@@ -57,6 +70,16 @@ class Ledger:
 def read(cluster: Cluster, namespace: str) -> list[Ledger]:
     """Return the ledgers of a namespace, or all if it is ""."""
     return grouped([one for resource in RESOURCES.values() for one in claims.requested(cluster, resource, namespace)])
+
+
+def readable(cluster: Cluster, key: ZoneKey) -> Ledger | None:
+    """Return the ledger of a Zone, or None if it does not exist or may not be read."""
+    try:
+        return next((one for one in read(cluster, key[0]) if one.key == key), None)
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+    return None
 
 
 def grouped(objects: Iterable[Document]) -> list[Ledger]:
@@ -101,6 +124,16 @@ def programmed(entry: Document) -> Document:
     return conditions({"status": entry}).get(ConditionType.PROGRAMMED, {})
 
 
+def is_deleted(item: Document) -> bool:
+    """Return True if the record of an item is to be deleted, now or after a delay."""
+    return bool(item.get("deletionRequested")) or DUE_AT in item
+
+
+def due_at(item: Document) -> str:
+    """Return when the delay of an item ends, in whole seconds, or ""."""
+    return f"{datetime.fromisoformat(item[DUE_AT]).astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}" if DUE_AT in item else ""
+
+
 def is_unconfirmed(item: Document) -> bool:
     """Return True if only a backup asks for this item."""
     return "restored" in item and not item["restored"]["confirmed"]
@@ -108,4 +141,4 @@ def is_unconfirmed(item: Document) -> bool:
 
 def is_left_over(item: Document) -> bool:
     """Return True for an item without a RecordSet, and for a deletion that only a backup asks for."""
-    return is_unconfirmed(item) if item.get("deletionRequested") else bool(item.get("orphaned"))
+    return is_unconfirmed(item) if is_deleted(item) else bool(item.get("orphaned"))

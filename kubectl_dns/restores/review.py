@@ -67,7 +67,7 @@ class Review:
         """Yield all record sets that are not simply live."""
         placed = set()
         for item, entry in self.ledger.pairs():
-            placed.add(ledgers.owner(item) if not item.get("deletionRequested") else None)
+            placed.add(ledgers.owner(item) if not ledgers.is_deleted(item) else None)
             if found := self._ending(item) or _change(item, entry, adopts=adopts):
                 yield Row(found[0], claims.record(self.ledger.as_claim(item), self.ledger.domains), found[1])
         for key, claim in self.record_sets.items():
@@ -81,12 +81,14 @@ class Review:
     def _is_deleted(self, item: Document) -> bool:
         """Core requests a deletion only once it waits for no successor and no permission."""
         claim = self.record_sets.get(ledgers.owner(item))
-        return bool(item.get("deletionRequested") or (claim and "deletionTimestamp" in claim["metadata"]))
+        return bool(ledgers.is_deleted(item) or (claim and "deletionTimestamp" in claim["metadata"]))
 
     def _ending(self, item: Document) -> tuple[str, str] | None:
         if self.is_released(item):
             why = "does not exist" if item.get("orphaned") else "was deleted, perhaps with Retain"
             return "release", f"Its RecordSet {why}. The provider keeps what it has."
+        if due := ledgers.due_at(item):
+            return "delete", f"Its RecordSet was deleted. The record stays at least until {due}."
         return ("delete", "Its RecordSet was deleted.") if self._is_deleted(item) else None
 
     def _outside(self, claim: Document, *, adopts: bool) -> Row:
