@@ -1,0 +1,1 @@
+"""What `kubectl dns confirm` deletes."""

@@ -1,0 +1,87 @@
+"""Finds the held and the waiting deletions of a Zone, and the annotations that confirm exactly these."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from hashlib import sha256
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.inputs import typed_names
+from kubectl_dns.keeping import selection
+from kubectl_dns.objects import claims, waiting, zone_facts
+from kubectl_dns.objects.claimed_record import DUE_AT
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.restores import ledgers
+from kubectl_dns.restores.ledgers import Ledger
+from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi.api._deletion_delay import ALL_NAMES, end_wait
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, END_DELAY_ANNOTATION
+from libdnsapi.api.reasons import WarningReason
+
+UNSEEN = "You may not read the Zone's ledger (ZoneUnits), so the waiting records cannot be listed or checked."
+RESTORED = "This Zone was restored. Records may have been retained since; `kubectl dns restore` keeps them."
+
+
+@dataclass(frozen=True, slots=True)
+class Deletions:
+    """What one confirmation deletes. `since` is the start of the hold, if there is one."""
+
+    count: int = 0
+    token: str | None = None
+    since: str | None = None
+    record_sets: Sequence[Document] = ()
+    annotations: dict[str, str] = field(default_factory=dict)
+    notes: Sequence[str] = ()
+
+
+def read(cluster: Cluster, zone: Document, name: str) -> Deletions:
+    """Return the deletions at a full name, or all of them if it is ""."""
+    key, status = claims.key_of(zone), zone.get("status") or {}
+    is_restored = WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(zone)
+    needs_ledger = is_restored or zone_facts.delays_deletions(zone)
+    ledger = ledgers.readable(cluster, key) if needs_ledger else None
+    if name and zone_facts.held_deletions(zone):
+        hint = "Apply the RecordSets that you want to keep, then run this command without NAME."
+        raise CommandError("this Zone holds its deletions, and they are confirmed together", hint, code=ExitCode.NO)
+    found = _delayed(zone, ledger, _relative(name, zone) if name else "")
+    found = replace(found, notes=[*found.notes, *([RESTORED] if is_restored else [])])
+    if name or not (held := status.get("heldDeletions")):
+        return found
+    going = [one for one in selection.listed_in(cluster, key) if one["metadata"].get("deletionTimestamp")]
+    listed = (*(_requested(ledger) if ledger and is_restored else ()), *found.record_sets, *going)
+    once = {(claims.key_of(one), *map(one["spec"].get, ("name", "type", "setIdentifier"))): one for one in listed}
+    annotations = found.annotations | {CONFIRM_DELETIONS_ANNOTATION: held["token"]}
+    count = max(held["count"], found.count)
+    return Deletions(count, held["token"], held["since"], [*once.values()], annotations, found.notes)
+
+
+def _delayed(zone: Document, ledger: Ledger | None, name: str) -> Deletions:
+    """Return the waiting deletions at a relative name, or all. Later ones have a later start, and go on waiting."""
+    annotation = ledgers.annotations(zone).get(END_DELAY_ANNOTATION, "")
+    if ledger is not None:
+        every = waiting.of(ledger)
+        chosen = [one for one in every if name in ("", one["spec"]["name"])]
+        count, newest = len(chosen), max(map(waiting.since, chosen), default=None)
+        in_use = {ALL_NAMES, *(one["spec"]["name"] for one in every)}
+        annotation = ",".join(part for part in annotation.split(",") if part.rpartition("=")[0].strip() in in_use)
+    elif told := (zone.get("status") or {}).get("waitingDeletions"):
+        chosen, count, newest = [], 1 if name else told["count"], datetime.fromisoformat(told["newestSince"])
+    else:
+        return Deletions()
+    if newest is None:
+        return Deletions()
+    token = sha256(f"{name} {newest.timestamp()}".encode()).hexdigest()[:12]
+    annotations = {END_DELAY_ANNOTATION: end_wait(annotation, newest, filter(None, [name]))}
+    return Deletions(count, token, None, chosen, annotations, [] if ledger else [UNSEEN])
+
+
+def _requested(ledger: Ledger) -> Iterator[Document]:
+    """Yield the deletions that a ledger asks for. After a restore, they can lack a deleted RecordSet."""
+    return (ledger.as_claim(item) for item, _ in ledger.pairs() if item.get("deletionRequested") and DUE_AT not in item)
+
+
+def _relative(text: str, zone: Document) -> str:
+    name, domain = typed_names.dns_name(text), zone["spec"]["domainName"]
+    if name.startswith(".") or not f".{name}".endswith(f".{domain}"):
+        raise CommandError(f"{name} is no name in {domain}", f"Write a full name, such as www.{domain}.")
+    return "@" if name == domain else name.removesuffix(f".{domain}")
