@@ -9,7 +9,8 @@ from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.history import reading
 from kubectl_dns.history.writes import History, Subject, key_of, start_of
 from kubectl_dns.inputs.options import FULL_NAME, NAMESPACE, ZONE, ConnectionOptions, connected, namespace_of
-from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects import claims, waiting, zone_facts
+from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from kubectl_dns.undo.notes import Remark, Step
@@ -34,7 +35,7 @@ def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, 
     """Print the manifests that undo the last change of NAME, or all changes since a time. Nothing is changed.
 
     NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or NAMESPACE/OBJECT. For a whole Zone, give
-    --zone and --since.
+    --zone and --since. A deletion that still waits in a protected Zone counts as a change.
 
     Exit status: 0 the manifests undo everything, 1 standard error lists further steps, or a gap in the history, 2
     unknown.
@@ -73,7 +74,8 @@ def _readable(found: reading.Histories, name: str) -> list[History]:
 
 
 def _is_known(subject: Subject, history: History, around: Surroundings) -> bool:
-    own = (one for one in around.record_sets if claims.zone_of(one) == history.key)
+    own = [one for one in around.record_sets if claims.zone_of(one) == history.key]
+    own += around.waiting.get(history.key, ())
     return any(map(subject.covers, history.writes())) or any(subject.has("", claims.key_of(one)) for one in own)
 
 
@@ -82,6 +84,9 @@ def _surroundings(cluster: Cluster, histories: Sequence[History], subject: Subje
     names = {write.key[0] for write in writes if subject.covers(write)}
     owners = (owner for one in writes if one.key[0] in names for owner in (one.record_set, one.old_record_set))
     namespaces = {key_of(owner)[0] for owner in owners if owner}
+    delaying = (one.key for one in histories if one.zone is None or zone_facts.delays_deletions(one.zone))
+    delayed = {key: waiting.of(ledger) for key in delaying if (ledger := ledgers.readable(cluster, key))}
+    namespaces |= {claims.key_of(one)[0] for some in delayed.values() for one in some}
     lists = {"": _record_sets(cluster, "")}
     if lists[""] is None:
         lists = {one: _record_sets(cluster, one) for one in sorted(namespaces | {one.key[0] for one in histories})}
@@ -89,7 +94,8 @@ def _surroundings(cluster: Cluster, histories: Sequence[History], subject: Subje
     unseen = {namespace for namespace, found in lists.items() if found is None}
     namespaces |= {one["metadata"]["namespace"] for one in listed}
     namespaces -= {one["metadata"]["namespace"] for one in listed if not one["metadata"].get("deletionTimestamp")}
-    return Surroundings(listed, frozenset(one for one in namespaces if _is_gone(cluster, one)), frozenset(unseen))
+    gone = frozenset(one for one in namespaces if _is_gone(cluster, one))
+    return Surroundings(listed, gone, frozenset(unseen), delayed)
 
 
 def _record_sets(cluster: Cluster, namespace: str) -> list[Document] | None:

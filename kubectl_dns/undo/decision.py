@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from kubectl_dns.history.writes import History, Write, key_of, shown_content
 from kubectl_dns.objects import claims, members, zone_facts
+from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.undo import manifests
 from kubectl_dns.undo.notes import Note, Remark, Step
@@ -40,7 +41,10 @@ def decide(history: History, reversal: Reversal, terminating: frozenset[str]) ->
     """Yield what brings one record set back. `terminating` are the namespaces that take no new objects."""
     record, undone = reversal.record, reversal.undone
     if record.leaving and (not undone or undone[0].old is not None):
-        yield from _unfinished(history, reversal, record.leaving, terminating)
+        if DUE_AT in record.leaving:
+            yield from _delayed(history, reversal, record.leaving)
+        else:
+            yield from _unfinished(history, reversal, record.leaving, terminating)
     elif undone:
         yield from _reach(_Goal(history, reversal, undone[0], undone[0].old, undone[0].old_record_set))
     elif last := reversal.earlier:
@@ -61,6 +65,24 @@ def _unfinished(history: History, reversal: Reversal, claim: Document, terminati
     else:
         yield Note(Remark.RESTORED, f"{title(reversal)}: {shown_content(claim['spec']['type'], claim['spec'])}")
         yield manifests.edited(claim, manifests.content_of(claim))
+
+
+def _delayed(history: History, reversal: Reversal, claim: Document) -> Results:
+    """Undo a deletion that waits in a protected Zone. The RecordSet is gone, and a new one also ends a hold."""
+    key, writes = claims.key_of(claim), reversal.record.writes
+    if any(one.record_set.get("source") and key_of(one.record_set) == key for one in writes[-1:]):
+        yield Note(Step.SOURCE, f"{title(reversal)}: {'/'.join(key)}")
+        return
+    yield Note(Remark.DUE, f"{title(reversal)}: {claims.record(claim, {}).why_unclaimed}")
+    if first := next(iter(reversal.undone), None):
+        yield from _reach(_Goal(history, reversal, first, first.old, first.old_record_set))
+        return
+    child = writes[-1].entry.get("childZone") if writes and writes[-1].old is None else None
+    content = manifests.following(manifests.content_of(claim), child, key[0], history.key)
+    yield Note(Remark.RESTORED, f"{title(reversal)}: {shown_content(claim['spec']['type'], claim['spec'])}")
+    if "ns" in content:
+        yield Note(Remark.FROM_ZONE if "fromZone" in content["ns"] else Remark.NAME_SERVERS, title(reversal))
+    yield manifests.edited(claim, content)
 
 
 def _reach(goal: _Goal) -> Results:

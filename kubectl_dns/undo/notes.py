@@ -41,8 +41,13 @@ class Remark(Enum):
     NAME_SERVERS = "Check that these name servers still serve their zone. Otherwise a stranger could create it there:"
     ADOPTS = (
         "These records stayed when their RecordSets were deleted. Their manifests adopt them, so leave out any that "
-        "you gave up on purpose. A shared zone needs the annotation dns.appthrust.io/allow-adoption:"
+        "you gave up on purpose. A shared or protected zone may need the annotation dns.appthrust.io/allow-adoption:"
     )
+    DUE = (
+        "These records still wait for their deletion in a protected Zone, so their manifests take them over. Labels "
+        "and annotations are not restored:"
+    )
+    DELAYED = "The Zone is protected, so a record that you delete and do not replace stays for a while. To end that:"
     UNMANAGED = (
         "These have no RecordSet any more. Either they were kept, or the history does not have their deletion yet. "
         "`kubectl dns undo NAME` prints the manifest of one:"
@@ -56,6 +61,10 @@ class Step(Enum):
     NO_ZONE = "The Zone no longer exists. Create it before you apply the manifests:"
     NO_NAMESPACE = "These namespaces are gone or terminating. Create them again with their labels, then apply:"
     UNSEEN = "You may not list the RecordSets of these namespaces. Ask somebody who may to undo their records:"
+    NO_LEDGER = (
+        "Deletions wait in this Zone. The history does not have them yet, and you may not read the ledger. Apply the "
+        "deleted manifests again, or use NAME or --deleted-from:"
+    )
     HELD = (
         "These deletions are held, so the records still exist. Run `kubectl dns keep` for the Zone. It prints their "
         "manifests:"

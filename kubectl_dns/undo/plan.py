@@ -1,12 +1,13 @@
 """Puts the undo of a Zone together: manifests with free object names, and notes."""
 
-from collections.abc import Iterator, Sequence
+import shlex
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from itertools import groupby
 
 from kubectl_dns.history.writes import History, Subject, key_of, shown_gap
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.undo import context, manifests, selection, spelling
 from kubectl_dns.undo.decision import decide, title
@@ -31,6 +32,8 @@ class Surroundings:
     record_sets: Sequence[Document] = ()
     gone: frozenset[str] = frozenset()
     unseen: frozenset[str] = frozenset()
+    waiting: Mapping[ZoneKey, Sequence[Document]] = field(default_factory=dict)
+    """The records that wait for their deletion, for each Zone whose ledger was read."""
 
 
 @dataclass(slots=True)
@@ -51,7 +54,7 @@ def plan(history: History, question: Question, around: Surroundings) -> UndoPlan
     """Return the manifests and steps that bring back the earlier state."""
     if history.zone is None and not history.pages:  # named only by a misspelt zoneRef
         return UndoPlan()
-    records = records_of(history, around.record_sets)
+    records = records_of(history, [*around.record_sets, *around.waiting.get(history.key, ())])
     reversals, taken = _selected(history, records, question), set(map(claims.key_of, around.record_sets))
     found = UndoPlan(is_relevant=bool(reversals))
     by_name = {name: list(group) for name, group in groupby(records, key=lambda one: one.key[0])}
@@ -61,6 +64,7 @@ def plan(history: History, question: Question, around: Surroundings) -> UndoPlan
             continue
         results = list(decide(history, reversal, around.gone))
         found.notes += context.changes(reversal, question.now) if results else ()
+        found.notes += _delay(history, reversal, results)
         found.notes += context.doubts(reversal) if question.since is None else ()
         for result in results:
             if isinstance(result, Note):
@@ -74,7 +78,20 @@ def plan(history: History, question: Question, around: Surroundings) -> UndoPlan
         found.notes += [Note(Step.GAP, shown_gap(gap)) for gap in history.gaps(start)]
     if question.since:
         found.notes += _unmanaged(records, reversals, question.subject, around)
+        found.notes += () if question.deletions else _unseen_deletions(history, around)
     return found
+
+
+def _unseen_deletions(history: History, around: Surroundings) -> Iterator[Note]:
+    if history.zone and zone_facts.waiting_deletions(history.zone) and history.key not in around.waiting:
+        yield Note(Step.NO_LEDGER, "/".join(history.key))
+
+
+def _delay(history: History, reversal: Reversal, results: Sequence[Note | Document]) -> Iterator[Note]:
+    """Yield the command that ends the delay of a deletion that the undo asks for."""
+    is_deleted = any(isinstance(one, Note) and one.kind is Step.DELETE for one in results)
+    if is_deleted and history.zone and zone_facts.is_protected(history.zone):
+        yield Note(Remark.DELAYED, f"kubectl dns confirm {'/'.join(history.key)} {shlex.quote(reversal.record.key[0])}")
 
 
 def _selected(history: History, records: Sequence[Record], question: Question) -> list[Reversal]:

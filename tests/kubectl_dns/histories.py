@@ -54,7 +54,7 @@ class RecordedCluster(MemoryCluster):
     """Also has histories, Events and namespaces. A path that contains a text of `forbidden` is refused."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
-        super().__init__(monkeypatch, *(one for one in objects if one["kind"] in {"Zone", "RecordSet"}))
+        super().__init__(monkeypatch, *(one for one in objects if one["kind"] in {"Zone", "RecordSet", "ZoneUnit"}))
         self.pages = [one for one in objects if one["kind"] == "ZoneHistory"]
         self.events = [one for one in objects if one["kind"] == "Event"]
         self.namespaces: dict[str, Document] = {"dns": {}, "team-a": {}, "team-b": {}}
