@@ -17,6 +17,7 @@ from kubectl_dns.plans import (
     manifests,
     markdown,
     owners,
+    protection,
     rules,
     targets,
     texts,
@@ -32,6 +33,8 @@ from kubectl_dns.terminal.errors import CommandError, ExitCode
 
 LIMIT = 65000
 """The maximum length of a GitHub comment, minus a margin."""
+Planned = tuple[Sequence[PlannedChange], list[str], texts.Domains]
+"""The changes, the notes about whole Zones, and the domains."""
 
 
 @click.command
@@ -77,7 +80,8 @@ def command(  # noqa: PLR0913 — one argument an option
 
     Each change is sent to the API server as a dry run, so you need the right to make it. All changes are then judged
     together: a deletion frees its name, and a Zone's new rules apply. Values are compared by meaning, and only those
-    that differ are shown. A line with ! names the file, the field and the correct form.
+    that differ are shown. A line with ! names the file, the field and the correct form. In a protected Zone, notes say
+    which deletions wait or are held, and which records are taken over.
 
     Exit status: 0 all would be accepted, 1 something would be refused, 2 unknown, 3 with --exit-code: accepted, and
     there are changes.
@@ -89,11 +93,12 @@ def command(  # noqa: PLR0913 — one argument an option
     before = manifests.read(old, namespace, recursive=recursive)
     if not (new.objects or new.unnamed or before.objects):
         raise CommandError(f"there are no Zones, ZoneClasses and RecordSets in these files: {', '.join(files)}")
-    found, domains = _offline(new, before) if offline else _online(connection, new, before, prune, ask=ask)
+    found, notes, domains = _offline(new, before) if offline else _online(connection, new, before, prune, ask=ask)
     found = [one.in_file(new.files.get(one.key, "")) for one in found]
     for one in new.unnamed:
         found.append(PlannedChange(PlannedAction.CREATE, one.key, after=one.spec, file=one.file).refused(one.problem))
-    notes, domains = [*changes.guarded(found), *(() if offline else targets.dangling(found))], texts.marked(domains)
+    notes += [*changes.guarded(found), *(() if offline else targets.dangling(found))]
+    domains = texts.marked(domains)
     if shape == "json":
         listed = [texts.as_json(one, domains) for one in found]
         output.document("Plan", {"summary": texts.totals(found), "changes": listed, "notes": notes})
@@ -108,16 +113,14 @@ def command(  # noqa: PLR0913 — one argument an option
     return _code(found, exit_code=exit_code)
 
 
-def _offline(new: Manifests, old: Manifests) -> tuple[Sequence[PlannedChange], texts.Domains]:
+def _offline(new: Manifests, old: Manifests) -> Planned:
     providers, around = ProviderContracts(), Surroundings(new, old)
     allowed = rules.judged(compared(new, old, providers), around)
     domains = _domains(old) | _domains(new)
-    return _together(allowed, PairRules(providers, _zones(new)), domains, around), domains
+    return *_together(allowed, PairRules(providers, _zones(new)), domains, around), domains
 
 
-def _online(
-    connection: ConnectionOptions, new: Manifests, old: Manifests, prune: str, *, ask: bool
-) -> tuple[Sequence[PlannedChange], texts.Domains]:
+def _online(connection: ConnectionOptions, new: Manifests, old: Manifests, prune: str, *, ask: bool) -> Planned:
     gone: list[Key] = [key for key in old.objects if key not in new.objects]
     with connection.open() as cluster:
         zones = claims.readable(cluster, "zones", [""])
@@ -130,21 +133,22 @@ def _online(
         pairs = PairRules(providers, {claims.key_of(one): one for one in zones} | _zones(new))
         stored = [one.stored for one in tried if one.stored and one.place]
         domains = claims.domains(zones, stored) | _domains(old) | _domains(new)
-        tried = _together(tried, pairs, domains, around)
+        tried, notes = _together(tried, pairs, domains, around)
         if ask:
             from kubectl_dns.plans import existing_records  # noqa: PLC0415 — slow imports that other plans do not need
 
             servers = {claims.key_of(one): zone_facts.name_servers(one) for one in zones}
             tried = existing_records.noted(tried, domains, servers, around)
-    return tried, domains
+    return tried, notes, domains
 
 
 def _together(
     found: Sequence[PlannedChange], pairs: PairRules, domains: texts.Domains, around: Surroundings
-) -> list[PlannedChange]:
+) -> tuple[list[PlannedChange], list[str]]:
     """Evaluate how the changes affect each other."""
     owned = owners.judged(children.judged(found, domains, around), pairs, around)
-    return targets.noted(groups.noted(delegations.noted(owned, domains, around), around), domains, around)
+    noted = targets.noted(groups.noted(delegations.noted(owned, domains, around), around), domains, around)
+    return protection.noted(noted, pairs, around)
 
 
 def _zones(found: Manifests) -> dict[ZoneKey, Document]:

@@ -7,6 +7,7 @@ from kubectl_dns.objects.claims import Document
 from kubectl_dns.plans import forms
 from kubectl_dns.plans.providers import ProviderContracts
 from kubectl_dns.plans.spelling import closest
+from libdnsapi.api._deletion_delay import duration_of
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
@@ -95,6 +96,13 @@ def _zone(spec: Document) -> Iterator[str]:
     zone = ZoneSpec.model_validate(spec)
     if wrong := domain_name_problem(zone.domain_name):
         yield f"spec.domainName: {wrong}"
+    protection = zone.protection
+    if (
+        protection
+        and protection.deletion_delay is not None
+        and duration_of(protection.deletion_delay) != protection.delay
+    ):
+        yield "spec.protection.deletionDelay: must be a duration from 0s to 168h, such as 5m or 1h30m"
     for position, rule in enumerate(zone.allowed_record_sets or ()):
         path = f"spec.allowedRecordSets[{position}]"
         if rule.namespaces.selector.is_empty:

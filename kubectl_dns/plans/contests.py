@@ -13,6 +13,7 @@ from kubectl_dns.plans.pairs import PairRules, RecordSet
 from libdnsapi.api.admission_warnings import BELONGS_TO
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.dns._addresses import ONE_NAMESPACE, address_owner
 from libdnsapi.dns.ownership import MAX_MEMBERS, group_advice
 
 
@@ -27,6 +28,7 @@ class Contest:
     leaving: list[RecordSet] = field(default_factory=list)
     asking: list[tuple[str, RecordSet]] = field(default_factory=list)
     """The RecordSets that do not own the name yet, each with its creation time."""
+    is_protected: bool = False
 
     def in_the_way(self, one: RecordSet, others: Iterable[RecordSet]) -> Iterator[RecordSet]:
         """Yield the RecordSets that conflict with this one."""
@@ -36,11 +38,23 @@ class Contest:
         """Return the first conflicting RecordSet of another namespace."""
         return next((other for other in self.in_the_way(one, others) if other[0][1] != one[0][1]), None)
 
+    def rival(self, one: RecordSet) -> RecordSet | None:
+        """Return the RecordSet of another namespace whose address type keeps this one out of a protected Zone."""
+        own = (old for old in self.leaving if old[0][1] == one[0][1])
+        return address_rival(one, [*self.staying, *own]) if self.is_protected else None
+
     def refused_successor(self, old: RecordSet) -> str:
         """Return the RecordSet that a deleted one waits for, or ""."""
         near = (one for _, one in self.asking if one[0][1] == old[0][1])
         successors = list(self.in_the_way(old, near))
         return "" if not successors or any(one in self.staying for one in successors) else _title(min(successors))
+
+
+def address_rival(one: RecordSet, owners: Iterable[RecordSet]) -> RecordSet | None:
+    """Return the owner that has the addresses of a name in another namespace."""
+    by_claim = {_Claim.of(other): other for other in owners if isinstance(other[1].get("type"), str)}
+    found = address_owner(_Claim.of(one), by_claim)
+    return by_claim[found] if found else None
 
 
 def decide(name: Contest, result: dict[Key, PlannedChange]) -> None:
@@ -77,11 +91,15 @@ def _admit(name: Contest, one: RecordSet, result: dict[Key, PlannedChange]) -> N
         result[change.key] = change.refused(conflict)
     elif owner := next(name.in_the_way(one, name.staying), None):
         _refuse(name, one, owner, result)
+    elif change and (rival := name.rival(one)):
+        result[change.key] = change.refused(
+            f"{rival[1]['type']} {name.name} {BELONGS_TO}{_title(rival)}: {ONE_NAMESPACE}."
+        )
     elif change and sum(other[1].get("type") == one[1].get("type") for other in name.staying) >= MAX_MEMBERS:
         result[change.key] = change.refused(f"Its group has {MAX_MEMBERS} members already, which is the limit.")
     else:
         name.staying.append(one)
-        if old := name.foreign(one, name.leaving):
+        if not name.is_protected and (old := name.foreign(one, name.leaving)):
             end = ": use kubectl dns move" if old[1].get("type") == one[1].get("type") else "."
             _note(one[0], f"The name moves here from {_title(old)}. DNS has no answer in between{end}", result)
 

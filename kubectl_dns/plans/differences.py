@@ -55,7 +55,9 @@ def shown(value: object) -> str:
 def _differing(path: str, old: object, new: object) -> Iterator[tuple[str, object, object]]:
     if old == new:
         return
-    if isinstance(old, dict | None) and isinstance(new, dict | None):
+    if path == "protection" and None in (old, new):  # it counts even if it is empty
+        yield path, old, new
+    elif isinstance(old, dict | None) and isinstance(new, dict | None):
         before, after = old or {}, new or {}
         for name in before | after:
             yield from _differing(f"{path}.{name}" if path else name, before.get(name), after.get(name))

@@ -30,7 +30,8 @@ def _has_predecessor(change: PlannedChange, around: Surroundings) -> bool:
     if change.place is None:
         return False
     zone, name, type_ = change.place
-    stored = around.record_sets(zone, name, change.key[1])
+    waiting = (one for one in around.waiting(zone) if one["spec"]["name"] == name)
+    stored = (*around.record_sets(zone, name, change.key[1]), *waiting)
     return any(one["spec"]["type"] == type_ and claims.has_name(one) for one in stored)
 
 

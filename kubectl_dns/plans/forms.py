@@ -30,6 +30,7 @@ EXAMPLES = {
     "provider": "{name: PROVIDER, version: v1alpha1}",
     "zoneRef": "{namespace: NAMESPACE, name: ZONE}",
     "zoneClassRef": "{namespace: NAMESPACE, name: CLASS}",
+    "protection": "{} or {deletionDelay: 5m}",
     "identityRef": "{name: IDENTITY}",
 }
 """The right form of the fields of a spec."""

@@ -28,6 +28,7 @@ def judged(changes: Sequence[PlannedChange], rules: PairRules, around: Surroundi
             zone, name, _ = place_of(one.key, spec)
             _enter(names.setdefault((zone, name), Contest(zone, name, rules)), one, spec, around)
     for contest in names.values():
+        contest.is_protected = around.protected_zone(contest.zone) is not None
         _look_around(contest, result, around)
         decide(contest, result)
     return list(result.values())

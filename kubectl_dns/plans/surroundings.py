@@ -3,11 +3,14 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
+from functools import cache
 
 from kubectl_dns.client.cluster import DNS, Cluster
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, waiting, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.plans import forms
 from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests
+from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 
 NAME_LABEL = "kubernetes.io/metadata.name"
@@ -38,6 +41,9 @@ class Surroundings:
         self._new, self._old, self._cluster = new, old, cluster
         self._objects: dict[tuple[str, str, str], Document | Absent] = {}
         self._listed: dict[str, dict[tuple[ZoneKey, str], list[Document]]] = {}
+        self.protected_zone = cache(self._protected_zone)
+        self.ledger = cache(self._ledger)
+        self.waiting = cache(self._waiting)
         self.sees_all = True
         """False once a list of RecordSets had only one namespace."""
 
@@ -80,6 +86,26 @@ class Surroundings:
             yield from (one for at_name in self._list(namespace).values() for one in at_name)
             if self.sees_all:
                 return
+
+    def _protected_zone(self, key: ZoneKey) -> Document | None:
+        """Return a Zone as it is after the plan, if it is known to be protected then."""
+        stored, given = (
+            self.stored(("Zone", *key)) if all(key) else Absent.MISSING,
+            self._new.objects.get(("Zone", *key)),
+        )
+        zone = None if isinstance(stored, Absent) else stored
+        if given is not None and not forms.problems("Zone", given):
+            annotations = ledgers.annotations(zone or given) | ledgers.annotations(given)
+            zone = (zone or {}) | {"metadata": given["metadata"] | {"annotations": annotations}, "spec": given["spec"]}
+        return zone if zone and zone_facts.is_protected(zone) else None
+
+    def _ledger(self, key: ZoneKey) -> ledgers.Ledger | None:
+        """Return the ledger of a protected Zone, if it may be read."""
+        return ledgers.readable(self._cluster, key) if self._cluster and self.protected_zone(key) else None
+
+    def _waiting(self, key: ZoneKey) -> Sequence[Document]:
+        """Return the records that are known to wait for their deletion in a Zone."""
+        return waiting.of(ledger) if (ledger := self.ledger(key)) else ()
 
     def _list(self, namespace: str) -> Mapping[tuple[ZoneKey, str], Sequence[Document]]:
         if self._cluster is None:

@@ -9,6 +9,9 @@ BELONGS_TO = "belongs to RecordSet "
 ZONE_MISSING = "does not exist, so nothing is published until it does."
 """In a warning, this text follows the Zone that a new RecordSet refers to."""
 
+RECORD_STAYS = "is protected: the record stays"
+"""In the warning at the deletion of a RecordSet, this text follows its Zone."""
+
 REFUSALS = (NOT_ACCEPTED_NOW,)
 """The beginnings that any release of the webhook has used. Add a new one here, and never remove an old one."""
 

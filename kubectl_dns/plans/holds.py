@@ -1,0 +1,61 @@
+"""Says whether a protected Zone will hold the deletions of a plan, by the rule of the provider's controller."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from datetime import UTC, datetime
+
+from kubectl_dns.objects import claims, members, zone_facts
+from kubectl_dns.objects.claimed_record import DUE_AT
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.plans import forms
+from kubectl_dns.plans.changes import PlannedChange
+from kubectl_dns.plans.surroundings import Surroundings
+from kubectl_dns.restores.ledgers import Ledger
+from kubectl_dns.terminal.output import count
+from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
+from libdnsapi.ledger._zone_size import is_too_small, would_hold
+
+
+def has_record(change: PlannedChange, around: Surroundings) -> bool:
+    """Return True if a RecordSet owns a record before the plan. Without a cluster, each valid old manifest does."""
+    if change.stored is None:
+        return False
+    if around.is_online:
+        return claims.has_name(change.stored)
+    return not forms.problems("RecordSet", change.stored) and not claims.is_preview(change.stored)
+
+
+def notes(
+    zone: Document, own: Sequence[PlannedChange], lost: Sequence[Document], around: Surroundings
+) -> Iterator[str]:
+    """Yield the notes about a Zone. `lost` are its deleted RecordSets and waiting records that nobody takes over."""
+    key, waiting = claims.key_of(zone), [one[DUE_AT] for one in lost if DUE_AT in one]
+    name, ledger = "/".join(key), around.ledger(key)
+    if len(lost) > len(waiting) and (verb := _holds(zone, own, lost, around)):
+        yield f"Zone {name} {verb} hold {count(len(lost), 'deletion')} until its owner runs: kubectl dns confirm {name}"
+    if waiting:
+        when = "held" if zone_facts.held_deletions(zone) else f"due from {min(waiting)}"
+        yield f"Zone {name} has {count(len(waiting), 'waiting record set')}, {when}: kubectl dns records -A"
+    elif ledger is None and (number := zone_facts.waiting_deletions(zone)):
+        yield f"Zone {name} has {count(number, 'waiting record set')} that you may not read. New names may wait."
+
+
+def _holds(zone: Document, own: Sequence[PlannedChange], lost: Sequence[Document], around: Surroundings) -> str:
+    """Return "will", "may" or "". Only the ledger knows all records and their ages."""
+    key = claims.key_of(zone)
+    if zone_facts.held_deletions(zone):
+        return "will"
+    if ledger := around.ledger(key):
+        with suppress(ValueError):  # a later release has stored what these models cannot read
+            return "will" if _is_too_small(ledger, lost) else ""
+    stored = (one for one in around.all_record_sets({one.key[1] for one in own}) if claims.zone_of(one) == key)
+    size = max(sum(map(claims.has_name, stored)), sum(one.stored is not None for one in own))
+    return "may" if is_too_small(size - len(lost), size) else ""
+
+
+def _is_too_small(ledger: Ledger, lost: Sequence[Document]) -> bool:
+    places = {(one["spec"]["name"], one["spec"]["type"], members.identifier(one["spec"])) for one in lost}
+    marked = (item for item, entry in ledger.pairs() if (entry.get("provider") or {}).get("state"))
+    published = [RecordSetItem.model_validate(item) for item in marked]
+    going = (one for one in published if (one.name, one.type.value, one.set_identifier or "") in places)
+    return would_hold(ZoneUnit.model_validate(ledger.unit), published, going, datetime.now(UTC))

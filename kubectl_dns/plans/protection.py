@@ -1,0 +1,125 @@
+"""Says what a plan does in protected Zones: which deletions wait, and who takes their records over."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from kubectl_dns.objects import claims, members, sharing
+from kubectl_dns.objects.claimed_record import DUE_AT
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.plans import differences, holds
+from kubectl_dns.plans.changes import PlannedAction, PlannedChange, place_of
+from kubectl_dns.plans.contests import address_rival
+from kubectl_dns.plans.manifests import Key
+from kubectl_dns.plans.pairs import PairRules, RecordSet
+from kubectl_dns.plans.surroundings import Surroundings
+from kubectl_dns.undo.manifests import content_of
+from libdnsapi.api._deletion_delay import IMMEDIATE, delay_for, delay_of, is_acme_challenge
+from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.admission_warnings import RECORD_STAYS
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
+
+NEEDS_PERMISSION = f"It adopts nothing until the protected Zone has the annotation {ALLOW_ADOPTION_ANNOTATION}=true."
+
+
+def noted(
+    changes: Sequence[PlannedChange], rules: PairRules, around: Surroundings
+) -> tuple[list[PlannedChange], list[str]]:
+    """Return the changes with their notes, and the notes about whole Zones."""
+    result, notes = {one.key: one for one in changes}, list[str]()
+    by_zone = defaultdict[ZoneKey, list[PlannedChange]](list)
+    for one in changes:
+        if one.place and not one.is_refused:
+            by_zone[one.place[0]].append(one)
+    for key, own in by_zone.items():
+        if (zone := around.protected_zone(key)) and any(one.action is not PlannedAction.NONE for one in own):
+            found = _ProtectedZone(zone, rules, result)
+            lost = found.follow(own, around)
+            notes += holds.notes(zone, own, lost, around)
+    return list(result.values()), notes
+
+
+@dataclass(frozen=True, slots=True)
+class _ProtectedZone:
+    """One Zone, and the changes of the plan, which get their notes."""
+
+    zone: Document
+    rules: PairRules
+    result: dict[Key, PlannedChange]
+
+    def follow(self, own: Sequence[PlannedChange], around: Surroundings) -> list[Document]:
+        """Add the notes. Return the deleted RecordSets and waiting records that nobody takes over."""
+        deleted = [one.stored for one in own if one.stored and _is_delayed(one, around)]
+        leaving = [*deleted, *around.waiting(claims.key_of(self.zone))]
+        by_name = defaultdict[str, list[Document]](list)
+        for old in leaving:
+            by_name[place_of(*_pair(old))[1]].append(old)
+        taken = set[int]()
+        for one in own:
+            if one.place and one.after and _is_new(one, around):
+                taken.update(map(id, self._enter((one.key, one.after), by_name[one.place[1]])))
+            elif one.after and one.after.get("adoption") != (one.before or {}).get("adoption"):
+                self._note_adoption((one.key, one.after))
+        for old in deleted:
+            self._note(_pair(old)[0], "Another RecordSet takes its place." if id(old) in taken else self._delay(old))
+        return [old for old in leaving if id(old) not in taken]
+
+    def _enter(self, new: RecordSet, leaving: Sequence[Document]) -> Iterator[Document]:
+        """Say what a new RecordSet finds at its name. Yield the records that it takes over at once."""
+        replaced = [old for old in leaving if self.rules.exclude(claims.key_of(self.zone), _pair(old), new)]
+        rival = address_rival(new, map(_pair, leaving))
+        for old in (old for old in leaving if old in replaced or _pair(old) == rival):
+            record = f"the {old['spec']['type']} record of {'/'.join(claims.key_of(old))}"
+            if claims.key_of(old)[0] != new[0][1]:
+                self._note(new[0], f"It waits for {record}. {self._delay(old)}")
+            else:
+                verb, cost = ("takes over", " without a write") if _is_equal(old, new[1]) else ("replaces", "")
+                self._note(new[0], f"It {verb} {record}{cost}.")
+                yield old
+        if not replaced:
+            self._note_adoption(new)
+
+    def _note_adoption(self, new: RecordSet) -> None:
+        if new[1].get("adoption") and sharing.needs_permission(self.zone, new[0][1]):
+            self._note(new[0], NEEDS_PERMISSION)
+
+    def _delay(self, old: Document) -> str:
+        if DUE_AT in old:
+            summary = claims.record(old, {}).summary
+            is_over = summary.state.passes and summary.waits_for != WaitCause.DELETION_DELAY
+            return "The record is due." if is_over else summary.message
+        whole = delay_of(self.zone["spec"]["protection"].get("deletionDelay"))
+        seconds = int(delay_for(whole, old["metadata"].get("annotations") or {}).total_seconds())
+        parts = zip((seconds // 3600, seconds // 60 % 60, seconds % 60), "hms", strict=True)
+        length = "".join(f"{number}{unit}" for number, unit in parts if number)
+        return (
+            f"The record stays for {length}, because the Zone is protected." if length else "The record has no delay."
+        )
+
+    def _note(self, key: Key, note: str) -> None:
+        """Replace the webhook's warning, which knows neither the other changes nor when they are applied."""
+        others = tuple(one for one in self.result[key].notes if RECORD_STAYS not in one)
+        self.result[key] = replace(self.result[key], notes=others).noted(note)
+
+
+def _pair(claim: Document) -> RecordSet:
+    return ("RecordSet", *claims.key_of(claim)), claim["spec"]
+
+
+def _is_delayed(change: PlannedChange, around: Surroundings) -> bool:
+    if change.action is not PlannedAction.DELETE or not change.place or not holds.has_record(change, around):
+        return False
+    is_deleted = claims.deletion_policy(change.stored or {}) in ("Delete", IMMEDIATE)
+    return is_deleted and not is_acme_challenge(*change.place[1:])
+
+
+def _is_new(change: PlannedChange, around: Surroundings) -> bool:
+    return not holds.has_record(change, around) and not claims.is_preview({"spec": change.after})
+
+
+def _is_equal(old: Document, spec: Document) -> bool:
+    before, after = (
+        content_of({"spec": one}) | {"type": one["type"], "setIdentifier": members.identifier(one)}
+        for one in (old["spec"], spec)
+    )
+    return differences.action(before, after) is PlannedAction.NONE

@@ -1,0 +1,102 @@
+"""A plan knows the delay, the guard and the rules between teams of a protected Zone."""
+
+from pathlib import Path
+
+import pytest
+import yaml
+
+from kubectl_dns.plans import dry_run
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+from libdnsapi.testing.items import a
+from tests.apiserver.manifests import ABSENT, Document, changed
+from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.memory_cluster import MemoryCluster, claim
+from tests.kubectl_dns.objects.test_unclaimed import WithoutLedgers
+from tests.kubectl_dns.plans.test_plan_groups import AS_CNAME
+from tests.kubectl_dns.plans.test_plan_offline import planned
+from tests.kubectl_dns.protected import DELAYING, DUE, MOVED, PROTECTED, ledger
+
+TEAMS = {"matchExpressions": [{"key": "kubernetes.io/metadata.name", "operator": "Exists"}]}
+RULES = [{"namespaces": {"selector": TEAMS}, "records": [{"name": {"pattern": ".*"}, "types": ["A", "AAAA", "CNAME"]}]}]
+ZONE = changed(PROTECTED, spec__allowedRecordSets=RULES)
+WWW, RENAMED, THEIRS = claim("www"), claim("next"), claim("www", metadata__namespace="team-b")
+IPV6 = changed(THEIRS, spec__type="AAAA", spec__a=ABSENT, spec__aaaa={"addresses": ["2001:db8::1"]})
+MANY = [claim(f"n{number}", spec__name=f"n{number}") for number in range(6)]
+
+
+def with_policy(policy: str) -> Document:
+    return changed(WWW, metadata__annotations={DELETION_POLICY_ANNOTATION: policy})
+
+
+@pytest.mark.parametrize(
+    ("new", "old", "status", "said", "unsaid"),
+    [
+        ([], [WWW], 0, "The record stays for 5m", "hold"),
+        ([], [with_policy("Immediate")], 0, "no delay", "stays"),
+        ([], [with_policy("Retain")], 0, "is Retain", "5m"),
+        ([RENAMED], [WWW], 0, "takes over the A record of team-a/www without a write", "5m"),
+        ([changed(RENAMED, spec__ttl=60)], [WWW], 0, "It replaces the A record", "without a write"),
+        ([changed(RENAMED, **AS_CNAME)], [WWW], 0, "It replaces the A record", "5m"),
+        ([THEIRS], [WWW], 0, "It waits for the A record of team-a/www. The record stays for 5m", "no answer"),
+        ([IPV6], [WWW], 0, "It waits for the A record", "!"),
+        ([WWW, IPV6], [WWW], 1, "belong to one namespace", "waits"),
+        ([RENAMED, IPV6], [WWW, IPV6], 0, "without a write", "!"),
+        ([changed(WWW, spec__adoption={"enabled": True})], [], 0, "allow-adoption", "!"),
+        ([], MANY, 0, "may hold 6 deletions", "!"),
+        (MANY[:2], MANY, 0, "5m", "hold"),
+        ([changed(one, metadata__name=f"x{n}") for n, one in enumerate(MANY)], MANY, 0, "without a write", "hold"),
+        ([RENAMED], [changed(WWW, spec__type=["A"], spec__adoption="x")], 0, "+ www", "takes over"),
+    ],
+    ids=lambda part: part if isinstance(part, str) else "",
+)
+def test_a_plan_says_what_happens(new: list, old: list, status: int, said: str, unsaid: str, tmp_path: Path) -> None:
+    done = planned(tmp_path, [ZONE, *new], [ZONE, *old])
+    assert (done.status, said in done.out, unsaid in done.out) == (status, True, False), done.out
+
+
+@pytest.mark.parametrize(
+    ("protection", "status", "said"),
+    [
+        (ABSENT, 0, "protection {} -> unset"),
+        ({"deletionDelay": "0s"}, 0, 'deletionDelay unset -> "0s"'),
+        *(({"deletionDelay": wrong}, 1, "spec.protection.deletionDelay") for wrong in ("1d", "169h", "", 5)),
+        (None, 0, "protection {} -> unset"),
+        (True, 1, "write protection: {}"),
+    ],
+)
+def test_a_plan_shows_and_checks_the_field(protection: object, status: int, said: str, tmp_path: Path) -> None:
+    done = planned(tmp_path, [changed(ZONE, spec__protection=protection)], [ZONE, WWW])
+    assert (done.status, said in done.out) == (status, True), done.out
+
+
+def published(count: int) -> Document:
+    keys = [{"recordSetNamespace": "team-a", "recordSetName": f"n{number}"} for number in range(count)]
+    entries = [key | {"provider": {"state": {"owned": True}}} for key in keys]
+    return changed(
+        ledger(), spec__recordSets=[a(key["recordSetName"]) | key for key in keys], status__recordSets=entries
+    )
+
+
+@pytest.mark.parametrize(
+    ("kind", "stored", "new", "said"),
+    [
+        (MemoryCluster, ledger(MOVED), [WWW], "takes over the A record of team-a/www without a write."),
+        (MemoryCluster, ledger(MOVED), [THEIRS], f"waits for the A record of team-a/www. The record stays until {DUE}"),
+        (MemoryCluster, ledger(), MANY[:1], f"has 1 waiting record set, due from {DUE}"),
+        (WithoutLedgers, ledger(), [THEIRS], "1 waiting record set that you may not read"),
+        (MemoryCluster, published(11), [], "will hold 6 deletions"),
+        (MemoryCluster, published(12), [], "stays for 5m"),
+        (WithoutLedgers, published(12), [], "may hold 6 deletions"),
+    ],
+)
+def test_a_plan_uses_the_ledger_if_it_may(
+    kind: type[MemoryCluster], stored: Document, new: list, said: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    old = [] if new else MANY
+    cluster = kind(monkeypatch, changed(DELAYING, spec__allowedRecordSets=RULES), stored, *old)
+    monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
+    for name, documents in {"new.yaml": new, "old.yaml": old}.items():
+        (tmp_path / name).write_text(yaml.safe_dump_all(documents))
+    done = called("plan", "-f", tmp_path / "new.yaml", "--old", tmp_path / "old.yaml", "-n=dns")
+
+    assert (done.status, said in done.out, "hold" in done.out) == (0, True, "hold" in said), done.out
