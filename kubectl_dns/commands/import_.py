@@ -62,6 +62,9 @@ from libdnsapi.api._providers import BUILT_IN
     help="The provider's name in octoDNS's configuration, for records with `included` or `excluded`.",
 )
 @click.option("--adopt/--no-adopt", default=True, show_default=True, help="Take over the existing DNS records.")
+@click.option(
+    "--protect", is_flag=True, help="Also write the Zone with spec.protection, if it lacks that. Needs the cluster."
+)
 @click.option("--removed", type=click.Path(dir_okay=False), help="Write Terraform's `removed` blocks to this file.")
 @click.option("--all", "everything", is_flag=True, help="List every record set that is changed or left out.")
 @click.option("--strict", is_flag=True, help="Exit with 1 if a record set is left out, except SOA and apex NS.")
@@ -77,14 +80,14 @@ def command(connection: ConnectionOptions, zone: str, provider: str, **options: 
     The RecordSets are checked by the provider's rules, without a cluster. A summary on standard error names what is
     guessed, changed or left out.
     """
-    if "/" in zone:
+    if "/" in zone and not options["protect"]:
         return run(zone=zone, provider=provider, namespace=connection.namespace, **options)
     found = _looked_up(zone, connection)
     return run(
         zone="/".join(claims.key_of(found)),
         provider=provider or "{name}/{version}".format_map(found["spec"]["provider"]),
         namespace=connection.namespace,
-        zone_domain=found["spec"]["domainName"],
+        stored_zone=found,
         **options,
     )
 
@@ -96,5 +99,5 @@ def _looked_up(text: str, connection: ConnectionOptions) -> Document:
             namespace, name = typed_names.find_zone(cluster, text, namespace_of(connection))
             return cluster.get("zones", name, namespace)
     except CommandError as error:
-        hint = "With --zone NAMESPACE/NAME, no cluster is needed."
+        hint = "With --zone NAMESPACE/NAME, no cluster is needed. Only --protect always reads the Zone."
         raise CommandError(f"--zone {text}: {error.message}", *error.hints, hint) from error

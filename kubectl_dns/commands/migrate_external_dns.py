@@ -64,6 +64,7 @@ def _pairs(ctx: click.Context, param: click.Parameter, given: tuple[str, ...]) -
     metavar="DOMAIN=NAME/TYPE",
     help="For the type webhook: a zone, and a record in it that you manage yourself; can be given several times.",
 )
+@click.option("--protect", is_flag=True, help="Set spec.protection, so that deletions wait and can be taken back.")
 @click.option("--create-zones", is_flag=True, help="Create Zones although others have the same domains.")
 @click.option(
     "--pipeline-namespace",

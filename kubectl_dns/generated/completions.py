@@ -196,6 +196,7 @@ import|--default-ttl|text|TTL of records for which FILE has none. Default: 3600 
 import|--octodns-target|text|The provider's name in octoDNS's configuration, for records with `included` or `excluded`.
 import|--adopt||Take over the existing DNS records.
 import|--no-adopt||Take over the existing DNS records.
+import|--protect||Also write the Zone with spec.protection, if it lacks that. Needs the cluster.
 import|--removed|files|Write Terraform's `removed` blocks to this file.
 import|--all||List every record set that is changed or left out.
 import|--strict||Exit with 1 if a record set is left out, except SOA and apex NS.
@@ -242,6 +243,7 @@ migrate external-dns|--aws-account-id|text|The AWS account, if no role names it.
 migrate external-dns|--name|text|The name of the pipeline. Default: that of the Deployment.
 migrate external-dns|--zone|zone|Publish into this existing Zone; can be given several times. Default: the controller creates Zones.
 migrate external-dns|--witness|text|For the type webhook: a zone, and a record in it that you manage yourself; can be given several times.
+migrate external-dns|--protect||Set spec.protection, so that deletions wait and can be taken back.
 migrate external-dns|--create-zones||Create Zones although others have the same domains.
 migrate external-dns|--pipeline-namespace|namespace|The namespace of the pipeline's Zones and Secret. Default: that of dnsapi.
 migrate external-dns|--values-file|files|Write the values for dnsapi's chart to this file.
@@ -316,9 +318,10 @@ check|--request-timeout|text|How long to wait for one request, such as 30s.
 check|-h||Show this message and exit.
 check|--help||Show this message and exit.
 confirm|0|zone|
-confirm|--yes||Do not ask for confirmation; requires --held.
+confirm|1|name|
+confirm|--yes||Do not ask for confirmation; requires --held or NAME.
 confirm|--held|text|The token that --dry-run has shown.
-confirm|--dry-run||Only list the held deletions.
+confirm|--dry-run||Only list the deletions.
 confirm|--all||List all record sets.
 confirm|-o|text,json,yaml|Output format.
 confirm|--output|text,json,yaml|Output format.

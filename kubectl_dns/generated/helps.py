@@ -81,6 +81,9 @@ Usage: kubectl dns records [OPTIONS] [PATTERN]
   PATTERN is a full name, with * for any part of it: '*.shop.example.com'.
   rset/NAME is one RecordSet.
 
+  If you may read the ledger, records that wait for their deletion in a
+  protected Zone are listed with their time.
+
 Options:
   --zone [NAMESPACE/]NAME         Only records of this Zone, by name or
                                   domain.
@@ -241,7 +244,8 @@ Usage: kubectl dns plan [OPTIONS]
   make it. All changes are then judged together: a deletion frees its name,
   and a Zone's new rules apply. Values are compared by meaning, and only those
   that differ are shown. A line with ! names the file, the field and the
-  correct form.
+  correct form. In a protected Zone, notes say which deletions wait or are
+  held, and which records are taken over.
 
   Exit status: 0 all would be accepted, 1 something would be refused, 2
   unknown, 3 with --exit-code: accepted, and there are changes.
@@ -324,7 +328,8 @@ Usage: kubectl dns undo [OPTIONS] [NAME]
   a time. Nothing is changed.
 
   NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or
-  NAMESPACE/OBJECT. For a whole Zone, give --zone and --since.
+  NAMESPACE/OBJECT. For a whole Zone, give --zone and --since. A deletion that
+  still waits in a protected Zone counts as a change.
 
   Exit status: 0 the manifests undo everything, 1 standard error lists further
   steps, or a gap in the history, 2 unknown.
@@ -391,6 +396,8 @@ Options:
                                   or `excluded`.
   --adopt / --no-adopt            Take over the existing DNS records.
                                   [default: adopt]
+  --protect                       Also write the Zone with spec.protection, if
+                                  it lacks that. Needs the cluster.
   --removed FILE                  Write Terraform's `removed` blocks to this
                                   file.
   --all                           List every record set that is changed or
@@ -496,6 +503,8 @@ Options:
   --witness DOMAIN=NAME/TYPE      For the type webhook: a zone, and a record
                                   in it that you manage yourself; can be given
                                   several times.
+  --protect                       Set spec.protection, so that deletions wait
+                                  and can be taken back.
   --create-zones                  Create Zones although others have the same
                                   domains.
   --pipeline-namespace NAMESPACE  The namespace of the pipeline's Zones and
@@ -629,20 +638,26 @@ Options:
   -h, --help                     Show this message and exit.
 """,
     "confirm": """\
-Usage: kubectl dns confirm [OPTIONS] [NAMESPACE/]ZONE
+Usage: kubectl dns confirm [OPTIONS] [NAMESPACE/]ZONE [NAME]
 
-  Confirm held deletions of a Zone. The provider's records are then deleted.
+  Confirm held or waiting deletions of a Zone. The provider's records are then
+  deleted.
 
-  The list shows the values of the RecordSets. A record that somebody has
-  edited at the provider is deleted too.
+  In a protected Zone, this also ends the deletion delay. With NAME, a full
+  name such as www.example.com, it ends only the delay of that name, and no
+  hold.
+
+  The list shows the values of the RecordSets. Unless the Zone is protected, a
+  record that somebody has edited at the provider is deleted too.
 
   In a script, use --yes --held TOKEN. The token is only valid for the
   deletions that --dry-run has shown.
 
 Options:
-  --yes                          Do not ask for confirmation; requires --held.
+  --yes                          Do not ask for confirmation; requires --held
+                                 or NAME.
   --held TOKEN                   The token that --dry-run has shown.
-  --dry-run                      Only list the held deletions.
+  --dry-run                      Only list the deletions.
   --all                          List all record sets.
   -o, --output [text|json|yaml]  Output format.  [default: text]
   -n, --namespace NAMESPACE      The namespace. Default: that of the

@@ -4,10 +4,11 @@ import sys
 from dataclasses import replace
 from pathlib import Path
 
-from kubectl_dns.imports import files, formats, summary, terraform
+from kubectl_dns.imports import files, formats, protection, summary, terraform
 from kubectl_dns.imports.found import Found, Read, ReadOptions
 from kubectl_dns.imports.manifests import MANAGED, ImportResult, make
 from kubectl_dns.imports.target import ImportOwner, ImportTarget, chosen_provider, given_provider
+from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.dns.references import is_object_name
@@ -31,13 +32,14 @@ def run(  # noqa: PLR0913 — one argument an option
     zone_id: str = "",
     default_ttl: int | None = None,
     octodns_target: str = "",
-    zone_domain: str = "",
+    protect: bool = False,
+    stored_zone: Document | None = None,
 ) -> int:
-    """Write the RecordSets of a file and return the exit code. `zone_domain` is the Zone's, if it was looked up."""
+    """Write the RecordSets of a file and return the exit code. `stored_zone` is the Zone, if it was looked up."""
     name, key = formats.STANDARD_INPUT if file == "-" else file, _zone(zone)
     given = given_provider(provider) if provider else None
     options = ReadOptions(domain, key, zone_id.removeprefix("/hostedzone/"), given, default_ttl, octodns_target)
-    read = _read(_content(file), name, options, form, zone_domain)
+    read = _read(_content(file), name, options, form, stored_zone["spec"]["domainName"] if stored_zone else "")
     if not read.domain:
         raise CommandError(f"{name} does not name its domain: give it with --domain")
     if problem := domain_name_problem(read.domain):
@@ -50,12 +52,15 @@ def run(  # noqa: PLR0913 — one argument an option
     if read.private:
         notes.append(f"this is a private zone: its records become public unless Zone {zone} is private, too")
     notes += read.notes
+    protected = protection.protected(stored_zone) if protect and stored_zone else None
+    if stored_zone:
+        notes += protection.notes(protected or stored_zone, result.manifests, is_printed=bool(protected))
     if removed is not None:
         notes += _write_removed(removed, read, result)
     if shape == "json":
-        _write_json(read, result, notes)
+        _write_json(read, result, notes, protected)
     else:
-        yaml_output.write(result.manifests)
+        yaml_output.write([*filter(None, [protected]), *result.manifests])
     summary.tell(read, result, notes, everything=everything)
     return ExitCode.NO if strict and any(one.left != MANAGED for one in result.left) else ExitCode.DONE
 
@@ -76,10 +81,10 @@ def _read(content: bytes, name: str, options: ReadOptions, form: str | None, zon
     return read
 
 
-def _write_json(read: Read, result: ImportResult, notes: list[str]) -> None:
+def _write_json(read: Read, result: ImportResult, notes: list[str], zone: Document | None) -> None:
     left = [_remark(one, one.left) for one in result.left]
     changed = [_remark(one, how) for one, how in summary.changes(result)]
-    fields = {"format": read.format, "domain": read.domain, "recordSets": result.manifests}
+    fields = {"format": read.format, "domain": read.domain, "zone": zone, "recordSets": result.manifests}
     output.document("Import", {**fields, "left": left, "changed": changed, "notes": notes})
 
 

@@ -48,6 +48,7 @@ def translate(draft: Draft) -> None:
     selection.translate(draft)
     PROVIDERS[provider](draft, given)
     if not draft.request.zones:
+        draft.spec |= {"protection": {}} if draft.request.protect else {}
         draft.put("sources.managed.enabled", value=True)
         draft.put(f"{PIPELINE_PROVIDERS[provider].name}.enabled", value=True)
         draft.put("sources.settings.pipelineNamespace", draft.request.pipeline_namespace)

@@ -29,6 +29,7 @@ _OF_IDENTITY = (
     *(key for key in SETTINGS if SETTINGS[key].is_of_identity),
 )
 _OF_SERVER = ("rfc2136-tsig-keyname", "rfc2136-tsig-secret", "rfc2136-tsig-secret-alg", "rfc2136-zone")
+_PROTECT = '{"spec":{"protection":{}}}'
 ANYWAY = "If it is another zone of the same name, add --create-zones"
 
 
@@ -48,9 +49,13 @@ def use_named(draft: Draft, target: Target) -> None:
     closed = [
         key for key in keys if mapping(known.get(key), "metadata.annotations").get(ALLOW_ADOPTION_ANNOTATION) != "true"
     ]
-    annotate = ["kubectl", "annotate", "--overwrite", "zones.dns.appthrust.io", "--namespace"]
+    annotate = ["kubectl", "annotate", "--overwrite", "--field-manager=dnsapi", "zones.dns.appthrust.io", "--namespace"]
     lines = tuple(shlex.join([*annotate, *key.split("/"), f"{ALLOW_ADOPTION_ANNOTATION}=true"]) for key in closed)
     draft.steps += [Step("Allow other namespaces to take over records in the Zones:", lines)] if lines else []
+    if draft.request.protect and (bare := [key for key in keys if at(known.get(key), "spec.protection") is None]):
+        patch = ["kubectl", "patch", "--field-manager=dnsapi", "zones.dns.appthrust.io", "--namespace"]
+        lines = tuple(shlex.join([*patch, *key.split("/"), "--type=merge", "--patch", _PROTECT]) for key in bare)
+        draft.steps.append(Step("Protect the Zones, also in their manifests or in the pipeline that made them:", lines))
     draft.note(Fate.REMARK, "--zone", "the Zones' allowedRecordSets must admit the namespaces, names and types")
 
 
@@ -66,7 +71,7 @@ def refuse_second_zones(draft: Draft, target: Target) -> None:
 def use(draft: Draft, selection: Document) -> None:
     """Set a pipeline's `spec.zones`, and remove the fields of a managed pipeline."""
     config = {key: value for key, value in draft.spec.pop("config", {}).items() if key not in _OF_IDENTITY + _OF_SERVER}
-    for key in ("credentialsRef", "allowedNamespaces", "allowedRecords"):
+    for key in ("credentialsRef", "allowedNamespaces", "allowedRecords", "protection"):
         draft.spec.pop(key, None)
     draft.put("spec.config", config)
     draft.put("spec.zones", selection)

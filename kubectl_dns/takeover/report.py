@@ -141,7 +141,8 @@ def _conclusion(found: Comparison, flags: Sequence[str]) -> Iterator[str]:
     shown = [flag for flag in flags if not flag.startswith("--token=")]
     if found.is_preview:
         where = ["-n", ref.namespace] if ref.namespace else []
-        patch = ["kubectl", "patch", ref.kind.lower(), ref.name, *where, "--type=merge", "-p", _SWITCH, *shown]
+        patch = ["kubectl", "patch", ref.kind.lower(), ref.name, *where, "--field-manager=dnsapi"]
+        patch += ["--type=merge", "-p", _SWITCH, *shown]
         yield "Next, if the list is right: stop ExternalDNS, then remove preview from the pipeline's manifest, or run"
         yield f"  {shlex.join(patch)}"
     elif found.total("count") > found.total("keptCount"):

@@ -77,6 +77,12 @@ REFUSED = {
     ),
     "an unknown type": (dns_provider(spec__type="oci"), "spec.type", "Unsupported value"),
     "no zones to choose": (dns_provider(spec__zones={}), "spec.zones", "name Zones by selector, by refs, or by both"),
+    "protection for Zones of others": (
+        dns_provider(spec__zones={"refs": [{"name": "a"}]}, spec__protection={}),
+        "spec.protection",
+        "set spec.protection in those Zones",
+    ),
+    "a wrong delay": (dns_provider(spec__protection={"deletionDelay": "1d"}), "spec.protection.deletionDelay", "168h"),
     "any provider without zones": (
         dns_provider(spec__type="dns-api"),
         "spec.zones",
