@@ -84,7 +84,8 @@ def _read(content: bytes, name: str, options: ReadOptions, form: str | None, zon
 def _write_json(read: Read, result: ImportResult, notes: list[str], zone: Document | None) -> None:
     left = [_remark(one, one.left) for one in result.left]
     changed = [_remark(one, how) for one, how in summary.changes(result)]
-    fields = {"format": read.format, "domain": read.domain, "zone": zone, "recordSets": result.manifests}
+    fields: Document = {"format": read.format, "domain": read.domain, "recordSets": result.manifests}
+    fields |= {"zone": zone} if zone else {}
     output.document("Import", {**fields, "left": left, "changed": changed, "notes": notes})
 
 

@@ -79,10 +79,10 @@ def _steps(drafts: Sequence[Draft]) -> Iterator[Step]:
     found = [one.installation for one in drafts]
     stops = tuple(shlex.join(["kubectl", *_STOPS[one.kind], one.name, *one.in_namespace]) for one in found)
     yield Step("Stop ExternalDNS, also in Helm or GitOps, and wait until its pod is gone:", stops)
-    patch = """kubectl patch clusterdnsprovider %s --type merge --patch '{"spec":{"preview":null}}' --field-manager=dnsapi"""
+    patch = """kubectl patch clusterdnsprovider %s --type merge --patch '{"spec":{"preview":null}}'"""
     yield Step(
         f"Switch. To finish or go back, see {manual.page('how-to/migrate.md')}:",
-        tuple(patch % one.name for one in drafts),
+        tuple(f"{patch % one.name} --field-manager=dnsapi" for one in drafts),
     )
 
 

@@ -12,6 +12,7 @@ from kubectl_dns.plans import forms
 from kubectl_dns.plans.manifests import RESOURCES, Key, Manifests
 from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
+from libdnsapi.api.dns.references import is_object_name
 
 NAME_LABEL = "kubernetes.io/metadata.name"
 """Kubernetes gives every namespace this label."""
@@ -89,10 +90,9 @@ class Surroundings:
 
     def _protected_zone(self, key: ZoneKey) -> Document | None:
         """Return a Zone as it is after the plan, if it is known to be protected then."""
-        stored, given = (
-            self.stored(("Zone", *key)) if all(key) else Absent.MISSING,
-            self._new.objects.get(("Zone", *key)),
-        )
+        if not all(map(is_object_name, key)):
+            return None
+        stored, given = self.stored(("Zone", *key)), self._new.objects.get(("Zone", *key))
         zone = None if isinstance(stored, Absent) else stored
         if given is not None and not forms.problems("Zone", given):
             annotations = ledgers.annotations(zone or given) | ledgers.annotations(given)

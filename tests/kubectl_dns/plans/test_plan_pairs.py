@@ -80,6 +80,9 @@ class Stored:
     def __init__(self, *record_sets: Document, only: str = "") -> None:
         self.record_sets, self.only = record_sets, only
 
+    def get(self, *_: str) -> Document:
+        raise RequestError("forbidden", 403)
+
     def list(self, _: str, namespace: str = "", **__: object) -> list[Document]:
         if self.only and namespace != self.only:
             raise RequestError("no", FORBIDDEN)
