@@ -22,3 +22,12 @@ async def test_an_immediate_member_goes_while_its_group_answers(other: str, dele
     }[other]
     batches = await publish(world, *waiting(world, TWELVE), *due(world, blue, skipsDelay="Immediate"), *rest)
     assert (["blue" in change for batch in batches for change in batch], held(world)) == ([True] * deletions, count)
+
+
+async def test_members_that_get_new_identifiers_are_no_loss() -> None:
+    world = World()
+    old, new = ([member(f"{word}{number}") for number in range(6)] for word in ("old", "new"))
+    await protect(world)
+    await publish(world, member("stays"), *old)
+    batches = await publish(world, member("stays"), *due(world, old, yieldsTo="app", replacedBy="new0"), *new)
+    assert (list(map(len, batches)), held(world)) == ([12], 0)

@@ -34,7 +34,7 @@ def guarded(
     later = [removal for group in plan.later if (removal := _removal(group, snapshot)) is not None]
     case, guard = _case(snapshot, work, exempt=exempt), work.state.deletion_guard
     if is_protected(snapshot):
-        case = with_protection(case, list(items_of((*removals, *later), snapshot)), snapshot, records, work)
+        case = with_protection(case, _without_successors((*removals, *later), plan, snapshot), snapshot, records, work)
         removals = [part for removal in removals for part in _parts(removal, case)]
         guard = without_ended_ages(snapshot, guard)
     else:
@@ -115,6 +115,12 @@ def _removal(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup | None:
         record_set for record_set in group.gone if any(each.set_key == record_set.key.set_key for each in goes)
     )
     return ChangeGroup(group.name, gone, (), goes) if goes else None
+
+
+def _without_successors(removals: Iterable[ChangeGroup], plan: RecordPlan, snapshot: ZoneSnapshot) -> list[Item]:
+    """Return the items of these deletions, except members that a new member replaces in the same change."""
+    written = {each.key for group in plan.groups for each in group.affected if each.digest}
+    return [item for item in items_of(removals, snapshot) if item.successor not in written]
 
 
 def _parts(removal: ChangeGroup, case: deletions.GuardCase) -> tuple[ChangeGroup, ...]:
