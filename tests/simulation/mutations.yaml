@@ -264,6 +264,36 @@
   old: ' + coming'
   new: ''
   provider: rfc2136
+- rule: A small protected Zone is held if too little would be left
+  story: test_a_small_zone_is_held_at_once_and_its_last_record_may_come_back_late
+  function: ledger._zone_size:is_too_small
+  old: 'return left'
+  new: 'return False and left'
+  provider: cloudflare
+- rule: A small protected Zone counts its waiting deletions together
+  story: test_a_small_zone_is_held_at_once_and_its_last_record_may_come_back_late
+  function: engine.plan.sending.protection:_ends
+  old: ' or item.waiting'
+  new: ''
+  provider: cloudflare
+- rule: A small protected Zone remembers its largest size
+  story: test_a_slow_loss_is_held_across_restarts
+  function: engine.plan.sending.zone_size:with_batch_counted
+  old: 'len(gone & before)'
+  new: '0'
+  provider: rfc2136
+- rule: A small protected Zone holds all deletions while it terminates
+  story: test_a_protected_zone_that_is_deleted_with_its_records_needs_one_confirmation
+  function: engine.plan.sending.protection:_is_endangered
+  old: 'return bool(asked)'
+  new: 'return False'
+  provider: route53
+- rule: A small protected Zone is guarded under zoneDeletionPolicy Delete
+  story: test_a_protected_zone_that_is_deleted_with_its_records_needs_one_confirmation
+  function: engine.plan.sending.protection:with_protection
+  old: 'exempt=False,'
+  new: ''
+  provider: route53
 - rule: A paused Zone is not written
   story: test_a_change_waits_while_the_zone_is_paused
   function: engine.plan.sending.choice:send

@@ -182,6 +182,7 @@ async def test_adopted_record_sets_count_even_if_we_have_just_created_them() -> 
     world = await zone_with()
     await play(world, *TWELVE)
     await play(world)
+    await world.annotate(allow_adoption="true")
     await play(world, *({**item, "adoption": {"enabled": True}} for item in TWELVE))
     await play(world, *waiting(world, TWELVE))
     assert held(world) == 12
@@ -194,7 +195,8 @@ async def test_a_takeover_is_no_deletion_and_keeps_the_age(new: JsonObject, hour
     await play(world, *TWELVE)
     await world.pass_time(timedelta(hours=hours))
     heirs = [{**new, "name": item["name"], "recordSetName": f"new-{item['name']}"} for item in TWELVE]
-    await play(world, *due(world, TWELVE, yieldsTo="app"), *heirs)
+    old = [{**item, "yieldsTo": "app", "replacedBy": f"new-{item['name']}"} for item in TWELVE]
+    await play(world, *due(world, old), *heirs)
     await world.check(*heirs)
     assert held(world) == 0
     await play(world, *waiting(world, heirs))
