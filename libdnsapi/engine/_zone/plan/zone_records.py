@@ -23,7 +23,6 @@ from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.evidence.stored_changes import drop_settled
 from libdnsapi.engine._zone.plan.evidence.writes import read_evidence
 from libdnsapi.engine._zone.plan.markers.removal import names_in_removal, work_on_markers
-from libdnsapi.engine._zone.plan.names.delays import report_new_hold
 from libdnsapi.engine._zone.plan.names.events import note_adoptions, note_deletions
 from libdnsapi.engine._zone.plan.names.previews import decide_previews, is_decided, without_previews
 from libdnsapi.engine._zone.plan.names.records import RecordPlan, decide_records
@@ -82,7 +81,6 @@ def work_on_records(
     work.read_again = _read_again(with_writes, plan, markers, snapshot.now)
     work_on_markers(snapshot, observation, context, plan, work)
     send(snapshot, observation, plan, work, exempt=exempt)
-    report_new_hold(snapshot, work)
     store_proofs(with_writes, work)
     sent = {each.key for each in with_writes if each.evidence.contents}
     sent.update(each.key for group in plan.groups for each in group.affected)

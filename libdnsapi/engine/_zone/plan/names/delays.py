@@ -6,8 +6,6 @@ from dataclasses import replace
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
-from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
-from libdnsapi.engine._zone.model.work import ZoneWork
 from libdnsapi.engine._zone.plan.evidence.ownership import own_records
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 
@@ -34,13 +32,3 @@ def is_reported(state: RecordState) -> bool:
     if state.leaves or state.evidence.last is not None or not state.has_mark:
         return False
     return outcomes.says_nothing_new(state.item, waiting_outcome(state))
-
-
-def report_new_hold(snapshot: ZoneSnapshot, work: ZoneWork) -> None:
-    """Name a hold in new entries until the ZoneUnit has it. Slices are written first, and core may act on them."""
-    if work.held is None or snapshot.state.deletion_guard.held_since is not None:
-        return
-    for key, result in work.items.items():
-        if result.programmed is not None and result.programmed.cause is WaitCause.DELETION_DELAY:
-            held = outcomes.wait_condition(snapshot.items[key], WaitCause.CONFIRMATION)
-            work.items[key] = replace(result, programmed=held)
