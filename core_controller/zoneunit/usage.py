@@ -107,7 +107,7 @@ def _delays(ledger: ZoneUnit | ZoneUnitSlice) -> DelayedItems:
 
 
 def _waits_for_operator(item: RecordSetItem) -> bool:
-    return item.is_unconfirmed and (item.is_leaving or bool(item.observed_generation))
+    return item.is_unconfirmed and (item.is_leaving or item.is_delayed or bool(item.observed_generation))
 
 
 def _state_bytes(ledger: ZoneUnit | ZoneUnitSlice) -> int:

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from core_controller.zoneunit.plan.addresses import entry_conflict
-from core_controller.zoneunit.plan.adoption import adoption_verdict
+from core_controller.zoneunit.plan.adoption import adoption_verdict, as_permitted
 from core_controller.zoneunit.plan.decisions import (
     ClaimDecision,
     NameState,
@@ -38,12 +38,12 @@ def decide_newcomer(name: NameState, facts: ClaimFacts, moves: Sequence[Move] = 
         return _release(snapshot, facts)
     verdict = record_verdict(snapshot, name.zone, facts) or rules_verdict(snapshot, facts)
     if verdict is None and facts.claim.spec.adoption is not None:
-        verdict = adoption_verdict(snapshot, facts, desired_item(facts))
+        verdict = adoption_verdict(snapshot, facts, _wanted(snapshot, facts))
     if verdict is None and any(placed.status is not None for placed in facts.placed) and not returns_to(facts):
         verdict = earlier_claim_leaves(facts)
     owner = None
     if verdict is None:
-        item = with_permission(snapshot, desired_item(facts), moves)
+        item = with_permission(snapshot, _wanted(snapshot, facts), moves)
         lost = entry_conflict(snapshot, item, owners_for(name, item.key, moves))
         if lost is None:
             return _admit(name, facts, item)
@@ -51,6 +51,11 @@ def decide_newcomer(name: NameState, facts: ClaimFacts, moves: Sequence[Move] = 
     if _had_item(snapshot, facts):
         return ClaimDecision(facts, verdict, owner=owner, unseen=True)
     return ClaimDecision(facts, verdict, finalizers=without_finalizer(facts), owner=owner)
+
+
+def _wanted(snapshot: UnitSnapshot, facts: ClaimFacts) -> RecordSetItem:
+    """Return the claim's item. One that returns to its record has nothing left to adopt."""
+    return as_permitted(snapshot, facts, desired_item(facts)) if returns_to(facts) else desired_item(facts)
 
 
 def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDecision:
