@@ -25,12 +25,13 @@ from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api._deletion_delay import WITHDRAWAL
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.dns._addresses import ADDRESS_TYPES
 
 
 def let_others_in(name: NameState, group: NameGroup) -> bool:
     """Let the oldest claim of another namespace pass the items that are due. Return False if it must still wait.
 
-    All items of the name become free together. Otherwise the first would be deleted while the last still blocks.
+    All items in its way become free together. Otherwise the first would be deleted while the last still blocks.
     """
     if not any(foreign_successors(name, group, item) for _, item in _delayed(group)):
         return False
@@ -39,6 +40,7 @@ def let_others_in(name: NameState, group: NameGroup) -> bool:
     if not asking:
         return False
     first = min(asking, key=lambda new: (live_place(new) is None, age(new)))
+    free = [(place, item) for place, item in free if _blocks(name, group, item, first)]
     if live_place(first) is None and not all(_is_given_up(name, group, place, item) for place, item in free):
         return False
     keys, heir = {item.key for _, item in free}, {"yields_to": first.claim.key.namespace}
@@ -65,7 +67,10 @@ def decide_delayed(name: NameState, group: NameGroup, decided: Iterable[ClaimDec
         elif successors := _successors(name, group, item, decisions):
             wanted = _for_successors(name, place, item, successors, decisions)
         else:
-            is_awaited = not is_open and bool(foreign_successors(name, group, item))
+            is_urgent = (
+                bool(item.skips_delay) and place.cause == WaitCause.DELETION_DELAY and not is_held(name.snapshot)
+            )
+            is_awaited = not (is_open or is_urgent) and bool(foreign_successors(name, group, item))
             wanted = _without_successor(name, place, item, is_awaited=is_awaited)
         if wanted != item:
             name.placement.update(place, wanted)
@@ -74,6 +79,11 @@ def decide_delayed(name: NameState, group: NameGroup, decided: Iterable[ClaimDec
 def _delayed(group: NameGroup) -> list[tuple[PlacedItem, RecordSetItem]]:
     places = newest_places(group.items).values()
     return [(place, place.item) for place in places if place.item and place.item.is_delayed and not place.is_clean]
+
+
+def _blocks(name: NameState, group: NameGroup, item: RecordSetItem, new: ClaimFacts) -> bool:
+    are_addresses = item.type in ADDRESS_TYPES and new.claim.spec.type in ADDRESS_TYPES
+    return are_addresses or bool(foreign_successors(name, group, item))
 
 
 def _is_given_up(name: NameState, group: NameGroup, place: PlacedItem, item: RecordSetItem) -> bool:
