@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from core_controller.settings import CoreSettings
 from kubectl_dns.inputs import limits as files
+from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api.dns.provider import EXPRESSION_MAX_LENGTH
 from libdnsapi.api.dns.zoneunit import MAX_ITEMS
 from libdnsapi.contract import nesting
@@ -121,6 +122,7 @@ TABLES: dict[str, tuple[Limit, ...]] = {
             "one more slice",
         ),
         Limit("items of one ledger object", f"{MAX_ITEMS:,}", "refused by its schema"),
+        Limit("waiting deletions of one namespace in a protected Zone", f"{MAX_WAITING:,}", "its new names wait"),
     ),
     "The history of a zone": (
         Limit(
