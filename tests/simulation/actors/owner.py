@@ -128,6 +128,7 @@ class Owner:
                 if (key.namespace, key.name) in claims
             )
             uids = [each["uid"] for each in found if "deletionTimestamp" in each]
+            uids += filter(None, [zone.get("status", {}).get("waitingDeletions", {}).get("newestSince")])
             self._world.annotate(ZONES, ZONE, "keep-records", ",".join([*filter(None, [listed]), *uids]))
 
     def ask_for_comparison(self) -> None:

@@ -135,6 +135,12 @@ class Tenants:
             (self.abandon if retain else self.delete)(claim)
             self.put_when_gone(_key(claim), {**spec, "name": contents.owner_name(name)})
 
+    def apply_again(self, claim: str, *, to: str = "") -> None:
+        """Apply the last manifest of a deleted RecordSet, or a copy of it."""
+        versions = (each for _, _, each in reversed(self._api.changes[RECORD_SETS]))
+        if last := next((each for each in versions if "{namespace}/{name}".format(**each["metadata"]) == claim), None):
+            self.put(_key(to or claim), last["spec"])
+
     def put_when_gone(self, key: ObjectKey, spec: JsonObject) -> None:
         for pause in (0.1, 1, 10, 100):
             self._world.wait(pause)
@@ -148,6 +154,11 @@ class Tenants:
             self.retain(claim)
             self.adopt(namespace, spec["name"], spec["type"], member=spec.get("setIdentifier", ""))
             self.delete(claim)
+
+    def hand_over(self, claim: str, namespace: str) -> None:
+        """Move a record to this namespace and no other, as `kubectl dns move` does."""
+        self._world.annotate(RECORD_SETS, _key(claim), "move-to", namespace)
+        self.move(claim, namespace)
 
     def delete_namespace(self, namespace: str, *, pace: float = 0.1) -> None:
         """Delete a namespace. Kubernetes then deletes its RecordSets, with `pace` seconds between two."""

@@ -13,7 +13,6 @@ from tests.simulation.story import Step, step
 from tests.simulation.world.process import MOST_DELETIONS
 
 T = TypeVar("T")
-SCENES = 25
 ROUTES = ("write", "write", "write", "engine", "engine", "read", "core")
 LEDGER = ("ZoneUnit", "ZoneUnitSlice", "ZoneUnitSlice")
 WATCHES = (*product(("engine", "core"), LEDGER), *product(["core"], ("RecordSet", "RecordSet", "Zone", "Namespace")))
@@ -23,6 +22,8 @@ JUMPS = (120, 660, 800, 800, 800, 7200)
 
 class Author:
     """A scene is about one RecordSet, often that of the scene before. A value that stands twice is drawn more often."""
+
+    SCENES = 25
 
     def __init__(self, seed: int) -> None:
         self._random = Random(seed)  # noqa: S311 — no secret
@@ -41,7 +42,7 @@ class Author:
     def steps(self, objects: Objects) -> Iterator[Step]:
         """Yield the story. Each step must be played before the next is asked for."""
         yield from self._opening()
-        for _ in range(SCENES):
+        for _ in range(self.SCENES):
             yield from self._scene(objects)
 
     def pick(self, *weighted: tuple[float, Step]) -> Step:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from libdnsapi.api.names import SHARED_TAG
-from tests.simulation.authors.author import SCENES, Author
+from tests.simulation.authors.author import Author
 from tests.simulation.authors.edits import EditsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
 from tests.simulation.judge.objects import Objects
@@ -25,7 +25,7 @@ class SharingAuthor(Author):
     def steps(self, *clusters: Objects) -> Iterator[Step]:
         tagged_in, joins_in = sorted(self.one(0, 0, 3, 8, 12) for _ in range(2))
         yield from self._author._opening()
-        for scene in range(SCENES):
+        for scene in range(self.SCENES):
             if scene == tagged_in and not self._is_tagged:
                 yield self.one(step("owner.share"), step("owner.edit_class", tags={SHARED_TAG: "true"}))
             if scene == joins_in:

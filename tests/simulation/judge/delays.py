@@ -32,9 +32,12 @@ def due_at(claim: Claim, objects: Objects) -> float:
 
 
 def came_back_in_time(old: Claim, new: Claim, objects: Objects, sent_at: float) -> bool:
-    """Return True if core must have seen the new claim before the old one was due. A restart is no excuse."""
+    """Return True if core must have seen the new claim before the old one was due.
+
+    A restart is no excuse. Nor is a watch that is behind, if the claim came back to the same namespace.
+    """
     decided_at = max(due_at(old, objects), min(old.requested_at, sent_at) - LATEST_WRITE)
     seen_at = new.real_since + ROUNDING
-    for start, end in objects.network.stalls["core"]:
+    for start, end in objects.network.stalls["core"] if new.namespace != old.namespace else ():
         seen_at = max(seen_at, end + ROUNDING) if start <= seen_at else seen_at
     return seen_at < decided_at or objects.noticed(new.real_since, sent_at)

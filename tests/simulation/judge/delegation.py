@@ -38,7 +38,7 @@ class DelegationJudge:
         spec = document.get("spec", {})
         if kind == "RecordSet" and "fromZone" in spec.get("ns", {}):
             self._claim = {} if gone else document
-            if gone and self.servers and not self._is_strangers:
+            if gone and self.servers and not (self._is_strangers or self._parent.was_protected):
                 self._broken("No orphan", "the delegation is gone, and its record is not")
         elif kind == "Zone" and spec["domainName"] == CHILD_DOMAIN:
             self.zone.object_changed(document, gone=gone)

@@ -3,9 +3,11 @@
 import json
 import re
 from dataclasses import dataclass, field
+from datetime import datetime
 from math import inf
 from typing import Any, NamedTuple
 
+from libdnsapi.testing.clock import START
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.world.network import Network
 from tests.simulation.world.process import MOST_DELETIONS
@@ -73,6 +75,8 @@ class Claim:
     """When the ledger of a protected Zone stored its deletion."""
     released_at: float = inf
     """When its object went, and its item stayed. The claim is then gone only with its item."""
+    listed_since: float = inf
+    """Its item's `waitingSince`, by which the Zone's owner names it."""
     item_names: list[str] = field(default_factory=list)
     requested_at: float = inf
     """When core first asked for the deletion of its waiting record."""
@@ -281,12 +285,24 @@ class Objects:
         ):
             if not history or history[-1][1] != value:
                 history.append((self.now, value))
-        kept = _annotation(document, "keep-records").split(",")
-        for claim in (each for each in self.claims.values() if each.document["metadata"]["uid"] in kept):
+        for claim in self._kept(_annotation(document, "keep-records").split(",")):
             claim.kept_since, claim.may_be_retained = min(claim.kept_since, self.now), True
             claim.retains_since = min(claim.retains_since, self.now)
         self.requests.setdefault(_annotation(document, "reconcile-request"), self.now)
         self._note_confirmations(document)
+
+    def _kept(self, entries: list[str]) -> list[Claim]:
+        """An entry is the uid of a RecordSet, or a time for all records that waited then."""
+        times = ((datetime.fromisoformat(each) - START).total_seconds() for each in entries if ":" in each)
+        until = max(times, default=-inf)
+        claims = self.claims.values()
+        return [each for each in claims if each.document["metadata"]["uid"] in entries or each.listed_since <= until]
+
+    def is_moved_to(self, new: Claim) -> bool:
+        """Return True if a retained RecordSet has offered its record to this claim's namespace."""
+        olds = (each for each in (*self.claims.values(), *self.former) if each.gone_at >= new.placed_at)
+        offers = (each for each in olds if each.key == new.key and each.may_be_retained)
+        return any(_annotation(each.document, "move-to") == new.namespace for each in offers)
 
     def _note_confirmations(self, zone: Document) -> None:
         """The end of a wait counts only for what was deleted before it."""

@@ -26,13 +26,23 @@ def findings(part: KeyWrite) -> Iterator[Finding]:
 def _is_due(part: KeyWrite) -> Iterator[Finding]:
     objects, sent_at = part.objects, part.write.sent_at
     asking = [each for each in part.owners if each.may_be_deleted]
-    if not asking or not part.deletes or part.is_replaced or part._withdraws():
+    if not asking or not part.deletes or part.is_replaced or part._withdraws() or _has_new_member(asking[0], part):
         return
     if sent_at < (due := min(due_at(each, objects) for each in asking)):
         yield PROMISE, f"{part.key} was deleted, but is not due before {due:.0f} s"
     is_ending = objects.is_protected(sent_at) and objects.noticed(objects.zone_deleted_at, sent_at)
     if is_ending and part.is_unconfirmed_deletion and not any(each.may_pass_the_hold for each in asking):
         yield PROMISE, f"{part.key} went with its Zone without a confirmation"
+
+
+def _has_new_member(old: Claim, part: KeyWrite) -> bool:
+    """A member hands over to one that joins its group, or needs other settings. One that only comes back is neither."""
+    claims = (*part.objects.claims.values(), *part.objects.former)
+    return bool(old.key.member) and any(
+        new.key in part.write.creates or (old.deleted_at <= new.placed_at < inf and not new.inherits)
+        for new in claims
+        if (new.namespace, new.key.group) == (old.namespace, old.key.group) and new.key != old.key
+    )
 
 
 def _spares_replacements(part: KeyWrite) -> Iterator[Finding]:

@@ -71,7 +71,7 @@ def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
 
 def _is_free(old: Claim, new: Claim) -> bool:
     """A waiting record is no conflict for its own namespace."""
-    return old.released_at < inf and old.kept_since == inf and old.namespace == new.namespace
+    return old.released_at < inf and old.namespace == new.namespace
 
 
 def _has_result(claim: Claim, programmed: Document, objects: Objects, ownership: Ownership) -> bool:

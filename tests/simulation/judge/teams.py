@@ -25,4 +25,13 @@ def _has_its_name(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
     if claim.may_be_retained or ownership.owners[claim.key] != {claim} or not ownership.ours_at(claim.key):
         return False
     is_held = not claim.tokens & objects.confirmed and objects.noticed(claim.held_since, objects.now)
-    return is_held or objects.now < due_at(claim, objects)
+    return is_held or _must_be_held(claim, objects, ownership) or objects.now < due_at(claim, objects)
+
+
+def _must_be_held(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
+    """Return True if too many records have waited together, whether the guard has said so yet or not."""
+    published = (each for each in objects.released if each.was_programmed and ownership.ours_at(each.key))
+    unwanted = (each for each in published if each.blocked_until == -inf and each.kept_since == inf)
+    waiting = [each for each in unwanted if objects.confirmed_at < each.deleted_at <= claim.deleted_at]
+    is_guarded = claim in waiting and objects.is_protected(claim.deleted_at)
+    return is_guarded and len({each.key for each in waiting}) > objects.most_deletions

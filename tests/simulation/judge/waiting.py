@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from math import inf
 
+from tests.simulation.judge.history import _seconds
 from tests.simulation.judge.objects import Claim, Document, Objects
 from tests.simulation.world.records import Key, full_name
 
@@ -33,7 +34,7 @@ class WaitingClaims:
 
     def is_left_behind(self, item: Document) -> bool:
         """Return True for the item of a deleted RecordSet whose record waits, or is kept by the Zone's owner."""
-        return self._objects.was_protected and bool("deletionDueAt" in item or item.get("orphaned"))
+        return self._objects.was_protected and bool("deletionDueAt" in item or item.get("reserved"))
 
     def outlives_its_object(self, claim: Claim) -> bool:
         return bool(self._items_of(claim))
@@ -50,5 +51,6 @@ class WaitingClaims:
         now = self._objects.now
         claim.leaves, claim.waits_since = True, min(claim.waits_since, now)
         claim.item_names = [each["recordSetName"] for each in items]
+        claim.listed_since = min((_seconds(x["waitingSince"]) for x in items if "waitingSince" in x), default=inf)
         if any(each.get("deletionRequested") and "yieldsTo" not in each for each in items):
             claim.requested_at = min(claim.requested_at, now)

@@ -6,7 +6,6 @@ from tests.simulation.authors.author import PAUSES, Author
 from tests.simulation.sources.wishes import Wishes
 from tests.simulation.story import Step, step
 
-SCENES = 14
 NAMESPACES = ("team-a", "team-a", "team-a", "team-b")
 POLICIES = ("sync", "upsert-only", "upsert-only", "create-only")
 GATEWAYS = ("east", "west")
@@ -15,6 +14,7 @@ GATEWAYS = ("east", "west")
 class SourcesAuthor(Author):
     """Objects come and go while their addresses change. A scene is about one object."""
 
+    SCENES = 14
     KINDS = ("Ingress", "Ingress", "HTTPRoute", "HTTPRoute", "Service", "DNSEndpoint")
     HOSTS = ("www", "api", "shop", "www api", "*.apps", "www.sub", "mail taken")
     BALANCERS = ("one", "one", "two", "two", "dual", "host", "elb", "cdn")
@@ -28,7 +28,7 @@ class SourcesAuthor(Author):
         yield step("stranger.write", "put", "taken", "A")
         yield from self._opening()
         yield step("time.wait", 60)
-        for _ in range(SCENES):
+        for _ in range(self.SCENES):
             if known := wishes.moments[-1].wishes:
                 wish = self.one(*known)
                 self._source, self._name = wish.source, wish.host.rsplit(".", 2)[0]

@@ -40,6 +40,15 @@ class Teams:
             self._world.wait(pause)
             self.delete(source)
 
+    def reinstall(self, source: str, to: str, *, pause: float, address_after: float = 0) -> None:
+        """Delete an object, then create it again in any place. It has no address at first."""
+        if (app := self.apps.get(source)) and (to == source or to not in self.apps):
+            self.delete(source)
+            self._world.wait(pause)
+            self.apply(to, **vars(app) | {"balancer": "none", "accepted": False})
+            self._world.wait(address_after)
+            self.apply(to, **vars(app))
+
     def delete_record_sets(self, name: str) -> None:
         """Delete by hand what the sources have made for a name."""
         for key in self._api.keys(RECORD_SETS):

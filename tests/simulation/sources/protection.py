@@ -1,0 +1,32 @@
+"""The kinds of story about the sources in protected Zones."""
+
+from tests.simulation.sources.authors import PipelinesAuthor, RoutingAuthor, SourcesAuthor
+from tests.simulation.sources.wishes import Wishes
+from tests.simulation.story import Step, step
+
+
+class ProtectedSourcesAuthor(SourcesAuthor):
+    """Objects are also deleted first, and created again later."""
+
+    def __init__(self, seed: int) -> None:
+        super().__init__(seed)
+        self.options["protected"] = True
+
+    def _choices(self, wishes: Wishes) -> list[tuple[float, Step]]:
+        one, source = self.one, self._source
+        times = {"pause": one(0.1, 5, 100, 250), "address_after": one(0, 15, 120)}
+        return [
+            *super()._choices(wishes),
+            (15, step("teams.reinstall", source, one(source, self._new_source()), **times)),
+            (2, step("pipeline.confirm")),
+        ]
+
+
+class ProtectedRoutingAuthor(ProtectedSourcesAuthor, RoutingAuthor):
+    """With routing groups. They have only IPv4, because of a known fault: the sources do not see waiting members."""
+
+    BALANCERS = ("one", "one", "two", "two", "host", "elb")
+
+
+class ProtectedPipelinesAuthor(ProtectedSourcesAuthor, PipelinesAuthor):
+    """With pipelines of any policy."""
