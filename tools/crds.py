@@ -12,6 +12,8 @@ from typing import cast
 import yaml
 from pydantic import JsonValue
 
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import JsonObject
 from tools.generated import ROOT, run
 from tools.kinds import KINDS, Column, Kind
@@ -35,6 +37,8 @@ def definition(kind: Kind) -> JsonObject:
         version["subresources"] = {"status": {}}
     else:
         _without_status(version)
+    if resource in (ZONES, RECORD_SETS):
+        _unobserved_by_default(version)
     return {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",
@@ -96,6 +100,12 @@ def _column(column: Column) -> JsonObject:
     if column.wide:
         shown["priority"] = 1
     return shown
+
+
+def _unobserved_by_default(version: JsonObject) -> None:
+    """Without this default, kstatus takes a new object for ready until its first status is written."""
+    schema = cast("dict[str, JsonObject]", version["schema"])["openAPIV3Schema"]
+    cast("dict[str, JsonObject]", schema["properties"])["status"]["default"] = {"observedGeneration": 0}
 
 
 def _without_status(version: JsonObject) -> None:

@@ -415,7 +415,7 @@ def test_status_is_written_only_through_its_subresource(kube: Kube) -> None:
 
     written = kube.request("PUT", f"{path}/status", changed(stored, status__conditions=[condition]))
 
-    assert "status" not in stored
+    assert stored["status"] == {"observedGeneration": 0}
     assert written["status"]["conditions"] == [condition]
 
 

@@ -107,7 +107,7 @@ sections:
       come
     CORE-ZS-019: Programmed=True means that the last observation matches and no change is pending
     CORE-ZS-020: Every Programmed=False reason of the table reaches the Zone as the provider reports it
-    CORE-ZS-021: Only Accepted and Programmed are conditions of a Zone
+    CORE-ZS-021: A Zone's conditions are Accepted and Programmed, and Reconciling or Stalled while true
     CORE-ZS-022: Condition status is True, False or Unknown
     CORE-ZS-023: A reason must stand in the table for its type and status, or be declared by the Provider version
     CORE-ZS-024: The table of Zone reasons is exactly the specified one
@@ -331,7 +331,7 @@ sections:
     CORE-RT-019: Programmed is as the provider reports it at this generation
     CORE-RT-020: A claim without an item has no Programmed condition
     CORE-RT-021: Every Programmed reason of the table reaches the RecordSet
-    CORE-RT-022: Only Accepted and Programmed are conditions; reasons are from the table or the Provider
+    CORE-RT-022: The conditions are those of a Zone; reasons are from the table or the Provider
     CORE-RT-023: The table of RecordSet reasons is exactly the specified one
     CORE-RT-024: Each Accepted reason of the table has an input that reaches it
     CORE-RT-025: A status is written only when it differs

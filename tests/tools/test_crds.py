@@ -44,7 +44,10 @@ def test_a_file_is_plain_yaml_for_helm_and_kubectl_alike(path: Path) -> None:
 @pytest.mark.spec("PC-AM-002")
 @pytest.mark.parametrize("kind", KINDS, ids=lambda kind: kind.resource.kind)
 def test_schemas_are_structural_and_without_defaults(kind: Kind) -> None:
-    for schema in schemas(versions(kind)["schema"]["openAPIV3Schema"]):
+    root = versions(kind)["schema"]["openAPIV3Schema"]
+    if kind.resource.kind in {"Zone", "RecordSet"}:  # for kstatus; people write no status
+        assert root["properties"]["status"].pop("default") == {"observedGeneration": 0}
+    for schema in schemas(root):
         assert isinstance(schema.get("type"), str), schema
         assert not {"default", "$ref", "anyOf", "title", "nullable"} & schema.keys()
 

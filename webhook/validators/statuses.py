@@ -2,7 +2,8 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
-from libdnsapi.api.conditions import Condition
+from libdnsapi.api._kstatus import KSTATUS_TYPES
+from libdnsapi.api.conditions import Condition, ConditionType
 from libdnsapi.api.dns.references import ProviderPublic
 from libdnsapi.api.reasons import ReasonTable, is_known
 from libdnsapi.contract.targets import Target
@@ -63,6 +64,10 @@ def condition_problems(
 
 
 def _condition_problems(path: str, condition: Condition, table: ReasonTable, adds: ReasonCheck) -> Iterator[Problem]:
+    if condition.type in KSTATUS_TYPES and ConditionType.PROGRAMMED in table:  # it repeats another one's reason
+        if not condition.is_true:
+            yield Problem(f"{path}.status", "must be True; otherwise leave this condition out")
+        return
     if condition.type not in table:
         yield Problem(f"{path}.type", f'"{condition.type}" is unknown; known types: {", ".join(sorted(table))}')
         return

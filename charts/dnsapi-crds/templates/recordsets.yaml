@@ -527,6 +527,8 @@ spec:
                 - needsPerson
                 type: object
             type: object
+            default:
+              observedGeneration: 0
         required:
         - spec
         type: object

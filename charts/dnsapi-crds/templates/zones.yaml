@@ -536,6 +536,8 @@ spec:
                 - newestSince
                 type: object
             type: object
+            default:
+              observedGeneration: 0
         required:
         - spec
         type: object

@@ -13,6 +13,7 @@ from core_controller.zoneunit.plan.ownership import desired_item
 from core_controller.zoneunit.plan.waits import as_verdict, published_wait, waiting
 from core_controller.zoneunit.plan.zone_acceptance import keeps, zone_target
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
+from libdnsapi.api._kstatus import KSTATUS_TYPES
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import (
     Condition,
@@ -270,8 +271,8 @@ def _undecided_deletion(core: Verdict | None, otherwise: WaitCause) -> Verdict:
 
 
 def known(conditions: Sequence[Condition]) -> tuple[Condition, ...]:
-    """Return Accepted and Programmed; conditions that somebody else wrote are dropped."""
-    return tuple(c for c in conditions if c.type in {ConditionType.ACCEPTED, ConditionType.PROGRAMMED})
+    """Return core's conditions; those that somebody else wrote are dropped."""
+    return tuple(c for c in conditions if c.type in {ConditionType.ACCEPTED, ConditionType.PROGRAMMED, *KSTATUS_TYPES})
 
 
 def _public(output: ProviderOutput | None) -> ProviderPublic | None:

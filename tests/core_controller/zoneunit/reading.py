@@ -1,5 +1,6 @@
 """Short ways to read what a world has come to."""
 
+from libdnsapi.api._kstatus import KSTATUS_TYPES
 from libdnsapi.api.meta import ObjectKey
 from tests.core_controller.zoneunit.objects import ZONE
 from tests.core_controller.zoneunit.world import World
@@ -10,13 +11,13 @@ PROGRAMMED = {"Accepted": ("True", "Accepted"), "Programmed": ("True", "Programm
 
 
 def words(world: World, key: ObjectKey = WWW) -> dict[str, tuple[str, str]]:
-    """Return a RecordSet's conditions as (status, reason)."""
-    return {c.type: (c.status, c.reason) for c in world.record_set(key).status.conditions}
+    """Return a RecordSet's Accepted and Programmed as (status, reason)."""
+    return {c.type: (c.status, c.reason) for c in world.record_set(key).status.conditions if c.type not in KSTATUS_TYPES}
 
 
 def zone_words(world: World, key: ObjectKey = ZONE) -> dict[str, tuple[str, str]]:
-    """Return a Zone's conditions as (status, reason)."""
-    return {c.type: (c.status, c.reason) for c in world.zone(key).status.conditions}
+    """Return a Zone's Accepted and Programmed as (status, reason)."""
+    return {c.type: (c.status, c.reason) for c in world.zone(key).status.conditions if c.type not in KSTATUS_TYPES}
 
 
 def message(world: World, key: ObjectKey = WWW, type_: str = "Accepted") -> str:

@@ -139,6 +139,8 @@ def test_policy_and_adoption_may_change(snapshot: Snapshot) -> None:
         ({}, ""),
         ({"observedGeneration": 3, "nameServers": ["ns-1.example.net", "ns-2.example.net"]}, ""),
         ({"nameServers": []}, ""),
+        ({"conditions": [condition("Stalled", "True", "ProviderConflict")]}, ""),
+        ({"conditions": [condition("Reconciling", "False", "Programmed")]}, "conditions[0].status: must be True"),
         ({"observedGeneration": 4}, "status.observedGeneration: must be at most metadata.generation (3), is 4"),
         ({"nameServers": ["ns-1.example.net."]}, "status.nameServers[0]: "),
         ({"nameServers": ["NS-1.example.net"]}, "status.nameServers[0]: "),
