@@ -17,6 +17,8 @@ from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, RequestError
 
 Document = dict[str, Any]
 DNS = "dns.appthrust.io/v1alpha1"
+FIELD_MANAGER = "dnsapi"
+"""Flux removes the fields of every manager whose name begins with "kubectl"."""
 PAGE = 1000
 ANSWER_SECONDS = 60
 SIGN_IN_SECONDS = 600
@@ -94,6 +96,7 @@ class Cluster:
 
     def _exchange(self, method: str, path: str, body: object, content_type: str) -> tuple[HTTPResponse, bytes]:
         headers = {"Host": "localhost", "Accept": "application/json", "Content-Type": content_type}
+        headers["User-Agent"] = FIELD_MANAGER  # the API server's default for the field manager
         try:
             self._connection.request(method, path, None if body is None else orjson.dumps(body), headers)
             response = self._connection.getresponse()

@@ -5,7 +5,7 @@ import time
 from collections.abc import Sequence
 from http import HTTPStatus
 
-from kubectl_dns.client.cluster import Cluster, ClusterAnswer, collection
+from kubectl_dns.client.cluster import FIELD_MANAGER, Cluster, ClusterAnswer, collection
 from kubectl_dns.explain.availability import Place
 from kubectl_dns.imports.found import Found
 from kubectl_dns.imports.object_names import object_names
@@ -63,7 +63,7 @@ def submit(cluster: Cluster, claim: Document, own: Sequence[Document], *, dry_ru
     publish its record at any later time.
     """
     _check_unclaimed(claim, own)
-    path = collection("recordsets", claim["metadata"]["namespace"]) + "?fieldManager=kubectl-dns"
+    path = collection("recordsets", claim["metadata"]["namespace"]) + f"?fieldManager={FIELD_MANAGER}"
     answer = _post(cluster, f"{path}&dryRun=All", claim)
     if reasons := [reason for one in answer.warnings if (reason := refusal(one))]:
         raise CommandError(*reasons, NOTHING, code=ExitCode.NO)

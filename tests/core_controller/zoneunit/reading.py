@@ -12,7 +12,9 @@ PROGRAMMED = {"Accepted": ("True", "Accepted"), "Programmed": ("True", "Programm
 
 def words(world: World, key: ObjectKey = WWW) -> dict[str, tuple[str, str]]:
     """Return a RecordSet's Accepted and Programmed as (status, reason)."""
-    return {c.type: (c.status, c.reason) for c in world.record_set(key).status.conditions if c.type not in KSTATUS_TYPES}
+    return {
+        c.type: (c.status, c.reason) for c in world.record_set(key).status.conditions if c.type not in KSTATUS_TYPES
+    }
 
 
 def zone_words(world: World, key: ObjectKey = ZONE) -> dict[str, tuple[str, str]]:
