@@ -17,8 +17,11 @@ data:
       health.message = "Being deleted"
       return health
     end
+    -- Sync waves wait while an object is Suspended, so a paused Zone with nothing to do is Healthy.
+    local pause = ""
     if obj.status ~= nil and obj.status.paused ~= nil then
-      return { status = "Suspended", message = "Paused since " .. obj.status.paused.since }
+      health.status = "Suspended"
+      pause = "Paused since " .. obj.status.paused.since .. "; "
     end
     local found = {}
     if obj.status ~= nil and obj.status.conditions ~= nil then
@@ -32,7 +35,7 @@ data:
         return health
       end
       if condition.status ~= "True" then
-        health.message = condition.reason .. ": " .. (condition.message or "")
+        health.message = pause .. condition.reason .. ": " .. (condition.message or "")
         if condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
@@ -40,7 +43,7 @@ data:
       end
     end
     health.status = "Healthy"
-    health.message = table.concat(wanted, ", ")
+    health.message = pause .. table.concat(wanted, ", ")
     if obj.status.warnings ~= nil then
       for _, warning in ipairs(obj.status.warnings) do
         health.message = health.message .. "; " .. warning.reason .. ": " .. warning.message
@@ -55,8 +58,11 @@ data:
       health.message = "Being deleted"
       return health
     end
+    -- Sync waves wait while an object is Suspended, so a paused Zone with nothing to do is Healthy.
+    local pause = ""
     if obj.status ~= nil and obj.status.paused ~= nil then
-      return { status = "Suspended", message = "Paused since " .. obj.status.paused.since }
+      health.status = "Suspended"
+      pause = "Paused since " .. obj.status.paused.since .. "; "
     end
     local found = {}
     if obj.status ~= nil and obj.status.conditions ~= nil then
@@ -70,7 +76,7 @@ data:
         return health
       end
       if condition.status ~= "True" then
-        health.message = condition.reason .. ": " .. (condition.message or "")
+        health.message = pause .. condition.reason .. ": " .. (condition.message or "")
         if condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
@@ -78,7 +84,7 @@ data:
       end
     end
     health.status = "Healthy"
-    health.message = table.concat(wanted, ", ")
+    health.message = pause .. table.concat(wanted, ", ")
     if obj.status.warnings ~= nil then
       for _, warning in ipairs(obj.status.warnings) do
         health.message = health.message .. "; " .. warning.reason .. ": " .. warning.message
@@ -93,8 +99,11 @@ data:
       health.message = "Being deleted"
       return health
     end
+    -- Sync waves wait while an object is Suspended, so a paused Zone with nothing to do is Healthy.
+    local pause = ""
     if obj.status ~= nil and obj.status.paused ~= nil then
-      return { status = "Suspended", message = "Paused since " .. obj.status.paused.since }
+      health.status = "Suspended"
+      pause = "Paused since " .. obj.status.paused.since .. "; "
     end
     local found = {}
     if obj.status ~= nil and obj.status.conditions ~= nil then
@@ -108,7 +117,7 @@ data:
         return health
       end
       if condition.status ~= "True" then
-        health.message = condition.reason .. ": " .. (condition.message or "")
+        health.message = pause .. condition.reason .. ": " .. (condition.message or "")
         if condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
@@ -116,7 +125,7 @@ data:
       end
     end
     health.status = "Healthy"
-    health.message = table.concat(wanted, ", ")
+    health.message = pause .. table.concat(wanted, ", ")
     if obj.status.warnings ~= nil then
       for _, warning in ipairs(obj.status.warnings) do
         health.message = health.message .. "; " .. warning.reason .. ": " .. warning.message
@@ -131,8 +140,11 @@ data:
       health.message = "Being deleted"
       return health
     end
+    -- Sync waves wait while an object is Suspended, so a paused Zone with nothing to do is Healthy.
+    local pause = ""
     if obj.status ~= nil and obj.status.paused ~= nil then
-      return { status = "Suspended", message = "Paused since " .. obj.status.paused.since }
+      health.status = "Suspended"
+      pause = "Paused since " .. obj.status.paused.since .. "; "
     end
     local found = {}
     if obj.status ~= nil and obj.status.conditions ~= nil then
@@ -146,7 +158,7 @@ data:
         return health
       end
       if condition.status ~= "True" then
-        health.message = condition.reason .. ": " .. (condition.message or "")
+        health.message = pause .. condition.reason .. ": " .. (condition.message or "")
         if condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
@@ -154,7 +166,7 @@ data:
       end
     end
     health.status = "Healthy"
-    health.message = table.concat(wanted, ", ")
+    health.message = pause .. table.concat(wanted, ", ")
     if obj.status.warnings ~= nil then
       for _, warning in ipairs(obj.status.warnings) do
         health.message = health.message .. "; " .. warning.reason .. ": " .. warning.message
@@ -169,8 +181,11 @@ data:
       health.message = "Being deleted"
       return health
     end
+    -- Sync waves wait while an object is Suspended, so a paused Zone with nothing to do is Healthy.
+    local pause = ""
     if obj.status ~= nil and obj.status.paused ~= nil then
-      return { status = "Suspended", message = "Paused since " .. obj.status.paused.since }
+      health.status = "Suspended"
+      pause = "Paused since " .. obj.status.paused.since .. "; "
     end
     local found = {}
     if obj.status ~= nil and obj.status.conditions ~= nil then
@@ -184,7 +199,7 @@ data:
         return health
       end
       if condition.status ~= "True" then
-        health.message = condition.reason .. ": " .. (condition.message or "")
+        health.message = pause .. condition.reason .. ": " .. (condition.message or "")
         if condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
@@ -192,7 +207,7 @@ data:
       end
     end
     health.status = "Healthy"
-    health.message = table.concat(wanted, ", ")
+    health.message = pause .. table.concat(wanted, ", ")
     if obj.status.warnings ~= nil then
       for _, warning in ipairs(obj.status.warnings) do
         health.message = health.message .. "; " .. warning.reason .. ": " .. warning.message
@@ -207,8 +222,11 @@ data:
       health.message = "Being deleted"
       return health
     end
+    -- Sync waves wait while an object is Suspended, so a paused Zone with nothing to do is Healthy.
+    local pause = ""
     if obj.status ~= nil and obj.status.paused ~= nil then
-      return { status = "Suspended", message = "Paused since " .. obj.status.paused.since }
+      health.status = "Suspended"
+      pause = "Paused since " .. obj.status.paused.since .. "; "
     end
     local found = {}
     if obj.status ~= nil and obj.status.conditions ~= nil then
@@ -222,7 +240,7 @@ data:
         return health
       end
       if condition.status ~= "True" then
-        health.message = condition.reason .. ": " .. (condition.message or "")
+        health.message = pause .. condition.reason .. ": " .. (condition.message or "")
         if condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
@@ -230,7 +248,7 @@ data:
       end
     end
     health.status = "Healthy"
-    health.message = table.concat(wanted, ", ")
+    health.message = pause .. table.concat(wanted, ", ")
     if obj.status.warnings ~= nil then
       for _, warning in ipairs(obj.status.warnings) do
         health.message = health.message .. "; " .. warning.reason .. ": " .. warning.message
@@ -245,8 +263,11 @@ data:
       health.message = "Being deleted"
       return health
     end
+    -- Sync waves wait while an object is Suspended, so a paused Zone with nothing to do is Healthy.
+    local pause = ""
     if obj.status ~= nil and obj.status.paused ~= nil then
-      return { status = "Suspended", message = "Paused since " .. obj.status.paused.since }
+      health.status = "Suspended"
+      pause = "Paused since " .. obj.status.paused.since .. "; "
     end
     local found = {}
     if obj.status ~= nil and obj.status.conditions ~= nil then
@@ -260,7 +281,7 @@ data:
         return health
       end
       if condition.status ~= "True" then
-        health.message = condition.reason .. ": " .. (condition.message or "")
+        health.message = pause .. condition.reason .. ": " .. (condition.message or "")
         if condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
@@ -268,7 +289,7 @@ data:
       end
     end
     health.status = "Healthy"
-    health.message = table.concat(wanted, ", ")
+    health.message = pause .. table.concat(wanted, ", ")
     if obj.status.warnings ~= nil then
       for _, warning in ipairs(obj.status.warnings) do
         health.message = health.message .. "; " .. warning.reason .. ": " .. warning.message
@@ -283,8 +304,11 @@ data:
       health.message = "Being deleted"
       return health
     end
+    -- Sync waves wait while an object is Suspended, so a paused Zone with nothing to do is Healthy.
+    local pause = ""
     if obj.status ~= nil and obj.status.paused ~= nil then
-      return { status = "Suspended", message = "Paused since " .. obj.status.paused.since }
+      health.status = "Suspended"
+      pause = "Paused since " .. obj.status.paused.since .. "; "
     end
     local found = {}
     if obj.status ~= nil and obj.status.conditions ~= nil then
@@ -298,7 +322,7 @@ data:
         return health
       end
       if condition.status ~= "True" then
-        health.message = condition.reason .. ": " .. (condition.message or "")
+        health.message = pause .. condition.reason .. ": " .. (condition.message or "")
         if condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
@@ -306,7 +330,7 @@ data:
       end
     end
     health.status = "Healthy"
-    health.message = table.concat(wanted, ", ")
+    health.message = pause .. table.concat(wanted, ", ")
     if obj.status.warnings ~= nil then
       for _, warning in ipairs(obj.status.warnings) do
         health.message = health.message .. "; " .. warning.reason .. ": " .. warning.message
@@ -321,8 +345,11 @@ data:
       health.message = "Being deleted"
       return health
     end
+    -- Sync waves wait while an object is Suspended, so a paused Zone with nothing to do is Healthy.
+    local pause = ""
     if obj.status ~= nil and obj.status.paused ~= nil then
-      return { status = "Suspended", message = "Paused since " .. obj.status.paused.since }
+      health.status = "Suspended"
+      pause = "Paused since " .. obj.status.paused.since .. "; "
     end
     local found = {}
     if obj.status ~= nil and obj.status.conditions ~= nil then
@@ -336,7 +363,7 @@ data:
         return health
       end
       if condition.status ~= "True" then
-        health.message = condition.reason .. ": " .. (condition.message or "")
+        health.message = pause .. condition.reason .. ": " .. (condition.message or "")
         if condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
@@ -344,7 +371,7 @@ data:
       end
     end
     health.status = "Healthy"
-    health.message = table.concat(wanted, ", ")
+    health.message = pause .. table.concat(wanted, ", ")
     if obj.status.warnings ~= nil then
       for _, warning in ipairs(obj.status.warnings) do
         health.message = health.message .. "; " .. warning.reason .. ": " .. warning.message
@@ -359,8 +386,11 @@ data:
       health.message = "Being deleted"
       return health
     end
+    -- Sync waves wait while an object is Suspended, so a paused Zone with nothing to do is Healthy.
+    local pause = ""
     if obj.status ~= nil and obj.status.paused ~= nil then
-      return { status = "Suspended", message = "Paused since " .. obj.status.paused.since }
+      health.status = "Suspended"
+      pause = "Paused since " .. obj.status.paused.since .. "; "
     end
     local found = {}
     if obj.status ~= nil and obj.status.conditions ~= nil then
@@ -374,7 +404,7 @@ data:
         return health
       end
       if condition.status ~= "True" then
-        health.message = condition.reason .. ": " .. (condition.message or "")
+        health.message = pause .. condition.reason .. ": " .. (condition.message or "")
         if condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
@@ -382,7 +412,7 @@ data:
       end
     end
     health.status = "Healthy"
-    health.message = table.concat(wanted, ", ")
+    health.message = pause .. table.concat(wanted, ", ")
     if obj.status.warnings ~= nil then
       for _, warning in ipairs(obj.status.warnings) do
         health.message = health.message .. "; " .. warning.reason .. ": " .. warning.message
@@ -397,8 +427,11 @@ data:
       health.message = "Being deleted"
       return health
     end
+    -- Sync waves wait while an object is Suspended, so a paused Zone with nothing to do is Healthy.
+    local pause = ""
     if obj.status ~= nil and obj.status.paused ~= nil then
-      return { status = "Suspended", message = "Paused since " .. obj.status.paused.since }
+      health.status = "Suspended"
+      pause = "Paused since " .. obj.status.paused.since .. "; "
     end
     local found = {}
     if obj.status ~= nil and obj.status.conditions ~= nil then
@@ -412,7 +445,7 @@ data:
         return health
       end
       if condition.status ~= "True" then
-        health.message = condition.reason .. ": " .. (condition.message or "")
+        health.message = pause .. condition.reason .. ": " .. (condition.message or "")
         if condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
         end
@@ -420,7 +453,7 @@ data:
       end
     end
     health.status = "Healthy"
-    health.message = table.concat(wanted, ", ")
+    health.message = pause .. table.concat(wanted, ", ")
     if obj.status.warnings ~= nil then
       for _, warning in ipairs(obj.status.warnings) do
         health.message = health.message .. "; " .. warning.reason .. ": " .. warning.message

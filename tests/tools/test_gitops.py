@@ -88,6 +88,12 @@ def test_argocd_shows_what_is_paused_and_what_goes() -> None:
     assert by_argocd(ZONE, leaving) == "Progressing"
 
 
+def test_a_paused_zone_with_nothing_to_do_does_not_stop_sync_waves() -> None:
+    found = subject({"Accepted": ACCEPTED, "Programmed": PROGRAMMED}, 1)
+    found["status"]["paused"] = {"since": "noon"}
+    assert argocd_health(ZONE, found) == {"status": "Healthy", "message": "Paused since noon; Accepted, Programmed"}
+
+
 def test_argocd_shows_the_warnings_of_a_healthy_zone() -> None:
     found = subject({"Accepted": ACCEPTED, "Programmed": PROGRAMMED}, 1)
     found["status"]["warnings"] = [{"reason": "DeletionsHeld", "message": "42 deletions wait."}]
