@@ -12,7 +12,7 @@ from kubectl_dns.plans.changes import PlannedChange
 from kubectl_dns.plans.surroundings import Surroundings
 from kubectl_dns.restores.ledgers import Ledger
 from kubectl_dns.terminal.output import count
-from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
+from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, ZoneUnit
 from libdnsapi.ledger._zone_size import is_too_small, would_hold
 
 
@@ -55,7 +55,8 @@ def _holds(zone: Document, own: Sequence[PlannedChange], lost: Sequence[Document
 
 def _is_too_small(ledger: Ledger, lost: Sequence[Document]) -> bool:
     places = {(one["spec"]["name"], one["spec"]["type"], members.identifier(one["spec"])) for one in lost}
-    marked = (item for item, entry in ledger.pairs() if (entry.get("provider") or {}).get("state"))
+    states = ((item, (entry.get("provider") or {}).get("state") or {}) for item, entry in ledger.pairs())
+    marked = (item for item, state in states if state.keys() - {REJECTED_KEY})
     published = [RecordSetItem.model_validate(item) for item in marked]
     going = (one for one in published if (one.name, one.type.value, one.set_identifier or "") in places)
     return would_hold(ZoneUnit.model_validate(ledger.unit), published, going, datetime.now(UTC))

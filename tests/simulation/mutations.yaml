@@ -1026,6 +1026,12 @@
   old: report.leads_to(child.name_servers)
   new: 'True'
   provider: sources-child
+- rule: Only a grace time that ran out shortens the delay
+  story: test_the_record_of_a_deleted_ingress_has_the_whole_delay
+  function: sources.records.spent_grace:_has_waited
+  old: return for_its_objects
+  new: return True
+  provider: sources
 - rule: A record stays for an object that waits for its address
   story: test_a_name_has_its_grace_time_while_a_new_ingress_waits_for_its_address
   function: sources.records.plan:_stays_for_heirs

@@ -1,0 +1,97 @@
+"""`kubectl dns` reads what the real controllers store in a protected Zone, and they follow what it writes."""
+
+import json
+from pathlib import Path
+
+import pytest
+import yaml
+
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.plans import dry_run
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
+from libdnsapi.api.meta import ObjectKey
+from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.memory_cluster import MemoryCluster
+from tests.simulation.simulation import Simulation
+from tests.simulation.test_kept_record_stories import WEB
+from tests.simulation.test_protected_source_stories import published
+from tests.simulation.test_stories import answers, publish
+from tests.simulation.world.records import DOMAIN
+
+RESOURCES = {each.plural: each for each in (ZONES, RECORD_SETS, ZONE_UNITS, ZONE_UNIT_SLICES)}
+
+
+class SimulatedCluster(MemoryCluster):
+    """The simulation's objects at one moment. Writes go to the simulation."""
+
+    def __init__(self, monkeypatch: pytest.MonkeyPatch, s: Simulation) -> None:
+        self._world, api = s.world, s.world.api
+        super().__init__(monkeypatch, *(api.read(each, key) for each in RESOURCES.values() for key in api.keys(each)))
+        monkeypatch.setattr(dry_run, "Cluster", lambda _: self)
+
+    def get(self, resource: str, name: str, namespace: str = "", group: str = "") -> Document:
+        return {"metadata": {}} if group == "v1" else super().get(resource, name, namespace)
+
+    def _write(self, method: str, key: tuple[str, str, str], body: Document) -> None:
+        send = self._world.api.replace if method == "PUT" else self._world.api.merge_patch
+        self._world.run(send(RESOURCES[key[0]], ObjectKey(*key[1:]), body))
+
+
+def dns(s: Simulation, command: str) -> str:
+    with pytest.MonkeyPatch.context() as monkeypatch:
+        SimulatedCluster(monkeypatch, s)
+        ended = called(*command.split(), *(() if "-A" in command.split() else ["-n=dns"]))
+    assert ended.status == 0, ended
+    return ended.out
+
+
+def states(s: Simulation) -> list[str]:
+    return [one["state"] for one in json.loads(dns(s, "records -A -o=json"))["items"]]
+
+
+def test_confirm_deletes_one_waiting_name_and_undo_brings_back_the_other() -> None:
+    with Simulation("route53", protected=True) as s:
+        publish(s, "api", "www")
+        s.tenants.delete(*s.claims)
+        s.time.wait(20)
+        assert states(s) == ["Leaving", "Leaving"]
+        dns(s, f"confirm {DOMAIN} api.{DOMAIN} --yes")
+        s.time.wait(20)
+        assert (answers(s, "api"), bool(answers(s))) == ([], True)
+
+        (manifest,) = yaml.safe_load_all(dns(s, f"undo www.{DOMAIN}"))
+        s.world.run(s.world.api.create(RECORD_SETS, "team-a", manifest))
+        s.time.wait(90)
+        assert states(s) == ["Live"]
+
+
+def test_plan_foresees_a_hold_and_one_confirm_ends_it_with_the_delay(tmp_path: Path) -> None:
+    with Simulation("route53", protected=True, most_deletions=100) as s:
+        publish(s, *"abcde", "www")
+        stored = [s.world.api.read(RECORD_SETS, key) for key in s.world.api.keys(RECORD_SETS)]
+        (tmp_path / "old.yaml").write_text(yaml.safe_dump_all(stored))
+        (tmp_path / "new.yaml").touch()
+        assert "will hold 6 deletions" in dns(s, f"plan -f {tmp_path}/new.yaml --old {tmp_path}/old.yaml")
+
+        s.tenants.delete_namespace("team-a")
+        s.time.wait(30)
+        shown = json.loads(dns(s, f"confirm {DOMAIN} --dry-run -o=json"))
+        assert (states(s), len(shown["recordSets"])) == (["Held"] * 6, 6)
+
+        dns(s, f"confirm {DOMAIN} --yes --held {shown['token']}")
+        s.time.wait(90)
+        assert (states(s), answers(s)) == ([], [])
+
+
+def test_a_restore_deletes_no_record_that_waited_in_the_backup() -> None:
+    with published() as s:
+        s.teams.delete(WEB)
+        s.time.wait(20)
+        dns(s, "restore --in-cluster")
+        s.time.wait(400)
+        assert "1 to release" in dns(s, "restore --yes --timeout=0")
+        s.time.wait(60)
+        assert (states(s), bool(s.answer("www"))) == ([], True)

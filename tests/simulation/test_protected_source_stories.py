@@ -1,0 +1,69 @@
+"""Stories of a managed pipeline with protection."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+import pytest
+
+from tests.simulation.sources.simulation import SourcesSimulation
+from tests.simulation.test_kept_record_stories import ANSWERS, MOVED, NEXT, WEB, after
+
+
+@contextmanager
+def published(policy: str = "sync") -> Iterator[SourcesSimulation]:
+    s = SourcesSimulation("route53", pipeline="managed", policy=policy, protected=True)
+    try:
+        s.teams.apply(WEB)
+        s.time.wait(90)
+        yield s
+    finally:
+        s.time.close()
+
+
+@pytest.mark.parametrize("balancer", ["one", "host"])
+def test_an_ingress_that_is_created_again_may_get_its_address_two_minutes_later(balancer: str) -> None:
+    with published() as s:
+        s.teams.delete(WEB)
+        assert after(s, 10) == (ANSWERS["one"], [])
+        s.teams.apply(WEB, balancer="none")
+        after(s, 120)
+        s.teams.apply(WEB, balancer=balancer)
+        assert after(s, 300) == (ANSWERS[balancer], ["team-a"])
+
+
+def test_the_record_of_a_deleted_ingress_has_the_whole_delay() -> None:
+    with published() as s:
+        s.teams.delete(WEB)
+        after(s, 295)
+        s.time.wait(30)
+        assert not s.answer("www")
+
+
+def test_the_grace_time_leaves_one_minute_of_the_delay() -> None:
+    with published() as s:
+        s.teams.apply(WEB, balancer="none")
+        assert after(s, 355) == (ANSWERS["one"], [])
+        s.time.wait(30)
+        assert not s.answer("www")
+
+
+@pytest.mark.parametrize(("policy", "answer"), [("upsert-only", "two"), ("create-only", "one")])
+def test_a_record_that_outlives_its_namespace_never_becomes_due(policy: str, answer: str) -> None:
+    with published(policy) as s:
+        s.teams.delete_namespace("team-a")
+        assert after(s, 400) == (ANSWERS["one"], [])
+        s.teams.apply(WEB, balancer="two")
+        assert after(s, 60)[0] == ANSWERS[answer]
+
+
+@pytest.mark.parametrize("heir", [NEXT, MOVED])
+@pytest.mark.parametrize("is_blocked", [False, True])
+def test_upsert_only_replaces_a_record_but_never_deletes_it(heir: str, *, is_blocked: bool) -> None:
+    with published("upsert-only") as s:
+        s.pipeline.apply(namespaceHandover=True)
+        if is_blocked:
+            s.stranger.write("put", "www", "TXT")
+        s.teams.move(WEB, heir, balancer="host")
+        after(s, 360)
+        s.teams.delete_namespace(heir.split("/")[1])
+        assert after(s, 400)[0] == ANSWERS["one" if is_blocked else "host"]
