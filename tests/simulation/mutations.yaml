@@ -431,6 +431,66 @@
   old: 'if lost is None:'
   new: 'if True:'
   provider: rfc2136
+- rule: A waiting record stays until it is due
+  function: core.plan.due:_seems_due
+  old: 'item.deletion_due_at <= snapshot.now'
+  new: 'True'
+  provider: rfc2136
+  story: test_a_record_goes_when_it_is_due_and_no_sooner_without_protection
+- rule: A waiting item owns only its published content
+  function: engine.plan.evidence.ownership:_if_published
+  old: 'not state.item.was_unattended'
+  new: 'True'
+  provider: cloudflare
+  story: test_a_waiting_record_that_a_stranger_has_edited_is_not_deleted
+- rule: A waiting item that is taken back must prove its content
+  function: core.plan.returns:take_back
+  old: '"returned": True'
+  new: '"returned": None'
+  provider: route53
+  story: test_a_record_set_that_returns_with_other_content_does_not_overwrite_a_replacement
+- rule: A waiting item moves only with its mark
+  function: core.plan.returns:free_key
+  old: 'if copy is not None:'
+  new: 'if copy is not None and not name.placement.remove(place):'
+  provider: cloudflare
+  story: test_a_waiting_record_keeps_its_mark_when_its_object_name_is_used_again
+- rule: A waiting record gets a new delay when its successor goes
+  function: core.plan.delayed_items:_without_successor
+  old: delayed(snapshot, _waiting(name, place, item))
+  new: _waiting(name, place, item)
+  provider: route53
+  story: test_the_delay_starts_again_when_a_blocked_successor_goes
+- rule: A waiting record is not given to another namespace early
+  function: core.plan.delayed_items:_is_given_up
+  old: 'is_due(name.snapshot, item)'
+  new: 'True'
+  provider: rfc2136
+  story: test_another_namespace_is_told_when_and_takes_over_then
+- rule: A waiting record is not due on a stale cache
+  function: core.plan.due:is_due
+  old: 'item.key.namespace in snapshot.current_namespaces'
+  new: 'True'
+  provider: rfc2136
+  story: test_nothing_is_due_while_the_cache_lacks_a_record_set
+- rule: A waiting record is not covered by an earlier confirmation
+  function: core.plan.due:_seems_due
+  old: 'item.waiting_since <= ended'
+  new: 'True'
+  provider: rfc2136
+  story: test_a_request_to_end_the_wait_does_not_cover_a_later_deletion
+- rule: A waiting record that is held is not due
+  function: core.plan.due:is_held
+  old: target.held_deletions is not None
+  new: 'False'
+  provider: rfc2136
+  story: test_another_namespace_gets_no_record_before_the_guard_has_stored_its_hold
+- rule: A waiting delegation keeps its child zone
+  function: core.plan.withdrawals:delegates_to
+  old: 'return may_name'
+  new: 'return False'
+  provider: route53
+  story: test_a_waiting_delegation_is_withdrawn_before_its_zone_is_deleted
 - rule: Retain keeps a record
   function: core.plan.retention:fate_in
   old: 'if asked in (DELETE, IMMEDIATE):'
