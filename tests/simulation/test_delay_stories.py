@@ -225,3 +225,17 @@ def test_a_record_set_that_returns_needs_no_permission_for_its_finished_takeover
         s.tenants.take_over(WWW)
         s.time.wait(10)
         assert status(s).startswith("Programmed")
+
+
+def test_another_namespace_waits_for_all_addresses_of_a_name_but_not_for_other_types() -> None:
+    with protected() as s:
+        for type_ in ("A", "AAAA", "TXT"):
+            s.tenants.create("team-a", "www", type_)
+        for type_ in ("a", "aaaa", "txt"):
+            s.time.wait(50)
+            s.tenants.delete(f"team-a/www-{type_}")
+        s.tenants.create("team-b", "www", "A", series=2)
+        s.time.wait(240)
+        assert answers(s) == OLD
+        s.time.wait(20)
+        assert (answers(s), s.waiting) == (NEW, ["team-a/www-txt"])
