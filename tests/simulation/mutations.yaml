@@ -484,7 +484,7 @@
   old: target.held_deletions is not None
   new: 'False'
   provider: rfc2136
-  story: test_another_namespace_gets_no_record_before_the_guard_has_stored_its_hold
+  story: test_a_held_record_is_not_due_for_another_namespace_until_it_is_confirmed
 - rule: A waiting delegation keeps its child zone
   function: core.plan.withdrawals:delegates_to
   old: 'return may_name'

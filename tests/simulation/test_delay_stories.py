@@ -24,6 +24,12 @@ def delete_www(s: Simulation) -> None:
     assert (s.claims, answers(s)) == ([], OLD)
 
 
+def delegations(s: Simulation) -> list[str]:
+    return [
+        each.value for each in s.world.zone.records.values() if each.key.type == "NS" and each.key != key("@", "NS")
+    ]
+
+
 def refusal(s: Simulation, claim: str) -> str:
     return str(s.world.judge.objects.claims[tuple(claim.split("/"))].condition("Accepted")["message"])
 
@@ -169,10 +175,10 @@ def test_a_waiting_delegation_is_withdrawn_before_its_zone_is_deleted() -> None:
         s.time.wait(200)
         s.child.undelegate()
         s.time.wait(10)
-        assert s.waiting
+        assert delegations(s)
         s.child.delete()
         s.time.wait(120)
-        assert s.waiting == []
+        assert not delegations(s)
 
 
 def test_a_namespace_at_the_limit_gets_its_records_back_but_no_new_names(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -239,3 +245,16 @@ def test_another_namespace_waits_for_all_addresses_of_a_name_but_not_for_other_t
         assert answers(s) == OLD
         s.time.wait(20)
         assert (answers(s), s.waiting) == (NEW, ["team-a/www-txt"])
+
+
+def test_a_held_record_is_not_due_for_another_namespace_until_it_is_confirmed() -> None:
+    with Simulation("rfc2136", protected=True) as s:
+        publish(s, "www", "api", "mail")
+        s.tenants.delete(*s.claims)
+        s.time.wait(10)
+        s.tenants.create("team-b", "www", "A", series=2)
+        s.time.wait(500)
+        assert answers(s) == OLD
+        s.owner.confirm()
+        s.time.wait(10)
+        assert answers(s) == NEW
