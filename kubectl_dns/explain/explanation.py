@@ -135,8 +135,12 @@ class Explanation:
 
 _UNCLAIMED = {
     KEPT: (
-        Step("ledger", ExplanationResult.INFO, "the RecordSet ended with its namespace, and the record was kept"),
-        Action(ZONE_OWNER, "To change the record, create a RecordSet. To remove it, delete that once it is live."),
+        Step("ledger", ExplanationResult.INFO, "the RecordSet ended with its namespace or by `keep`; the record stays"),
+        Action(
+            ZONE_OWNER,
+            "To change the record, create a RecordSet; after `keep`, in the same namespace. "
+            "To remove it, delete that once it is live.",
+        ),
     ),
     ORPHANED: (
         Step("ledger", ExplanationResult.WARN, "the RecordSet does not exist, and the name is reserved for it"),

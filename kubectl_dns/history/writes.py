@@ -11,6 +11,7 @@ from typing import Any
 from kubectl_dns.objects import claims, members
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api._deletion_delay import object_name
 from libdnsapi.api.dns._history_pages import entries_of, gaps_of
 
 RecordKey = tuple[str, str, str]
@@ -97,7 +98,14 @@ class History:
 
     def writes(self) -> Iterator[Write]:
         """Yield all writes, oldest first."""
-        return (Write(entry, page) for entry, page in entries_of(self.pages))
+        writers: dict[RecordKey, Document] = {}
+        for entry, page in entries_of(self.pages):
+            write = Write(entry, page)
+            field = "recordSet" if write.new is None else "replaced"
+            if field in entry:
+                write = Write({**entry, field: _as_it_was(entry[field], writers.get(write.key, {}))}, page)
+            writers[write.key] = write.record_set
+            yield write
 
     def gaps(self, since: datetime | None) -> list[Document]:
         """Return the gaps that end after a time. Asking further back than the history of an older Zone is one, too."""
@@ -108,6 +116,12 @@ class History:
         if begins and is_older and all("since" in one for one in gaps):
             gaps.insert(0, {"until": begins, "reason": NOT_RECORDED})
         return [one for one in gaps if since is None or datetime.fromisoformat(one["until"]) > since]
+
+
+def _as_it_was(deleted: Document, writer: Document) -> Document:
+    """Complete a RecordSet that was gone before its record. Its item may have had another key, and knows no source."""
+    named = deleted | {"name": object_name(deleted["name"])}
+    return {"source": writer["source"], **named} if "source" in writer and key_of(writer) == key_of(named) else named
 
 
 def key_of(reference: Mapping[str, Any]) -> ZoneKey:

@@ -157,3 +157,15 @@ def test_undo_says_what_its_manifests_cannot_do(
     RecordedCluster(monkeypatch, DELAYING, *objects).forbidden = forbidden
     ended = called("undo", *WINDOW.split(), "-n=a")
     assert (ended.status, said in ended.err) == (1, True)
+
+
+@pytest.mark.parametrize(("writer", "names"), [(ref(), ["www"]), (ref(source="Ingress/team-a/web"), [])])
+def test_a_delayed_deletion_has_the_name_and_source_of_its_record_set(
+    writer: dict, names: list[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    deletion = write(16, a(1), None, recordSet=ref(MOVED["recordSetName"]))
+    RecordedCluster(monkeypatch, PROTECTED, page(write(1, None, a(1), recordSet=writer), deletion))
+
+    made = yaml.safe_load_all(called("undo", "www.example.com", "-n=a").out)
+    assert [one["metadata"]["name"] for one in made] == names
+    assert "~" not in called("history", "www.example.com", "-n=a", "-o=json").out
