@@ -39,8 +39,9 @@ ANNOTATIONS: dict[str, Marking] = {
     ),
     names.KEEP_RECORDS_ANNOTATION: Marking(
         "Zone",
-        "uids of deleted RecordSets, separated by commas",
+        "uids of deleted RecordSets and a time, separated by commas",
         "These RecordSets go, and their records stay at the provider, unmanaged. It needs no `allow-retain`. "
+        "The time keeps the records that began to wait until then. A protected Zone reserves each for its namespace. "
         "`kubectl dns keep` sets it and removes it when they are gone.",
     ),
     names.RECREATE_ZONE_ANNOTATION: Marking(

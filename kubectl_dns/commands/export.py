@@ -44,7 +44,7 @@ def command(connection: ConnectionOptions, zone: str, shape: str) -> None:
         left, has_ledger = unclaimed.read(cluster, key[0])
     export(found, [one for one in listed if claims.zone_of(one) == key], shape)
     for one in claims.records((one for one in left if claims.zone_of(one) == key), {}):
-        _remark(LEFT_OUT, one, f"only the ledger has it ({one.unclaimed}): {one.shown}")
+        _remark(LEFT_OUT, one, f"only the ledger has it ({one.why_unclaimed}): {one.shown}")
     if not has_ledger:
         output.say(f"  {unclaimed.UNSEEN}")
     if is_shared:

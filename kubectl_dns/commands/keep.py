@@ -4,12 +4,13 @@ import sys
 
 import click
 
+from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, seconds
-from kubectl_dns.keeping import manifests, selection
+from kubectl_dns.keeping import manifests, selection, waiting
 from kubectl_dns.keeping.release import release
 from kubectl_dns.keeping.selection import Hold
-from kubectl_dns.objects import claims, sharing, zone_facts
+from kubectl_dns.objects import claims, rivals, sharing, zone_facts
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
@@ -18,7 +19,8 @@ SHOWN = 20
 PAUSED = (
     "It is paused: deletions wait until you resume it. To list them: kubectl dns records -A --zone {zone} --problems",
     "To keep a record, annotate its deleted RecordSet before you resume:",
-    f"  kubectl annotate recordsets.dns.appthrust.io NAME -n NAMESPACE --overwrite {DELETION_POLICY_ANNOTATION}=Retain",
+    f"  kubectl annotate recordsets.dns.appthrust.io NAME -n NAMESPACE --overwrite {DELETION_POLICY_ANNOTATION}=Retain"
+    " --field-manager=dnsapi",
     f"For RecordSets of other namespaces, the Zone needs the annotation {ALLOW_RETAIN_ANNOTATION}=true.",
 )
 
@@ -40,7 +42,11 @@ def command(
 
     It also keeps the RecordSets that block a deleted namespace because the Zone refuses their deletion-policy.
 
-    Exit status: 0 kept, or no deletions are held; 1 nothing was kept; 4 timed out.
+    In a protected Zone it keeps all waiting records, and reserves each for its namespace. In other Zones it stops if
+    another namespace waits for one of the names.
+
+    Exit status: 0 kept, or no deletions are held; 1 nothing was kept, or a record became due first;
+    4 timed out.
     """
     patience = seconds("--timeout", timeout)
     if not (yes or dry_run or sys.stdin.isatty()):
@@ -50,26 +56,51 @@ def command(
         hold = selection.find(cluster, key, patience)
         for remark in manifests.blocked_remarks(hold):
             output.say(remark)
-        if not hold.record_sets and not hold.others:
+        number = len(hold.record_sets) + hold.gone.count
+        if not number and not hold.others:
             _say_nothing_is_held(hold)
             return ExitCode.DONE
+        _check_names(cluster, hold)
         _show(hold, everything=everything)
         for remark in manifests.remarks(hold, is_shared=sharing.is_shared(cluster, hold.zone)):
             output.say(remark)
-        count = output.count(len(hold.record_sets), "record set")
-        if not hold.record_sets or not (yes or dry_run or click.confirm(f"Keep {count} at the provider?", err=True)):
+        count = output.count(number, "record set")
+        if not number or not (yes or dry_run or click.confirm(f"Keep {count} at the provider?", err=True)):
             output.say("Nothing was changed.")
             return ExitCode.NO
         manifests.write(hold)
         if dry_run:
             return ExitCode.DONE
         output.say("The manifests are complete. Keep them: a second run prints only what is still held then.")
-        left = release(cluster, key, {one["metadata"]["uid"] for one in hold.record_sets}, patience)
-    if left:
+        return _keep(cluster, hold, patience)
+
+
+def _check_names(cluster: Cluster, hold: Hold) -> None:
+    """Raise CommandError if another namespace would get a name that becomes free. A deleted Zone admits nobody."""
+    if hold.reserves or not hold.listed or "deletionTimestamp" in hold.zone["metadata"]:
+        return
+    listed, is_whole = claims.widest(cluster, "recordsets", hold.zone["metadata"]["namespace"])
+    rivals.refuse(hold.listed, listed)
+    if not is_whole and hold.zone["spec"].get("allowedRecordSets"):
+        output.say("Warning: you may not list all RecordSets. One that waits for one of these names would get it.")
+
+
+def _keep(cluster: Cluster, hold: Hold, patience: float) -> int:
+    """Keep the waiting records first, because their time runs."""
+    key, uids = claims.key_of(hold.zone), {one["metadata"]["uid"] for one in hold.record_sets}
+    entries = uids | {hold.gone.since} if hold.gone.count else uids
+    if left := waiting.keep(cluster, key, hold.gone, patience) or release(cluster, key, entries, patience):
         output.say(f"Timed out with {output.count(left, 'RecordSet')} left. Check the controllers: kubectl dns check")
         return ExitCode.TIMEOUT
-    output.say(f"Kept {count} at the provider, unmanaged. To adopt the records again, apply the manifests.")
-    return ExitCode.DONE
+    lost = waiting.lost(cluster, hold.zone, hold.gone) if hold.reserves else []
+    for one in lost:
+        output.say(f"Too late: the record of {'/'.join(claims.key_of(one))} is gone. Apply its manifest now.")
+    count = output.count(len(uids) + hold.gone.count - len(lost), "record set")
+    if hold.reserves:
+        output.say(f"Kept {count}, each reserved for its namespace. To manage the records again, apply the manifests.")
+    else:
+        output.say(f"Kept {count} at the provider, unmanaged. To adopt the records again, apply the manifests.")
+    return ExitCode.NO if lost else ExitCode.DONE
 
 
 def _say_nothing_is_held(hold: Hold) -> None:
@@ -81,8 +112,9 @@ def _say_nothing_is_held(hold: Hold) -> None:
 
 def _show(hold: Hold, *, everything: bool) -> None:
     """List the held records on standard error, because standard output is for the manifests."""
-    records = claims.records(hold.record_sets, claims.domains([hold.zone]))
-    output.say(f"{zone_facts.title(hold.zone)} holds {output.count(len(records) + hold.others, 'deletion')}:")
+    records = claims.records(hold.listed, claims.domains([hold.zone]))
+    number = len(records) + hold.gone.unseen + hold.others
+    output.say(f"{zone_facts.title(hold.zone)} holds {output.count(number, 'deletion')}:")
     shown = records if everything else records[:SHOWN]
     for one in shown:
         output.say(f"  {one.name}  {one.title}  {one.shown}  {'/'.join(one.owner)}")

@@ -690,8 +690,12 @@ Usage: kubectl dns keep [OPTIONS] [NAMESPACE/]ZONE
   It also keeps the RecordSets that block a deleted namespace because the Zone
   refuses their deletion-policy.
 
-  Exit status: 0 kept, or no deletions are held; 1 nothing was kept; 4 timed
-  out.
+  In a protected Zone it keeps all waiting records, and reserves each for its
+  namespace. In other Zones it stops if another namespace waits for one of the
+  names.
+
+  Exit status: 0 kept, or no deletions are held; 1 nothing was kept, or a
+  record became due first; 4 timed out.
 
 Options:
   --yes                        Do not ask for confirmation.

@@ -20,7 +20,7 @@ SOURCE_COMMENT = "# A source made the next RecordSet. Apply it only if its Servi
 def write(hold: Hold) -> None:
     """Print the manifests. Those of sources are comments, because they would keep the source from its own name."""
     zone = [manifests.of_zone(hold.zone)] if _goes_too(hold.zone) else []
-    yaml_output.write([*zone, *(_adopting(one) for one in hold.record_sets if not is_made_by_source(one))])
+    yaml_output.write([*zone, *(_adopting(one) for one in hold.listed if not is_made_by_source(one))])
     for one in filter(is_made_by_source, hold.record_sets):
         lines = ["---", *yaml_output.text(_adopting(one)).splitlines()]
         sys.stdout.write("\n".join([SOURCE_COMMENT, *(f"# {line}" for line in lines), ""]))
@@ -29,12 +29,13 @@ def write(hold: Hold) -> None:
 
 def remarks(hold: Hold, *, is_shared: bool) -> Iterator[str]:
     """Yield what the manifests alone do not restore."""
-    if made := sum(map(is_made_by_source, hold.record_sets)):
+    yield from _remarks_on_protection(hold)
+    if not hold.reserves and (made := sum(map(is_made_by_source, hold.record_sets))):
         yield (
             f"Sources made {output.count(made, 'RecordSet')}; these manifests are comments. Set `adoption: Matching` "
             "in their DNSProvider or ClusterDNSProvider, then restore the Services, Ingresses or routes."
         )
-    if is_shared and not allows(hold.zone, ALLOW_ADOPTION_ANNOTATION):
+    if is_shared and not hold.reserves and not allows(hold.zone, ALLOW_ADOPTION_ANNOTATION):
         yield f"The zone is shared. Before you apply the manifests, set {sharing.PERMISSION}."
     if _goes_too(hold.zone):
         yield "The Zone is being deleted too, so the manifests include it. It needs its ZoneClass and identity."
@@ -58,6 +59,20 @@ def blocked_remarks(hold: Hold) -> Iterator[str]:
             f"annotation {DELETION_POLICY_ANNOTATION} from the RecordSets:"
         )
         yield from (f"  {'/'.join(claims.key_of(one))}" for one in hold.blocked)
+
+
+def _remarks_on_protection(hold: Hold) -> Iterator[str]:
+    if hold.gone.record_sets:
+        yield (
+            "The manifests of RecordSets that are gone come from the ledger, without labels, annotations and fromZone. "
+            "Prefer your own. If a source made a record, restore its Service, Ingress or route instead."
+        )
+    if any(one["spec"]["type"] == "NS" for one in hold.gone.record_sets):
+        yield "A kept NS record stays when its zone is deleted. Somebody else can then take over the name."
+    if hold.gone.unseen:
+        yield f"You may not read the ZoneUnit, so {output.count(hold.gone.unseen, 'waiting record')} get no manifest."
+    if not hold.reserves and any(sharing.needs_permission(hold.zone, claims.key_of(one)[0]) for one in hold.listed):
+        yield f"To adopt their records in a new protected Zone, other namespaces need {ALLOW_ADOPTION_ANNOTATION}=true."
 
 
 def _remarks_on(claim: Document) -> Iterator[str]:

@@ -1,6 +1,7 @@
 """Asks core to keep records, by the Zone's annotation `keep-records`, and waits until their RecordSets are gone.
 
-The annotation lists uids. If the command is interrupted, it therefore has no effect on any other deletion.
+The annotation lists uids, and a time for waiting records. If the command is interrupted, it therefore has no effect on
+any later deletion.
 """
 
 import time
@@ -28,7 +29,7 @@ def release(cluster: Cluster, key: ZoneKey, uids: Collection[str], patience: flo
         found, is_whole = claims.widest(cluster, "recordsets", key[0])
         if (zone := cluster.find("zones", key)) is None:  # a deleted Zone goes after its last RecordSet
             return 0
-        listed = listed_uids((zone["metadata"].get("annotations") or {}).get(KEEP_RECORDS_ANNOTATION, ""))
+        listed = _listed(zone)
         waiting = {one["metadata"]["uid"] for one in found if claims.has_finalizer(one)}
         if not left <= waiting:
             left, until = left & waiting, time.monotonic() + patience
@@ -38,6 +39,16 @@ def release(cluster: Cluster, key: ZoneKey, uids: Collection[str], patience: flo
         if (is_written and not left) or time.monotonic() > until:
             return len(left)
         time.sleep(max(PAUSE_SECONDS, time.monotonic() - began))  # long lists are expensive for the API server
+
+
+def add_to_request(cluster: Cluster, zone: Document, entry: str) -> None:
+    """Add an entry to the annotation, unless the Zone has it or has changed. `release` removes it again."""
+    if entry not in _listed(zone):
+        _annotate(cluster, zone, _listed(zone) | {entry})
+
+
+def _listed(zone: Document) -> frozenset[str]:
+    return listed_uids((zone["metadata"].get("annotations") or {}).get(KEEP_RECORDS_ANNOTATION, ""))
 
 
 def _annotate(cluster: Cluster, zone: Document, uids: Collection[str]) -> bool:

@@ -2,9 +2,11 @@
 
 import time
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from kubectl_dns.client.cluster import Cluster, conditions
+from kubectl_dns.keeping.waiting import Waiting
+from kubectl_dns.keeping.waiting import find as find_waiting
 from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
@@ -32,6 +34,17 @@ class Hold:
     record_sets: Sequence[Document] = ()
     others: int = 0
     blocked: Sequence[Document] = ()
+    gone: Waiting = field(default_factory=Waiting)
+
+    @property
+    def listed(self) -> list[Document]:
+        """The RecordSets whose records would be kept, also those that exist no more."""
+        return sorted((*self.record_sets, *self.gone.record_sets), key=claims.key_of)
+
+    @property
+    def reserves(self) -> bool:
+        """True if the kept records stay in the ledger for their namespaces. Otherwise they become unmanaged."""
+        return zone_facts.is_protected(self.zone) and "deletionTimestamp" not in self.zone["metadata"]
 
 
 def find(cluster: Cluster, key: ZoneKey, patience: float) -> Hold:
@@ -39,20 +52,21 @@ def find(cluster: Cluster, key: ZoneKey, patience: float) -> Hold:
     until, is_first = time.monotonic() + patience, True
     while True:
         zone = cluster.get("zones", key[1], key[0])
-        count = zone_facts.held_deletions(zone)
         listed = listed_in(cluster, key)
+        gone = find_waiting(cluster, zone)  # second, so that a RecordSet which goes in between is not missed
+        count = max(zone_facts.held_deletions(zone) - gone.count, 0)
         blocked = [one for one in listed if _is_blocked(one, zone)]
-        if not count and not blocked:
+        if not count and not blocked and not gone.count:
             return Hold(zone)
         found = held_among([one for one in listed if not _is_blocked(one, zone)], count) if count else []
-        if found is not None and not _more_are_coming(cluster, listed):
+        if found is not None and not _more_are_coming(cluster, listed, gone) and not _are_going(listed, found, gone):
             if len(found) < count:  # a deletion that its policy stopped after the hold began still counts as held
                 found += [one for one in listed if _is_blocked(one, zone) or (_is_misspelt(one) and one not in found)]
                 blocked = []
             ending = {one for one in {claims.key_of(one)[0] for one in blocked} if _is_terminating(cluster, one)}
             kept = [*found, *(one for one in blocked if claims.key_of(one)[0] in ending)]
             left = [one for one in blocked if claims.key_of(one)[0] not in ending]
-            return Hold(zone, sorted(kept, key=claims.key_of), max(count - len(found), 0), left)
+            return Hold(zone, sorted(kept, key=claims.key_of), max(count - len(found), 0), left, gone)
         if zone_facts.is_paused(zone):
             hint = f"Resume it first; the hold stays: kubectl dns resume {'/'.join(key)}"
             raise CommandError("the Zone is paused, so it does not say which deletions are held now", hint)
@@ -97,7 +111,7 @@ def _is_deleted(claim: Document) -> bool:
 
 
 def _is_misspelt(claim: Document) -> bool:
-    return _is_deleted(claim) and claims.deletion_policy(claim) not in {"Delete", "Retain"}
+    return _is_deleted(claim) and claims.deletion_policy(claim) not in {"Delete", "Retain", "Immediate"}
 
 
 def _is_blocked(claim: Document, zone: Document) -> bool:
@@ -125,9 +139,15 @@ def _current(claim: Document, type_: ConditionType) -> Document:
     return found if found.get("observedGeneration") == claim["metadata"].get("generation") else {}
 
 
-def _more_are_coming(cluster: Cluster, record_sets: Sequence[Document]) -> bool:
+def _are_going(record_sets: Sequence[Document], held: Sequence[Document], gone: Waiting) -> bool:
+    """Return True while core is still turning deleted RecordSets into waiting records."""
+    fresh = (one for one in waiting(record_sets) if not _current(one, ConditionType.PROGRAMMED))
+    return bool(gone.count) and not set(map(claims.key_of, fresh)) <= set(map(claims.key_of, held))
+
+
+def _more_are_coming(cluster: Cluster, record_sets: Sequence[Document], gone: Waiting) -> bool:
     """Return True if a terminating namespace has RecordSets left. Kubernetes deletes them one by one."""
-    deleted = {claims.key_of(one)[0] for one in record_sets if _is_deleted(one)}
+    deleted = {claims.key_of(one)[0] for one in (*filter(_is_deleted, record_sets), *gone.record_sets)}
     live = {claims.key_of(one)[0] for one in record_sets if claims.has_finalizer(one) and not _is_deleted(one)}
     return any(_is_terminating(cluster, namespace) for namespace in deleted & live)
 

@@ -29,7 +29,7 @@ def _asks_in_vain(claim: Document, zone: Document) -> bool:
     policy = claims.deletion_policy(claim)
     if policy == "Retain":
         return not selection.may_retain(claim, zone)
-    return policy != "Delete" or _has_a_near_miss(claim)
+    return policy not in {"Delete", "Immediate"} or _has_a_near_miss(claim)
 
 
 def _has_a_near_miss(claim: Document) -> bool:

@@ -491,6 +491,30 @@
   new: 'return False'
   provider: route53
   story: test_a_waiting_delegation_is_withdrawn_before_its_zone_is_deleted
+- rule: Teams do not share the addresses of a name in a protected Zone
+  function: core.plan.addresses:entry_conflict
+  old: 'if owner is None:'
+  new: 'if True:'
+  provider: route53
+  story: test_another_namespace_adds_no_address_until_the_waiting_record_is_gone
+- rule: Teams keep the addresses of a name while a record waits
+  function: core.plan.addresses:entry_conflict
+  old: if _counts(one.item, item)
+  new: if not one.leaving
+  provider: route53
+  story: test_another_namespace_adds_no_address_until_the_waiting_record_is_gone
+- rule: Teams adopt in a protected Zone only with its permission
+  function: engine.model.tenancy:Tenancy.may_adopt
+  old: not self.hides_from(item)
+  new: 'True'
+  provider: route53
+  story: test_a_tenant_gets_no_unmanaged_record_by_adopting_or_moving_it
+- rule: Teams move only their own records
+  function: core.plan.moves:_is_offered
+  old: 'one.is_marked and '
+  new: ''
+  provider: route53
+  story: test_a_tenant_gets_no_unmanaged_record_by_adopting_or_moving_it
 - rule: Retain keeps a record
   function: core.plan.retention:fate_in
   old: 'if asked in (DELETE, IMMEDIATE):'

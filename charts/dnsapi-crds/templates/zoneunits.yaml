@@ -383,8 +383,12 @@ spec:
                         it is in another ledger object.
                     kept:
                       type: boolean
-                      description: 'True: the claim ended with its namespace. The record set stays until another
-                        claim replaces it.'
+                      description: 'True: the claim ended with its namespace, or the item is reserved. The record
+                        stays until it is replaced.'
+                    reserved:
+                      type: boolean
+                      description: 'True: the owner of a protected Zone has kept the record set. Only a claim of
+                        this namespace can replace it.'
                     yieldsTo:
                       maxLength: 63
                       minLength: 1

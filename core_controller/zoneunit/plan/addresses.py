@@ -38,7 +38,7 @@ def shared_name_advice(facts: ClaimFacts, group: NameGroup, name: str) -> Iterat
 
 def _counts(owner: RecordSetItem, new: RecordSetItem) -> bool:
     """Return False for a record that has outlived its namespace: nobody would ever delete it to free the name."""
-    return not owner.kept and (is_preview(new.adoption) or not is_preview(owner.adoption))
+    return (bool(owner.reserved) or not owner.kept) and (is_preview(new.adoption) or not is_preview(owner.adoption))
 
 
 def _end(owner: ItemOwner) -> str:

@@ -14,6 +14,7 @@ from core_controller.zoneunit.plan.orphans import note_orphans
 from core_controller.zoneunit.plan.ownership import age, displaced_items, leaving, name_owners, newest_places
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
+from core_controller.zoneunit.plan.reservations import decide_reserved, keep_delayed
 from core_controller.zoneunit.plan.returns import returns_to
 from core_controller.zoneunit.plan.successors import is_handing_over, refused_entry, wait_for_refused
 from core_controller.zoneunit.plan.yielding import hand_over, make_room
@@ -35,7 +36,8 @@ def decide_name(
     owners = name_owners(snapshot, group, evicted)
     name = NameState(snapshot, zone, owners, placement, refused_members(snapshot, zone, group))
     handovers = make_room(name, group)
-    is_open = let_others_in(name, group)
+    unkept = keep_delayed(name, group)
+    is_open = let_others_in(name, unkept)
     places = {facts.claim.key: newest_places(facts.placed).get(facts.claim.key) for facts in group.claims}
     places.update({facts.claim.key: None for facts in group.claims if returns_to(facts)})
     newcomers = sorted((facts for facts in group.claims if places[facts.claim.key] is None), key=age)
@@ -46,7 +48,11 @@ def decide_name(
     decisions = list(entering)
     for facts in sorted(group.claims, key=lambda facts: facts.claim.metadata.deleting):  # successors come first
         place = places[facts.claim.key]
-        if place is not None and facts.claim.key not in handovers and (delay := decide_delay(name, facts, place)):
+        if (
+            place is not None
+            and facts.claim.key not in handovers
+            and (delay := decide_reserved(name, facts, place) or decide_delay(name, facts, place))
+        ):
             decisions.append(delay)
             continue
         if place is None or is_handing_over(name, facts, place, entering, group):
@@ -63,7 +69,7 @@ def decide_name(
                 or wait_for_refused(name, facts, place, refused, group)
                 or decide_holder(name, facts, place, group)
             )
-    decide_delayed(name, group, decisions, is_open=is_open)
+    decide_delayed(name, unkept, decisions, is_open=is_open)
     return decisions
 
 

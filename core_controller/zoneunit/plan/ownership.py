@@ -188,6 +188,12 @@ def name_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Iterable[
         )
     elif owner.leaving:
         message = f"{what} is still being deleted for RecordSet {owner.key}. The name is free after that."
+    elif owner.item.reserved:
+        message = (
+            f"The Zone's owner has kept this record for the namespace {owner.key.namespace}. To release the name, "
+            "create its RecordSet there and delete it."
+        )
+        return LostName(undecided(Reason.OWNER_STATE_NOT_RESOLVED, message), owner.key)
     elif owner.item.kept:
         message = (
             f"The record of RecordSet {owner.key} was kept when its namespace ended. An upsert-only pipeline replaces "

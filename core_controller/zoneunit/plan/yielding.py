@@ -57,7 +57,7 @@ def hand_over(name: NameState, handover: Handover, entering: Sequence[ClaimDecis
 
 
 def _heirs(name: NameState, old: RecordSetItem, group: NameGroup) -> list[ClaimFacts]:
-    if old.is_delayed:
+    if old.is_delayed or old.reserved:
         return []
     own = next((facts for facts in group.claims if facts.claim.key == old.key), None)
     if own is None:

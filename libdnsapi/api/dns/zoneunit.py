@@ -78,7 +78,9 @@ class RecordSetItem(RecordContent):
     replaced_by: str | None = Field(default=None, min_length=1, max_length=253)
     """The claim that takes over from a deleted one. Without deletionDueAt, only if it is in another ledger object."""
     kept: bool | None = None
-    """True: the claim ended with its namespace. The record set stays until another claim replaces it."""
+    """True: the claim ended with its namespace, or the item is reserved. The record stays until it is replaced."""
+    reserved: bool | None = None
+    """True: the owner of a protected Zone has kept the record set. Only a claim of this namespace can replace it."""
     yields_to: str | None = Field(default=None, min_length=1, max_length=63)
     """With deletionRequested: the namespace of the claims that take over, which replacedBy then refers to."""
     adoption_permitted: bool | None = None

@@ -104,6 +104,7 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "orphaned",
         "restored",
         "adoptionPermitted",
+        "reserved",
         "deletionRevokedAt",
         "deletionDueAt",
         "waitingSince",

@@ -1,0 +1,98 @@
+"""Keeps the records that wait in a protected Zone. Their RecordSets are gone, so only the ledger has them."""
+
+import time
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.keeping.release import PAUSE_SECONDS, add_to_request
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.restores import ledgers
+from libdnsapi.api._deletion_delay import MOVED_SEPARATOR, WITHDRAWAL
+from libdnsapi.api.names import API_VERSION
+from libdnsapi.dns import _rdata
+
+
+@dataclass(frozen=True, slots=True)
+class Waiting:
+    """The waiting records in the form of RecordSets. `unseen` counts them if the ledger may not be read."""
+
+    record_sets: Sequence[Document] = ()
+    unseen: int = 0
+    since: str = ""
+    """When the newest began to wait. As a request it covers no later deletion."""
+
+    @property
+    def count(self) -> int:
+        """The number of waiting records."""
+        return len(self.record_sets) + self.unseen
+
+
+def find(cluster: Cluster, zone: Document) -> Waiting:
+    """Return the records that wait for their deletion, held or not."""
+    if not zone_facts.is_protected(zone) and not _status(zone):
+        return Waiting()
+    if (ledger := _ledger(cluster, claims.key_of(zone))) is None:
+        said = _status(zone)
+        return Waiting(unseen=said.get("count", 0), since=said.get("newestSince", ""))
+    items = _waiting(ledger)
+    since = max((item["waitingSince"] for item in items), key=datetime.fromisoformat, default="")
+    return Waiting([_as_record_set(ledger, item) for item in items], since=since)
+
+
+def keep(cluster: Cluster, key: ZoneKey, waiting: Waiting, patience: float) -> int:
+    """Ask core to keep these records. Return how many still wait after `patience` seconds."""
+    until = time.monotonic() + patience
+    while waiting.count and (zone := cluster.find("zones", key)) is not None:
+        add_to_request(cluster, zone, waiting.since)
+        if not (left := _left(cluster, zone, waiting.since)) or time.monotonic() > until:
+            return left
+        time.sleep(PAUSE_SECONDS)
+    return 0
+
+
+def lost(cluster: Cluster, zone: Document, waiting: Waiting) -> list[Document]:
+    """Return those that became due before core saw the request. The Zone must reserve what it keeps."""
+    if not waiting.record_sets or (ledger := _ledger(cluster, claims.key_of(zone))) is None:
+        return []
+    items = (item for item, entry in ledger.pairs() if not entry.get("deletionCompleted"))
+    there = {_identity(item["recordSetNamespace"], item) for item in items if not item.get("deletionRequested")}
+    return [one for one in waiting.record_sets if _identity(one["metadata"]["namespace"], one["spec"]) not in there]
+
+
+def _left(cluster: Cluster, zone: Document, since: str) -> int:
+    if (ledger := _ledger(cluster, claims.key_of(zone))) is None:
+        return int(_status(zone).get("count", 0))
+    asked = datetime.fromisoformat(since)
+    return sum(datetime.fromisoformat(item["waitingSince"]) <= asked for item in _waiting(ledger))
+
+
+def _status(zone: Document) -> Document:
+    return (zone.get("status") or {}).get("waitingDeletions") or {}
+
+
+def _ledger(cluster: Cluster, key: ZoneKey) -> ledgers.Ledger | None:
+    objects = [one for kind in ledgers.RESOURCES.values() for one in claims.readable(cluster, kind, [key[0]])]
+    return next((one for one in ledgers.grouped(objects) if one.key == key), None)
+
+
+def _waiting(ledger: ledgers.Ledger) -> list[Document]:
+    """Return the items that time would delete. One with a successor stays until that replaces it."""
+    items = (item for item, entry in ledger.pairs() if not entry.get("deletionCompleted"))
+    waiting = (item for item in items if item.get("waitingSince") and not item.get("replacedBy"))
+    return [item for item in waiting if item.get("skipsDelay") != WITHDRAWAL]
+
+
+def _identity(namespace: str, spec: Document) -> tuple[object, ...]:
+    return namespace, spec["name"], spec["type"], spec.get("setIdentifier")
+
+
+def _as_record_set(ledger: ledgers.Ledger, item: Document) -> Document:
+    (namespace, name), unit = ledgers.owner(item), ledger.unit["spec"]
+    fields = ("name", "type", "setIdentifier", "ttl", "options", _rdata.body_field(item["type"]))
+    spec = {"zoneRef": {**unit["zone"]["ref"]}, "provider": {**unit["provider"]}}
+    spec |= {field: item[field] for field in fields if field in item}
+    metadata = {"namespace": namespace, "name": name.replace(MOVED_SEPARATOR, "-")}
+    return {"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": metadata, "spec": spec}
