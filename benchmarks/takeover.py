@@ -1,119 +1,38 @@
 """Taking over N records by ExternalDNS's markers: a preview, then the switch.
 
-`python -m benchmarks.takeover [--records 1250 5000]` prints JSON lines. Core and the engine are the real ones, in
-virtual time; the API server and Route 53 are in memory. Each size has one process, so memory and CPU are those of all
-four together. RecordSets are created, and later leave the preview, at 50 a second.
+`python -m benchmarks.takeover [--records 1250 5000]` prints JSON lines. It runs in memory and in virtual time.
+RecordSets are created, and later leave the preview, at 50 a second.
 """
 
-import argparse
-import asyncio
-import multiprocessing
-import random
-import resource
-import time
-from bisect import bisect_left
-from collections import Counter
-from collections.abc import Awaitable, Callable, Sequence
-from functools import partial
+from collections.abc import Awaitable, Sequence
 
-from structlog.testing import capture_logs
-
-from benchmarks.machine import facts
-from benchmarks.objects import platform, record
-from benchmarks.rig import NAMESPACE, emit
-from benchmarks.runs import growth
-from core_controller.main import add_zoneunit
-from core_controller.settings import CoreSettings
-from e2e.claims import verdict
+from benchmarks.in_memory import DOMAIN, ZONE, Step, ZoneInMemory, main
+from benchmarks.rig import NAMESPACE
 from e2e.kube import Document
-from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
-from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
+from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import PREVIEW_ANNOTATION
-from libdnsapi.engine.adapter import Priority, RecordKey, RecordSet
-from libdnsapi.testing.world import ACCOUNTS
-from route53_controller.aws.api import RecordPage
-from route53_controller.dialect import ROUTE53
-from route53_controller.service import Route53Service
-from tests.core_controller.zoneunit.objects import condition
-from tests.fakes.route53 import ACCOUNT, FakeRoute53, place
-from tests.simulation.world import providers
-from tests.simulation.world.clock import VirtualClock
-from tests.simulation.world.cluster import ApiServer
-from tests.simulation.world.network import Network
-from tests.simulation.world.process import CONTROLLER_NAME, Events, Process, assemble_engine
+from libdnsapi.engine.adapter import RecordKey, RecordSet
 
-DOMAIN, ZONE = "bench.example.com", ObjectKey(NAMESPACE, "zone")
-PER_SECOND = 50
-"""About the pace of the sources controller."""
-CALLS_PER_SECOND = 5
-PATIENCE_SECONDS = 600
 MARKER = '"heritage=external-dns,external-dns/owner=blue"'
 ADOPTION = {"enabled": True, "whenMissing": "Create", "whenDifferent": "Overwrite", "marker": {"txtOwnerId": "blue"}}
-FIGURES = ("provider_calls", "object_writes", "cpu_seconds", "added_mib")
 
 
-class PacedRoute53(FakeRoute53):
-    """Lists records at the pace of an account. It sorts them once, because this benchmark changes none."""
+class TakeOver(ZoneInMemory):
+    """Each record has a marker, and the Zone is a preview."""
 
-    _ordered: Sequence[RecordSet] = ()
+    name = "takeover"
 
-    async def list_record_sets(
-        self, zone_id: str, *, start: RecordKey | None = None, max_items: int = 300, priority: Priority = Priority.USER
-    ) -> RecordPage:
-        """Return one page."""
-        del priority
-        self.calls["ListResourceRecordSets"] += 1
-        await asyncio.sleep(1 / CALLS_PER_SECOND)
-        self._ordered = self._ordered or self.zones[zone_id].ordered()
-        first = bisect_left(self._ordered, place(start), key=lambda one: place(one.key)) if start else 0
-        found = self._ordered[first : first + max_items + 1]
-        return RecordPage(tuple(found[:max_items]), found[max_items].key if len(found) > max_items else None)
-
-
-class TakeOver:
-    """A hosted zone with so many marked records, and a Zone that is a preview."""
-
-    def __init__(self, records: int) -> None:
-        """Fill the hosted zone and start both controllers."""
-        self.clock = VirtualClock()
-        self.api, self.route53 = ApiServer(self.clock), PacedRoute53()
-        self.documents: list[Document] = [record(index) for index in range(records)]
-        random.Random(0).shuffle(self.documents)  # noqa: S311 — real names do not arrive in the order of the zone
-        self.verdicts: dict[str, str] = {}
-        self.api.watchers.append(self._note)
-        self._install(self._fill())
-        core = partial(add_zoneunit, CoreSettings(_cli_parse_args=[], leader_elect=False))
-        provider = self.documents[0]["spec"]["provider"]["name"]
-        engine = partial(assemble_engine, provider, ROUTE53, partial(Route53Service, self.route53))
-        Process("core", self.api, Network(self.clock, Counter()), Events(), core)
-        Process("engine", self.api, Network(self.clock, Counter()), Events(), engine)
-
-    def _fill(self) -> str:
-        zone_id = self.route53.add_zone(DOMAIN).id
-        for spec in (one["spec"] for one in self.documents):
-            address = RecordSet(RecordKey(f"{spec['name']}.{DOMAIN}", "A"), 300, tuple(spec["a"]["addresses"]))
-            self.route53.put(zone_id, address, RecordSet(RecordKey(f"a-{address.key.name}", "TXT"), 300, (MARKER,)))
-        return zone_id
-
-    def _install(self, zone_id: str) -> None:
-        objects: list[Document] = platform()
-        namespace, identity, zone_class, zone = objects
-        ready: Document = {"status": {"conditions": [condition(one, "True", one) for one in ("Accepted", "Ready")]}}
-        zone_class["spec"]["controllerName"] = CONTROLLER_NAME
-        zone["spec"]["adoption"] = {"hostedZoneId": zone_id}
+    def prepare(self, zone: Document, zone_id: str) -> None:
+        """Add the markers and the annotation."""
         zone["metadata"]["annotations"] = {PREVIEW_ANNOTATION: "true"}
-        self.api.seed(NAMESPACES, namespace)
-        self.api.seed(PROVIDERS, providers.PROVIDERS["route53"].document)
-        self.api.seed(ACCOUNTS.resource, {"metadata": identity["metadata"], "spec": {"account": ACCOUNT}, **ready})
-        self.api.seed(ZONE_CLASSES, zone_class | ready)
-        self.api.seed(ZONES, zone)
+        for one in self.documents:
+            self.route53.put(zone_id, RecordSet(RecordKey(f"a-{one['spec']['name']}.{DOMAIN}", "TXT"), 300, (MARKER,)))
 
-    def _note(self, kind: str, _: object, document: Document) -> None:
-        if kind == RECORD_SETS.kind:
-            self.verdicts[document["metadata"]["name"]] = verdict(document, "Programmed")
+    def steps(self) -> Sequence[Step]:
+        """Return the preview and the switch."""
+        return self.preview, self.switch
 
     async def preview(self) -> JsonObject:
         """Create all RecordSets as previews."""
@@ -134,78 +53,6 @@ class TakeOver:
         await self.api.merge_patch(ZONES, ZONE, {"metadata": {"annotations": {PREVIEW_ANNOTATION: None}}})
         return await self._measure("switch", edit, "True/Programmed")
 
-    async def _measure(self, step: str, act: Callable[[Document], Awaitable[object]], wanted: str) -> JsonObject:
-        calls, batches = self.route53.calls.copy(), len(self.route53.batches)
-        cpu, began, writes = time.process_time(), self.clock.monotonic(), 0
-        for start in range(0, len(self.documents), PER_SECOND):
-            for one in self.documents[start : start + PER_SECOND]:
-                await act(one)
-            writes += await self._second()
-        last = self.clock.monotonic()
-        while (found := Counter(self.verdicts.values())).keys() != {wanted}:
-            assert self.clock.monotonic() < last + PATIENCE_SECONDS, found
-            writes += await self._second()
-        made = self.route53.calls - calls
-        return {
-            "bench": "takeover",
-            "step": step,
-            "n": len(self.documents),
-            "provider_calls": made.total(),
-            "calls": dict(made),
-            "record_writes": sum(len(changes) for _, changes in self.route53.batches[batches:]),
-            "object_writes": writes,
-            "virtual_seconds": round(self.clock.monotonic() - began),
-            "cpu_seconds": round(time.process_time() - cpu, 1),
-        }
-
-    async def _second(self) -> int:
-        """Let a second pass and return its object writes. The API server forgets the history that watches have seen."""
-        seen = {kind: len(changes) for kind, changes in self.api.changes.items()}
-        await asyncio.sleep(1)
-        for kind, count in seen.items():
-            changes = self.api.changes[kind]
-            for index in reversed(range(count)):
-                version, event, document = changes[index]
-                if not document:
-                    break
-                changes[index] = (version, event, {})
-        writes = self.api.writes().total()
-        self.api.requests.clear()
-        return writes
-
-
-def peak_mib() -> int:
-    """Return the most memory that this process has had."""
-    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
-
-
-def measure(records: int) -> list[JsonObject]:
-    """Return the rows of the preview and of the switch."""
-    with capture_logs() as log:
-        before, bench, rows = peak_mib(), TakeOver(records), []
-        for step in (bench.preview, bench.switch):
-            row = bench.clock.loop.run_until_complete(step())
-            rows.append(row | {"peak_mib": peak_mib(), "added_mib": peak_mib() - before})
-        bench.clock.close()
-    assert [line for line in log if line.get("frames")] == []
-    return rows
-
-
-def main() -> None:
-    """Read the options and run."""
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--records", type=int, nargs="+", default=[1250, 5000])
-    sizes = parser.parse_args().records
-    emit(facts())
-    with multiprocessing.get_context("spawn").Pool(1, maxtasksperchild=1) as pool:
-        runs = pool.map(measure, sizes, chunksize=1)
-    for rows in zip(*runs, strict=True):
-        for row in rows:
-            emit(row)
-        if len(rows) > 1:
-            exponents: JsonObject = {name: growth(rows, name) for name in FIGURES}
-            emit({"bench": "takeover", "step": rows[0]["step"], "growth": exponents, "goal": 1})
-
 
 if __name__ == "__main__":
-    main()
+    main(TakeOver, __doc__)
