@@ -49,6 +49,7 @@ PER_SECOND = 50
 """About the pace of the sources controller."""
 CALLS_PER_SECOND = 5
 PATIENCE_SECONDS = 600
+GONE = "gone"
 FIGURES = ("provider_calls", "object_writes", "cpu_seconds", "added_mib")
 Step = Callable[[], Awaitable[JsonObject]]
 
@@ -119,9 +120,11 @@ class ZoneInMemory(ABC):
         self.api.seed(ZONE_CLASSES, zone_class | ready)
         self.api.seed(ZONES, zone)
 
-    def _note(self, kind: str, _: object, document: Document) -> None:
+    def _note(self, kind: str, event: str, document: Document) -> None:
         if kind == RECORD_SETS.kind:
-            self.verdicts[document["metadata"]["name"]] = verdict(document, "Programmed")
+            self.verdicts[document["metadata"]["name"]] = (
+                GONE if event == "DELETED" else verdict(document, "Programmed")
+            )
 
     async def _measure(self, step: str, act: Callable[[Document], Awaitable[object]], wanted: str) -> JsonObject:
         calls, batches = self.route53.calls.copy(), len(self.route53.batches)
@@ -192,5 +195,5 @@ def main(kind: type[ZoneInMemory], description: str) -> None:
         for row in rows:
             emit(row)
         if len(rows) > 1:
-            exponents: JsonObject = {name: growth(rows, name) for name in FIGURES}
+            exponents: JsonObject = {name: growth(rows, name) for name in FIGURES if all(row[name] for row in rows)}
             emit({"bench": kind.name, "step": rows[0]["step"], "growth": exponents, "goal": 1})
