@@ -21,7 +21,7 @@ VENV := .venv/.synced
 LONG_TESTS := tests/libdnsapi/engine/zoneunit/test_budget.py tests/libdnsapi/engine/zoneunit/test_faults.py \
   tests/webhook/test_fuzz.py
 # These have targets of their own.
-OTHER_TESTS := tests/apiserver tests/charts tests/dns_servers tests/faults tests/harness/stack tests/simulation tests/upgrade
+OTHER_TESTS := tests/acceptance tests/apiserver tests/charts tests/dns_servers tests/faults tests/harness/stack tests/simulation tests/upgrade
 # The unit tests run in three parts, so that two cores stay busy: the engine and Route 53, kubectl dns, and all others.
 ENGINE_TESTS := tests/libdnsapi/engine tests/route53_controller
 PLUGIN_TESTS := tests/kubectl_dns
@@ -33,7 +33,7 @@ SIMULATION := simulation-others simulation-seeds
 SEEDS := no_story_breaks_a_promise and not route53
 # The parts of `make test`, longest first; its end prints their times. Some mostly wait for servers, and the others use
 # the processor meanwhile.
-WAITING := e2e apiserver dns-servers faults upgrade-later kubernetes-versions upgrade-first
+WAITING := e2e apiserver dns-servers acceptance faults upgrade-later kubernetes-versions upgrade-first
 COMPUTING := unit-others $(SIMULATION) unit-route53 alerts long charts-others unit-plugin types drift contracts
 PARTS = $(PY) -m tools.parts --make "$(MAKE)"
 GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*.py 2>/dev/null | grep -v -e __init__ -e generated))
@@ -230,6 +230,11 @@ faults: $(VENV) ## services, API server, etcd and AWS misbehave for a minute; th
 	$(call say,a short bad day)
 	@$(BIN)/pytest -q tests/faults
 
+.PHONY: acceptance
+acceptance: $(VENV) ## accidents in protected Zones cost no answer, at Route 53 (emulated) and on BIND, also with killed controllers
+	$(call say,accidents in protected Zones)
+	@$(BIN)/pytest -q tests/acceptance
+
 faults-and-upgrade: $(VENV)
 	@$(MAKE) --no-print-directory --keep-going faults upgrade
 
@@ -307,6 +312,10 @@ bench-import: $(VENV) ## a zone file of N record sets is imported and adopted on
 
 bench-takeover: $(VENV) ## 1,250 and 5,000 records are taken over by ExternalDNS's markers, in memory; JSON lines
 	@$(PY) -m benchmarks.takeover
+
+.PHONY: bench-protection
+bench-protection: $(VENV) ## 1,250 and 5,000 RecordSets of a protected Zone are deleted and applied again, in memory; JSON lines
+	@$(PY) -m benchmarks.protection
 
 bench-files: $(VENV) ## CPU and memory of `kubectl dns import` for N and 10 N records in each format; JSON lines
 	@$(PY) -m benchmarks.imports --records $(N)

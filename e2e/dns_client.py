@@ -14,7 +14,6 @@ from e2e.polling import eventually
 Answer = tuple[str, ...]
 """The sorted addresses of a name, or the target of its CNAME. Empty for a missed answer."""
 
-_PAUSE_SECONDS = 0.01
 _TIMEOUT_SECONDS = 30.0
 """A server on a busy machine is slow, which is not a missed answer."""
 
@@ -39,14 +38,14 @@ class DnsClient:
         """Return the names that had no answer at some time."""
         return [name for name, answers in self.answers().items() if () in answers]
 
-    def run(self, stop: threading.Event) -> None:
-        """Ask until `stop` is set."""
+    def run(self, stop: threading.Event, pause: float) -> None:
+        """Ask until `stop` is set, with `pause` seconds between two queries."""
         while not stop.is_set():
             for name, answers in self._answers.items():
                 answer = self._ask(name)
                 if answers[-1:] != [answer]:
                     answers.append(answer)
-                stop.wait(_PAUSE_SECONDS)
+                stop.wait(pause)
             self._rounds += 1
 
     def _ask(self, name: str) -> Answer:
@@ -66,10 +65,10 @@ def _parse(wire: bytes) -> Answer:
 
 
 @contextmanager
-def asking(port: int, *names: str) -> Iterator[DnsClient]:
+def asking(port: int, *names: str, pause: float = 0.01) -> Iterator[DnsClient]:
     """Ask during the block. It begins when each name was asked for once; read the results before it ends."""
     client, stop = DnsClient(port, names), threading.Event()
-    thread = threading.Thread(target=client.run, args=(stop,), daemon=True)
+    thread = threading.Thread(target=client.run, args=(stop, pause), daemon=True)
     thread.start()
     try:
         client.answers()
