@@ -10,6 +10,7 @@ from pathlib import Path
 from e2e.claims import DNS, is_true, summary
 from e2e.kube import Document, Kube, load_documents
 from e2e.polling import eventually
+from e2e.protection import unprotect
 from e2e.stack.layout import ROOT
 from libdnsapi.api._providers import BUILT_IN
 
@@ -86,6 +87,7 @@ def remove(kube: Kube, manifests: list[Document], say: Say) -> None:
     if not left:
         return
     say("removing the example that an earlier run left")
+    unprotect(kube, *left)
     for kinds in (
         ("RecordSet",),
         ("Zone",),

@@ -9,6 +9,7 @@ from e2e.claims import DNS, is_true, owner_name, summary, title, verdict
 from e2e.emulators.route53.remote import Remote
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
+from e2e.protection import unprotect
 from e2e.route53_records import RecordSetAnswer, Route53Reader
 
 WITHIN = float(os.environ.get("E2E_WITHIN_SECONDS", "120"))
@@ -95,6 +96,7 @@ class Cluster:
             for kind in ("Zone", "RecordSet")
             for one in self.kube.list(DNS, kind, namespace_name)
         ]
+        unprotect(self.kube, *left)
         self.delete(*left)
         self.kube.delete("v1", "Namespace", "", namespace_name)
 

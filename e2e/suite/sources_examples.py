@@ -7,6 +7,7 @@ from e2e.claims import DNS
 from e2e.emulators.route53.edits import RecordDocument
 from e2e.kube import Document, load_documents
 from e2e.polling import eventually
+from e2e.protection import unprotect
 from e2e.stack.installation import definitions
 from e2e.stack.layout import ROOT
 from e2e.suite import manifests
@@ -95,8 +96,10 @@ class Applied:
         asking = [one for one in self.documents if one["kind"] in _WITHDRAWN_FIRST]
         providers = [one for one in self.documents if one["kind"].endswith("DNSProvider")]
         zones = [one for one in self.documents if one["kind"] == "Zone"]
+        unprotect(self.cluster.kube, *zones)
         self.cluster.delete(*asking)
         self.cluster.delete(*providers)
+        unprotect(self.cluster.kube, *_all(self.cluster, (DNS, "Zone"), MANAGED, (*TENANTS, manifests.PLATFORM)))
         for namespace in sorted({one["metadata"]["namespace"] for one in asking}):
             self.cluster.delete(*_all(self.cluster, (DNS, "RecordSet"), {}, (namespace,)))
         self.cluster.delete(*zones)

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from e2e.polling import eventually
 from e2e.stack import Stack, up
 from e2e.stack.layout import ROOT
 from e2e.suite import manifests
@@ -15,7 +16,7 @@ from e2e.suite.provider import hosted_zones_removed
 from e2e.switch.queries import constant_queries
 from e2e.switch.reader import Reader
 from e2e.switch.zones import TAGS, Route53Zone
-from libdnsapi.api.names import SHARED_TAG
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, SHARED_TAG
 
 NAMESPACE = ZONE = "shop"
 DOMAIN = "shop.example.com"
@@ -63,8 +64,9 @@ def ask_for_one_name(blue: Cluster, green: Cluster, zone: Route53Zone) -> None:
         green.having(record, "Programmed", "False/ProviderConflict")
         green.delete(record)
     assert zone.writes() == since
-    blue.delete(record)
-    assert ("api", "A") not in zone.records()
+    record["metadata"]["annotations"] = {DELETION_POLICY_ANNOTATION: "Immediate"}
+    blue.delete(*blue.apply(record))
+    eventually(zone.records, lambda found: ("api", "A") not in found, what="the deletion of the record")
 
 
 def test_a_name_moves_from_blue_to_green_without_a_gap(blue: Cluster, green: Cluster, reader: Reader) -> None:

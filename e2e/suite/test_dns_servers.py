@@ -20,6 +20,7 @@ from e2e.nameservers.powerdns import PowerDns
 from e2e.nameservers.queries import ask
 from e2e.nameservers.server import HOST, Key, NameServer, running
 from e2e.polling import eventually
+from e2e.protection import unprotect
 from e2e.stack import Stack, demo
 from e2e.stack.providers import rfc2136 as dns_servers
 from e2e.stack.providers.rfc2136 import NAMESPACE, PROVIDER, RFC2136
@@ -268,6 +269,7 @@ def test_the_delegation_of_the_example_follows_its_zone_at_route_53(
         cluster.delete(child)
         assert (ask(server, f"{name}.", "NS"), cluster.zone_ids(name)) == ((), [])
         cluster.having(delegation, "Accepted", "Unknown/ZoneNotResolved")
+        unprotect(cluster.kube, parent)
         cluster.delete(delegation, parent)
         cluster.delete(*reversed(platform))
 

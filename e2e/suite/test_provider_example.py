@@ -10,6 +10,7 @@ import pytest
 
 from e2e.kube import load_documents
 from e2e.polling import eventually
+from e2e.protection import unprotect
 from e2e.stack.installation import definitions
 from e2e.suite.cluster import Cluster
 from e2e.toolchain import daemons
@@ -41,6 +42,7 @@ def test_the_example_writes_a_zone_file_and_removes_it_with_its_zone(cluster: Cl
     file = folder / "files.example.zone"
     assert "www.files.example. 300 IN A 192.0.2.10" in file.read_text()
 
+    unprotect(cluster.kube, zone)
     cluster.delete(record, zone)
     eventually(lambda: not file.exists(), what="the zone file deleted")
     cluster.delete(zone_class, identity, namespace)

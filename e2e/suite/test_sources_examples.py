@@ -15,6 +15,7 @@ from e2e.claims import DNS
 from e2e.emulators.route53.edits import BatchDocument
 from e2e.kube import Document
 from e2e.polling import eventually
+from e2e.protection import unprotect
 from e2e.stack import ROUTE53 as ROUTE53_SERVICE
 from e2e.stack import Stack
 from e2e.stack.layout import DUMMY_CREDENTIALS
@@ -139,6 +140,7 @@ def test_routes_that_are_deleted_are_gone_and_nothing_else(cluster: Cluster, app
     wanted = apply_example(applied, "gateway")["shop"]
     before = len(cluster.emulator.log())
 
+    unprotect(cluster.kube, *applied.documents)
     for route in ("www", "cdn"):
         cluster.kube.delete("gateway.networking.k8s.io/v1", "HTTPRoute", "team-a", route)
     left = {key: answer for key, answer in wanted.items() if key[0].startswith("status.")}

@@ -12,6 +12,7 @@ from e2e.kube import Document, load_documents
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.server import HOST, running
 from e2e.polling import eventually
+from e2e.protection import unprotect
 from e2e.stack import Stack
 from e2e.stack.layout import ROOT
 from e2e.stack.providers import rfc2136 as dns_servers
@@ -75,5 +76,6 @@ def test_one_route_has_an_address_of_its_own_inside_and_outside(
     applied.apply(zone("corp-outside", DOMAIN), internal_zone(), *load("split-horizon"))
     await_answers(servers, wanted)
 
+    unprotect(cluster.kube, *applied.documents)
     cluster.kube.delete("gateway.networking.k8s.io/v1", "HTTPRoute", "team-a", "app")
     await_answers(servers, {one: dict.fromkeys(records, NOTHING) for one, records in wanted.items()})

@@ -7,6 +7,7 @@ from pathlib import Path
 from e2e.claims import DNS
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.server import running
+from e2e.protection import unprotect
 from e2e.stack import Stack
 from e2e.stack.providers import cloudflare as cloudflare_demo
 from e2e.stack.providers import rfc2136 as dns_servers
@@ -54,6 +55,7 @@ def withdraw(applied: Applied) -> None:
     # Zones begin to go first: what leaves with its zone is exempt from the guard against mass deletion.
     for zone in cluster.kube.list(DNS, "Zone", HOME):
         if "app.kubernetes.io/managed-by" in zone["metadata"].get("labels", {}):
+            unprotect(cluster.kube, zone)
             cluster.kube.delete(DNS, "Zone", HOME, zone["metadata"]["name"])
     applied.withdraw()
     withdraw_managed(cluster)

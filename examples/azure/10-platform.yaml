@@ -66,6 +66,7 @@ kind: Zone
 metadata: {namespace: azure-app, name: shop}
 spec:
   domainName: shop.example
+  protection: {}
   zoneClassRef: {namespace: azure-platform, name: azure-public}
   provider: {name: azure.dns.appthrust.io, version: v1alpha1}
 ---
@@ -75,6 +76,7 @@ kind: Zone
 metadata: {namespace: azure-app, name: internal}
 spec:
   domainName: internal.example
+  protection: {}
   zoneClassRef: {namespace: azure-platform, name: azure-private}
   provider: {name: azure.dns.appthrust.io, version: v1alpha1}
   adoption:

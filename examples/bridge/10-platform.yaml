@@ -38,5 +38,6 @@ metadata:
   name: example-net
 spec:
   domainName: example.net
+  protection: {}
   zoneClassRef: {name: home}
   provider: {name: bridge.dns.appthrust.io, version: v1alpha1}

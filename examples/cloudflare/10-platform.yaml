@@ -50,5 +50,6 @@ metadata:
   name: example-com
 spec:
   domainName: example.com
+  protection: {}
   zoneClassRef: {namespace: tenant-a-platform, name: cloudflare-public}
   provider: {name: cloudflare.dns.appthrust.io, version: v1alpha1}

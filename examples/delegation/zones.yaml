@@ -7,6 +7,7 @@ metadata:
   name: example-org
 spec:
   domainName: example.org
+  protection: {}
   zoneClassRef: {name: inside}
   provider: {name: rfc2136.dns.appthrust.io, version: v1alpha1}
   allowedRecordSets:
@@ -25,6 +26,7 @@ metadata:
   name: team-a-example-org
 spec:
   domainName: team-a.example.org
+  protection: {}
   zoneClassRef: {namespace: dns-platform, name: public}
   provider: {name: route53.dns.appthrust.io, version: v1alpha1}
 ---

@@ -53,5 +53,6 @@ metadata:
   name: example-org
 spec:
   domainName: example.org
+  protection: {}
   zoneClassRef: {namespace: google-platform, name: google-public}
   provider: {name: google.dns.appthrust.io, version: v1alpha1}

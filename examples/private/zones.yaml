@@ -46,6 +46,7 @@ kind: Zone
 metadata: {namespace: dns-split, name: public}
 spec:
   domainName: split.example.com
+  protection: {}
   zoneClassRef: {name: public}
   provider: {name: route53.dns.appthrust.io, version: v1alpha1}
 ---
@@ -54,6 +55,7 @@ kind: Zone
 metadata: {namespace: dns-split, name: private}
 spec:
   domainName: split.example.com
+  protection: {}
   zoneClassRef: {name: private}
   provider: {name: route53.dns.appthrust.io, version: v1alpha1}
 ---

@@ -24,6 +24,7 @@ kind: Zone
 metadata: {namespace: zonefiles, name: files-example}
 spec:
   domainName: files.example
+  protection: {}
   zoneClassRef: {name: files}
   provider: {name: zonefiles.example.com, version: v1alpha1}
 ---

@@ -37,6 +37,7 @@ metadata:
   name: quickstart
 spec:
   domainName: quickstart.example.com
+  protection: {}    # a deleted RecordSet's record stays for five minutes
   zoneClassRef: {name: public}
   provider: {name: route53.dns.appthrust.io, version: v1alpha1}
   allowedRecordSets:

@@ -32,6 +32,7 @@ metadata:
   name: corp-inside
 spec:
   domainName: corp.example.com
+  protection: {}
   zoneClassRef: {name: inside}
   provider: {name: rfc2136.dns.appthrust.io, version: v1alpha1}
   allowedRecordSets:

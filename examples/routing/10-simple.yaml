@@ -31,6 +31,7 @@ kind: Zone
 metadata: {namespace: dns-routing, name: routing}
 spec:
   domainName: routing.example.com
+  protection: {}
   zoneClassRef: {name: public}
   provider: {name: route53.dns.appthrust.io, version: v1alpha1}
 ---

@@ -41,6 +41,7 @@ metadata:
   name: shop
 spec:
   domainName: shop.example.com
+  protection: {}
   zoneClassRef: {name: public}
   provider: {name: route53.dns.appthrust.io, version: v1alpha1}
   adoption:

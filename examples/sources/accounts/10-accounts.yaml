@@ -6,6 +6,7 @@ metadata:
   name: prod
 spec:
   type: aws
+  protection: {}
   config:
     aws-assume-role: arn:aws:iam::111122223333:role/external-dns
   domainFilter:
@@ -22,6 +23,7 @@ metadata:
   name: internal
 spec:
   type: aws
+  protection: {}
   config:
     aws-assume-role: arn:aws:iam::444455556666:role/external-dns
     aws-assume-role-external-id: internal-dns
@@ -38,6 +40,7 @@ metadata:
   name: staging
 spec:
   type: aws
+  protection: {}
   config:
     aws-assume-role: arn:aws:iam::777788889999:role/external-dns
     aws-region: eu-central-1

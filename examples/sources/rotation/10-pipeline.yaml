@@ -6,6 +6,7 @@ metadata:
   name: own-account
 spec:
   type: aws
+  protection: {}
   config:
     aws-account-id: "222233334444"
     aws-region: eu-west-1
