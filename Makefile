@@ -149,7 +149,7 @@ long: $(VENV) ## unit tests that take long by their nature
 	@$(BIN)/pytest -q $(LONG_TESTS)
 
 # The order in which Python walks through a set decides some races, so a story repeats only with the same hashes.
-$(SIMULATION) simulate mutations: export PYTHONHASHSEED := 0
+$(SIMULATION) simulate mutations acceptance: export PYTHONHASHSEED := 0
 simulation: $(VENV) ## the simulation with fixed seeds, and the stories that once broke a promise
 	@$(MAKE) --no-print-directory --keep-going -j2 --output-sync=target $(SIMULATION)
 

@@ -41,21 +41,21 @@ def errors(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFact
         plays: dict[str, dict[str, Iterator[None]]] = {"running": {}, "killed": {}}
         for name, test in tests.items():
             chosen = test.callspec.params
-            team = _team(name, cluster, bind if chosen["provider"] == "bind" else None, folder / name)
+            team = _team(name, cluster, bind if chosen["provider"] == "bind" else None, folder / name, chosen["helm"]())
             plays[chosen["controllers"]][test.name] = chosen["scenario"](team)
         return _play(plays["running"], lambda: None) | _play(plays["killed"], controllers.kill)
 
 
-def _team(name: str, cluster: Cluster, bind: Bind | None, folder: Path) -> Team:
+def _team(name: str, cluster: Cluster, bind: Bind | None, folder: Path, helm: Path) -> Team:
     domain, emulator = f"{name}.example.com", cluster.emulator
     zone = manifests.zone(manifests.PLATFORM, name, domain, shared=True)
     if bind:
         zone_class = {"namespace": rfc2136.NAMESPACE, "name": rfc2136.CLASS}
         zone["spec"] |= {"provider": rfc2136.PROVIDER, "zoneClassRef": zone_class}
-        return Team(name, cluster, zone, BindZone(domain, bind), bind.port, folder)
+        return Team(name, cluster, zone, BindZone(domain, bind), bind.port, folder, helm)
     zone_id = hosted_zone(emulator.http, domain)
     zone["spec"]["adoption"] = {"hostedZoneId": zone_id}
-    return Team(name, cluster, zone, Route53Zone(domain, emulator, zone_id), emulator.dns_port, folder)
+    return Team(name, cluster, zone, Route53Zone(domain, emulator, zone_id), emulator.dns_port, folder, helm)
 
 
 def _play(scenarios: dict[str, Iterator[None]], between_steps: Callable[[], None]) -> Errors:

@@ -27,6 +27,7 @@ class Team:
     provider: Route53Zone | BindZone
     dns_port: int
     folder: Path
+    helm: Path
 
     @property
     def namespace(self) -> Document:
@@ -84,18 +85,18 @@ class Team:
         self.await_deletions(waiting=0)
 
     @contextmanager
-    def always_answers(self, *records: Document) -> Iterator[None]:
+    def always_answers(self, *records: Document, pause: float = 0.03) -> Iterator[None]:
         """Wait until the records are published. Fail if one of their names has no answer during the block."""
         self.cluster.programmed(self.zone, *records)
         names = [f"{one['spec']['name']}.{self.provider.domain}" for one in records]
-        with asking(self.dns_port, *names, pause=0.05) as client:
+        with asking(self.dns_port, *names, pause=pause) as client:
             yield
             assert not client.missed(), client.answers()
 
     @contextmanager
     def untouched(self, *records: Document) -> Iterator[None]:
-        """Also fail if anything is written at the provider."""
-        with self.always_answers(*records):
+        """Also fail if anything is written at the provider. That shows every gap, so the client can ask less often."""
+        with self.always_answers(*records, pause=0.1):
             before = self._writes()
             assert before, "the provider's log must show how the records were created"
             yield

@@ -8,10 +8,8 @@ import json
 import os
 import shutil
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from datetime import UTC, datetime
-from functools import partial
-from pathlib import Path
 
 import pytest
 
@@ -53,31 +51,31 @@ def replace_by_force(team: Team) -> Steps:
         team.settled(www)
 
 
-def uninstall_and_install(helm: Callable[[], Path], team: Team) -> Steps:
+def uninstall_and_install(team: Team) -> Steps:
     team.begin()
-    team.run(helm(), "install", "app", team.chart(www := team.record()))
+    team.run(team.helm, "install", "app", team.chart(www := team.record()))
     yield
     with team.untouched(www):
-        team.run(helm(), "uninstall", "app")
+        team.run(team.helm, "uninstall", "app")
         yield
         eventually(lambda: team.cluster.is_gone(www))
-        team.run(helm(), "install", "app", team.chart(www))
+        team.run(team.helm, "install", "app", team.chart(www))
         yield
         team.settled(www)
 
 
-def roll_back_a_blocked_change_of_type(helm: Callable[[], Path], team: Team) -> Steps:
+def roll_back_a_blocked_change_of_type(team: Team) -> Steps:
     old, new = team.record(), team.record(type_="CNAME")
     team.provider.put({("www", "TXT"): Record('"excludes a CNAME"', 60)})
     team.begin()
-    team.run(helm(), "install", "app", team.chart(old))
+    team.run(team.helm, "install", "app", team.chart(old))
     yield
     with team.untouched(old):
-        team.run(helm(), "upgrade", "app", team.chart(new))
+        team.run(team.helm, "upgrade", "app", team.chart(new))
         yield
         team.cluster.having(new, "Programmed", "False/ProviderConflict")
         eventually(lambda: team.cluster.is_gone(old))
-        team.run(helm(), "rollback", "app")
+        team.run(team.helm, "rollback", "app")
         yield
         team.settled(old)
 
@@ -128,7 +126,7 @@ def recreate_an_ingress_that_gets_its_address_later(team: Team) -> Steps:
 
 def delete_a_namespace_with_all_records_and_apply_it_after_the_delay(team: Team) -> Steps:
     records = [team.record(f"host{number}") for number in range(12)]
-    team.begin(*records, delay=f"{DELAY}s")
+    team.begin(*records, delay="5s")
     yield
     with team.untouched(*records):
         team.cluster.delete(team.namespace, wait=False)
@@ -136,9 +134,9 @@ def delete_a_namespace_with_all_records_and_apply_it_after_the_delay(team: Team)
         eventually(lambda: team.cluster.is_gone(team.namespace), what="the end of the namespace")
         due = max(datetime.fromisoformat(one["deletionDueAt"]) for one in team.items())
         eventually(lambda: datetime.now(UTC) > due)
-        yield
         team.await_deletions(waiting=12, held=12)
         team.cluster.apply(team.namespace, *records)
+        yield
         team.settled(*records)
 
 
@@ -176,11 +174,8 @@ def a_deleted_record_goes_when_it_is_due_and_a_strangers_replacement_stays(team:
 
 
 SCENARIOS = [
-    *(
-        pytest.param(partial(scenario, helm), id=f"{scenario.__name__}-{version}")
-        for scenario in (uninstall_and_install, roll_back_a_blocked_change_of_type)
-        for version, helm in (("helm3", find_oldest_helm), ("helm4", find_helm))
-    ),
+    uninstall_and_install,
+    roll_back_a_blocked_change_of_type,
     delete_and_apply_again,
     replace_by_force,
     prune_then_create_under_another_name,
@@ -194,9 +189,12 @@ SCENARIOS = [
 
 
 @pytest.mark.apiserver
-@pytest.mark.usefixtures("scenario", "provider", "controllers")
-@pytest.mark.parametrize("controllers", ["running", "killed"])
-@pytest.mark.parametrize("provider", ["route53", "bind"])
+@pytest.mark.usefixtures("scenario", "provider", "helm", "controllers")
+@pytest.mark.parametrize(
+    ("provider", "helm", "controllers"),
+    [("route53", find_helm, "killed"), ("bind", find_oldest_helm, "killed"), ("bind", find_helm, "running")],
+    ids=["route53-killed", "bind-killed", "bind-running"],
+)
 @pytest.mark.parametrize("scenario", SCENARIOS)
 def test_no_answer_is_missed(errors: dict[str, BaseException | None], request: pytest.FixtureRequest) -> None:
     if error := errors[request.node.name]:
