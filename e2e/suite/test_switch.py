@@ -1,9 +1,13 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """The switch from ExternalDNS by the commands of the migration page, on zones as ExternalDNS writes them."""
 
+from functools import partial
+
 import pytest
 
+from e2e.claims import DNS
 from e2e.polling import eventually
+from e2e.protection import confirm
 from e2e.stack import Stack
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
@@ -75,6 +79,8 @@ def test_the_switch_changes_no_answer_and_leaves_other_owners_alone(
         assert written_records(zone, since) == before.keys() - zone.records().keys()
 
     publish(applied, team, f"www.{zone.domain}", "192.0.2.99")
+    zones = partial(cluster.kube.list, DNS, "Zone", HOME)
+    confirm(cluster.kube, *eventually(lambda: [one for one in zones() if "waitingDeletions" in one["status"]]))
     www = [("www", "A"), ("www", "AAAA")]
     now = lambda: [answer.removesuffix(" proxied") for answer in zone.answers(www).values()]  # noqa: E731 — used once
     eventually(now, ["192.0.2.99", ""].__eq__, what="records that follow their Ingress")
