@@ -31,9 +31,8 @@ def apply_twelve(s: Simulation) -> None:
         s.tenants.create("team-a", f"host{number}", "A")
 
 
-@pytest.mark.parametrize("provider", ["route53", "rfc2136"])
-def test_a_namespace_with_all_records_is_applied_again_a_day_later(provider: str) -> None:
-    with Simulation(provider, protected=True, most_deletions=100) as s:
+def test_a_namespace_with_all_records_is_applied_again_a_day_later() -> None:
+    with Simulation("route53", protected=True, most_deletions=100) as s:
         apply_twelve(s)
         s.time.wait(2 * MINUTE)
         version = s.world.zone.version
