@@ -87,13 +87,17 @@ def test_a_record_comes_back_although_its_failed_takeover_is_abandoned_during_a_
         assert answers(s) == ["192.0.9.1"]
 
 
-@pytest.mark.xfail(strict=True, raises=AssertionError, reason="the sources do not see the members that wait")
-def test_a_standby_gets_no_ipv6_while_the_main_member_is_reinstalled() -> None:
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="the sources forget the members that wait")
+def test_a_standby_gets_no_ipv6_if_the_sources_restart_while_the_main_member_waits() -> None:
     with SourcesSimulation("route53", pipeline="cluster", protected=True) as s:
         s.teams.apply("Ingress/team-a/web", member="main", role="heavy")
         s.time.wait(60)
         s.teams.apply("Ingress/team-a/standby", member="standby", role="idle", balancer="dual")
         s.time.wait(60)
-        s.teams.reinstall("Ingress/team-a/web", "Ingress/team-a/web", pause=60)
+        s.teams.delete("Ingress/team-a/web")
+        s.time.wait(30)
+        s.machine.kill("sources")
+        s.time.wait(30)
+        s.teams.apply("Ingress/team-a/web", member="main", role="heavy")
         s.time.wait(400)
         assert s.answer("www", "AAAA") == []

@@ -192,8 +192,10 @@ class KeyWrite:
         return self.provider.has_ids and bool(self._kept) and any(not claim.was_programmed for claim in self.owners)
 
     def _was_asked_for(self) -> Iterator[Finding]:
+        """A record that a protected Zone keeps for its namespace may still be replaced."""
         sent_at = self.write.sent_at
-        if not any(
+        is_taken_over = self.is_replaced and any(each.waits_since < inf for each in self.owners)
+        if not is_taken_over and not any(
             each.may_be_deleted and not self.objects.noticed(min(each.stopped_since, each.kept_since), sent_at)
             for each in self.owners
         ):
