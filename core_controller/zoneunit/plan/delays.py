@@ -82,7 +82,10 @@ def delayed(snapshot: UnitSnapshot, item: RecordSetItem, delay: timedelta | None
     """Return the item with a delay that begins now. The default is the Zone's."""
     if delay is None:
         delay = timedelta() if item.skips_delay else _zone_delay(snapshot)
+    if snapshot.protection is None and item.deletion_due_at is not None and item.waiting_since is not None:
+        delay = max(delay, item.deletion_due_at - item.waiting_since)  # the end of protection shortens nothing
     due_at = snapshot.now + delay + (timedelta(seconds=1) - timedelta.resolution if delay else timedelta())
+    due_at = max(due_at, item.deletion_due_at or due_at)
     # Whatever the clocks say, no earlier request to end the wait may cover this deletion.
     since = max((snapshot.now, *(at + timedelta.resolution for at in ended_waits(snapshot.ended_waits).values())))
     wait = {"allowed": False, "deletion_due_at": due_at.replace(microsecond=0), "waiting_since": since}
