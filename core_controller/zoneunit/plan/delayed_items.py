@@ -4,9 +4,11 @@ Such an item is left alone until it is due, or until its successor is in the led
 if that goes before it has replaced the record, the delay starts again.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import replace
 
+from core_controller.zoneunit.plan.addresses import entry_conflict
+from core_controller.zoneunit.plan.adoption import adoption_verdict
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
 from core_controller.zoneunit.plan.delayed_successors import (
     Decisions,
@@ -17,7 +19,8 @@ from core_controller.zoneunit.plan.delayed_successors import (
 )
 from core_controller.zoneunit.plan.delays import delayed
 from core_controller.zoneunit.plan.due import is_due, is_held, is_paused
-from core_controller.zoneunit.plan.ownership import age, leaving, newest_places
+from core_controller.zoneunit.plan.ownership import age, desired_item, leaving, newest_places
+from core_controller.zoneunit.plan.record_acceptance import rules_verdict
 from core_controller.zoneunit.plan.returns import free_key, is_copy
 from core_controller.zoneunit.plan.revocations import is_answered, revoked
 from core_controller.zoneunit.plan.withdrawals import delegates_to, withdrawn
@@ -25,20 +28,22 @@ from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api._deletion_delay import WITHDRAWAL
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._addresses import ADDRESS_TYPES
 
 
 def let_others_in(name: NameState, group: NameGroup) -> bool:
-    """Let the oldest claim of another namespace pass the items that are due. Return False if it must still wait.
+    """Let the oldest claim of another namespace pass the items that are due. Return False if one must still wait.
 
     All items in its way become free together. Otherwise the first would be deleted while the last still blocks.
     """
     if not any(foreign_successors(name, group, item) for _, item in _delayed(group)):
-        return False
+        return True
     free = [(place, item) for place, item in _delayed(group) if not own_successors(name, group, item)]
-    asking = [new for _, item in free for new in foreign_successors(name, group, item)]
+    keys = {item.key for _, item in free}
+    asking = [new for _, item in free for new in foreign_successors(name, group, item) if _can_enter(name, new, keys)]
     if not asking:
-        return False
+        return True
     first = min(asking, key=lambda new: (live_place(new) is None, age(new)))
     free = [(place, item) for place, item in free if _blocks(name, group, item, first)]
     if live_place(first) is None and not all(_is_given_up(name, group, place, item) for place, item in free):
@@ -51,7 +56,7 @@ def let_others_in(name: NameState, group: NameGroup) -> bool:
 
 
 def decide_delayed(name: NameState, group: NameGroup, decided: Iterable[ClaimDecision], *, is_open: bool) -> None:
-    """Edit the delayed items of a name, after its claims are decided. `is_open`: other namespaces were let in."""
+    """Edit the delayed items of a name, after its claims are decided. `is_open`: no other namespace waits."""
     decisions = {decision.facts.claim.key: decision for decision in decided}
     for place, item in _delayed(group):
         if place.foreign or name.placement.planned(place.ref, item.key) or is_copy(group, item):
@@ -79,6 +84,15 @@ def decide_delayed(name: NameState, group: NameGroup, decided: Iterable[ClaimDec
 def _delayed(group: NameGroup) -> list[tuple[PlacedItem, RecordSetItem]]:
     places = newest_places(group.items).values()
     return [(place, place.item) for place in places if place.item and place.item.is_delayed and not place.is_clean]
+
+
+def _can_enter(name: NameState, new: ClaimFacts, free: Container[ObjectKey]) -> bool:
+    """Return True if nothing but these items keeps a claim out."""
+    if live_place(new) is not None:
+        return True
+    snapshot, item = name.snapshot, desired_item(new)
+    lost = entry_conflict(snapshot, item, [one for one in name.owners if one.key not in free])
+    return not (lost or rules_verdict(snapshot, new) or adoption_verdict(snapshot, new, item))
 
 
 def _blocks(name: NameState, group: NameGroup, item: RecordSetItem, new: ClaimFacts) -> bool:
