@@ -33,7 +33,7 @@ SIMULATION := simulation-others simulation-seeds
 SEEDS := no_story_breaks_a_promise and not route53
 # The parts of `make test`, longest first; its end prints their times. Some mostly wait for servers, and the others use
 # the processor meanwhile.
-WAITING := e2e apiserver dns-servers acceptance faults upgrade-later kubernetes-versions upgrade-first
+WAITING := e2e apiserver dns-servers acceptance gitops faults upgrade-later kubernetes-versions upgrade-first
 COMPUTING := unit-others $(SIMULATION) unit-route53 alerts long charts-others unit-plugin types drift contracts
 PARTS = $(PY) -m tools.parts --make "$(MAKE)"
 GENERATORS := $(patsubst tools/%.py,tools.%,$(shell grep -l -e '--check' tools/*.py 2>/dev/null | grep -v -e __init__ -e generated))
@@ -95,6 +95,7 @@ programs: $(VENV)
 	$(call say,control plane programs$(COMMA) helm and DNS servers)
 	@$(PY) -m e2e.controlplane binaries
 	@$(PY) -m e2e.toolchain.helm
+	@$(PY) -m e2e.toolchain.helm --oldest
 	@$(PY) -m e2e.foreign
 	@$(PY) -m e2e.nameservers
 
@@ -215,6 +216,17 @@ interop-bridge: $(VENV) ## the conformance suite through that ExternalDNS as a w
 	$(call say,the bridge in front of ExternalDNS)
 	@command -v "$(EXTERNAL_DNS)" >/dev/null || { echo "error: name the binary of ExternalDNS: make interop EXTERNAL_DNS=PATH" >&2; exit 1; }
 	@EXTERNAL_DNS="$(EXTERNAL_DNS)" $(PY) -m pytest -q --maxfail=5 $(BRIDGE_ARGS) e2e/interop/test_bridge_*.py
+
+.PHONY: gitops interop-gitops
+GITOPS = mkdir -p .local && $(GUARDED) $(PY) -m e2e.stack run --directory .local/gitops -- $(PY) -m pytest -q $(E2E_ARGS) e2e/gitops
+gitops: $(VENV) ## renames, prunes and reverts with Helm 3.17 and 4, and with the requests of Flux and Argo CD
+	$(call say,Helm$(COMMA) and the requests of Flux and Argo CD)
+	@unset KUSTOMIZE_CONTROLLER ARGO_SYNC; $(GITOPS)
+
+interop-gitops: $(VENV) ## the same with their programs: KUSTOMIZE_CONTROLLER=PATH, ARGO_SYNC=PATH (see e2e/gitops/argocd.py), or both
+	@test -n "$(KUSTOMIZE_CONTROLLER)$(ARGO_SYNC)" || { echo "error: name a program: make interop-gitops KUSTOMIZE_CONTROLLER=PATH ARGO_SYNC=PATH" >&2; exit 1; }
+	$(call say,Flux: $(or $(KUSTOMIZE_CONTROLLER),played); Argo CD: $(or $(ARGO_SYNC),played))
+	@$(GITOPS)
 
 .PHONY: live
 live: $(VENV) ## test PROVIDER=name in the real zone ZONE=domain with IDENTITY=file; without these, at its emulator

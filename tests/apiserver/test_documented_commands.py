@@ -13,7 +13,7 @@ import yaml
 from e2e.controlplane import ControlPlane, find_binaries
 from e2e.kube import Kube
 from e2e.pages import commands, inline
-from e2e.toolchain.helm import find_helm
+from e2e.toolchain.helm import find_helm, find_oldest_helm
 from tests.apiserver.documented import runs_on_an_api_server
 
 ROOT = Path(__file__).parents[2]
@@ -130,6 +130,16 @@ def test_charts_can_be_installed_again_after_an_uninstall(plane: ControlPlane, d
         typed(line, plane, desk)
 
     assert "dnsapi-core" in typed("kubectl get deployments --namespace dns-system --output name", plane, desk)
+
+
+def test_the_oldest_helm_installs_upgrades_and_uninstalls(
+    plane: ControlPlane, desk: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("HELM", str(find_oldest_helm()))
+    for line in (*RELEASE, *INSTALLED_BEFORE["docs/how-to/upgrade.md"], "helm uninstall dnsapi -n dns-system"):
+        typed(line, plane, desk)
+
+    assert typed("helm version --short", plane, desk).startswith("v3.17.")
 
 
 def test_an_upgrade_keeps_keys_beside_a_role_and_warns(plane: ControlPlane, desk: Path) -> None:

@@ -1,15 +1,15 @@
-"""`python -m e2e.toolchain.helm` prints the path of a helm binary; progress and its version go to standard error."""
+"""`python -m e2e.toolchain.helm [--oldest]` prints the path of a helm; progress and version go to standard error."""
 
 import sys
 
-from e2e.toolchain.helm.binary import HelmMissingError, find_helm
+from e2e.toolchain.helm.binary import HelmMissingError, find_helm, find_oldest_helm
 from e2e.toolchain.progress import say_version
 
 
 def main() -> int:
     """Print the path; exit code 1 with the reasons where there is no helm."""
     try:
-        program = find_helm()
+        program = find_oldest_helm() if "--oldest" in sys.argv else find_helm()
     except HelmMissingError as error:
         print(error, file=sys.stderr)
         return 1

@@ -1,0 +1,1 @@
+"""dnsapi with Helm, Flux and Argo CD: `make gitops` and `make interop-gitops`."""
