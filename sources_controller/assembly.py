@@ -44,6 +44,7 @@ from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
 from sources_controller.pipelines.reconciler import TABLE, PipelineReconciler
 from sources_controller.pipelines.selectable import Selectable
 from sources_controller.pipelines.tables import PipelineStores, PipelineTables
+from sources_controller.records.deleted_members import DeletedMembers
 from sources_controller.records.indexes import RECORD_SET_INDEXES
 from sources_controller.records.mappers import PublicationMappers
 from sources_controller.records.publication import Publication
@@ -196,6 +197,7 @@ class Assembly:
             grace=self._withheld,
             waits=Grace[HostKey, Wait](manager.clock, settings.gateway_address_grace),
             frozen=self._frozen,
+            deleted=DeletedMembers(manager.clock),
             naming=settings.naming,
         )
         pipelines = PipelineReconciler(

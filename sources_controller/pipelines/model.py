@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
+from datetime import timedelta
 from typing import Literal
 
 from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
@@ -58,7 +59,7 @@ class TargetZone:
     """Public or private. None while it is unknown."""
     name_servers: tuple[str, ...] = ()
     children: tuple[ChildReport, ...] = field(default=(), hash=False)
-    is_protected: bool = False
+    deletion_delay: timedelta = timedelta()
 
     @property
     def is_route53(self) -> bool:
@@ -130,6 +131,10 @@ class Pipeline:
     def hands_over(self) -> bool:
         """Whether a name that it keeps without an object can pass to another namespace."""
         return self.namespace_handover and self.policy == "upsert-only"
+
+    def deletion_delay(self, zone: ObjectKey) -> timedelta:
+        """Return how long one of its Zones keeps the record of a deleted RecordSet."""
+        return next((one.deletion_delay for one in self.zones if one.key == zone), timedelta())
 
     def covers(self, name: str) -> bool:
         """Whether the domain filter includes a name; without `include` the domains of its Zones count."""
@@ -281,10 +286,8 @@ def _target(source: PipelineObject, zone: Zone) -> TargetZone:
     hosted_zone_id = str((_provider_data(zone) or {}).get("hostedZoneID") or "")
     visibility = managed_visibility(zone) if source.spec.is_managed else reported_visibility(zone)
     servers, children = zone.status.name_servers or (), zone.status.child_zones or ()
-    spec, is_protected = zone.spec, zone.spec.protection is not None
-    return TargetZone(
-        zone.key, spec.domain_name, spec.provider, hosted_zone_id, visibility, servers, children, is_protected
-    )
+    spec, delay = zone.spec, timedelta() if zone.spec.protection is None else zone.spec.protection.delay
+    return TargetZone(zone.key, spec.domain_name, spec.provider, hosted_zone_id, visibility, servers, children, delay)
 
 
 def _sorted(zones: Iterable[Zone]) -> list[Zone]:

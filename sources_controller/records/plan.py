@@ -63,6 +63,8 @@ class HostSnapshot:
     waited: frozenset[Wait] = frozenset()
     rivals: tuple[RecordSet, ...] = ()
     """Our RecordSets of this name in other namespaces whose objects still ask for it."""
+    deleted: tuple[RecordSet, ...] = ()
+    """Our former members whose records wait for their deletion."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -42,6 +42,7 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
         snapshot.naming,
         snapshot.waited,
         complete=snapshot.complete,
+        deleted=snapshot.deleted,
     )
     compared: list[DesiredRecordSet] = []
     if len(publishing.pipelines) < len(table.pipelines):

@@ -17,6 +17,7 @@ from sources_controller.objects.evaluations import Evaluations
 from sources_controller.objects.grace import End, Grace
 from sources_controller.objects.waits import Wait
 from sources_controller.pipelines.model import PipelineTable
+from sources_controller.records.deleted_members import DeletedMembers
 from sources_controller.records.plan import HostPlan, HostSnapshot
 from sources_controller.records.previews import plan_host
 from sources_controller.records.publication import Publication
@@ -52,6 +53,7 @@ class HostReconciler:
         grace: Grace[HostKey, Held],
         waits: Grace[HostKey, Wait],
         frozen: dict[HostKey, set[SourceKey]],
+        deleted: DeletedMembers,
         naming: str = "",
     ) -> None:
         """Store the dependencies. `complete` is True once all sources are evaluated, and `wait` waits for that.
@@ -69,6 +71,7 @@ class HostReconciler:
         self._grace = grace
         self._waits = waits
         self._frozen = frozen
+        self._deleted = deleted
         self._naming = naming
         self._told: dict[HostKey, frozenset[SourceKey]] = {}
 
@@ -81,6 +84,7 @@ class HostReconciler:
             self._frozen[key] = plan.frozen
         if plan.actions:
             await self._confirm_absences(snapshot)
+        self._deleted.note(snapshot, plan)
         refused = await self._publication.carry_out(plan)
         self._tell(key, plan, refused)
         if refused:
@@ -101,6 +105,8 @@ class HostReconciler:
         """Return the plan for the times that are over, and the ends of all times that it depends on."""
         key, returning = snapshot.host, self._returning(snapshot)
         snapshot = replace(snapshot, unseen=snapshot.unseen.union(map(str, returning)))
+        deleted = self._deleted.waiting(snapshot)
+        snapshot = replace(snapshot, deleted=tuple(old for old, _ in deleted))
         plan = plan_host(snapshot)
         held = self._grace.ends(key, plan.held)
         # Any new object makes the snapshot incomplete for a moment. That must not start a wait again.
@@ -115,7 +121,7 @@ class HostReconciler:
         running |= {(source, _INHERITED): waits[wait] for source, wait in plan.heirs.items() if wait in waits}
         plan.findings += [self._kept(key, holding, end) for holding, end in running.items()]
         plan.frozen |= {*plan.heirs, *returning}
-        return plan, [*held.values(), *waits.values(), *returning.values()]
+        return plan, [*held.values(), *waits.values(), *returning.values(), *(end for _, end in deleted)]
 
     def _returning(self, snapshot: HostSnapshot) -> dict[SourceKey, End]:
         """Return the objects that went with their CRD. They have the grace time to come back after the new CRD."""

@@ -130,11 +130,13 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
     waited: frozenset[Wait] = frozenset(),
     *,
     complete: bool = True,
+    deleted: Sequence[RecordSet] = (),
 ) -> Desired:
     """Route the endpoints of a name, merge them per pipeline and Zone, and return the RecordSets.
 
     `existing` are the RecordSets of the name that we made, `naming` the hash of the settings that decide about names.
-    `waited` are the waits that are over. `complete` says that all objects are evaluated.
+    `waited` are the waits that are over. `complete` says that all objects are evaluated. `deleted` are former members
+    whose records still answer.
     """
     result = Desired()
     groups: dict[tuple[ObjectKey, ObjectKey], tuple[ZonePlacement, list[SourceEndpoint]]] = {}
@@ -158,7 +160,8 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
         relative = relative_name(host.hostname, placement.zone.domain)
         live = standing_in(placement.pipeline.key, placement.zone.key, existing)
         merged = merge_members(relative, placement, rejoined(same), live)
-        even_out(merged, same, live, _waiting_members(result, placement.pipeline), complete=complete)
+        answering = live + standing_in(placement.pipeline.key, placement.zone.key, deleted)
+        even_out(merged, same, answering, _waiting_members(result, placement.pipeline), complete=complete)
         result.findings += merged.findings
         result.kept |= merged.refused
         contents = _of_selected_types(result, placement.pipeline, same, merged.contents)

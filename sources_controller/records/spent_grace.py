@@ -31,5 +31,4 @@ def _has_waited(deletion: Delete, snapshot: HostSnapshot, waited: set[str]) -> b
 
 
 def _is_delayed(deletion: Delete, snapshot: HostSnapshot) -> bool:
-    own = {one.zone_key for one in snapshot.existing if one.key == deletion.key}
-    return any(zone.is_protected and zone.key in own for zone in deletion.pipeline.zones)
+    return any(deletion.pipeline.deletion_delay(one.zone_key) for one in snapshot.existing if one.key == deletion.key)

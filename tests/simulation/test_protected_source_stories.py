@@ -67,3 +67,18 @@ def test_upsert_only_replaces_a_record_but_never_deletes_it(heir: str, *, is_blo
         after(s, 360)
         s.teams.delete_namespace(heir.split("/")[1])
         assert after(s, 400)[0] == ANSWERS["one" if is_blocked else "host"]
+
+
+@pytest.mark.parametrize(("first", "second", "ipv6"), [("one", "dual", []), ("dual", "one", ["2001:db8::4"])])
+def test_a_member_that_is_reinstalled_changes_no_address_family(first: str, second: str, ipv6: list[str]) -> None:
+    with published() as s:
+        s.teams.apply(WEB, member="main", balancer=first)
+        s.time.wait(90)
+        s.teams.apply(NEXT, member="standby", role="idle", balancer=second)
+        s.time.wait(60)
+        s.teams.reinstall(WEB, WEB, pause=60)
+        s.time.wait(400)
+        assert s.answer("www", "AAAA") == ipv6
+        s.teams.delete(WEB)
+        s.time.wait(400)
+        assert s.answer("www", "AAAA") != ipv6
