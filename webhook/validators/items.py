@@ -75,7 +75,7 @@ def _name_problems(path: str, item: RecordSetItem) -> Iterator[Problem]:
     checks = {
         "name": record_name_problem(item.name, item.type),
         "recordSetNamespace": namespace_problem(item.record_set_namespace),
-        "recordSetName": name_problem(item.record_set_name),
+        "recordSetName": name_problem(item.moved_from or item.record_set_name),
     }
     for field, wrong in checks.items():
         if wrong:
