@@ -14,6 +14,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.names import (
     ALLOW_RETAIN_ANNOTATION,
     DELETION_POLICY_ANNOTATION,
+    END_DELAY_ANNOTATION,
     IGNORE_DELEGATIONS_ANNOTATION,
     PAUSED_ANNOTATION,
 )
@@ -319,3 +320,20 @@ async def test_name_servers_that_never_came_from_the_child_are_not_withdrawn() -
     await world.delete(ZONES, CHILD)
     await world.settle()
     assert (is_gone(world), servers(world)) == (True, SECOND)
+
+
+async def test_a_deleted_child_keeps_its_delegation_and_its_ledger_while_a_record_waits() -> None:
+    world = await delegated(inside())
+    await world.edit(ZONES, CHILD, {"spec": {"protection": {}}})
+    await world.delete(RECORD_SETS, INSIDE)
+    await world.delete(ZONES, CHILD)
+    for _ in range(20):  # this world never settles while a timer runs
+        await world.sync()
+        await world.reconcile()
+        await world.provide()
+    assert (is_published(world), has_hosted_zone(world)) == (True, True)
+    assert f"kubectl dns confirm {CHILD}" in waits_for(world)
+
+    await annotate(world, ZONES, CHILD, END_DELAY_ANNOTATION, world.clock.now().isoformat())
+    await world.settle()
+    assert (is_published(world), is_gone(world)) == (False, True)

@@ -79,6 +79,8 @@ def without_zone(snapshot: ZoneSnapshot, refusal: Verdict, *, nothing_there: boo
     for key, item in snapshot.items.items():
         if item.leaving and (nothing_there or item.facts.deletion_completed or key not in external):
             results[key] = outcomes.completed(item)
+        elif item.waiting and not snapshot.state.zone_id:  # it has no record, so it must not keep its Zone
+            results[key] = outcomes.waiting(item, WaitCause.DELETION_DELAY)
         elif refusal.type == ConditionType.ACCEPTED:
             results[key] = not_accepted(item, refusal)
         else:

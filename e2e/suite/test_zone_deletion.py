@@ -1,0 +1,96 @@
+# ruff: noqa: D103 — the name of a test is the sentence that it proves
+"""A Zone that is deleted by mistake, with its namespace, or on purpose."""
+
+import pytest
+
+from e2e.claims import DNS
+from e2e.kube import Document, KubeError
+from e2e.polling import eventually
+from e2e.suite import manifests
+from e2e.suite.cluster import WITHIN, Cluster
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, END_DELAY_ANNOTATION
+
+
+def _published(cluster: Cluster, team: str, domain: str, **spec: Document) -> tuple[Document, Document]:
+    """Return a Zone whose class deletes zones, and its one RecordSet."""
+    zone, www = manifests.zone(team, "zone", domain), manifests.a_record(team, "www", "zone")
+    zone["spec"] |= spec
+    cluster.apply(zone, www)
+    cluster.programmed(zone, www)
+    return zone, www
+
+
+def test_a_protected_zone_survives_its_rename_and_goes_without_protection(
+    cluster: Cluster, team: str, domain: str
+) -> None:
+    zone, www = _published(cluster, team, domain, protection={})
+    renamed, new = zone | {"metadata": {"namespace": team, "name": "renamed"}}, manifests.a_record(team, "new", "zone")
+
+    cluster.apply(renamed)
+    with pytest.raises(KubeError, match="in use by 1 RecordSet"):
+        cluster.delete(zone)
+    cluster.having(renamed, "Programmed", "False/ProviderConflict")
+    cluster.apply(zone, www, new)
+    cluster.delete(renamed)
+    cluster.programmed(zone, www, new)
+    assert set(cluster.records(zone)) == {(f"www.{domain}.", "A"), (f"new.{domain}.", "A")}
+
+    cluster.programmed(cluster.kube.merge_patch(DNS, "Zone", team, "zone", {"spec": {"protection": None}}))
+    cluster.delete(www, new)
+    cluster.delete(zone)
+    assert not cluster.zone_ids(domain)
+
+
+def test_a_rename_that_also_replaces_the_record_sets_can_be_reverted(cluster: Cluster, team: str, domain: str) -> None:
+    zone, www = _published(cluster, team, domain, protection={})
+    renamed = zone | {"metadata": {"namespace": team, "name": "renamed"}}
+    cluster.delete(www)
+    _, moved = cluster.apply(renamed, manifests.a_record(team, "www", "renamed"))
+    cluster.having(moved, "Programmed", "False/ProviderConflict")
+    with pytest.raises(KubeError, match="records still wait"):
+        cluster.delete(zone)
+
+    cluster.delete(moved)
+    assert set(cluster.records(zone)) == {(f"www.{domain}.", "A")}
+    cluster.programmed(*cluster.apply(zone, www))
+    cluster.wait([zone, renamed], lambda one: "waitingDeletions" not in one["status"], "no waiting record", WITHIN)
+    cluster.delete(renamed)
+    assert set(cluster.records(zone)) == {(f"www.{domain}.", "A")}
+    cluster.programmed(cluster.kube.merge_patch(DNS, "Zone", team, "zone", {"spec": {"protection": None}}))
+
+
+def test_a_deleted_zone_comes_back_with_its_records_once_its_finalizer_is_removed(
+    cluster: Cluster, team: str, domain: str
+) -> None:
+    zone, www = _published(cluster, team, domain)
+    zone_id, new = cluster.hosted_zone_id(zone), manifests.a_record(team, "new", "zone")
+    cluster.delete(zone, wait=False)
+    cluster.having(zone, "Programmed", "False/ProviderChangePending")
+    cluster.apply(zone, new)
+    cluster.having(new, "Accepted", "False/ZoneNotAccepted")
+
+    cluster.kube.merge_patch(DNS, "Zone", team, "zone", {"metadata": {"finalizers": None}})
+    cluster.having(www, "Accepted", "Unknown/ZoneNotResolved")
+    assert (f"www.{domain}.", "A") in cluster.route53.records(zone_id)
+    cluster.apply(zone)
+
+    cluster.programmed(zone, www, new)
+    assert cluster.zone_ids(domain) == [zone_id]
+
+
+def test_the_namespace_of_a_protected_zone_goes_only_after_a_confirmation(
+    cluster: Cluster, team: str, domain: str
+) -> None:
+    zone, _ = _published(cluster, team, domain, protection={})
+    cluster.kube.delete("v1", "Namespace", "", team)
+    [held] = cluster.wait([zone], lambda one: "heldDeletions" in one["status"], "the hold", WITHIN)
+    assert set(cluster.records(zone)) == {(f"www.{domain}.", "A")}
+
+    confirmation = {
+        CONFIRM_DELETIONS_ANNOTATION: held["status"]["heldDeletions"]["token"],
+        END_DELAY_ANNOTATION: held["status"]["waitingDeletions"]["newestSince"],
+    }
+    cluster.kube.merge_patch(DNS, "Zone", team, "zone", {"metadata": {"annotations": confirmation}})
+
+    eventually(lambda: cluster.is_gone(manifests.namespace(team)), within=WITHIN, what="the end of the namespace")
+    assert not cluster.zone_ids(domain)
