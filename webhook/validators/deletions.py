@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from libdnsapi.api._deletion_delay import delay_for, is_acme_challenge
+from libdnsapi.api.admission_warnings import RECORD_STAYS
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER, ZONE_FINALIZER
@@ -67,4 +68,4 @@ def _delay(record_set: RecordSet, snapshot: Snapshot) -> Iterator[str]:
         until = f"until {snapshot.now + delay:%Y-%m-%dT%H:%M:%SZ}"
     else:
         return
-    yield f"Zone {zone.key} is protected: the record stays {until}. To undo the deletion, apply the RecordSet again."
+    yield f"Zone {zone.key} {RECORD_STAYS} {until}. To undo the deletion, apply the RecordSet again."
