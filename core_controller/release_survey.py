@@ -102,7 +102,9 @@ def remainders(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], names
 def _waiting_warnings(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice], namespaces: Namespaces) -> list[str]:
     """Name the records that people believe to be deleted. Only the released ledgers still know them."""
     names = defaultdict[ObjectKey, list[str]](list)
-    for key, ledger in (*((one.key, one) for one in units), *((one.unit_key, one) for one in slices)):
+    ledgers: list[ZoneUnit | ZoneUnitSlice] = [*units, *slices]
+    for ledger in ledgers:
+        key = ledger.key if isinstance(ledger, ZoneUnit) else ledger.unit_key
         gone = {status.key for status in ledger.status.record_sets if status.deletion_completed}
         waiting = (item for item in ledger.spec.record_sets if item.is_delayed and item.key not in gone)
         names[key] += (f"{item.name} {item.type}" for item in waiting)
