@@ -74,6 +74,23 @@ def test_a_tenant_gets_no_unmanaged_record_by_adopting_or_moving_it() -> None:
         assert answers(s) == ["192.0.1.1"]
 
 
+def test_a_record_set_that_returns_cannot_move_a_strangers_replacement() -> None:
+    with Simulation("route53", protected=True) as s:
+        publish(s, "www")
+        s.tenants.delete(WWW)
+        s.time.wait(10)
+        s.stranger.write("put", "www", "A")
+        theirs = answers(s)
+        s.machine.delay_watch("engine", "ZoneUnit", 8)
+        s.tenants.apply_again(WWW)
+        s.time.wait(1)
+        s.tenants.hand_over(WWW, "team-b")
+        s.time.wait(40)
+        s.tenants.edit("team-b/www-a", series=2)
+        s.time.wait(30)
+        assert answers(s) == theirs
+
+
 def keep(s: Simulation) -> None:
     """Do what `kubectl dns keep` does with waiting records."""
     for request in (s.world.api.read(ZONES, ZONE)["status"]["waitingDeletions"]["newestSince"], None):

@@ -81,8 +81,13 @@ def _is_offered(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
     claim, zone = facts.claim, snapshot.zone
     if not (claim.metadata.deleting and is_released(claim)) or zone is None or zone.metadata.deleting:
         return False
-    has_record = any(one.is_marked and one.item is not None and not one.item.is_leaving for one in facts.own_places)
+    has_record = any(one.is_marked and one.item is not None and _is_proven(one.item) for one in facts.own_places)
     return has_record and fate(snapshot, claim) is DeletionDecision.STAYS
+
+
+def _is_proven(item: RecordSetItem) -> bool:
+    """Return False if a mark may be outdated: a stranger can replace a record during a delay, or after a backup."""
+    return not (item.is_leaving or item.is_delayed or item.returned or item.restored)
 
 
 def _is_copy(new: ClaimFacts, old: ClaimFacts) -> bool:
