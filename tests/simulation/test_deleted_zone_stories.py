@@ -52,5 +52,7 @@ def test_a_ledger_that_is_deleted_without_protection_ends_no_delay() -> None:
         s.owner.unprotect()
         s.time.wait(10)
         s.owner.delete_zone(with_ledger=True)
+        s.time.wait(20)
+        s.owner.confirm()  # ends only the hold
         s.time.wait(200)
         assert answers(s) == ["192.0.1.1"]
