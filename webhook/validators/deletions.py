@@ -21,7 +21,7 @@ def check_zone_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     obstacle = _obstacle(review, snapshot) if _is_guarded(review, snapshot) else ""
     if not obstacle:
         return preview_zone_delete(review, snapshot)
-    return in_use(f"Zone {review.key} is protected, and {obstacle}. To delete it anyway, first remove spec.protection.")
+    return in_use(f"Zone {review.key} is protected, and {obstacle}.")
 
 
 def _is_guarded(review: Review, snapshot: Snapshot) -> bool:
@@ -40,7 +40,7 @@ def _obstacle(review: Review, snapshot: Snapshot) -> str:
     """Return what keeps the Zone, or "". Anybody can refer to a Zone, so only RecordSets in its ledger count."""
     holders = [one for one in snapshot.record_sets if one.held]
     if users := [one for one in holders if not one.leaving]:
-        return f"in use by {counted(users)}: {named(users)}. Delete the RecordSets before the Zone"
+        return f"in use by {counted(users)}: {named(users)}. To delete it, remove spec.protection, then the RecordSets"
     if holders or value_at(review.old, "status", "waitingDeletions", "count"):
         return f"records still wait for their deletion. Try again later, or run `kubectl dns confirm {review.key}`"
     return ""

@@ -52,7 +52,8 @@ async def refusal(server: FakeKubernetes, document: JsonObject, verb: str = "war
 async def test_a_protected_zone_stays_while_it_has_records(deleted: JsonObject, claim: JsonObject, told: str) -> None:
     found = await refusal(cluster(claim, zones=(deleted,)), deleted)
     assert told in found
-    assert bool(found) is bool(told) is found.endswith("first remove spec.protection.")
+    assert bool(found) is bool(told)
+    assert ("remove spec.protection" in found) is ("in use" in told), "that ends no wait"
 
 
 async def test_a_protected_zone_is_deleted_with_its_namespace_and_its_ledger_only_after_it() -> None:
