@@ -24,6 +24,17 @@ SEEDS = dict.fromkeys(KINDS, range(3)) | {
     "bridge": range(240, 245),
     "gitops": range(260, 264),
     "restores": range(280, 284),
+    "protected": range(5, 10),
+    "protected-route53": range(1006, 1008),
+    "protected-azure": [2006],
+    "protected-bridge": [3007],
+    "protected-groups": range(4006, 4008),
+    "protected-gitops": range(5005, 5008),
+    "protected-small": range(6003, 6005),
+    "protected-sources": [7006],
+    "protected-sources-groups": [8006],
+    "protected-pipelines": [9007],
+    "protected-delegation": [10006],
 }
 """Kinds with the same author tell much the same story for the same seed, so the larger ones have their own."""
 

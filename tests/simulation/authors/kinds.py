@@ -1,5 +1,6 @@
 """The kinds of story: the usual one for each provider, and those about one subject. Several providers take turns."""
 
+from tests.simulation.authors import protection
 from tests.simulation.authors.author import Author
 from tests.simulation.authors.azure import AzureAuthor
 from tests.simulation.authors.bridge import BridgeAuthor
@@ -14,6 +15,7 @@ from tests.simulation.authors.rules import RulesAuthor
 from tests.simulation.authors.sharing import SharingAuthor
 from tests.simulation.authors.sight import BridgeSightAuthor, SightAuthor
 from tests.simulation.sources.authors import ChildAuthor, PipelinesAuthor, RoutingAuthor, SourcesAuthor
+from tests.simulation.sources.protection import ProtectedPipelinesAuthor, ProtectedRoutingAuthor, ProtectedSourcesAuthor
 from tests.simulation.world.providers import PROVIDERS
 
 KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
@@ -38,4 +40,15 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "restores": (("cloudflare", "rfc2136", "google", "azure"), RestoresAuthor),
     **{f"{each}-unseen": (each, SightAuthor) for each in ("route53", "cloudflare", "rfc2136", "google", "azure")},
     "bridge-unseen": ("bridge", BridgeSightAuthor),
+    "protected": (("cloudflare", "rfc2136", "google", "ids-only", "no-promises"), protection.ProtectionAuthor),
+    "protected-route53": ("route53", protection.ProtectionAuthor),
+    "protected-azure": ("azure", protection.ProtectedAzureAuthor),
+    "protected-bridge": ("bridge", protection.ProtectedBridgeAuthor),
+    "protected-groups": ("route53", protection.ProtectedGroupsAuthor),
+    "protected-gitops": (("route53", "rfc2136", "cloudflare", "google", "azure"), protection.ProtectedGitOpsAuthor),
+    "protected-small": (("route53", "rfc2136", "cloudflare"), protection.SmallZoneAuthor),
+    "protected-sources": ("route53", ProtectedSourcesAuthor),
+    "protected-sources-groups": ("route53", ProtectedRoutingAuthor),
+    "protected-pipelines": ("route53", ProtectedPipelinesAuthor),
+    "protected-delegation": ("route53", protection.ProtectedDelegationAuthor),
 }

@@ -81,7 +81,7 @@ class KeyWrite:
         """True if a published record goes for good, and nobody confirmed that."""
         asking = [claim for claim in self.owners if claim.may_be_deleted and claim.was_programmed]
         is_confirmed = any(claim.tokens & self.objects.confirmed for claim in asking)
-        is_exempt = self.objects.was_protected and all(claim.is_challenge for claim in asking)
+        is_exempt = not any(map(self._is_guarded, asking))
         return self.deletes and not self.is_replaced and bool(asking) and not is_confirmed and not is_exempt
 
     @property
@@ -208,10 +208,17 @@ class KeyWrite:
         if all(claim.was_held for claim in asking):
             yield "Every deletion was asked for", f"the held deletion of {asking[0]} went without a confirmation"
         ended_at = self.objects.terminating.get(asking[0].namespace, inf)
-        if asking[0].deleted_at > ended_at and self.objects.network.worked(ended_at, self.write.sent_at):
+        if (
+            self._is_guarded(asking[0])
+            and asking[0].deleted_at > ended_at
+            and self.objects.network.worked(ended_at, self.write.sent_at)
+        ):
             going = [each for each in self.objects.claims.values() if each.namespace == asking[0].namespace]
-            if sum(map(self._goes, going)) > self.objects.most_deletions:
+            if sum(map(self._goes, filter(self._is_guarded, going))) > self.objects.most_deletions:
                 yield "Every deletion was asked for", f"{asking[0]} went with its namespace before the guard acted"
+
+    def _is_guarded(self, claim: Claim) -> bool:
+        return not (claim.is_challenge and self.objects.was_protected)
 
     def _goes(self, claim: Claim) -> bool:
         is_published = claim.was_programmed and self.ownership.owners[claim.key] == {claim}
