@@ -7,7 +7,7 @@ from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
 from tests.simulation.test_bridge_stories import WWW
 from tests.simulation.test_restore_stories import restore_a_record_set_that_core_had_not_seen
-from tests.simulation.test_stories import answers
+from tests.simulation.test_stories import answers, publish
 
 
 @pytest.mark.xfail(strict=True, raises=AssertionError, reason="admission wants a check of the target's health")
@@ -101,3 +101,37 @@ def test_a_standby_gets_no_ipv6_if_the_sources_restart_while_the_main_member_wai
         s.teams.apply("Ingress/team-a/web", member="main", role="heavy")
         s.time.wait(400)
         assert s.answer("www", "AAAA") == []
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="a ledger that is being deleted takes no new item")
+def test_a_record_set_comes_back_under_another_name_while_the_ledger_is_deleted() -> None:
+    with Simulation("rfc2136", protected=True) as s:
+        publish(s, "www")
+        s.owner.delete_zone(with_ledger=True)
+        s.tenants.delete(WWW)
+        s.time.wait(100)
+        s.tenants.apply_again(WWW, to="team-a/renamed")
+
+
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="core lists only the record's own namespace")
+def test_a_waiting_record_stays_for_another_namespace_while_the_watch_is_behind() -> None:
+    with Simulation("rfc2136", protected=True) as s:
+        publish(s, "www")
+        s.tenants.delete(WWW)
+        s.time.wait(200)
+        s.machine.delay_watch("core", "RecordSet", 200)
+        s.tenants.create("team-b", "www", "A")
+        s.time.wait(150)
+        assert answers(s) == ["192.0.1.1"]
+
+
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="any new member replaces the waiting ones")
+def test_a_new_standby_does_not_replace_a_waiting_main_member() -> None:
+    with Simulation("route53", protected=True) as s:
+        s.tenants.join(f"{WWW}-blue", weight=90)
+        s.time.wait(60)
+        s.tenants.delete(f"{WWW}-blue")
+        s.time.wait(20)
+        s.tenants.join(f"{WWW}-green", weight=0)
+        s.time.wait(5)
+        assert {each.key.member for each in s.world.zone.records.values()} == {"blue", "green"}

@@ -60,3 +60,30 @@ def test_a_name_stays_for_a_route_that_replaces_an_ingress_while_its_watch_is_be
         s.teams.move("Ingress/team-a/web", "HTTPRoute/team-a/web")
         s.time.wait(400)
         assert (s.answer("www"), writes(s)) == (["192.0.2.1"], 1)
+
+
+def test_a_delay_that_starts_again_without_protection_ends_no_sooner() -> None:
+    with Simulation("rfc2136") as s:
+        s.owner.protect("1h")
+        publish(s, "www")
+        s.stranger.write("put", "www", "TXT")
+        s.tenants.replace(WWW, "CNAME")
+        s.time.wait(30)
+        s.owner.unprotect()
+        s.time.wait(30)
+        s.tenants.delete("team-a/www-cname")
+        s.time.wait(450)
+        assert answers(s) == ["192.0.1.1"]
+
+
+def test_a_move_has_no_gap_although_an_older_record_set_of_a_third_namespace_is_refused() -> None:
+    with Simulation("rfc2136", protected=True) as s:
+        s.tenants.create("team-a", "www", "TXT")
+        publish(s, "www")
+        s.tenants.create("team-c", "www", "CNAME")
+        s.time.wait(5)
+        before = writes(s)
+        s.tenants.delete(WWW)
+        s.tenants.create("team-b", "www", "A")
+        s.time.wait(450)
+        assert (answers(s), s.waiting, writes(s)) == (["192.0.1.1"], [], before)
