@@ -14,6 +14,7 @@ from tests.simulation.world.records import at
 PROMISE = "A deletion can be taken back"
 PROMPTLY = 200
 """Seconds in which a record that is due is deleted, and the deletion has propagated."""
+LONGEST_LAG = 600
 
 
 def findings(part: KeyWrite) -> Iterator[Finding]:
@@ -111,9 +112,15 @@ def overdue(objects: Objects, ownership: Ownership) -> Iterator[Finding]:
         delay = max(each or 0 for each in delays(old, objects, inf))
         is_immediate = old.immediate == {True} and old.blocked_until == -inf
         due = max(old.released_at, old.blocked_until) + (0 if is_immediate else delay)
-        since = max(due, old.stopped_until) + PROMPTLY
+        since = max(due, old.stopped_until, _may_lag_until(old, ownership)) + PROMPTLY
         if objects.now > since and objects.network.worked(objects.now - COMPARISON - delay, objects.now):
             yield "It ends", f"the record of {old} has been due since {due:.0f} s, and still waits"
+
+
+def _may_lag_until(claim: Claim, ownership: Ownership) -> float:
+    """A write that a stranger has undone looks like one that reads do not show yet. Every change waits for that."""
+    last = max(ownership.written_at[claim.key], default=-inf)
+    return last + LONGEST_LAG if ownership.touched_at.get(claim.key, -inf) >= last else -inf
 
 
 def must_be_released(claim: Claim, objects: Objects) -> bool:
