@@ -66,7 +66,15 @@ def _is_final(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
         return any(claim.is_preview or not (other.is_preview or _is_free(other, claim)) for other in others)
     if accepted["reason"] == "NotAllowedByZone":
         return refusals.is_not_allowed(claim, objects)
-    return accepted["status"] == "False" or _has_result(claim, programmed, objects, ownership)
+    is_refused = accepted["status"] == "False" or _is_reserved(claim, objects)
+    return is_refused or _has_result(claim, programmed, objects, ownership)
+
+
+def _is_reserved(claim: Claim, objects: Objects) -> bool:
+    """Return True if a claim waits for a name that the Zone's owner has kept for another namespace."""
+    kept = (each for each in objects.released if each.kept_since < inf and each.key.name == claim.key.name)
+    says_so = claim.condition("Accepted")["reason"] == "OwnerStateNotResolved"
+    return says_so and any(each.namespace != claim.namespace for each in kept)
 
 
 def _is_free(old: Claim, new: Claim) -> bool:
