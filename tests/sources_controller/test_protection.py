@@ -49,6 +49,12 @@ async def test_only_the_owner_lets_a_protected_pipeline_adopt_equal_records(mana
     assert ALLOW_ADOPTION_ANNOTATION in every(managed, ZONES)[0]["metadata"]["annotations"]
 
 
+async def test_the_permission_of_a_takeover_ends_with_it(managed: World) -> None:
+    for spec, value in (({"takeOver": {"txtOwnerId": "old"}}, "true"), ({"adoption": "Matching"}, None)):
+        await manage(managed, "main", protection={}, **spec)
+        assert every(managed, ZONES)[0]["metadata"].get("annotations", {}).get(ALLOW_ADOPTION_ANNOTATION) == value
+
+
 async def test_a_pipeline_says_that_its_zone_holds_deletions(world: World) -> None:
     held = {"count": 6, "token": "t", "since": "2026-01-01T00:00:00Z"}
     edit_zone(world, spec__protection={}, status={"heldDeletions": held})
