@@ -91,6 +91,43 @@ def test_a_record_set_that_returns_cannot_move_a_strangers_replacement() -> None
         assert answers(s) == theirs
 
 
+def test_a_moved_copy_reports_its_conflict() -> None:
+    with Simulation("route53", protected=True) as s:
+        publish(s, "www")
+        s.tenants.create("team-b", "www", "A")
+        s.tenants.hand_over(WWW, "team-b")
+        s.time.wait(30)
+        assert status(s, "team-b/www-a").startswith("ProviderConflict")
+
+
+@pytest.mark.parametrize(("type_", "namespace"), [("TXT", "team-c"), ("AAAA", "team-b")])
+def test_each_type_of_a_name_reaches_its_new_namespace_without_a_gap(type_: str, namespace: str) -> None:
+    with Simulation("route53", protected=True) as s:
+        s.tenants.create("team-a", "www", type_)
+        publish(s, "www")
+        s.tenants.delete(*s.claims)
+        s.tenants.create("team-b", "www", "A")
+        s.tenants.create(namespace, "www", type_)
+        s.time.wait(330)
+        assert [status(s, claim)[:10] for claim in s.claims] == ["Programmed"] * 2
+
+
+def test_a_namespace_that_takes_one_type_still_waits_for_the_next() -> None:
+    with Simulation("route53", protected=True) as s:
+        s.tenants.create("team-a", "www", "TXT")
+        publish(s, "www")
+        s.tenants.delete(WWW)
+        for type_ in ("A", "TXT"):
+            s.tenants.create("team-b", "www", type_, series=2)
+        s.provider.refuse("www", 400)
+        s.time.wait(350)
+        s.tenants.delete("team-a/www-txt")
+        s.time.wait(10)
+        s.tenants.apply_again("team-a/www-txt")
+        s.time.wait(10)
+        assert status(s, "team-a/www-txt").startswith("Programmed")
+
+
 def keep(s: Simulation) -> None:
     """Do what `kubectl dns keep` does with waiting records."""
     for request in (s.world.api.read(ZONES, ZONE)["status"]["waitingDeletions"]["newestSince"], None):
@@ -116,13 +153,17 @@ def test_a_kept_record_waits_for_its_namespace_and_for_no_other(twin: str) -> No
         assert status(s, WWW + twin).startswith("Programmed")
 
 
-def test_a_kept_record_outlasts_another_use_of_its_object_name() -> None:
+@pytest.mark.parametrize("stays_protected", [True, False])
+def test_a_kept_record_outlasts_another_use_of_its_object_name(*, stays_protected: bool) -> None:
     with Simulation("route53", protected=True) as s:
         publish(s, "www")
         spec = s.world.api.read(RECORD_SETS, ObjectKey.parse(WWW))["spec"]
         s.tenants.delete(WWW)
         s.time.wait(10)
         keep(s)
+        if not stays_protected:
+            s.owner.unprotect()
+            s.time.wait(10)
         s.tenants.put(ObjectKey.parse(WWW), {**spec, "name": "api"})
         s.time.wait(600)
         assert answers(s) == answers(s, "api") == ["192.0.1.1"]

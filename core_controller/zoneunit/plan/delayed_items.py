@@ -32,31 +32,40 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._addresses import ADDRESS_TYPES
 
 
-def let_others_in(name: NameState, group: NameGroup) -> bool:
-    """Let the oldest claim of another namespace pass the items that are due. Return False if one must still wait.
+def let_others_in(name: NameState, group: NameGroup) -> set[ObjectKey]:
+    """Let the oldest claims of other namespaces pass the items that are due. Return the items that one still awaits.
 
-    All items in its way become free together. Otherwise the first would be deleted while the last still blocks.
+    All items in a claim's way become free together. Otherwise the first would be deleted while the last still blocks.
     """
-    if not any(foreign_successors(name, group, item) for _, item in _delayed(group)):
-        return True
-    free = [(place, item) for place, item in _delayed(group) if not own_successors(name, group, item)]
-    keys = {item.key for _, item in free}
-    asking = [new for _, item in free for new in foreign_successors(name, group, item) if _can_enter(name, new, keys)]
-    if not asking:
-        return True
-    first = min(asking, key=lambda new: (live_place(new) is None, age(new)))
-    free = [(place, item) for place, item in free if _blocks(name, group, item, first)]
-    if live_place(first) is None and not all(_is_given_up(name, group, place, item) for place, item in free):
-        return False
-    keys, heir = {item.key for _, item in free}, {"yields_to": first.claim.key.namespace}
+    rivals = {item.key: foreign_successors(name, group, item) for _, item in _delayed(group)}
+    if not any(rivals.values()):
+        return set()
+    free = {item.key: (place, item) for place, item in _delayed(group) if not own_successors(name, group, item)}
+    asking = {new.claim.key: new for key in free for new in rivals[key]}
+    heirs: dict[ObjectKey, str] = {}
+    awaited: set[ObjectKey] = set()
+    for new in sorted(asking.values(), key=lambda new: (live_place(new) is None, age(new))):
+        namespace = new.claim.key.namespace
+        way = {
+            key for key, (_, item) in free.items() if heirs.get(key) != namespace and _blocks(item, new, rivals[key])
+        }
+        if way & (awaited | heirs.keys()) or not _can_enter(name, new, free):
+            continue
+        if live_place(new) is not None or all(_is_given_up(name, group, *free[key]) for key in way):
+            heirs |= dict.fromkeys(way, namespace)
+        else:
+            awaited |= way
     name.owners[:] = [
-        replace(one, item=one.item.model_copy(update=heir)) if one.key in keys else one for one in name.owners
+        replace(one, item=one.item.model_copy(update={"yields_to": heirs[one.key]})) if one.key in heirs else one
+        for one in name.owners
     ]
-    return True
+    return {key for key in awaited if rivals[key]}
 
 
-def decide_delayed(name: NameState, group: NameGroup, decided: Iterable[ClaimDecision], *, is_open: bool) -> None:
-    """Edit the delayed items of a name, after its claims are decided. `is_open`: no other namespace waits."""
+def decide_delayed(
+    name: NameState, group: NameGroup, decided: Iterable[ClaimDecision], awaited: Container[ObjectKey]
+) -> None:
+    """Edit the delayed items of a name, after its claims are decided. Another namespace waits for `awaited`."""
     decisions = {decision.facts.claim.key: decision for decision in decided}
     for place, item in _delayed(group):
         if place.foreign or name.placement.planned(place.ref, item.key) or is_copy(group, item):
@@ -75,7 +84,7 @@ def decide_delayed(name: NameState, group: NameGroup, decided: Iterable[ClaimDec
             is_urgent = (
                 bool(item.skips_delay) and place.cause == WaitCause.DELETION_DELAY and not is_held(name.snapshot)
             )
-            is_awaited = not (is_open or is_urgent) and bool(foreign_successors(name, group, item))
+            is_awaited = item.key in awaited and not is_urgent
             wanted = _without_successor(name, place, item, is_awaited=is_awaited)
         if wanted != item:
             name.placement.update(place, wanted)
@@ -95,9 +104,9 @@ def _can_enter(name: NameState, new: ClaimFacts, free: Container[ObjectKey]) -> 
     return not (lost or rules_verdict(snapshot, new) or adoption_verdict(snapshot, new, item))
 
 
-def _blocks(name: NameState, group: NameGroup, item: RecordSetItem, new: ClaimFacts) -> bool:
+def _blocks(item: RecordSetItem, new: ClaimFacts, rivals: Iterable[ClaimFacts]) -> bool:
     are_addresses = item.type in ADDRESS_TYPES and new.claim.spec.type in ADDRESS_TYPES
-    return are_addresses or bool(foreign_successors(name, group, item))
+    return (are_addresses and live_place(new) is None) or any(one is new for one in rivals)
 
 
 def _is_given_up(name: NameState, group: NameGroup, place: PlacedItem, item: RecordSetItem) -> bool:

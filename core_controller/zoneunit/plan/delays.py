@@ -75,7 +75,7 @@ def over_the_limit(name: NameState, item: RecordSetItem) -> Verdict | None:
 
 def after_its_claim(snapshot: UnitSnapshot, item: RecordSetItem) -> RecordSetItem:
     """Return the item of a claim that is known to be deleted, although core did not release it."""
-    return delayed(snapshot, item) if gets_delay(snapshot, item) else leaving(item)
+    return delayed(snapshot, item) if item.reserved or gets_delay(snapshot, item) else leaving(item)
 
 
 def delayed(snapshot: UnitSnapshot, item: RecordSetItem, delay: timedelta | None = None) -> RecordSetItem:

@@ -37,7 +37,7 @@ def decide_name(
     name = NameState(snapshot, zone, owners, placement, refused_members(snapshot, zone, group))
     handovers = make_room(name, group)
     unkept = keep_delayed(name, group)
-    is_open = let_others_in(name, unkept)
+    awaited = let_others_in(name, unkept)
     places = {facts.claim.key: newest_places(facts.placed).get(facts.claim.key) for facts in group.claims}
     places.update({facts.claim.key: None for facts in group.claims if returns_to(facts)})
     newcomers = sorted((facts for facts in group.claims if places[facts.claim.key] is None), key=age)
@@ -69,7 +69,7 @@ def decide_name(
                 or wait_for_refused(name, facts, place, refused, group)
                 or decide_holder(name, facts, place, group)
             )
-    decide_delayed(name, unkept, decisions, is_open=is_open)
+    decide_delayed(name, unkept, decisions, awaited)
     return decisions
 
 

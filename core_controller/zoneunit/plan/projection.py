@@ -63,7 +63,8 @@ def item_result(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) ->
     if entry is None or item is None or not _is_older(entry.conditions, facts.claim):
         return entry
     wanted = as_permitted(snapshot, facts, desired_item(facts))
-    if not place.unobserved and wanted == item.model_copy(update={"allowed": None, "restored": None, "returned": None}):
+    from_core = dict.fromkeys(("allowed", "restored", "returned", "adoption_permitted"))
+    if not place.unobserved and wanted == item.model_copy(update=from_core):
         return entry
     return entry.model_copy(update={"conditions": ()})
 
