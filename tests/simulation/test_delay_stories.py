@@ -258,3 +258,29 @@ def test_a_held_record_is_not_due_for_another_namespace_until_it_is_confirmed() 
         s.owner.confirm()
         s.time.wait(10)
         assert answers(s) == NEW
+
+
+def block_a_successor_of_another_namespace(s: Simulation) -> None:
+    publish(s, "www")
+    s.stranger.write("put", "www", "TXT")
+    s.tenants.create("team-b", "www", "CNAME")
+    s.time.wait(10)
+
+
+def test_a_blocked_successor_of_another_namespace_does_not_stop_an_immediate_deletion() -> None:
+    with protected() as s:
+        block_a_successor_of_another_namespace(s)
+        s.tenants.delete_at_once(WWW)
+        s.time.wait(60)
+        assert answers(s) == []
+
+
+def test_a_blocked_successor_of_another_namespace_keeps_a_record_until_a_confirmation() -> None:
+    with protected() as s:
+        block_a_successor_of_another_namespace(s)
+        s.tenants.delete(WWW)
+        s.time.wait(400)
+        assert answers(s) == OLD
+        s.owner.end_wait()
+        s.time.wait(60)
+        assert answers(s) == []

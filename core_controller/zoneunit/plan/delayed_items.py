@@ -18,7 +18,7 @@ from core_controller.zoneunit.plan.delayed_successors import (
     ready_successor,
 )
 from core_controller.zoneunit.plan.delays import delayed
-from core_controller.zoneunit.plan.due import is_due, is_held, is_paused
+from core_controller.zoneunit.plan.due import is_due, is_held, is_paused, is_unwanted
 from core_controller.zoneunit.plan.ownership import age, desired_item, leaving, newest_places
 from core_controller.zoneunit.plan.record_acceptance import rules_verdict
 from core_controller.zoneunit.plan.returns import free_key, is_copy
@@ -149,6 +149,8 @@ def _for_successors(
 def _without_successor(name: NameState, place: PlacedItem, item: RecordSetItem, *, is_awaited: bool) -> RecordSetItem:
     """Restart the delay, request the deletion, or wait. `is_awaited`: another namespace is yet to be let in."""
     snapshot = name.snapshot
+    if item.successor_namespace != item.key.namespace and is_unwanted(snapshot, item):
+        item = item.model_copy(update={"replaced_by": None, "yields_to": None})
     if item.replaced_by:
         return delayed(snapshot, _waiting(name, place, item))
     if item.is_leaving:

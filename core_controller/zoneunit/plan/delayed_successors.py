@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState
+from core_controller.zoneunit.plan.due import is_unwanted
 from core_controller.zoneunit.plan.ownership import ItemOwner, age, desired_item, name_conflict, newest_places
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, zone_admits
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
@@ -21,9 +22,14 @@ def own_successors(name: NameState, group: NameGroup, old: RecordSetItem) -> lis
 
 
 def foreign_successors(name: NameState, group: NameGroup, old: RecordSetItem) -> list[ClaimFacts]:
-    """Return the claims of other namespaces that wait for the item's place. Invalid ones keep no record alive."""
+    """Return the claims of other namespaces that wait for the item's place.
+
+    Invalid ones keep no record alive. Nor do those that the provider refuses, if the record must go now.
+    """
     far = _asking(name, (new for new in group.claims if new.claim.key.namespace != old.key.namespace))
     valid = (new for new in far if live_place(new) or record_verdict(name.snapshot, name.zone, new) is None)
+    if is_unwanted(name.snapshot, old):
+        valid = (new for new in valid if not _is_refused(new, old))
     return [new for new in valid if _conflicts(name, new, old)]
 
 
@@ -54,6 +60,12 @@ def ready_successor(
     if len({each.ref for each in far.values()}) > 1 and not all(each.is_reported for each in far.values()):
         return None
     return min(far or ready, default=None)
+
+
+def _is_refused(new: ClaimFacts, old: RecordSetItem) -> bool:
+    """Return True if the provider cannot publish a claim although the old item is ready to go."""
+    place = live_place(new)
+    return old.is_leaving and place is not None and not place.may_have_record
 
 
 def _is_served(item: RecordSetItem | None) -> bool:

@@ -20,6 +20,11 @@ def is_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     return item.key.namespace in snapshot.current_namespaces and _seems_due(snapshot, item)
 
 
+def is_unwanted(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
+    """Return True if a person has said that a waiting record must go now, with `Immediate` or a confirmation."""
+    return bool(item.skips_delay) or _is_confirmed(snapshot, item)
+
+
 def is_paused(snapshot: UnitSnapshot) -> bool:
     """Return True if the provider would not delete now. It must not find a request when it goes on."""
     zone, unit = snapshot.zone, snapshot.unit
@@ -69,6 +74,9 @@ def _seems_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
         snapshot.is_removed(snapshot.unit) or not (snapshot.unit and snapshot.unit.metadata.deleting)
     ):
         return False  # without its Zone, no claim could take the record back
+    return _is_confirmed(snapshot, item) or (item.deletion_due_at is not None and item.deletion_due_at <= snapshot.now)
+
+
+def _is_confirmed(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:
     ended = ended_until(snapshot.ended_waits, item.name)
-    is_ended = ended is not None and item.waiting_since is not None and item.waiting_since <= ended
-    return is_ended or (item.deletion_due_at is not None and item.deletion_due_at <= snapshot.now)
+    return ended is not None and item.waiting_since is not None and item.waiting_since <= ended

@@ -253,8 +253,14 @@ class KeyWrite:
         is_admitted = all(self.objects.admissions(new, since)) and all(self.objects.permits(new, since))
         if is_protected(old, self.objects):
             came_in_time = came_in_time or came_back_in_time(old, new, self.objects, sent_at)
-            is_admitted = is_admitted and (new.namespace == old.namespace or not self._has_rival(new, old))
+            if new.namespace != old.namespace:
+                is_admitted = is_admitted and not self._has_rival(new, old) and not self._must_go(old, new)
         return came_in_time and is_admitted
+
+    def _must_go(self, old: Claim, new: Claim) -> bool:
+        """A team's blocked claim cannot keep up another team's record that a person wants to be gone now."""
+        is_blocked = new.condition("Programmed")["reason"] in {"ProviderConflict", "ProviderInvalidRequest"}
+        return is_blocked and (old.may_be_immediate or old.wait_ended_at <= self.write.sent_at)
 
     def _has_rival(self, new: Claim, old: Claim) -> bool:
         """Return True if a third claim still had the name when the old one was due, so that the new one was refused."""
