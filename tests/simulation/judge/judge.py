@@ -205,7 +205,8 @@ class Judge:
         if claim not in owners:
             return
         owners.remove(claim)
-        if self.objects.may_have_retained(claim):
+        is_replaced = claim.waits_since < inf and not owners and left != at(self.ownership.records, claim.key)
+        if self.objects.may_have_retained(claim) or is_replaced:
             self.ownership.ours -= {record.id for record in left}
         elif left and not owners:
             self.broken("No orphan", f"{claim} is gone, and its record is not: {left[0]}")

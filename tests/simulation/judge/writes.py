@@ -254,7 +254,8 @@ class KeyWrite:
         if is_protected(old, self.objects):
             came_in_time = came_in_time or came_back_in_time(old, new, self.objects, sent_at)
             if new.namespace != old.namespace:
-                is_admitted = is_admitted and not self._has_rival(new, old) and not self._must_go(old, new)
+                is_refused = new.condition("Accepted")["reason"] == "InvalidProvider" or self._has_rival(new, old)
+                is_admitted = is_admitted and not is_refused and not self._must_go(old, new)
         return came_in_time and is_admitted
 
     def _must_go(self, old: Claim, new: Claim) -> bool:
