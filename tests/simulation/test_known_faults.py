@@ -135,3 +135,16 @@ def test_a_new_standby_does_not_replace_a_waiting_main_member() -> None:
         s.tenants.join(f"{WWW}-green", weight=0)
         s.time.wait(5)
         assert {each.key.member for each in s.world.zone.records.values()} == {"blue", "green"}
+
+
+@pytest.mark.xfail(strict=True, raises=AssertionError, reason="the remains of a broken repair count as ours")
+def test_a_strangers_value_stays_in_a_waiting_record_whose_repair_broke_off() -> None:
+    with Simulation("bridge", protected=True) as s:
+        publish(s, "www", size=3)
+        s.stranger.write("add", "www", "A")
+        s.bridge.break_write(after=1)
+        s.owner.ask_for_comparison()
+        s.time.wait(10)
+        s.tenants.delete(WWW)
+        s.time.wait(400)
+        assert "192.0.9.1" in answers(s)
