@@ -7,6 +7,8 @@ TITLES = {
     "how-to/migrate.md": "Migrate",
     "how-to/upgrade.md": "Upgrade",
     "how-to/zones.md": "Zones",
+    "reference/missing.md": "Missing zones and CRDs",
+    "reference/protection.md": "Protected Zones",
     "troubleshooting.md": "Troubleshooting",
 }
 """The titles in the manual's navigation."""

@@ -9,10 +9,12 @@ from typing import Any
 import pytest
 
 from kubectl_dns.check import findings
+from kubectl_dns.check.providers import InstalledProvider
 from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.commands import reconcile
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.errors import RequestError
+from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.names import (
     CONFIRM_DELETIONS_ANNOTATION,
     PAUSED_ANNOTATION,
@@ -180,7 +182,11 @@ def test_reconcile_says_why_the_provider_cannot_be_read(
 
 def test_hints_name_pages_that_the_manual_has() -> None:
     sources = "".join(one.read_text() for one in (ROOT / "kubectl_dns").rglob("*.py"))
-    pages = set(re.findall(r"""["']((?:how-to/|providers/|runbooks/|troubleshooting)[\w-]*\.md)["']""", sources))
+    pages = set(re.findall(r"""["'](?!docs/)([\w/-]+\.md)["']""", sources))
+    for row in BUILT_IN:
+        pages |= {
+            *map(InstalledProvider(row.group, ()).page, ("Absent", "Unavailable" if row.has_instances else "Denied"))
+        }
     navigation = (ROOT / "mkdocs.yml").read_text()
 
     assert [page for page in pages if not (ROOT / "docs" / page).exists() or ".md" in manual.page(page)] == []
