@@ -33,6 +33,14 @@ WARNINGS: dict[str, Advice] = {
         "The ledger comes from a backup, and changes wait for the operator.",
         "Apply today's manifests, then run `kubectl dns restore`.",
     ),
+    WarningReason.RECORDS_KEPT: Advice(
+        "`kubectl dns keep` has reserved records for their namespaces. They are not repaired.",
+        "Apply their manifests again.",
+    ),
+    WarningReason.TAKEOVER_PENDING: Advice(
+        "The RecordSet conflicts only with records whose RecordSets were deleted in a protected Zone.",
+        "Wait. If the Zone holds its deletions, its owner must confirm them.",
+    ),
     WarningReason.RECORD_SETS_MISSING: Advice(
         "The ledger reserves names for RecordSets that do not exist. Their records are neither repaired nor deleted.",
         "Create the RecordSets again, or release the names with `kubectl dns restore`.",

@@ -258,6 +258,8 @@ class ObjectUsage:
     has_unconfirmed: bool = False
     """True if it has items whose claims or deletions come from a backup."""
     delays: DelayedItems = field(default_factory=DelayedItems)
+    has_reserved: bool = False
+    """True if it has records that the Zone's owner has kept for their namespaces."""
 
 
 def full_namespaces(rooms: Iterable[ObjectUsage]) -> frozenset[str]:

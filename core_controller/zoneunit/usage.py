@@ -87,6 +87,7 @@ def _room(ref: LedgerRef, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> O
         orphans=tuple(sorted(item.key for item in ledger.spec.record_sets if item.orphaned)),
         has_unconfirmed=any(map(_waits_for_operator, ledger.spec.record_sets)),
         delays=_delays(ledger),
+        has_reserved=any(item.reserved and not item.is_leaving for item in ledger.spec.record_sets),
     )
 
 

@@ -243,6 +243,8 @@ class WarningReason(StrEnum):
     PAUSED = "Paused"
     DELETIONS_HELD = "DeletionsHeld"
     RESTORE_UNFINISHED = "RestoreUnfinished"
+    RECORDS_KEPT = "RecordsKept"
+    TAKEOVER_PENDING = "TakeoverPending"
     RECORD_SETS_MISSING = "RecordSetsMissing"
     ANNOTATION_WITHOUT_EFFECT = "AnnotationWithoutEffect"
     LIKELY_MISTAKE = "LikelyMistake"

@@ -12,6 +12,7 @@ from core_controller.zoneunit.plan.child_zones import child_servers, placed_serv
 from core_controller.zoneunit.plan.due import waiting_deletions
 from core_controller.zoneunit.plan.orphans import orphan_advice
 from core_controller.zoneunit.plan.projection import zone_result
+from core_controller.zoneunit.plan.protection_advice import kept_advice, takeover_advice
 from core_controller.zoneunit.plan.provider_warnings import provider_advice
 from core_controller.zoneunit.plan.restores import restore_advice
 from core_controller.zoneunit.plan.undelegated import undelegated_advice
@@ -31,11 +32,18 @@ from libdnsapi.dns.readers import TenantReader
 from libdnsapi.dns.visibility_advice import abandoned_advice, lasting_advice
 from libdnsapi.dns.zone_advice import zone_advice
 
-TOLD_ELSEWHERE = frozenset({WarningReason.PAUSED, WarningReason.DELETIONS_HELD, WarningReason.ALIAS_LEFT_BEHIND})
+TOLD_ELSEWHERE = frozenset(
+    {
+        WarningReason.PAUSED,
+        WarningReason.DELETIONS_HELD,
+        WarningReason.ALIAS_LEFT_BEHIND,
+        WarningReason.TAKEOVER_PENDING,
+    }
+)
 """Warnings for which core emits no Event.
 
 The user who pauses a Zone knows about it. The provider controller reports held deletions. The sources take over or
-report an alias that was left behind.
+report an alias that was left behind. A pending takeover has the Event of its conflict.
 """
 
 
@@ -52,7 +60,8 @@ def with_notices(
         name, delegation, warnings = was.fqdn, was.delegation, _as_warnings(_deletion_advice(facts))
     else:
         name, delegation = _full_name(snapshot, status.conditions, claim), _delegation(facts)
-        warnings = _as_warnings(_record_set_advice(snapshot, group, facts, name, delegation))
+        takeover = takeover_advice(snapshot, group, facts, status.conditions)
+        warnings = _as_warnings(chain(takeover, _record_set_advice(snapshot, group, facts, name, delegation)))
     notices = {"fqdn": name, "delegation": delegation, "warnings": warnings}
     conditions = tuple(_named(each, claim, name) for each in status.conditions)
     found = status.model_copy(update={"conditions": conditions, **notices})
@@ -76,7 +85,9 @@ def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
             "markers": target.markers if target is not None else None,
         }
     )
-    about_ledger = (*restore_advice(snapshot), *orphan_advice(snapshot)) if unit is not None else ()
+    about_ledger = (
+        (*restore_advice(snapshot), *orphan_advice(snapshot), *kept_advice(snapshot)) if unit is not None else ()
+    )
     advice = chain(about_ledger, _zone_advice(zone, found), undelegated_advice(zone, found, snapshot.zones_above))
     return found.model_copy(update={"warnings": _as_warnings(advice)})
 

@@ -140,7 +140,7 @@ def _deleted_ledger(snapshot: UnitSnapshot) -> Verdict:
         return pending(f"{message} A new one is created once it is gone.")
     return pending(
         f"{message} Existing records stay published, new ones wait. To recover, delete and recreate the Zone and its "
-        "RecordSets."
+        "RecordSets. Retain the records and the zone first: docs/reference/missing.md#a-zone-is-deleted-by-mistake."
     )
 
 
