@@ -18,11 +18,10 @@ def trim_class(document: JsonObject) -> None:
 
 
 def trim_zone(document: JsonObject) -> None:
-    """Keep a Zone's spec without the adoption, its conditions, name servers, visibility and waiting deletions."""
+    """Keep a Zone's spec without the adoption, its conditions, name servers, visibility and unfinished deletions."""
     object_at(document, "spec").pop("adoption", None)
-    _keep_status(
-        document, (ConditionType.ACCEPTED, ConditionType.PROGRAMMED), "nameServers", "visibility", "waitingDeletions"
-    )
+    fields = ("nameServers", "visibility", "waitingDeletions", "heldDeletions")
+    _keep_status(document, (ConditionType.ACCEPTED, ConditionType.PROGRAMMED), *fields)
 
 
 def trim_record_set(document: JsonObject) -> None:

@@ -2,11 +2,18 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api._deletion_delay import delay_for, is_acme_challenge
+from libdnsapi.api._deletion_delay import IMMEDIATE, delay_for, is_acme_challenge
 from libdnsapi.api.admission_warnings import RECORD_STAYS
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER, ZONE_FINALIZER
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.names import (
+    CONFIRM_DELETIONS_ANNOTATION,
+    DELETION_POLICY_ANNOTATION,
+    RECORDSET_FINALIZER,
+    ZONE_FINALIZER,
+)
+from libdnsapi.api.reasons import WarningReason
 from webhook.answer import ALLOWED, AdmissionAnswer, in_use
 from webhook.documents import text_at, value_at
 from webhook.review import Review
@@ -41,9 +48,22 @@ def _obstacle(review: Review, snapshot: Snapshot) -> str:
     holders = [one for one in snapshot.record_sets if one.held]
     if users := [one for one in holders if not one.leaving]:
         return f"in use by {counted(users)}: {named(users)}. To delete it, remove spec.protection, then the RecordSets"
+    if value_at(review.old, "status", "heldDeletions", "count"):
+        return f"its deletions are held. To delete the records, run `kubectl dns confirm {review.key}`"
     if holders or value_at(review.old, "status", "waitingDeletions", "count"):
         return f"records still wait for their deletion. Try again later, or run `kubectl dns confirm {review.key}`"
+    if _has_kept_records(review):
+        return (
+            "has kept records. To delete it, remove spec.protection. The records become unmanaged, or are deleted if "
+            "its ZoneClass has zoneDeletionPolicy: Delete"
+        )
     return ""
+
+
+def _has_kept_records(review: Review) -> bool:
+    warnings = value_at(review.old, "status", "warnings")
+    listed = warnings if isinstance(warnings, list) else []
+    return any(isinstance(one, dict) and one.get("reason") == WarningReason.RECORDS_KEPT for one in listed)
 
 
 def preview_record_set_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
@@ -59,13 +79,20 @@ def _delay(record_set: RecordSet, snapshot: Snapshot) -> Iterator[str]:
     zone, spec, annotations = snapshot.zone, record_set.spec, record_set.metadata.annotations
     if zone is None or zone.spec.protection is None or snapshot.now is None:
         return
-    is_deleted = annotations.get(DELETION_POLICY_ANNOTATION, "Delete") == "Delete"
-    if not is_deleted or is_preview(spec.adoption) or is_acme_challenge(spec.name, spec.type):
+    policy = annotations.get(DELETION_POLICY_ANNOTATION, "Delete")
+    if policy not in {"Delete", IMMEDIATE} or is_preview(spec.adoption) or is_acme_challenge(spec.name, spec.type):
         return
-    if zone.metadata.deleting:
-        until = f"until its owner runs `kubectl dns confirm {zone.key}`"
+    if _holds_deletions(zone):
+        until = f"until its owner runs `kubectl dns confirm {zone.key}`, because deletions are held"
+        if policy == IMMEDIATE and spec.set_identifier:
+            until += ". A member whose group still answers can go sooner"
     elif delay := delay_for(zone.spec.protection.delay, annotations):
-        until = f"until {snapshot.now + delay:%Y-%m-%dT%H:%M:%SZ}"
+        until = f"until {snapshot.now + delay:%Y-%m-%dT%H:%M:%SZ}, unless another one replaces it"
     else:
         return
     yield f"Zone {zone.key} {RECORD_STAYS} {until}. To undo the deletion, apply the RecordSet again."
+
+
+def _holds_deletions(zone: Zone) -> bool:
+    held, confirmed = zone.status.held_deletions, zone.metadata.annotations.get(CONFIRM_DELETIONS_ANNOTATION)
+    return zone.metadata.deleting or (held is not None and held.token != confirmed)

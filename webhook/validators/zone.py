@@ -13,6 +13,7 @@ from libdnsapi.dns.patterns import pattern_problem
 from libdnsapi.dns.problems import Problem
 from libdnsapi.dns.zone_advice import zone_advice
 from webhook.answer import AdmissionAnswer
+from webhook.documents import value_at
 from webhook.review import Review
 from webhook.validators import payload, shape, statuses
 from webhook.validators.immutability import immutable_problems
@@ -45,7 +46,7 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         *_allowed_record_sets_problems(zone.spec.allowed_record_sets or (), snapshot.deadline),
         *payload.payload_problems(declared.version, Target.ZONE, review.object, snapshot.deadline),
     )
-    return AdmissionAnswer(problems, (*declared.warnings, *zone_advice(zone.spec)))
+    return AdmissionAnswer(problems, (*declared.warnings, *zone_advice(zone.spec), *_lost_protection(review, zone)))
 
 
 def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
@@ -65,6 +66,12 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
             *statuses.data_problems("status", status.provider, Target.ZONE, contract),
         )
     )
+
+
+def _lost_protection(review: Review, zone: Zone) -> Iterator[str]:
+    """Warn, because applying an older manifest removes the field too."""
+    if zone.spec.protection is None and value_at(review.old, "spec", "protection") is not None:
+        yield f"This removes spec.protection from Zone {review.key}. Further deletions are not delayed."
 
 
 def _domain_name_problems(domain: str) -> Iterator[Problem]:

@@ -1,12 +1,18 @@
 """The deletion of a protected Zone, of its ledger and of its RecordSets, judged from the webhook's own caches."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import orjson
 import pytest
 
 from libdnsapi.api.meta import NAMESPACES, JsonObject
-from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER, ZONE_FINALIZER
+from libdnsapi.api.names import (
+    CONFIRM_DELETIONS_ANNOTATION,
+    DELETION_POLICY_ANNOTATION,
+    RECORDSET_FINALIZER,
+    ZONE_FINALIZER,
+)
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes
@@ -15,9 +21,13 @@ from tests.webhook.objects import NOW, changed, condition, creation, deletion, e
 from webhook.dispatch import Dispatcher
 from webhook.documents import text_at
 from webhook.metrics import Measures
+from webhook.validators.snapshot import Snapshot
+from webhook.validators.zone import validate_spec
 
 PROTECTED = zone(spec__protection={}, metadata__finalizers=[ZONE_FINALIZER])
 WAITING = changed(PROTECTED, status={"waitingDeletions": {"count": 1, "nextDueAt": NOW, "newestSince": NOW}})
+HOLDING = changed(WAITING, status__heldDeletions={"count": 1, "token": "held", "since": NOW})
+KEEPING = changed(PROTECTED, status={"warnings": [{"reason": "RecordsKept", "message": "Kept."}]})
 ENDING = changed(WAITING, metadata__deletionTimestamp=NOW)
 USER = record_set(metadata__finalizers=[RECORDSET_FINALIZER])
 PREVIEW = changed(USER, spec__adoption={"preview": True})
@@ -43,6 +53,9 @@ async def refusal(server: FakeKubernetes, document: JsonObject, verb: str = "war
         pytest.param(WAITING, STRANGER, "kubectl dns confirm app/example-com", id="records wait"),
         pytest.param(PROTECTED, changed(USER, metadata__deletionTimestamp=NOW), "still wait", id="about to wait"),
         pytest.param(PROTECTED, STRANGER, "", id="a stranger's refused RecordSet"),
+        pytest.param(HOLDING, STRANGER, "are held. To delete the records, run", id="held"),
+        pytest.param(KEEPING, STRANGER, "has kept", id="kept"),
+        pytest.param(changed(KEEPING, spec__protection=None), STRANGER, "", id="kept, and not protected"),
         pytest.param(PROTECTED, PREVIEW, "", id="a preview"),
         pytest.param(ENDING, USER, "", id="deleted already"),
         pytest.param(changed(WAITING, spec__protection=None), USER, "", id="not protected"),
@@ -53,7 +66,7 @@ async def test_a_protected_zone_stays_while_it_has_records(deleted: JsonObject, 
     found = await refusal(cluster(claim, zones=(deleted,)), deleted)
     assert told in found
     assert bool(found) is bool(told)
-    assert ("remove spec.protection" in found) is ("in use" in told), "that ends no wait"
+    assert ("remove spec.protection" in found) is ("in use" in told or "kept" in told), "that ends no wait"
 
 
 async def test_a_protected_zone_is_deleted_with_its_namespace_and_its_ledger_only_after_it() -> None:
@@ -65,7 +78,7 @@ async def test_a_protected_zone_is_deleted_with_its_namespace_and_its_ledger_onl
 
 
 def after(minutes: int) -> str:
-    return f"stays until {FakeClock().now() + timedelta(minutes=minutes):%Y-%m-%dT%H:%M:%SZ}."
+    return f"stays until {FakeClock().now() + timedelta(minutes=minutes):%Y-%m-%dT%H:%M:%SZ}, unless another one"
 
 
 def with_policy(policy: str) -> JsonObject:
@@ -78,6 +91,11 @@ def with_policy(policy: str) -> JsonObject:
         (PROTECTED, USER, after(5)),
         (changed(PROTECTED, spec__protection={"deletionDelay": "1h30m"}), with_policy("Delete"), after(90)),
         (ENDING, USER, "until its owner runs `kubectl dns confirm app/example-com`"),
+        (HOLDING, USER, "deletions are held. To undo"),
+        (HOLDING, with_policy("Immediate"), "deletions are held. To undo"),
+        (HOLDING, changed(with_policy("Immediate"), spec__setIdentifier="blue"), "can go sooner"),
+        (HOLDING, with_policy("Retain"), ""),
+        (changed(HOLDING, metadata__annotations={CONFIRM_DELETIONS_ANNOTATION: "held"}), USER, after(5)),
         (PROTECTED, with_policy("immediate"), f"metadata.annotations[{DELETION_POLICY_ANNOTATION}]"),
         (zone(), with_policy(""), "will wait until it is corrected"),
         (changed(PROTECTED, spec__protection={"deletionDelay": "0s"}), USER, ""),
@@ -100,3 +118,10 @@ async def test_who_deletes_a_record_set_learns_how_long_it_stays(
 async def test_a_record_set_that_may_be_coming_back_is_not_told_that_it_is_refused() -> None:
     assert not await warnings(cluster(zones=(ENDING,)), creation(record_set()))
     assert await warnings(cluster(zones=(changed(ENDING, status=None),)), creation(record_set()))
+
+
+@pytest.mark.parametrize("old", [PROTECTED, zone()])
+@pytest.mark.parametrize("new", [PROTECTED, zone()])
+def test_who_removes_the_protection_is_warned(old: JsonObject, new: JsonObject) -> None:
+    found = validate_spec(replace(creation(new), old=old), Snapshot()).warnings
+    assert ("removes spec.protection" in "".join(found)) is (old is PROTECTED and new is not PROTECTED)
