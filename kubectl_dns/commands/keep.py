@@ -71,7 +71,7 @@ def command(
         manifests.write(hold)
         if dry_run:
             return ExitCode.DONE
-        output.say("The manifests are complete. Keep them: a second run prints only what is still held then.")
+        output.say("All manifests are printed. Save them: a second run prints only what is still held then.")
         return _keep(cluster, hold, patience)
 
 
@@ -114,7 +114,8 @@ def _show(hold: Hold, *, everything: bool) -> None:
     """List the held records on standard error, because standard output is for the manifests."""
     records = claims.records(hold.listed, claims.domains([hold.zone]))
     number = len(records) + hold.gone.unseen + hold.others
-    output.say(f"{zone_facts.title(hold.zone)} holds {output.count(number, 'deletion')}:")
+    verb = "delays" if hold.gone.count and not zone_facts.held_deletions(hold.zone) else "holds"
+    output.say(f"{zone_facts.title(hold.zone)} {verb} {output.count(number, 'deletion')}:")
     shown = records if everything else records[:SHOWN]
     for one in shown:
         output.say(f"  {one.name}  {one.title}  {one.shown}  {'/'.join(one.owner)}")

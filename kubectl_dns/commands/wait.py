@@ -9,7 +9,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import awaited
 from kubectl_dns.inputs.options import FILE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects import claims, problems, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
@@ -129,6 +129,8 @@ def _state(one: Document | None, goal: str, cluster: Cluster, servers: tuple[str
     record = claims.record(one, {})
     summary = record.summary
     message = f"{summary.reason}: {summary.message}" if summary.reason else "not decided yet"
+    if problems.awaits_takeover(summary):
+        return State.PENDING, message
     if goal != "resolvable" or summary.state is not State.LIVE:
         return summary.state, "" if summary.state is State.LIVE else message
     return _resolvable(record, cluster, servers)

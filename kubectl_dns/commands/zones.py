@@ -7,16 +7,17 @@ import click
 
 from kubectl_dns.inputs.options import ConnectionOptions, all_namespaces, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, grants, zone_facts
+from kubectl_dns.objects import claims, grants, problems, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
+from libdnsapi.api._deletion_delay import DEFAULT_DELAY
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
 _TOLD = {WarningReason.DELETIONS_HELD, WarningReason.PAUSED}
 """Warnings that are not listed, because other status fields report them in more detail."""
-HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "STATE", "RECORDS", "LIVE", "OTHER", "NOTICE")
+HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "STATE", "RECORDS", "LIVE", "OTHER", "PROTECTION", "NOTICE")
 GRANT_HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "NAMES", "TYPES")
 
 
@@ -85,6 +86,7 @@ def _zone(zone: Document, records: Sequence[ClaimedRecord], delegated: bool | No
         "namespace": zone["metadata"]["namespace"],
         "name": zone["metadata"]["name"],
         "visibility": zone_facts.visibility(zone) or None,
+        "deletionDelay": _delay(zone),
         "state": summary.state.value,
         "reason": summary.reason,
         "message": summary.message,
@@ -94,6 +96,12 @@ def _zone(zone: Document, records: Sequence[ClaimedRecord], delegated: bool | No
         "records": {state.value.lower(): count for state, count in _counts(records)},
         "notices": [*notices(zone), *(["the parent zone does not delegate to it"] if delegated is False else [])],
     }
+
+
+def _delay(zone: Document) -> str | None:
+    if not zone_facts.is_protected(zone):
+        return None
+    return str(zone["spec"]["protection"].get("deletionDelay", f"{DEFAULT_DELAY.seconds // 60}m"))
 
 
 def _counts(records: Sequence[ClaimedRecord]) -> list[tuple[State, int]]:
@@ -120,7 +128,8 @@ def _row(zone: Document) -> tuple[str, ...]:
     counts: dict[str, int] = zone["records"]
     other = ", ".join(f"{count} {state.title()}" for state, count in counts.items() if state != "live")
     key = f"{zone['namespace']}/{zone['name']}"
-    notice = "; ".join(zone["notices"])
+    is_stuck = zone["state"] == State.LEAVING and problems.needs_somebody(zone["reason"])
+    notice = "; ".join([zone["reason"], *zone["notices"]] if is_stuck else zone["notices"])
     return (
         zone["domain"],
         key,
@@ -129,5 +138,6 @@ def _row(zone: Document) -> tuple[str, ...]:
         str(sum(counts.values())),
         str(counts.get("live", 0)),
         other,
+        zone["deletionDelay"] or "",
         notice,
     )

@@ -10,6 +10,7 @@ from kubectl_dns.explain.waits import WAIT_ADVICE
 from kubectl_dns.objects import problems, zone_facts
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, ClaimedRecord
 from kubectl_dns.objects.claims import Document
+from kubectl_dns.terminal import manual
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, ZONE_OWNER
 from libdnsapi.api.condition_types import ConditionType
@@ -87,11 +88,22 @@ class Explanation:
         """Who can fix the first step that failed, and how. Faults of the RecordSet itself follow: they outlast it."""
         if self.record.due_at:
             return [*self._while_it_waits()]
+        if problems.awaits_takeover(self.record.summary):
+            return [*self._before_the_takeover()]
         return [_UNCLAIMED[self.record.unclaimed][1]] if self.record.unclaimed else self._remedies()
+
+    def _before_the_takeover(self) -> Iterator[Action]:
+        yield Action(NOBODY, "Wait. This RecordSet takes over when the old record is due.")
+        yield Action(
+            ZONE_OWNER, f"If deletions are held, review them: kubectl dns confirm {'/'.join(self.record.zone)}"
+        )
 
     def _while_it_waits(self) -> Iterator[Action]:
         record = self.record
-        yield Action(AUTHOR, f"To keep the record, apply its manifest again in namespace {record.owner[0]}.")
+        again = f"To keep the record, apply its manifest again in namespace {record.owner[0]}."
+        yield Action(
+            AUTHOR, f"{again} If that namespace is being deleted, the Zone's owner can run `kubectl dns keep`."
+        )
         if record.summary.waits_for == WaitCause.DELETION_DELAY:
             command = shlex.join(["kubectl", "dns", "confirm", "/".join(record.zone), record.name])
             yield Action(ZONE_OWNER, f"To delete it now: {command}")
@@ -201,6 +213,9 @@ def _zone(record: ClaimedRecord, zone: Document | None) -> Step:
             ExplanationResult.INFO,
             f"{name} is paused since {paused['since']}: nothing is changed at the provider",
         )
+    if zone["metadata"].get("deletionTimestamp") and summary.reason in _ONLY_WAITS:
+        way_back = f"For the way back, see {manual.page('reference/missing.md')}"
+        return Step("zone", ExplanationResult.WARN, f"{name} is being deleted, and waits for its records. {way_back}")
     if summary.state is State.LIVE:
         return Step("zone", ExplanationResult.OK, f"{zone['spec']['domainName']}, {name}")
     result = ExplanationResult.WAIT if summary.state.passes or summary.state is State.HELD else ExplanationResult.FAIL
@@ -209,6 +224,8 @@ def _zone(record: ClaimedRecord, zone: Document | None) -> Step:
     return Step("zone", result, f"{name} is {summary.state}: {summary.message or 'not decided yet'}", summary.reason)
 
 
+_ONLY_WAITS = {Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED}
+"""The reasons of a deleted Zone that still serves its records."""
 _ABOUT_NETWORKS = {Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CONFLICT, Reason.PROVIDER_INVALID_REQUEST}
 """The message of a private Zone with a network that is not associated. Its records are live in the other networks."""
 _GOOD = {

@@ -67,6 +67,13 @@ def _remarks_on_protection(hold: Hold) -> Iterator[str]:
             "The manifests of RecordSets that are gone come from the ledger, without labels, annotations and fromZone. "
             "Prefer your own. If a source made a record, restore its Service, Ingress or route instead."
         )
+    if hold.gone.count and not hold.reserves:
+        yield "The Zone is being deleted or is not protected any more, so the kept records become unmanaged."
+    for key in hold.gone.immediate:
+        yield (
+            f"Warning: RecordSet {'/'.join(key)} was deleted with Immediate, so its target may be given up. It is kept "
+            "too. To remove the record, apply its manifest and delete it again."
+        )
     if any(one["spec"]["type"] == "NS" for one in hold.gone.record_sets):
         yield "A kept NS record stays when its zone is deleted. Somebody else can then take over the name."
     if hold.gone.unseen:

@@ -10,7 +10,7 @@ from kubectl_dns.keeping.release import PAUSE_SECONDS, add_to_request
 from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.restores import ledgers
-from libdnsapi.api._deletion_delay import MOVED_SEPARATOR, WITHDRAWAL
+from libdnsapi.api._deletion_delay import IMMEDIATE, MOVED_SEPARATOR, WITHDRAWAL
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.dns import _rdata
 
@@ -23,6 +23,8 @@ class Waiting:
     unseen: int = 0
     since: str = ""
     """When the newest began to wait. As a request it covers no later deletion."""
+    immediate: Sequence[ZoneKey] = ()
+    """The RecordSets whose authors wanted no delay."""
 
     @property
     def count(self) -> int:
@@ -39,7 +41,8 @@ def find(cluster: Cluster, zone: Document) -> Waiting:
         return Waiting(unseen=said.get("count", 0), since=said.get("newestSince", ""))
     items = _waiting(ledger)
     since = max((item["waitingSince"] for item in items), key=datetime.fromisoformat, default="")
-    return Waiting([_as_record_set(ledger, item) for item in items], since=since)
+    immediate = [claims.key_of(_as_record_set(ledger, item)) for item in items if item.get("skipsDelay") == IMMEDIATE]
+    return Waiting([_as_record_set(ledger, item) for item in items], since=since, immediate=immediate)
 
 
 def keep(cluster: Cluster, key: ZoneKey, waiting: Waiting, patience: float) -> int:

@@ -31,6 +31,11 @@ def is_queued(summary: Summary) -> bool:
     return summary.reason == Reason.PROVIDER_CHANGE_DEFERRED and summary.state.passes
 
 
+def awaits_takeover(summary: Summary) -> bool:
+    """Return True if a conflict ends when the record of a deleted RecordSet is due."""
+    return summary.reason == Reason.RECORD_SET_CONFLICT and summary.waits_for == WaitCause.DELETION_DELAY
+
+
 def hides(reason: str, zone: zone_facts.Zone | None) -> bool:
     """Return True if a warning means that resolvers do not see a record set. Only private Zones need no delegation."""
     is_covered = reason == WarningReason.BELONGS_TO_OTHER_ZONE and zone_facts.is_private(zone)
@@ -58,6 +63,8 @@ def problem(
 def summary_of(claim: Claim, zone: zone_facts.Zone | None) -> Summary:
     """Return the state of a RecordSet. A Zone reports a hold before the status of each deleted RecordSet does."""
     summary = summarise(claim)
+    if summary.state is State.CONFLICT and WarningReason.TAKEOVER_PENDING in zone_facts.warnings(claim):
+        return replace(summary, waits_for=WaitCause.DELETION_DELAY)
     if summary.state is not State.LEAVING:
         return summary
     programmed = summarise(claim, [ConditionType.PROGRAMMED])

@@ -73,13 +73,13 @@ def _delayed(history: History, reversal: Reversal, claim: Document) -> Results:
     if any(one.record_set.get("source") and key_of(one.record_set) == key for one in writes[-1:]):
         yield Note(Step.SOURCE, f"{title(reversal)}: {'/'.join(key)}")
         return
-    yield Note(Remark.DUE, f"{title(reversal)}: {claims.record(claim, {}).why_unclaimed}")
+    shown = shown_content(claim["spec"]["type"], claim["spec"])
+    yield Note(Remark.DUE, f"{title(reversal)}: {shown}, {claims.record(claim, {}).why_unclaimed}")
     if first := next(iter(reversal.undone), None):
         yield from _reach(_Goal(history, reversal, first, first.old, first.old_record_set))
         return
     child = writes[-1].entry.get("childZone") if writes and writes[-1].old is None else None
     content = manifests.following(manifests.content_of(claim), child, key[0], history.key)
-    yield Note(Remark.RESTORED, f"{title(reversal)}: {shown_content(claim['spec']['type'], claim['spec'])}")
     if "ns" in content:
         yield Note(Remark.FROM_ZONE if "fromZone" in content["ns"] else Remark.NAME_SERVERS, title(reversal))
     yield manifests.edited(claim, content)
@@ -135,6 +135,8 @@ def _edit(goal: _Goal, holder: Document, content: Document) -> Results:
     plain = manifests.edited(holder, content)
     complete = manifests.for_apply(holder, plain)
     yield from _remarks(goal, content)
+    if (earlier := goal.owner["namespace"]) != holder["metadata"]["namespace"]:
+        yield Note(Remark.MOVED, f"{title(goal.reversal)}: from {earlier} to {'/'.join(claims.key_of(holder))}")
     if managers := manifests.server_side_managers(holder):
         yield Note(Remark.MANAGED, f"{'/'.join(claims.key_of(holder))}: {', '.join(managers)}")
     if complete is None:

@@ -28,6 +28,10 @@ class Remark(Enum):
         "These had this content before dnsapi adopted them. To give them up again, apply the manifests, set the "
         "annotation dns.appthrust.io/deletion-policy=Retain, and delete the RecordSets:"
     )
+    MOVED = (
+        "Warning: another namespace had this content. The manifests edit the present RecordSets. To move a name back, "
+        "use `kubectl dns move` or revert the commit:"
+    )
     RENAMED = "These get a new object name, because the old one is in use:"
     SPELLING = (
         "In the Zone's own namespace, zoneRef works with and without `namespace`, but cannot change later. If you have "

@@ -139,7 +139,7 @@ def test_undo_brings_back_a_record_that_the_history_has_not_seen_go(
     (made,) = yaml.safe_load_all(ended.out)
 
     assert (made["metadata"], made["spec"]) == ({"namespace": "team-a", "name": "www"}, live(a(1))["spec"])
-    assert (ended.status, Remark.DUE.value in ended.err) == (0, True)
+    assert (ended.status, Remark.DUE.value in ended.err, Remark.RESTORED.value in ended.err) == (0, True, False)
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,84 @@
+"""What the commands say about takeovers, deleted Zones and kept records."""
+
+import pytest
+
+from kubectl_dns.objects.claims import Document
+from kubectl_dns.undo.notes import Remark
+from tests.apiserver.manifests import changed
+from tests.apiserver.program import condition
+from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.histories import RecordedCluster, a, live, page, ref, write
+from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
+from tests.kubectl_dns.objects.test_problems import ACCEPTED
+from tests.kubectl_dns.protected import DELAYING, DUE, HOLDING, PROTECTED, ledger
+
+EXPLAIN = ("explain", "www.example.com", "-n=team-a", "--no-dns")
+LOSER = claim("www", status__conditions=[condition("Accepted", "False", "RecordSetConflict")])
+NEXT = changed(LOSER, status__warnings=[{"reason": "TakeoverPending", "message": "It waits."}])
+
+
+def deleted(zone: Document, reason: str = "ProviderChangePending") -> Document:
+    conditions = [ACCEPTED, condition("Programmed", "False", reason)]
+    return changed(zone, metadata__deletionTimestamp=DUE, status__conditions=conditions)
+
+
+@pytest.mark.parametrize(("one", "status", "advice"), [(LOSER, 1, "choose another name"), (NEXT, 4, "nobody. Wait.")])
+def test_waiting_helps_if_only_a_deleted_record_is_in_the_way(
+    one: Document, status: int, advice: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    MemoryCluster(monkeypatch, one)
+    assert called("wait", "www", "-n=team-a", "--timeout=0s").status == status
+    assert advice in called(*EXPLAIN).out
+
+
+@pytest.mark.parametrize(
+    ("objects", "status", "said"),
+    [
+        ([deleted(PUBLIC), claim("www")], 0, "For the way back"),
+        ([deleted(PUBLIC, "ExternalResourceNotFound"), claim("www")], 1, "is not live"),
+        ([deleted(HOLDING), ledger(held=True)], 1, "`kubectl dns keep dns/public`"),
+    ],
+)
+def test_a_deleted_zone_still_serves_its_records(
+    objects: list, status: int, said: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    MemoryCluster(monkeypatch, *objects)
+    ended = called(*EXPLAIN)
+    assert (ended.status, said in ended.out, "nobody" in ended.out) == (status, True, False)
+
+
+@pytest.mark.parametrize(
+    ("zone", "cell"),
+    [
+        (PROTECTED, "5m"),
+        (changed(PUBLIC, spec__protection={"deletionDelay": "0s"}), "0s"),
+        (deleted(PUBLIC, "ProviderConflict"), "ProviderConflict"),
+    ],
+)
+def test_zones_shows_the_delay_and_what_blocks_a_deletion(
+    zone: Document, cell: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    MemoryCluster(monkeypatch, zone)
+    assert cell in called("zones", "-A").out.split()
+
+
+@pytest.mark.parametrize(
+    ("zone", "item", "said"),
+    [
+        (DELAYING, {}, "delays 1 deletion:"),
+        (HOLDING, {}, "holds 1 deletion:"),
+        (HOLDING, {"skipsDelay": "Immediate"}, "team-a/www was deleted with Immediate"),
+        (changed(HOLDING, spec__protection=None), {}, "become unmanaged"),
+    ],
+)
+def test_keep_says_beforehand_what_it_does(
+    zone: Document, item: Document, said: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    MemoryCluster(monkeypatch, zone, changed(ledger(item), spec__zone__ref={"namespace": "dns", "name": "public"}))
+    assert said in called("keep", "dns/public", "--dry-run").err
+
+
+@pytest.mark.parametrize("earlier", ["team-a", "team-b"])
+def test_undo_says_that_it_moves_no_name_back(earlier: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    RecordedCluster(monkeypatch, PROTECTED, live(a(2)), page(write(11, a(1), a(2), replaced=ref(namespace=earlier))))
+    assert (Remark.MOVED.value in called("undo", "www.example.com", "-n=a").err) is (earlier != "team-a")
