@@ -474,7 +474,7 @@
   provider: rfc2136
   story: test_nothing_is_due_while_the_cache_lacks_a_record_set
 - rule: A waiting record is not covered by an earlier confirmation
-  function: core.plan.due:_seems_due
+  function: core.plan.due:_is_confirmed
   old: 'item.waiting_since <= ended'
   new: 'True'
   provider: rfc2136
