@@ -196,7 +196,8 @@ def _deletion(record: ClaimedRecord, zone: Document | None) -> Step:
     deletions = ((zone or {}).get("status") or {}).get("heldDeletions")
     if not deletions:
         return Step("deletion", ExplanationResult.WAIT, "the RecordSet is being deleted")
-    message = f"{deletions['count']} deletions in this Zone are held until its owner confirms them"
+    noun, verb, them = ("deletion", "is", "it") if deletions["count"] == 1 else ("deletions", "are", "them")
+    message = f"{deletions['count']} {noun} in this Zone {verb} held until its owner confirms {them}"
     message += f": kubectl dns confirm {'/'.join(record.zone)} (or `keep`, to keep the records)"
     return Step("deletion", ExplanationResult.WAIT, message, Reason.PROVIDER_CHANGE_DEFERRED)
 

@@ -17,6 +17,7 @@ from core_controller.zoneunit.plan.provider_warnings import provider_advice
 from core_controller.zoneunit.plan.restores import restore_advice
 from core_controller.zoneunit.plan.undelegated import undelegated_advice
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
+from libdnsapi.api._held_deletions import deleted_before
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns.annotations import annotation_problems, is_true
 from libdnsapi.api.dns.notices import MAX_WARNINGS, WARNING_MAX_LENGTH, Delegation, Pause, StatusWarning
@@ -187,8 +188,9 @@ def _zone_advice(zone: Zone, status: ZoneStatus) -> Iterator[Advice]:
     if deletions is not None:
         given = zone.metadata.annotations.get(CONFIRM_DELETIONS_ANNOTATION)
         other = " Its present value confirms other deletions." if given not in {None, deletions.token} else ""
-        message = f"{deletions.count} deletions wait for a confirmation. To confirm exactly these, set the annotation "
-        gone = f" {deletions.already_deleted} others were deleted shortly before." if deletions.already_deleted else ""
+        waits, them = ("deletion waits", "this one") if deletions.count == 1 else ("deletions wait", "these")
+        message = f"{deletions.count} {waits} for a confirmation. To confirm exactly {them}, set the annotation "
+        gone = deleted_before(deletions.already_deleted)
         yield Advice(
             WarningReason.DELETIONS_HELD, f"{message}{CONFIRM_DELETIONS_ANNOTATION}={deletions.token}.{other}{gone}"
         )

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, replace
 
+from libdnsapi.api._held_deletions import deleted_before
 from libdnsapi.api._waits import GIVE_UP_MESSAGE, WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns.notices import HeldDeletions, StatusWarning
@@ -40,15 +41,17 @@ class RecordOutcome:
 
 def held_message(held: HeldDeletions, *, protected: bool = False) -> str:
     """Return the message that tells the Zone's owner about held deletions and how to confirm them."""
-    gone = f" {held.already_deleted} others were deleted shortly before." if held.already_deleted else ""
+    gone = deleted_before(held.already_deleted)
+    subject = "1 deletion is" if held.count == 1 else f"{held.count} deletions are"
     if protected:
         return (
-            f"{held.count} deletions are held in this protected Zone. To keep the records, apply their manifests "
+            f"{subject} held until a confirmation. To keep the records, apply their manifests "
             "again. To delete them, run `kubectl dns confirm`, which annotates the Zone with "
             f"{CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
         )
+    why = "it was one of unusually many, or follows" if held.count == 1 else "they are unusually many, or follow"
     return (
-        f"{held.count} deletions are held because they are unusually many, or follow a restore. To keep the "
+        f"{subject} held because {why} a restore. To keep the "
         "records, run `kubectl dns keep`. To delete them, annotate the Zone with "
         f"{CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
     )
