@@ -82,7 +82,8 @@ def _check_unclaimed(claim: Document, own: Sequence[Document]) -> None:
 
     if other := next((one for one in own if key(one) == key(claim)), None):
         namespace, name = claims.key_of(other)
-        hint = f"To change or add values: kubectl edit recordset {name} --namespace {namespace}"
+        edit = f"kubectl edit recordset {name} --namespace {namespace} --field-manager={FIELD_MANAGER}"
+        hint = f"To change or add values: {edit}"
         if members.identifier(other["spec"]):
             hint = "It is a member of a group. Another member needs a manifest with its own spec.setIdentifier."
         raise CommandError(f"RecordSet {namespace}/{name} already has this name and type", hint, code=ExitCode.NO)

@@ -42,7 +42,8 @@ def after_finishing(unit: Document) -> Iterator[str]:
 
 def _adopt_command(unit: Document) -> str:
     namespace, name = claims.key_of(unit)
-    return f"    kubectl annotate zoneunit {name} --namespace {namespace} {RESTORE_ANNOTATION}=adopt-matching"
+    request = f"{RESTORE_ANNOTATION}=adopt-matching"
+    return f"    kubectl annotate zoneunit {name} --namespace {namespace} {request} --field-manager=dnsapi"
 
 
 def for_conflicts(cluster: Cluster, namespace: str) -> Iterator[str]:

@@ -105,7 +105,8 @@ def patch_command(claim: Document, content: Document) -> str:
     """Return the command that gives an existing RecordSet exactly this content."""
     namespace, name = claims.key_of(claim)
     patch = json.dumps({"spec": _with_nulls(content, content_of(claim), {})}, separators=(",", ":"))
-    return shlex.join(["kubectl", "patch", RESOURCE, name, "--namespace", namespace, "--type=merge", "--patch", patch])
+    flags = ["--namespace", namespace, "--field-manager=dnsapi", "--type=merge", "--patch", patch]
+    return shlex.join(["kubectl", "patch", RESOURCE, name, *flags])
 
 
 def delete_command(claim: Document) -> str:

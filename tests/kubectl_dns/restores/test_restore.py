@@ -159,7 +159,7 @@ def test_a_finished_restore_offers_the_annotation_and_not_the_flag(monkeypatch: 
     ended = called("restore", "--yes")
 
     assert (ended.status, "--adopt-matching" in ended.err) == (0, False)
-    assert "kubectl annotate zoneunit public --namespace dns dns.appthrust.io/restore=adopt-matching" in ended.err
+    assert f"{ANNOTATE} --field-manager=dnsapi" in ended.err
 
 
 EDITED = unit(a={"addresses": ["192.0.2.2"]})
