@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Sequence
+from itertools import compress
 
 import click
 
@@ -59,7 +60,9 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
 
 def _tables(zones: Sequence[Document], granted: Sequence[Document]) -> None:
     if zones or not granted:
-        output.table(HEAD, map(_row, zones))
+        # Without protected Zones, scripts find the columns where they have always been.
+        shown = [one != "PROTECTION" or any(zone["deletionDelay"] for zone in zones) for one in HEAD]
+        output.table([*compress(HEAD, shown)], ([*compress(_row(zone), shown)] for zone in zones))
     if zones and granted:
         output.line()
     if granted:
