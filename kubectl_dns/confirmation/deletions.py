@@ -44,7 +44,8 @@ def read(cluster: Cluster, zone: Document, name: str) -> Deletions:
         hint = "Apply the RecordSets that you want to keep, then run this command without NAME."
         raise CommandError("this Zone holds its deletions, and they are confirmed together", hint, code=ExitCode.NO)
     found = _delayed(zone, ledger, _relative(name, zone) if name else "")
-    found = replace(found, notes=[*found.notes, *([RESTORED] if is_restored else [])])
+    if is_restored:
+        found = replace(found, notes=[RESTORED] if ledger else [UNSEEN, RESTORED])
     if name or not (held := status.get("heldDeletions")):
         return found
     going = [one for one in selection.listed_in(cluster, key) if one["metadata"].get("deletionTimestamp")]

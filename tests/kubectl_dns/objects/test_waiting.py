@@ -11,9 +11,9 @@ from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, END_DELAY_ANNOTATI
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.histories import RecordedCluster, a, at, live, page, ref, write
-from tests.kubectl_dns.memory_cluster import MemoryCluster, claim
+from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
 from tests.kubectl_dns.objects.test_unclaimed import WithoutLedgers
-from tests.kubectl_dns.protected import DELAYING, DUE, HOLDING, MOVED, PROTECTED, SINCE, ledger
+from tests.kubectl_dns.protected import DELAYING, DUE, HOLD, HOLDING, MOVED, PROTECTED, SINCE, ledger
 from tests.kubectl_dns.restores.test_restore import OLD
 
 ZONE, UNIT = ("zones", "dns", "public"), ("zoneunits", "dns", "public")
@@ -169,3 +169,9 @@ def test_a_delayed_deletion_has_the_name_and_source_of_its_record_set(
     made = yaml.safe_load_all(called("undo", "www.example.com", "-n=a").out)
     assert [one["metadata"]["name"] for one in made] == names
     assert "~" not in called("history", "www.example.com", "-n=a", "-o=json").out
+
+
+def test_confirm_says_that_it_cannot_list_the_deletions_of_a_backup(monkeypatch: pytest.MonkeyPatch) -> None:
+    warnings = [{"reason": "RestoreUnfinished", "message": "Finish it."}]
+    WithoutLedgers(monkeypatch, changed(PUBLIC, status__heldDeletions=HOLD, status__warnings=warnings))
+    assert "cannot be listed" in called("confirm", "dns/public", "--dry-run").err
