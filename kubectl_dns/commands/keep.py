@@ -89,18 +89,22 @@ def _keep(cluster: Cluster, hold: Hold, patience: float) -> int:
     """Keep the waiting records first, because their time runs."""
     key, uids = claims.key_of(hold.zone), {one["metadata"]["uid"] for one in hold.record_sets}
     entries = uids | {hold.gone.since} if hold.gone.count else uids
+    # Afterwards, only a reservation in the ledger tells a kept record from a deleted one.
+    ended = 0 if hold.reserves and not hold.gone.unseen else waiting.ended(cluster, key, hold.gone)
     if left := waiting.keep(cluster, key, hold.gone, patience) or release(cluster, key, entries, patience):
         output.say(f"Timed out with {output.count(left, 'RecordSet')} left. Check the controllers: kubectl dns check")
         return ExitCode.TIMEOUT
     lost = waiting.lost(cluster, hold.zone, hold.gone) if hold.reserves else []
     for one in lost:
         output.say(f"Too late: the record of {'/'.join(claims.key_of(one))} is gone. Apply its manifest now.")
-    count = output.count(len(uids) + hold.gone.count - len(lost), "record set")
+    if ended:
+        output.say(f"Too late for {output.count(ended, 'record set')}, which may be deleted. Apply the manifests now.")
+    count = output.count(len(uids) + hold.gone.count - len(lost) - ended, "record set")
     if hold.reserves:
         output.say(f"Kept {count}, each reserved for its namespace. To manage the records again, apply the manifests.")
     else:
         output.say(f"Kept {count} at the provider, unmanaged. To adopt the records again, apply the manifests.")
-    return ExitCode.NO if lost else ExitCode.DONE
+    return ExitCode.NO if lost or ended else ExitCode.DONE
 
 
 def _say_nothing_is_held(hold: Hold) -> None:

@@ -65,6 +65,12 @@ def lost(cluster: Cluster, zone: Document, waiting: Waiting) -> list[Document]:
     return [one for one in waiting.record_sets if _identity(one["metadata"]["namespace"], one["spec"]) not in there]
 
 
+def ended(cluster: Cluster, key: ZoneKey, waiting: Waiting) -> int:
+    """Return how many have stopped waiting since they were listed, for example while the user read the question."""
+    zone = cluster.find("zones", key) if waiting.count else None
+    return max(waiting.count - (_left(cluster, zone, waiting.since) if zone else 0), 0)
+
+
 def _left(cluster: Cluster, zone: Document, since: str) -> int:
     if (ledger := _ledger(cluster, claims.key_of(zone))) is None:
         return int(_status(zone).get("count", 0))

@@ -3,6 +3,7 @@
 import pytest
 import yaml
 
+from kubectl_dns.keeping import manifests, waiting
 from kubectl_dns.objects.claims import Document
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION, ROUTE53_PROVIDER
@@ -68,3 +69,24 @@ def test_the_request_needs_no_ledger_and_outlasts_a_timeout(monkeypatch: pytest.
     cluster = MemoryCluster(monkeypatch, zone)
 
     assert (called(*KEEP).status, annotations(cluster)) == (4, {KEEP_RECORDS_ANNOTATION: NOW})
+
+
+@pytest.mark.parametrize("is_late", [False, True])
+@pytest.mark.parametrize(("protection", "units"), [(None, [UNIT]), ({}, [])], ids=["unprotected", "no ledger"])
+def test_a_record_that_goes_before_the_request_is_missed_without_a_visible_reservation_too(
+    protection: Document | None, units: list[Document], is_late: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    zone = changed(PUBLIC, spec__protection=protection, status__waitingDeletions={"count": 1, "newestSince": NOW})
+    cluster = MemoryCluster(monkeypatch, zone, *units)
+
+    def end_wait() -> None:
+        cluster.objects["zones", "dns", "public"]["status"].pop("waitingDeletions", None)
+        for _ in units:
+            cluster.objects["zoneunits", "dns", "public"]["spec"]["recordSets"] = []
+
+    cluster.settle = lambda: KEEP_RECORDS_ANNOTATION in annotations(cluster) and end_wait()
+    monkeypatch.setattr(manifests, "write", lambda _: is_late and end_wait())
+    monkeypatch.setattr(waiting, "PAUSE_SECONDS", 0)
+    done = called(*KEEP, "--timeout=30s")
+
+    assert (done.status, "Too late" in done.err, "Kept 1" in done.err) == (is_late, is_late, not is_late)
