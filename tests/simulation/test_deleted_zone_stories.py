@@ -56,3 +56,43 @@ def test_a_ledger_that_is_deleted_without_protection_ends_no_delay() -> None:
         s.owner.confirm()  # ends only the hold
         s.time.wait(200)
         assert answers(s) == ["192.0.1.1"]
+
+
+@pytest.mark.parametrize("is_replaced", [False, True])
+@pytest.mark.parametrize("protected", [False, True])
+def test_the_manuals_way_back_from_a_deleted_ledger_changes_no_record(protected: bool, is_replaced: bool) -> None:
+    held = ("a", "b", "c")
+    # Under zoneDeletionPolicy Delete, only a protected Zone holds anything.
+    with Simulation("route53", protected=protected, deletes_zones=protected) as s:
+        for name in ("www", *held):
+            s.tenants.create("team-a", name, "A")
+        s.time.wait(60)
+        before = s.world.zone.id, dict(s.world.zone.records)
+        s.tenants.delete(*(f"team-a/{name}-a" for name in held))
+        s.time.wait(30)
+        s.owner.delete_zone(with_ledger=True)
+        s.time.wait(30)
+
+        s.owner.retain_zone()
+        if is_replaced:  # the steps for a ledger that stays were tried first
+            s.world.patch(ZONES, ZONE, {"metadata": {"finalizers": None}})
+            s.owner.create_zone()
+            s.time.wait(30)
+        s.tenants.retain(WWW)
+        s.owner.keep()
+        s.time.wait(30)
+        s.tenants.delete(WWW)
+        s.time.wait(10)
+        if is_replaced:  # admission refuses to delete a protected Zone with kept records
+            s.owner.unprotect()
+        s.owner.delete_zone()
+        s.time.wait(120)
+        assert (s.claims, s.world.api.keys(ZONES), s.world.api.keys(ZONE_UNITS)) == ([], [], [])
+
+        s.owner.create_zone()
+        s.owner.allow_adoption(allowed=protected)
+        for name in ("www", *held):
+            s.tenants.adopt("team-a", name, "A")
+        s.time.wait(60)
+        assert (s.world.zone.id, dict(s.world.zone.records)) == before
+        assert all(status(s, f"team-a/{name}-a").startswith("Programmed") for name in ("www", *held))

@@ -80,6 +80,11 @@ class Owner:
             world.api.merge_patch(ZONE_CLASSES, CLASS, {"status": {"conditions": conditions}}, subresource="status")
         )
 
+    def retain_zone(self) -> None:
+        """Let the class keep the zone. From now on, the judge forbids its deletion."""
+        self.edit_class(zoneDeletionPolicy="Retain")
+        self._world.judge.zone.deletes = False
+
     def list_vpcs(self, *vpcs: str) -> None:
         self.edit_class(vpcs=listed(*vpcs))
 
