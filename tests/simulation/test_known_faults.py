@@ -148,3 +148,17 @@ def test_a_strangers_value_stays_in_a_waiting_record_whose_repair_broke_off() ->
         s.tenants.delete(WWW)
         s.time.wait(400)
         assert "192.0.9.1" in answers(s)
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="a stranger's deletion looks like our lost call")
+def test_a_waiting_record_that_a_stranger_deletes_after_a_lost_replacement_is_not_put_back() -> None:
+    with Simulation("no-promises", protected=True) as s:
+        publish(s, "www")
+        s.tenants.delete(WWW)
+        s.time.wait(20)
+        s.machine.kill_at("write", after=False)
+        s.tenants.create("team-a", "www", "CNAME")
+        s.time.wait(10)
+        s.stranger.write("delete-one", "www", "A")
+        s.tenants.delete("team-a/www-cname")
+        s.time.wait(90)
