@@ -205,6 +205,7 @@ class Judge:
         if claim not in owners:
             return
         owners.remove(claim)
+        claim.went_as_owner = True
         is_replaced = claim.waits_since < inf and not owners and left != at(self.ownership.records, claim.key)
         if self.objects.may_have_retained(claim) or is_replaced:
             self.ownership.ours -= {record.id for record in left}

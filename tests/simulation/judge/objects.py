@@ -64,6 +64,7 @@ class Claim:
     leaves: bool = False
     """The ledger asks for its deletion."""
     was_programmed: bool = False
+    went_as_owner: bool = False
     is_held: bool = False
     was_held: bool = False
     tokens: set[str] = field(default_factory=set)
@@ -298,9 +299,9 @@ class Objects:
         claims = self.claims.values()
         return [each for each in claims if each.document["metadata"]["uid"] in entries or each.listed_since <= until]
 
-    def is_moved_to(self, new: Claim) -> bool:
-        """Return True if a retained RecordSet has offered its record to this claim's namespace."""
-        olds = (each for each in (*self.claims.values(), *self.former) if each.gone_at >= new.placed_at)
+    def is_moved_to(self, new: Claim, owners: set[Claim]) -> bool:
+        """Return True if a retained RecordSet has offered its own record to this claim's namespace."""
+        olds = (*owners, *(each for each in self.former if each.went_as_owner and each.gone_at >= new.placed_at))
         offers = (each for each in olds if each.key == new.key and each.may_be_retained)
         return any(_annotation(each.document, "move-to") == new.namespace for each in offers)
 

@@ -194,7 +194,8 @@ class Ownership:
         places = self.markers.places(claim.key, claim.marked_by, self.shown_at(time))
         is_marked = not claim.marked_by or any(self.was_read(name, claim.placed_at, time) for name in places)
         is_tenants = claim.namespace != "dns" and self._objects.is_protected(time)
-        is_guarded = self.zone.is_shared(time) or (is_tenants and not self._objects.is_moved_to(claim))
+        is_moved = self._objects.is_moved_to(claim, self.owners[claim.key])
+        is_guarded = self.zone.is_shared(time) or (is_tenants and not is_moved)
         is_open = not is_guarded or any(self._objects.believable(self._objects.permissions, time))
         if not (is_marked and is_open and any(self._objects.permits(claim, time))):
             return False
