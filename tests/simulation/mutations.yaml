@@ -117,7 +117,7 @@
   new: 'if False:'
   provider: rfc2136
 - rule: A call without an answer gets 30 seconds
-  seed: 138
+  seed: 110
   function: engine.observe.polling:_count_lost_answers
   old: else snapshot.settings.unconfirmed_wait
   new: else timedelta()
@@ -229,11 +229,11 @@
   new: if item.adopts or item.desired is None
   provider: route53
 - rule: A stored change spares no adoption its read
-  story: test_a_change_of_an_earlier_record_set_with_the_same_name_spares_no_adoption_its_read
+  story: test_an_adoption_reads_its_name_although_its_lost_change_is_still_stored
   function: engine.observe.stale_reads:_doubtful_items
   old: ' or _may_adopt(item, stored[item.hash], records, snapshot.dialect)'
   new: ''
-  provider: no-promises
+  provider: rfc2136
 - rule: Programmed needs equal content
   function: engine.plan.names.settled:_is_settled
   old: ' and state.is_as_desired'
@@ -399,7 +399,7 @@
   new: 'if False:'
   provider: route53
 - rule: The ledger gets core's finalizer
-  seed: 9
+  story: test_core_keeps_a_deleted_ledger_for_a_record_set_that_the_engine_has_not_seen
   function: core.plan.unit:_unit_release
   old: 'if zone is not None and snapshot.holders:'
   new: 'if False:'
@@ -722,7 +722,7 @@
   new: if True or
   provider: route53
 - rule: A retained RecordSet without a record makes room for the next successor
-  story: test_the_last_member_stays_for_a_simple_record_set_when_a_refused_member_is_retained
+  story: test_a_member_whose_record_set_is_gone_stays_for_a_successor_when_a_refused_member_is_retained
   function: core.plan.ownership:_goes
   old: and has_none
   new: and False
@@ -819,7 +819,7 @@
 
 # What a crash must not lose
 - rule: The intent stores the old content
-  story: test_a_refused_edit_keeps_its_record_although_the_controller_crashes
+  story: test_a_record_comes_back_after_a_crash_although_its_edit_is_refused_for_long
   function: engine.plan.sending.replaced:with_old_contents
   old: ', *new))'
   new: ',))'
@@ -831,7 +831,7 @@
   new: if False and
   provider: bridge
 - rule: A deleted ledger waits for core's decision about a deleted RecordSet
-  story: test_a_deleted_ledger_stays_until_the_crashed_controller_has_marked_its_gap
+  story: test_a_deleted_ledger_keeps_the_record_of_a_deleted_record_set_while_core_is_down
   function: engine.gather.gatherer:Gatherer._live_claims
   old: self._stores.record_sets.digest(key) is not None
   new: (claim := self._stores.record_sets.digest(key)) and not claim.leaving
@@ -963,7 +963,7 @@
   new: False and not
   provider: bridge
 - rule: A predecessor's content with an adjusted TTL is ours
-  story: test_a_successor_that_writes_the_old_content_again_owns_it
+  story: test_a_successor_owns_the_old_content_that_it_writes_after_its_predecessor_is_gone
   function: engine.plan.evidence.ownership:_takeover_that_never_arrived
   old: if fingerprints.alters(dialect)
   new: if False

@@ -76,6 +76,28 @@ def test_an_edit_of_a_raised_ttl_is_sent() -> None:
         s.tenants.edit(WWW, ttl=600)
 
 
+def test_a_successor_owns_the_old_content_that_it_writes_after_its_predecessor_is_gone() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.raise_ttls(450)
+        publish(s)
+        s.tenants.edit(WWW, ttl=400)
+        s.time.wait(60)
+        s.bridge.break_write(after=1)
+        s.machine.kill_at("write", after=True)
+        s.tenants.replace(WWW, "A", series=1, pause=1)
+        s.time.wait(5)
+        s.stranger.write("put", "www", "CNAME")  # nothing can be put back, so the predecessor goes
+        s.time.wait(35)
+        assert WWW not in s.claims
+        s.stranger.write("delete", "www", "CNAME")
+        s.bridge.break_write(after=1000)
+        s.owner.ask_for_comparison()
+        s.time.wait(120)
+        s.tenants.delete(f"{WWW}-b")
+        s.time.wait(60)
+        assert not answers(s, "www", "A")
+
+
 def test_a_successor_that_writes_the_old_content_again_owns_it() -> None:
     with Simulation("bridge") as s:
         s.bridge.raise_ttls(450)

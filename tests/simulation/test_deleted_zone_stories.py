@@ -44,6 +44,17 @@ def test_a_deleted_zone_accepts_only_the_record_sets_that_come_back(type_: str, 
         assert not {"heldDeletions", "waitingDeletions"} & s.world.api.read(ZONES, ZONE)["status"].keys()
 
 
+def test_a_deleted_ledger_keeps_the_record_of_a_deleted_record_set_while_core_is_down() -> None:
+    with Simulation("no-promises", protected=True, deletes_zones=True) as s:
+        s.tenants.create("team-a", "www", "A")
+        s.time.wait(60)
+        s.machine.kill("core", down_for=60)
+        s.tenants.delete(WWW)
+        s.owner.delete_zone(with_ledger=True)
+        s.time.wait(120)
+        assert answers(s) == ["192.0.1.1"]
+
+
 def test_a_ledger_that_is_deleted_without_protection_ends_no_delay() -> None:
     with Simulation("route53", protected=True) as s:
         publish(s, "www")

@@ -120,9 +120,9 @@ def test_a_member_that_stays_and_blocks_a_cname_keeps_the_text_that_the_cname_wo
         s.tenants.create("team-a", "www", "TXT")  # it shares a slice with the CNAME, so it leaves before green does
         s.time.wait(60)
         s.tenants.create("team-a", "www", "CNAME")
-        s.tenants.delete(GREEN)
-        s.time.wait(20)
         s.tenants.delete("team-a/www-txt")
+        s.time.wait(20)
+        s.tenants.delete(GREEN)
         s.time.wait(90)
         assert [each.key.type for each in s.world.zone.records.values()] == ["CNAME"]
 
@@ -136,6 +136,20 @@ def test_the_last_member_stays_for_a_simple_record_set_when_a_refused_member_is_
         s.time.wait(15)
         s.tenants.abandon(GREEN)
         s.time.wait(60)
+        assert members(s) == {"": (300,)}
+
+
+def test_a_member_whose_record_set_is_gone_stays_for_a_successor_when_a_refused_member_is_retained() -> None:
+    with Simulation("route53") as s:
+        s.time.wait(60)
+        s.tenants.join(BLUE, weight=1)
+        s.time.wait(1)
+        s.tenants.join(GREEN, weight=1, healthCheckID=MISSING_CHECK)
+        s.tenants.retain(GREEN)
+        s.time.wait(1)
+        s.tenants.create("team-a", "www", "A")
+        s.tenants.delete_later(GREEN, 75)
+        s.tenants.delete_while_admitted(BLUE, lasts=45)  # without the RecordSet, core takes no deletion back
         assert members(s) == {"": (300,)}
 
 

@@ -37,6 +37,17 @@ def test_a_record_comes_back_after_a_crash_and_several_refused_put_backs(provide
         assert (answers(s, "www", "A"), WWW in s.claims) == (OLD, True)
 
 
+def test_a_record_comes_back_after_a_crash_although_its_edit_is_refused_for_long() -> None:
+    with Simulation("bridge") as s:
+        s.bridge.delete_first()
+        publish(s)
+        s.bridge.reject_edits(900)
+        s.machine.kill_at("write", after=True)
+        s.tenants.edit(WWW, series=2)
+        s.time.wait(850)  # the judge allows the time of one comparison
+        assert answers(s, "www", "A") == OLD
+
+
 def test_a_successor_that_only_a_crash_has_stopped_needs_no_put_back() -> None:
     with Simulation("azure") as s:
         publish(s)

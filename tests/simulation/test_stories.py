@@ -356,7 +356,7 @@ def test_a_deletion_that_retain_has_ended_is_not_sent_from_an_old_cache() -> Non
         s.time.wait(15)
         s.machine.delay_watch("engine", "ZoneUnitSlice", 200)
         s.tenants.retain(WWW)
-        s.time.wait(15)
+        s.time.wait(90)  # core gives up waiting for the engine's answer, and releases the record
         s.owner.resume()
         s.time.wait(300)
         assert (WWW in s.claims, answers(s)) == (False, ["192.0.1.1"])
@@ -389,6 +389,22 @@ def test_a_change_of_an_earlier_record_set_with_the_same_name_spares_no_adoption
         s.tenants.adopt("dns", "shop", "CNAME")
         s.time.wait(60)
         assert status(s, "dns/shop-cname").startswith("Programmed")
+
+
+def test_an_adoption_reads_its_name_although_its_lost_change_is_still_stored() -> None:
+    with Simulation("rfc2136") as s:
+        s.time.wait(30)
+        s.stranger.write("put", "shop", "A", series=2)
+        s.time.wait(60)
+        s.provider.lose_call("write")
+        s.tenants.take_over("dns/shop-a")
+        s.time.wait(5)
+        s.owner.pause()  # the change stays stored, and is not sent again
+        s.time.wait(35)
+        s.stranger.write("put", "shop", "A", series=3)
+        s.tenants.edit("dns/shop-a", series=2)
+        s.time.wait(5)
+        assert not status(s, "dns/shop-a").startswith("Programmed")
 
 
 @pytest.mark.parametrize("provider", ["route53", "cloudflare"])
@@ -583,6 +599,18 @@ def test_a_record_stays_for_a_successor_that_only_the_live_ledger_shows() -> Non
         s.tenants.replace(WWW, "CNAME")
         s.time.wait(200)
         assert (answers(s), answers(s, "www", "CNAME")) == ([], ["host-2-1.example.net"])
+
+
+def test_core_keeps_a_deleted_ledger_for_a_record_set_that_the_engine_has_not_seen() -> None:
+    with Simulation("rfc2136") as s:
+        s.time.wait(30)
+        s.machine.delay_watch("engine", "RecordSet", 120)
+        publish(s, "www")
+        s.owner.delete_zone(with_ledger=True)
+        s.time.wait(120)
+        s.tenants.delete(WWW)
+        s.time.wait(120)
+        assert (s.claims, answers(s)) == ([], [])
 
 
 def test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down() -> None:

@@ -94,6 +94,11 @@ class Tenants:
         for claim in claims:
             self._world.delete(RECORD_SETS, _key(claim))
 
+    def delete_later(self, claim: str, seconds: float) -> None:
+        """Delete a RecordSet during a later step."""
+        loop = self._world.clock.loop
+        loop.call_later(seconds, lambda: loop.create_task(self._api.delete(RECORD_SETS, _key(claim))))
+
     def delete_while_admitted(self, claim: str, *, lasts: float) -> None:
         """Begin a deletion just before core adds the finalizer, which then does not stop it.
 
