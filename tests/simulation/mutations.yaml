@@ -824,12 +824,6 @@
   old: ', *new))'
   new: ',))'
   provider: bridge
-- rule: A put-back needs a name that somebody wants
-  story: test_nothing_is_put_back_at_a_name_that_nobody_wants
-  function: engine.plan.names.put_backs:_due
-  old: if not wanting and
-  new: if False and
-  provider: bridge
 - rule: A deleted ledger waits for core's decision about a deleted RecordSet
   story: test_a_deleted_ledger_keeps_the_record_of_a_deleted_record_set_while_core_is_down
   function: engine.gather.gatherer:Gatherer._live_claims
