@@ -162,3 +162,13 @@ def test_a_waiting_record_that_a_stranger_deletes_after_a_lost_replacement_is_no
         s.stranger.write("delete-one", "www", "A")
         s.tenants.delete("team-a/www-cname")
         s.time.wait(90)
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the engine gives up a deleted ledger by its cache")
+def test_a_record_set_that_the_engine_has_not_seen_keeps_a_true_status_in_a_deleted_ledger() -> None:
+    with Simulation("rfc2136") as s:
+        s.time.wait(30)
+        s.machine.delay_watch("engine", "RecordSet", 120)
+        publish(s, "www")
+        s.owner.delete_zone(with_ledger=True)
+        s.time.wait(120)
