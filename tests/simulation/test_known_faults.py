@@ -172,3 +172,15 @@ def test_a_record_set_that_the_engine_has_not_seen_keeps_a_true_status_in_a_dele
         publish(s, "www")
         s.owner.delete_zone(with_ledger=True)
         s.time.wait(120)
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="the stranger's deletion looks like half of our call")
+def test_a_value_that_a_stranger_deletes_during_a_lost_edit_is_not_put_back_at_the_bridge() -> None:
+    with Simulation("bridge") as s:
+        s.tenants.create("team-a", "mail", "SRV", series=2, size=3)
+        s.time.wait(60)
+        s.stranger.write("edit", "mail", "SRV", series=9, new_version=True)
+        s.stranger.write_at_call("delete-one", "write", after=False, type_="", series=1)
+        s.tenants.edit("team-a/mail-srv", series=3, size=1, ttl=300)
+        s.provider.lose_call("write")
+        s.time.wait(40)
