@@ -136,8 +136,9 @@ def start_time(pid: int) -> str:
         fields = stat.read_text().rpartition(")")[2].split()
     except OSError:
         return ""
-    state, started = fields[0], fields[19]
-    return "" if state in "ZX" else started
+    state, threads, started = fields[0], int(fields[17]), fields[19]
+    # The state is that of the main thread. Ports and file locks are free only when the last thread has ended.
+    return "" if state in "ZX" and threads <= 1 else started
 
 
 def _start_time_from_ps(pid: int) -> str:

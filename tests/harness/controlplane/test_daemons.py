@@ -45,6 +45,24 @@ def test_a_stopped_program_is_ended_without_waiting_for_the_end_of_its_grace(tmp
     assert not started.alive
 
 
+SECOND_THREAD = """
+import ctypes, threading, time
+threading.Thread(target=time.sleep, args=[600]).start()
+ctypes.CDLL(None).pthread_exit(None)
+"""
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux shows such a program as a zombie")
+def test_a_program_runs_until_its_last_thread_has_ended(tmp_path: Path) -> None:
+    started = daemons.start("threads", [sys.executable, "-c", SECOND_THREAD], tmp_path, log=tmp_path / "log")
+    try:
+        eventually(lambda: "zombie" in Path(f"/proc/{started.pid}/status").read_text(), what="an ended main thread")
+        assert started.alive
+    finally:
+        os.kill(started.pid, signal.SIGKILL)
+    eventually(lambda: not started.alive, what="an ended program")
+
+
 ORDERLY = """
 import pathlib, signal, sys, time
 from e2e.toolchain import endings

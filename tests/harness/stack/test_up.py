@@ -1,5 +1,6 @@
 """`make up` on a stack of which something has ended."""
 
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -21,19 +22,20 @@ def test_what_has_ended_is_started_again_and_all_objects_stay(tmp_path: Path) ->
     said: list[str] = []
     stack = up(tmp_path, said.append)
     try:
-        kube = stack.kube()
-        written = kube.apply(NOTE)
-        kube.close()
+        with closing(stack.kube()) as kube:
+            written = kube.apply(NOTE)
+            # An old etcd with one member can answer before its log has the write, so a kill can lose the last one.
+            kube.apply({**NOTE, "data": {"written": "twice"}})
         end(CORE.name, stack.layout.pids)
         for name in ("kube-apiserver", "etcd"):
             end(name, stack.layout.control_plane)
         said.clear()
-        kube = up(tmp_path, said.append).kube()
-        found = kube.get("v1", "ConfigMap", "default", "note")
-        kube.close()
+
+        again = up(tmp_path, said.append)
 
         assert said[0] == "parts of the stack have ended: they are started again, and all objects stay"
-        assert found["metadata"]["uid"] == written["metadata"]["uid"]
+        with closing(again.kube()) as kube:
+            assert kube.get("v1", "ConfigMap", "default", "note")["metadata"]["uid"] == written["metadata"]["uid"]
         assert all(daemons.running(service.name, stack.layout.pids) for service in SERVICES)
     finally:
         Stack.down(tmp_path)
