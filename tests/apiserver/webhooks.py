@@ -1,6 +1,7 @@
 """The webhook as a process of its own in front of the session's API server, with a self-made certificate."""
 
 import contextlib
+import socket
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -20,6 +21,8 @@ CORE = f"system:serviceaccount:{NAMESPACE}:core"
 CONFIGURATION = ("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration", "", NAME)
 UNKNOWN: Document = objects.zone_class(metadata__namespace="default", spec__provider__name="nobody")
 """A ZoneClass whose Provider does not exist: only the webhook refuses it."""
+LONGEST_TIMEOUT_SECONDS = 30
+"""With the real timeouts, a busy machine loses warnings: the API server goes on without them after 1 or 3 seconds."""
 OPTIONS = [
     "--self-signed",
     "--self-signed-secret",
@@ -66,6 +69,8 @@ class WebhookProcess:
             what=f"the webhook is up, see {self._folder / 'webhook.log'}",
         )
         assert process.poll() is None, "the webhook ended at once"
+        # It writes the file a moment before it listens.
+        eventually(lambda: socket.create_connection(("127.0.0.1", self.port)), what="the webhook listens").close()
 
     def stop(self) -> int:
         """End it in order and return its exit status."""
@@ -94,8 +99,9 @@ def admission(control_plane: ControlPlane, kube: Kube, folder: Path) -> Iterator
 @contextlib.contextmanager
 def in_force(kube: Kube, admission_rules: Document) -> Iterator[None]:
     """Apply a webhook configuration and delete it afterwards; wait until the API server follows both."""
+    patient = [hook | {"timeoutSeconds": LONGEST_TIMEOUT_SECONDS} for hook in admission_rules["webhooks"]]
     try:
-        kube.apply(admission_rules)
+        kube.apply(admission_rules | {"webhooks": patient})
         eventually(lambda: refuses(kube), what="admission in force")
         yield
     finally:
