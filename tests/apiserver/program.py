@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 
 from e2e.kube import Kube
+from e2e.polling import eventually
 
 TENANT = "ada"
 
@@ -62,7 +63,16 @@ def tenant(kube: Kube, namespace: str, name: str = TENANT) -> str:
     role = {"kind": "Role", "name": metadata["name"], "apiGroup": "rbac.authorization.k8s.io"}
     kube.apply({"apiVersion": api, "kind": "Role", "metadata": metadata, "rules": rules})
     kube.apply({"apiVersion": api, "kind": "RoleBinding", "metadata": metadata, "subjects": [subject], "roleRef": role})
+    await_right(kube, name, namespace)
     return f"--as={name}"
+
+
+def await_right(kube: Kube, user: str, namespace: str) -> None:
+    """Wait until a user may create RecordSets. The authorizer learns of roles and bindings through a watch."""
+    attributes = {"group": "dns.appthrust.io", "resource": "recordsets", "verb": "create", "namespace": namespace}
+    review = {"apiVersion": "authorization.k8s.io/v1", "kind": "SubjectAccessReview", "metadata": {}}
+    spec = {"user": user, "resourceAttributes": attributes}
+    eventually(lambda: kube.create({**review, "spec": spec})["status"]["allowed"], what=f"the rights of {user}")
 
 
 def tell(kube: Kube, stored: dict[str, Any], **status: object) -> None:

@@ -97,7 +97,7 @@ def test_who_has_a_default_role_in_a_namespace_may_do_there_what_the_pages_say(
 ) -> None:
     roles = [one for one in render(VALUES["defaults"], tmp_path) if one["kind"] == "ClusterRole"]
     kube.apply_all([*roles, bound(role)])
-    eventually(lambda: rights_of(kube, role), lambda found: "get zones" in found, what=f"rights by the role {role}")
+    eventually(lambda: rights_of(kube, role), may.issubset, what=f"rights by the role {role}")
 
     assert rights_of(kube, role) == may
 

@@ -17,7 +17,7 @@ from e2e.polling import eventually
 from tests.apiserver import ledger_provider
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import API, changed
-from tests.apiserver.program import condition, needs_kubectl, tell
+from tests.apiserver.program import await_right, condition, needs_kubectl, tell
 from tests.apiserver.pull_requests import OWNER, TEAMS, zone, zone_class
 from tests.apiserver.test_charts import bound, render
 from tests.apiserver.webhooks import admission
@@ -59,6 +59,8 @@ def tenant(control_plane: ControlPlane, kube: Kube, tmp_path_factory: pytest.Tem
     install(kube, namespaces=(OWNER, *TEAMS))
     kube.apply_all(roles({}, folder))
     kube.apply_all([changed(bound("edit"), metadata__namespace=team) for team in TEAMS])
+    for team in TEAMS:
+        await_right(kube, "edit", team)
     kube.apply_all([yaml.safe_load(file.read_text()) for file in manifests.providers().values()])
     tell(kube, kube.apply(zone_class("route53")), conditions=[condition("Accepted", "True", "Accepted")])
     kube.apply(zone("route53", NAMES))

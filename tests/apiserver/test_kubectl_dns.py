@@ -14,7 +14,7 @@ from e2e.polling import eventually
 from libdnsapi.api._providers import BUILT_IN
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import RECORD_SET, ZONE, changed
-from tests.apiserver.program import Program, condition, needs_kubectl, tell, tenant
+from tests.apiserver.program import Program, await_right, condition, needs_kubectl, tell, tenant
 from tests.apiserver.test_charts import render
 
 pytestmark = pytest.mark.apiserver
@@ -330,6 +330,7 @@ def test_the_platform_role_is_enough_to_move_a_record_to_a_team(dns: Program, ku
     binding = {"apiVersion": role["apiVersion"], "kind": "ClusterRoleBinding", "metadata": {"name": "owners"}}
     reference = {"kind": "ClusterRole", "name": "dnsapi-platform", "apiGroup": rbac}
     kube.apply_all([role, binding | {"roleRef": reference, "subjects": [{"kind": "User", "name": "olga"}]}])
+    await_right(kube, "olga", TEAM)
     selector = {"matchLabels": {"kubernetes.io/metadata.name": TEAM}}
     rule = {"namespaces": {"selector": selector}, "records": [{"name": {"pattern": "www"}, "types": ["A"]}]}
     kube.apply(changed(ZONE, metadata__namespace=OWNER, metadata__name="giver", spec__allowedRecordSets=[rule]))
