@@ -4,6 +4,7 @@ import os
 import re
 import shutil
 import subprocess
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
@@ -46,9 +47,10 @@ def test_a_table_shows_what_is_in_force_and_not_what_was_typed(kube: Kube) -> No
     stored = kube.create(changed(ZONE, metadata__name="paused", metadata__annotations=typed))
     name = stored["metadata"]["name"]
     before = wide(kube, name)
-    held = {"count": 42, "since": "2026-01-01T10:00:00Z", "token": "0123456789ab"}
+    since = f"{datetime.now(UTC) - timedelta(days=30):%Y-%m-%dT%H:%M:%SZ}"
+    held = {"count": 42, "since": since, "token": "0123456789ab"}
     warning = {"reason": "DeletionsHeld", "message": "42 deletions wait for a confirmation."}
-    status = {"heldDeletions": held, "warnings": [warning], "paused": {"since": held["since"]}}
+    status = {"heldDeletions": held, "warnings": [warning], "paused": {"since": since}}
     kube.request(
         "PUT", f"{kube.path(ZONE['apiVersion'], 'Zone', NAMESPACE, name)}/status", {**stored, "status": status}
     )
