@@ -118,8 +118,8 @@ def test_identities_and_classes_settle_and_the_process_ends_as_told(running: Run
     kube = running.kube
     kube.apply_all(load_documents(PROVIDER_FILE.read_text()))
     kube.apply_all([identity("main"), zone_class()])
-    kube.apply(identity("denied", assumeRoleChain=[{"roleARN": f"arn:aws:iam::{OTHER_ACCOUNT}:role/x"}]))
     running.remote.settings(strictRoles=True)
+    kube.apply(identity("denied", assumeRoleChain=[{"roleARN": f"arn:aws:iam::{OTHER_ACCOUNT}:role/x"}]))
     kube.apply(identity("rotated", credentials={"secretRef": {"name": "aws"}}))
     ready = {"Accepted": "Accepted", "Ready": "Ready"}
     eventually(lambda: running.conditions("Route53Identity", "main"), lambda found: found == ready, what=running.log())

@@ -62,8 +62,8 @@ def test_it_starts_leads_and_ends_as_told(process: "subprocess.Popen[bytes]", ku
     eventually(lambda: get(tmp_path, "/readyz"), lambda text: text == "ok\n")
     eventually(lambda: holder(kube), bool)
     assert get(tmp_path, "/debug") == ""
-    metrics = get(tmp_path, "/metrics")
-    assert 'leader_election_master_status{name="process-test"} 1.0' in metrics
+    leading = 'leader_election_master_status{name="process-test"} 1.0'
+    metrics = eventually(lambda: get(tmp_path, "/metrics"), lambda text: leading in text, what="the leader's metric")
     assert 'rest_client_requests_total{code="200",method="GET"}' in metrics
     resident = next(line for line in Path(f"/proc/{process.pid}/status").read_text().splitlines() if "VmRSS" in line)
     assert int(resident.split()[1]) < 90 * 1024

@@ -125,5 +125,6 @@ async def test_a_name_answers_before_and_after_its_new_zone_is_delegated(cluster
         spec["ns"] = {"fromZone": {"name": "child"}}
         cluster.put(RECORD_SETS, {"metadata": {"namespace": "apps", "name": "shop"}, "spec": spec})
     await cluster.until("the end in the parent", lambda: "apps/www.shop A" not in cluster.records())
+    await cluster.until("the end of the warning", lambda: not cluster.warnings())
 
     assert (cluster.resolve(), cluster.misses, cluster.warnings()) == (["192.0.2.8"], 0, [])
