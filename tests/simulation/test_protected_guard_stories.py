@@ -5,10 +5,12 @@ from functools import partial
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources import simulation as sources
 from tests.simulation.test_stories import publish
+from tests.simulation.world.world import ZONE
 
 DEFAULT_LIMIT = 100
 OVERDUE = 400
@@ -33,6 +35,22 @@ def test_a_small_zone_is_held_at_once_and_its_last_record_may_come_back_late() -
         assert (early, held(s)) == (6, 1)
         publish(s, SIX[0])
         assert (held(s), s.world.zone.records) == (0, records)
+
+
+def test_an_outdated_token_stays_outdated_when_the_same_records_are_held_again() -> None:
+    with protected("cloudflare") as s:
+        publish(s, *SIX)
+        records = dict(s.world.zone.records)
+        for claim in s.claims:
+            s.tenants.delete(claim)
+            s.time.wait(30)
+        token = s.world.judge.objects.zone["status"]["heldDeletions"]["token"]
+        publish(s, *SIX[1:])
+        s.world.annotate(ZONES, ZONE, "confirm-deletions", token)
+        s.time.wait(30)
+        s.tenants.delete(*s.claims)
+        s.time.wait(OVERDUE)
+        assert (held(s), s.world.zone.records) == (6, records)
 
 
 def test_a_slow_loss_is_held_across_restarts() -> None:

@@ -103,9 +103,10 @@ def judge(
 
 
 def _holding(guard: DeletionGuard, items: Iterable[str], case: GuardCase) -> DeletionGuard:
-    """Return the guard that holds these items. Another set of items gets another token."""
-    before, guard = guard.held, guard.model_copy(update={"held": tuple(sorted(items))})
-    token = guard.token if guard.held == before else _token(guard, case)
+    """Return the guard that holds these items. Each change of the items makes a new token."""
+    held = tuple(sorted(items))
+    token = guard.token if held == guard.held else _next_token(guard, held, case)
+    guard = guard.model_copy(update={"held": held})
     return guard if token == guard.token else guard.model_copy(update={"token": token, "token_since": case.now})
 
 
@@ -184,6 +185,8 @@ def _all_hashes(groups: Sequence[ChangeGroup]) -> set[str]:
     return {name for group in groups for name in _hashes(group)}
 
 
-def _token(guard: DeletionGuard, case: GuardCase) -> str:
-    parts = (case.uid, guard.held_since, list(guard.held))
+def _next_token(guard: DeletionGuard, held: Sequence[str], case: GuardCase) -> str:
+    """Include the last token, or an outdated one would be valid again when the same items are held again."""
+    last = [guard.token] if guard.held else []  # a hold that an earlier release stored without items keeps its token
+    parts = (case.uid, guard.held_since, list(held), *last)
     return sha256(repr(parts).encode()).hexdigest()[:TOKEN_LENGTH]

@@ -80,6 +80,13 @@ def test_a_token_is_for_the_very_deletions_that_it_named() -> None:
     assert more.token != held.token
 
 
+def test_an_outdated_token_never_becomes_valid_again() -> None:
+    held = deletions.judge(REMOVALS, DeletionGuard(), CASE, SETTINGS)
+    outdated = replace(CASE, confirmation=held.token)
+    fewer = deletions.judge(REMOVALS[:1], held.guard, outdated, SETTINGS)
+    assert deletions.judge(REMOVALS, fewer.guard, outdated, SETTINGS).released == ()
+
+
 def test_a_new_window_counts_the_share_of_what_is_managed_now() -> None:
     guard = deletions.counted(DeletionGuard(), NOW, 2, 100)
     later = replace(CASE, now=NOW + SETTINGS.deletion_window)
