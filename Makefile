@@ -133,6 +133,8 @@ drift: $(VENV) ## generated files equal what the models say
 unit: $(VENV) ## tests that need no API server
 	@$(MAKE) --no-print-directory --keep-going -j2 --output-sync=target unit-route53 unit-others unit-plugin
 
+# Seeded tests repeat only if sets have the same order. PYTHONHASHSEED=n tries another one.
+unit-route53 unit-plugin unit-others long: export PYTHONHASHSEED ?= 0
 unit-route53: $(VENV)
 	$(call say,unit tests: the engine and the Route 53 controller)
 	@$(BIN)/pytest -q $(addprefix --ignore=,$(LONG_TESTS)) $(ENGINE_TESTS)
