@@ -8,17 +8,21 @@ from core_controller.zoneunit.plan.ownership import ItemOwner, age, desired_item
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, zone_admits
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem
 from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.bodies import CONTENT_FIELDS
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 
 Decisions = Mapping[ObjectKey, ClaimDecision]
+_SETTINGS = ("ttl", "options")
+_CONTENT = tuple(field for field in CONTENT_FIELDS if field != "adoption")
 
 
 def own_successors(name: NameState, group: NameGroup, old: RecordSetItem) -> list[ClaimFacts]:
     """Return the claims of the item's namespace that conflict with it, or else the members that replace it."""
     near = _asking(name, (new for new in group.claims if new.claim.key.namespace == old.key.namespace))
-    return [new for new in near if _conflicts(name, new, old)] or [new for new in near if _joins(group, new, old)]
+    conflicting = [new for new in near if _conflicts(name, new, old)]
+    return conflicting or [new for new in near if _joins(name, group, new, old)]
 
 
 def foreign_successors(name: NameState, group: NameGroup, old: RecordSetItem) -> list[ClaimFacts]:
@@ -85,16 +89,31 @@ def _conflicts(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
     return name_conflict(name.snapshot, desired_item(new), [staying]) is not None
 
 
-def _joins(group: NameGroup, new: ClaimFacts, old: RecordSetItem) -> bool:
-    """Return True for a member that is new to the item's group, or that the provider refuses beside the others.
+def _joins(name: NameState, group: NameGroup, new: ClaimFacts, old: RecordSetItem) -> bool:
+    """Return True for a member that is the item under a new set identifier, or that is refused and may need its place.
 
-    A member that only comes back replaces no other: the rest of its group may follow.
+    Any other member is published beside the item. It may be a standby, and the rest of its group may follow.
     """
     spec = new.claim.spec
     if spec.type is not old.type or not (spec.set_identifier and old.set_identifier):
         return False
-    place = live_place(new)
-    if new.claim.key.name == old.replaced_by or (place is not None and place.reason == Reason.PROVIDER_CONFLICT):
-        return True
     items = (each.item for each in group.items if each.item is not None and not is_preview(each.item.adoption))
-    return not any((item.type, item.set_identifier) == (spec.type, spec.set_identifier) for item in items)
+    members = [item for item in items if item.type is spec.type]
+    place, wanted, is_named = live_place(new), desired_item(new), new.claim.key.name == old.replaced_by
+    if is_named and old.is_leaving:
+        return True
+    if place is not None and _is_kept_out(place):
+        # A member with the same settings stood beside the others, so those are not in the way.
+        alike = [each.key for each in members if each.is_delayed and _agree(each, wanted, _SETTINGS)]
+        return old.key in alike or not alike
+    is_new = is_named or all(each.set_identifier != spec.set_identifier for each in members)
+    return is_new and (_agree(old, wanted, _CONTENT) or new.claim in name.refused_members)
+
+
+def _is_kept_out(place: PlacedItem) -> bool:
+    is_rejected = place.reason == Reason.PROVIDER_INVALID_REQUEST and not place.is_marked
+    return is_rejected or place.reason == Reason.PROVIDER_CONFLICT
+
+
+def _agree(one: RecordSetItem, other: RecordSetItem, fields: Iterable[str]) -> bool:
+    return all(getattr(one, field) == getattr(other, field) for field in fields)
