@@ -284,3 +284,20 @@ def test_a_blocked_successor_of_another_namespace_keeps_a_record_until_a_confirm
         s.owner.end_wait()
         s.time.wait(60)
         assert answers(s) == []
+
+
+@pytest.mark.parametrize("deletes_zones", [False, True])
+@pytest.mark.parametrize("lag", [0, 60])
+def test_record_sets_come_back_under_other_names_while_the_ledger_is_deleted(lag: int, *, deletes_zones: bool) -> None:
+    with Simulation("route53", protected=True, deletes_zones=deletes_zones) as s:
+        publish(s, "www", "api", "mail")
+        claims, records = s.claims, dict(s.world.zone.records)
+        s.owner.delete_zone(with_ledger=True)
+        s.tenants.delete(*claims)
+        s.time.wait(100)
+        s.machine.delay_watch("engine", "RecordSet", lag)
+        for claim in claims:
+            s.tenants.apply_again(claim, to=f"{claim}-b")
+        s.time.wait(100)
+        assert (s.waiting, s.world.zone.records) == ([], records)
+        assert all(status(s, f"{claim}-b").startswith("Programmed") for claim in claims)

@@ -103,16 +103,6 @@ def test_a_standby_gets_no_ipv6_if_the_sources_restart_while_the_main_member_wai
         assert s.answer("www", "AAAA") == []
 
 
-@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="a ledger that is being deleted takes no new item")
-def test_a_record_set_comes_back_under_another_name_while_the_ledger_is_deleted() -> None:
-    with Simulation("rfc2136", protected=True) as s:
-        publish(s, "www")
-        s.owner.delete_zone(with_ledger=True)
-        s.tenants.delete(WWW)
-        s.time.wait(100)
-        s.tenants.apply_again(WWW, to="team-a/renamed")
-
-
 @pytest.mark.xfail(strict=True, raises=AssertionError, reason="core lists only the record's own namespace")
 def test_a_waiting_record_stays_for_another_namespace_while_the_watch_is_behind() -> None:
     with Simulation("rfc2136", protected=True) as s:

@@ -42,7 +42,7 @@ def decide_name(
     places.update({facts.claim.key: None for facts in group.claims if returns_to(facts)})
     newcomers = sorted((facts for facts in group.claims if places[facts.claim.key] is None), key=age)
     moves = find_moves(name, group)
-    entering = [decide_newcomer(name, facts, moves) for facts in newcomers]
+    entering = [decide_newcomer(name, facts, group, moves) for facts in newcomers]
     for handover in handovers.values():
         hand_over(name, handover, entering)
     decisions = list(entering)

@@ -22,16 +22,17 @@ from core_controller.zoneunit.plan.moves import Move, owners_for, with_permissio
 from core_controller.zoneunit.plan.ownership import ItemOwner, desired_item
 from core_controller.zoneunit.plan.record_acceptance import record_verdict, rules_verdict
 from core_controller.zoneunit.plan.retention import RETAIN, DeletionDecision, fate, outlives_namespace
-from core_controller.zoneunit.plan.returns import returns_to, take_back
-from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
+from core_controller.zoneunit.plan.returns import returns_to, take_back, waits_in
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PlacedItem, UnitSnapshot
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
+from libdnsapi.ledger.edits import LedgerRef
 
 
-def decide_newcomer(name: NameState, facts: ClaimFacts, moves: Sequence[Move] = ()) -> ClaimDecision:
+def decide_newcomer(name: NameState, facts: ClaimFacts, group: NameGroup, moves: Sequence[Move] = ()) -> ClaimDecision:
     """Decide about a claim without an item. If it is admitted, it becomes an owner of the name."""
     snapshot = name.snapshot
     if facts.claim.metadata.deleting:
@@ -46,7 +47,7 @@ def decide_newcomer(name: NameState, facts: ClaimFacts, moves: Sequence[Move] = 
         item = with_permission(snapshot, _wanted(snapshot, facts), moves)
         lost = entry_conflict(snapshot, item, owners_for(name, item.key, moves))
         if lost is None:
-            return _admit(name, facts, item)
+            return _admit(name, facts, item, group)
         verdict, owner = lost.verdict, lost.owner
     if _had_item(snapshot, facts):
         return ClaimDecision(facts, verdict, owner=owner, unseen=True)
@@ -58,13 +59,15 @@ def _wanted(snapshot: UnitSnapshot, facts: ClaimFacts) -> RecordSetItem:
     return as_permitted(snapshot, facts, desired_item(facts)) if returns_to(facts) else desired_item(facts)
 
 
-def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDecision:
+def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem, group: NameGroup) -> ClaimDecision:
     """Add the finalizer in this pass and the item in the next: a claim in the ledger cannot vanish unnoticed.
 
     A claim whose finalizer cannot be written does not block the name for others.
     """
     snapshot = name.snapshot
-    if snapshot.unit is not None and snapshot.unit.metadata.deleting and returns_to(facts) is None:
+    is_ending = snapshot.unit is not None and snapshot.unit.metadata.deleting
+    ref = waits_in(group, facts) if is_ending else None  # its namespace may accept no new slice
+    if is_ending and ref is None and returns_to(facts) is None:
         message = f"ZoneUnit {snapshot.key} is being deleted. New record sets wait."
         return ClaimDecision(facts, undecided(Reason.RECONCILING, message))
     if not name.placement.can_hold(item):
@@ -77,17 +80,18 @@ def _admit(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDeci
     name.owners.append(ItemOwner(item))
     if finalizers is not None or snapshot.unit is None:
         return ClaimDecision(facts, None, finalizers=finalizers)
-    return _place(name, facts, item)
+    return _place(name, facts, item, ref)
 
 
-def _place(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> ClaimDecision:
-    """Put the item of a claim that has its finalizer into the ledger."""
+def _place(name: NameState, facts: ClaimFacts, item: RecordSetItem, ref: LedgerRef | None) -> ClaimDecision:
+    """Put the item of a claim that has its finalizer into this ledger object, or into any that has room."""
     if item.key in name.snapshot.refusals.claims:
         return ClaimDecision(facts, unwritable_item(name.snapshot, facts))
     if (place := returns_to(facts)) is not None:
         return take_back(name, facts, place, item)
-    ref = name.placement.place(item)
-    if ref is None:  # can_hold said otherwise
+    if ref is not None:
+        name.placement.add(ref, item)
+    elif (ref := name.placement.place(item)) is None:  # can_hold said otherwise
         return ClaimDecision(facts, too_large())
     return ClaimDecision(facts, accepted_claim(facts), PlacedItem(ref, item, None))
 

@@ -16,6 +16,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
+from libdnsapi.ledger.edits import LedgerRef
 
 AWAITS_PROVIDER = undecided(
     Reason.RECONCILING, "Waiting for the provider controller to report on the record of the earlier RecordSet."
@@ -29,6 +30,16 @@ def returns_to(facts: ClaimFacts) -> PlacedItem | None:
     if place is None or place.item is None or not place.item.is_delayed or claim.metadata.deleting:
         return None
     return place if is_item_of(place.item, claim) and not is_preview(claim.spec.adoption) else None
+
+
+def waits_in(group: NameGroup, facts: ClaimFacts) -> LedgerRef | None:
+    """Return the ledger object in which a claim's record set waits, under any key of its namespace, or None."""
+    claim = facts.claim
+    for place in () if is_preview(claim.spec.adoption) else newest_places(group.items).values():
+        item = place.item
+        if item and item.is_waiting and item.key.namespace == claim.key.namespace and is_item_of(item, claim):
+            return place.ref
+    return None
 
 
 def take_back(name: NameState, facts: ClaimFacts, place: PlacedItem, wanted: RecordSetItem) -> ClaimDecision:
