@@ -301,3 +301,14 @@ def test_record_sets_come_back_under_other_names_while_the_ledger_is_deleted(lag
         s.time.wait(100)
         assert (s.waiting, s.world.zone.records) == ([], records)
         assert all(status(s, f"{claim}-b").startswith("Programmed") for claim in claims)
+
+
+@pytest.mark.parametrize("type_", ["A", "AAAA"])
+def test_another_namespace_is_told_no_time_during_a_hold(type_: str) -> None:
+    with Simulation("rfc2136", protected=True) as s:
+        publish(s, "www", "api", "mail")
+        s.tenants.create("team-b", "www", type_)
+        for deleted, until in (([WWW], "20"), (["team-a/api-a", "team-a/mail-a"], "the Zone's owner confirms")):
+            s.tenants.delete(*deleted)
+            s.time.wait(20)
+            assert f"stays until {until}" in refusal(s, f"team-b/www-{type_.lower()}")

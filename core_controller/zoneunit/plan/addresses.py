@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from core_controller.zoneunit.plan.due import end_of_wait
 from core_controller.zoneunit.plan.ownership import ItemOwner, LostName, name_conflict, subject
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.dns._adoption import is_preview
@@ -20,8 +21,8 @@ def entry_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Sequence
     owner = address_owner(ItemOwner(item), (one for one in owners if _counts(one.item, item)))
     if owner is None:
         return None
-    message = f"{subject(item)} conflicts with {owner.type} of RecordSet {owner.key}: {ONE_NAMESPACE}.{_end(owner)}"
-    return LostName(refused(Reason.RECORD_SET_CONFLICT, message), owner.key)
+    message = f"{subject(item)} conflicts with {owner.type} of RecordSet {owner.key}: {ONE_NAMESPACE}."
+    return LostName(refused(Reason.RECORD_SET_CONFLICT, message + _end(snapshot, owner)), owner.key)
 
 
 def shared_name_advice(facts: ClaimFacts, group: NameGroup, name: str) -> Iterator[Advice]:
@@ -41,7 +42,7 @@ def _counts(owner: RecordSetItem, new: RecordSetItem) -> bool:
     return (bool(owner.reserved) or not owner.kept) and (is_preview(new.adoption) or not is_preview(owner.adoption))
 
 
-def _end(owner: ItemOwner) -> str:
+def _end(snapshot: UnitSnapshot, owner: ItemOwner) -> str:
     if (due := owner.item.deletion_due_at) is not None:
-        return f" That RecordSet was deleted. Its record stays at least until {due:%Y-%m-%dT%H:%M:%SZ}."
+        return f" That RecordSet was deleted. Its record stays {end_of_wait(snapshot, due)}."
     return " The name is free once that record is deleted." if owner.leaving else ""

@@ -39,6 +39,13 @@ def is_held(snapshot: UnitSnapshot) -> bool:
     return target is not None and target.held_deletions is not None
 
 
+def end_of_wait(snapshot: UnitSnapshot, due_at: datetime) -> str:
+    """Return until when a waiting record stays, for a message. During a hold, its time means nothing."""
+    if is_held(snapshot):
+        return "until the Zone's owner confirms the held deletions"
+    return f"until {due_at:%Y-%m-%dT%H:%M:%SZ}, or longer if the Zone holds its deletion"
+
+
 def namespaces_to_compare(snapshot: UnitSnapshot) -> frozenset[str]:
     """Return the namespaces with items that are due, unless the cache lacks one of their RecordSets."""
     items = (item for group in snapshot.groups for item in _waiting(group))

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from core_controller.zoneunit.plan.child_zones import child_servers
+from core_controller.zoneunit.plan.due import end_of_wait
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate, outlives_namespace
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, PlacedItem, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
@@ -183,8 +184,7 @@ def name_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Iterable[
     elif owner.item.deletion_due_at is not None:
         message = (
             f"The record of the deleted RecordSet {owner.key.namespace}/{owner.item.moved_from or owner.key.name} "
-            f"stays until {owner.item.deletion_due_at:%Y-%m-%dT%H:%M:%SZ}, or longer if the Zone holds its deletion. "
-            "This RecordSet can take over then."
+            f"stays {end_of_wait(snapshot, owner.item.deletion_due_at)}. This RecordSet can take over then."
         )
     elif owner.leaving:
         message = f"{what} is still being deleted for RecordSet {owner.key}. The name is free after that."
