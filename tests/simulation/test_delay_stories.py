@@ -312,3 +312,18 @@ def test_another_namespace_is_told_no_time_during_a_hold(type_: str) -> None:
             s.tenants.delete(*deleted)
             s.time.wait(20)
             assert f"stays until {until}" in refusal(s, f"team-b/www-{type_.lower()}")
+
+
+def test_one_confirmation_empties_a_zone_in_which_a_record_waited_already() -> None:
+    with Simulation("route53", protected=True, deletes_zones=True) as s:
+        publish(s, "www", "api", "mail")
+        for deleted in ([WWW], ["team-a/api-a", "team-a/mail-a"]):
+            s.tenants.delete(*deleted)
+            s.time.wait(10)
+        s.owner.end_wait()  # `kubectl dns confirm` sets both annotations
+        s.owner.confirm()
+        s.time.wait(90)
+        assert not {"waitingDeletions", "heldDeletions"} & s.world.judge.objects.zone["status"].keys()
+        s.owner.delete_zone()
+        s.time.wait(120)
+        assert not s.world.zone.id

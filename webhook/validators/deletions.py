@@ -46,11 +46,15 @@ def _is_guarded(review: Review, snapshot: Snapshot) -> bool:
 def _obstacle(review: Review, snapshot: Snapshot) -> str:
     """Return what keeps the Zone, or "". Anybody can refer to a Zone, so only RecordSets in its ledger count."""
     holders = [one for one in snapshot.record_sets if one.held]
+    has_waiting = value_at(review.old, "status", "waitingDeletions", "count")
     if users := [one for one in holders if not one.leaving]:
-        return f"in use by {counted(users)}: {named(users)}. To delete it, remove spec.protection, then the RecordSets"
+        steps = "remove spec.protection, then the RecordSets"
+        if has_waiting:  # these need the confirmation even without protection
+            steps = f"delete the RecordSets, then run `kubectl dns confirm {review.key}`"
+        return f"in use by {counted(users)}: {named(users)}. To delete it, {steps}"
     if value_at(review.old, "status", "heldDeletions", "count"):
         return f"its deletions are held. To delete the records, run `kubectl dns confirm {review.key}`"
-    if holders or value_at(review.old, "status", "waitingDeletions", "count"):
+    if holders or has_waiting:
         return f"records still wait for their deletion. Try again later, or run `kubectl dns confirm {review.key}`"
     if _has_kept_records(review):
         return (

@@ -50,6 +50,7 @@ async def refusal(server: FakeKubernetes, document: JsonObject, verb: str = "war
     ("deleted", "claim", "told"),
     [
         pytest.param(PROTECTED, USER, "in use by 1 RecordSet: app/www", id="in use"),
+        pytest.param(WAITING, USER, "the RecordSets, then run `kubectl dns confirm", id="in use, and records wait"),
         pytest.param(WAITING, STRANGER, "kubectl dns confirm app/example-com", id="records wait"),
         pytest.param(PROTECTED, changed(USER, metadata__deletionTimestamp=NOW), "still wait", id="about to wait"),
         pytest.param(PROTECTED, STRANGER, "", id="a stranger's refused RecordSet"),
