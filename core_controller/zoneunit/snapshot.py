@@ -354,6 +354,10 @@ class UnitSnapshot:
         """The Zone's annotation `end-deletion-delay`."""
         return self.zone.metadata.annotations.get(END_DELAY_ANNOTATION, "") if self.zone is not None else ""
 
+    def waiting_in(self, namespace: str) -> int:
+        """Return the part of `waiting` that belongs to a namespace."""
+        return sum(room.delays.namespaces.get(namespace, 0) for room in self.rooms)
+
     def is_removed(self, found: RecordSet | Zone | ZoneUnit | None) -> bool:
         """Return whether an object is deleted because its CRD is."""
         return found is not None and found.metadata.uid in self.removed

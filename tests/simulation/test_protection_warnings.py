@@ -2,6 +2,7 @@
 
 import pytest
 
+from core_controller.zoneunit.plan import protection_advice
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
@@ -39,3 +40,13 @@ def test_a_zone_reports_kept_records_until_they_come_back() -> None:
         s.tenants.apply_again(WWW)
         s.time.wait(10)
         assert warnings(s) == []
+
+
+def test_an_event_tells_the_tenant_of_a_waiting_record_unless_there_are_many(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(protection_advice, "MAX_WAITING_EVENTS", 1)
+    with protected() as s:
+        publish(s, "www", "api")
+        for claim in (WWW, "team-a/api-a"):
+            s.tenants.delete(claim)
+            s.time.wait(10)
+        assert [one.regarding.name for one in s.world.events if "stays until 20" in one.note] == ["www-a"]

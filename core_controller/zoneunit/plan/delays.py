@@ -7,6 +7,7 @@ from datetime import timedelta
 
 from core_controller.zoneunit.plan.decisions import ClaimDecision, NameState, without_finalizer
 from core_controller.zoneunit.plan.ownership import leaving
+from core_controller.zoneunit.plan.protection_advice import waiting_events
 from core_controller.zoneunit.plan.retention import DeletionDecision, fate, outlives_namespace
 from core_controller.zoneunit.plan.returns import AWAITS_PROVIDER
 from core_controller.zoneunit.plan.revocations import revoked
@@ -53,7 +54,8 @@ def decide_delay(name: NameState, facts: ClaimFacts, place: PlacedItem) -> Claim
     elif not goes and _had_the_item(claim) and not place.is_clean:
         name.placement.update(place, revoked(item, snapshot.now).model_copy(update={**_NO_DELAY, "returned": True}))
     elif sum(each.item is not None for each in facts.placed) == 1:  # an old copy would outrank a claim that returns
-        return ClaimDecision(facts, None, finalizers=without_finalizer(facts, unplaced=False))
+        events = waiting_events(snapshot, facts, place) if is_own else ()
+        return ClaimDecision(facts, None, finalizers=without_finalizer(facts, unplaced=False, events=events))
     return ClaimDecision(facts, None)
 
 
@@ -64,7 +66,7 @@ def over_the_limit(name: NameState, item: RecordSetItem) -> Verdict | None:
         one.leaving and one.successor_namespace == namespace for one in name.owners
     ):
         return None
-    if sum(room.delays.namespaces.get(namespace, 0) for room in snapshot.rooms) < MAX_WAITING:
+    if snapshot.waiting_in(namespace) < MAX_WAITING:
         return None
     return undecided(
         Reason.OWNER_STATE_NOT_RESOLVED,
