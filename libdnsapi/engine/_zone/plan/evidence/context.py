@@ -6,7 +6,6 @@ from datetime import datetime, timedelta
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.attempts import Attempt
-from libdnsapi.engine._zone.model.descriptions import shown
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.record_sets import Seen, same_set
 from libdnsapi.engine._zone.model.replaced import ReplacedRecord
@@ -14,7 +13,7 @@ from libdnsapi.engine._zone.model.tenancy import UNPROTECTED, Tenancy
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.evidence.revocations import after_revocation
 from libdnsapi.engine._zone.plan.evidence.writes import NO_EVIDENCE, Evidence
-from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
+from libdnsapi.engine.adapter import Dialect, RecordKey
 from libdnsapi.engine.errors import ServiceError
 
 _NO_ATTEMPT = Attempt()
@@ -71,10 +70,6 @@ class ZoneContext:
     def attempt(self, key: ObjectKey) -> Attempt:
         """Return what became of the last tries to write an item, or to remove a marker."""
         return self.attempts.get(key, _NO_ATTEMPT)
-
-    def shown_to(self, item: Item, found: RecordSet) -> str:
-        """Describe a record set that may be somebody else's for an item's status."""
-        return shown(found, self.dialect, hidden=self.adoption.tenancy.hides_from(item))
 
     def state_of(self, item: Item) -> RecordState:
         """Return the state of an item's record set."""

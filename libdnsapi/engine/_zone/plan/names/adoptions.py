@@ -31,7 +31,7 @@ def decide_foreign(state: RecordState, desired: RecordSet, observed: RecordSet, 
         return Keep(observed)
     if conflict := _shared_conflict(state, observed, context, same=same):
         return Refuse(Reason.PROVIDER_CONFLICT, conflict, cause=WaitCause.SHARED_ZONE)
-    if obstacle := _obstacle(item, desired, observed, context):
+    if obstacle := _obstacle(state, desired, observed, context):
         return replace(obstacle, drops_mark=True)
     markers = markers_of(observed, item.marker, context.records, context.dialect) if item.marker else ()
     return Keep(observed) if same else Put(desired, overwrites=in_full(observed, context.dialect), markers=markers)
@@ -71,38 +71,40 @@ def _shared_conflict(state: RecordState, observed: RecordSet, context: ZoneConte
     return ""
 
 
-def _obstacle(item: Item, desired: RecordSet, observed: RecordSet, context: ZoneContext) -> Wait | Refuse | None:
-    dialect, provider = context.dialect, context.dialect.words.subject
+def _obstacle(
+    state: RecordState, desired: RecordSet, observed: RecordSet, context: ZoneContext
+) -> Wait | Refuse | None:
+    item, dialect, provider = state.item, context.dialect, context.dialect.words.subject
     if is_empty(observed):
         message = f"{provider} has a record set without values here, which no RecordSet owns. Delete it there."
         return Refuse(Reason.PROVIDER_CONFLICT, message)
     if not context.adoption.tenancy.may_adopt(item):  # the same answer for any content, so that guessing tells nothing
         message = (
-            f"{provider} already has {context.shown_to(item, observed)}, which no RecordSet of this Zone owns. The "
+            f"{provider} already has {state.shown(observed)}, which no RecordSet of this Zone owns. The "
             f'Zone is protected: to adopt it, ask its owner for the annotation {ALLOW_ADOPTION_ANNOTATION}: "true".'
         )
         return Refuse(Reason.PROVIDER_CONFLICT, message)
     if not item.adopts:
         message = (
-            f"{provider} already has {context.shown_to(item, observed)}, which no RecordSet of this Zone owns; this "
+            f"{provider} already has {state.shown(observed)}, which no RecordSet of this Zone owns; this "
             f"one asks for {shown(desired, dialect)}. Remove the other one, or adopt it."
         )
         return Refuse(Reason.PROVIDER_CONFLICT, message)
-    if unproven := _unproven(item, observed, context):
+    if unproven := _unproven(state, observed, context):
         return unproven
     if not item.overwrites and not _is_same(item, desired, observed, context):
-        theirs, ours = _both_sides(item, observed, desired, context)
+        theirs, ours = _both_sides(state, observed, desired, context)
         message = f"{provider} has {theirs}, this RecordSet {ours}. Make them equal to adopt it."
     elif not _is_meant(item, observed):
-        message = f"{provider} has {context.shown_to(item, observed)} in other records than spec.adoption names."
+        message = f"{provider} has {state.shown(observed)} in other records than spec.adoption names."
     else:
         return None
     return Refuse(Reason.EXTERNAL_RESOURCE_MISMATCH, message)
 
 
-def _both_sides(item: Item, observed: RecordSet, desired: RecordSet, context: ZoneContext) -> tuple[str, str]:
-    if context.adoption.tenancy.hides_from(item):  # even the place of the first difference would tell a value
-        return context.shown_to(item, observed), shown(desired, context.dialect)
+def _both_sides(state: RecordState, observed: RecordSet, desired: RecordSet, context: ZoneContext) -> tuple[str, str]:
+    if state.hides_values:  # even the place of the first difference would tell a value
+        return state.shown(observed), shown(desired, context.dialect)
     return difference(observed, desired, context.dialect)
 
 
@@ -110,12 +112,12 @@ def _is_meant(item: Item, observed: RecordSet) -> bool:
     return not item.adopted_handles or set(item.adopted_handles) == set(observed.handles)
 
 
-def _unproven(item: Item, observed: RecordSet, context: ZoneContext) -> Wait | Refuse | None:
+def _unproven(state: RecordState, observed: RecordSet, context: ZoneContext) -> Wait | Refuse | None:
     """Return why the markers do not prove that the record set is of the owner that the item takes over from."""
-    settings, dialect = item.marker, context.dialect
+    settings, dialect = state.item.marker, context.dialect
     if settings is None:
         return None
-    if not context.doubtful.isdisjoint(needed_markers(item, context.records, dialect)):
+    if not context.doubtful.isdisjoint(needed_markers(state.item, context.records, dialect)):
         return Wait(WaitCause.READ)
     markers, owner = markers_of(observed, settings, context.records, dialect), settings.txt_owner_id
     if (first := first_marker(markers)) is None:
@@ -126,5 +128,5 @@ def _unproven(item: Item, observed: RecordSet, context: ZoneContext) -> Wait | R
         why = f"Its marker {first.key.name} proves nothing, because a RecordSet may have written it"
     else:
         return None
-    message = f"{dialect.words.subject} has {context.shown_to(item, observed)}. {why}, so it is left alone."
+    message = f"{dialect.words.subject} has {state.shown(observed)}. {why}, so it is left alone."
     return Refuse(Reason.EXTERNAL_RESOURCE_NOT_MARKED, message)

@@ -69,18 +69,18 @@ def _misfit_message(
 
 def refuse_joining(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:
     """Cancel our first members of somebody else's group, unless the zone is shared. They would take its traffic."""
-    new = [each.item for each in states if each.item.set_identifier and each.key in draft.creates]
-    for type_ in () if context.is_shared else {item.type for item in new}:
+    new = [each for each in states if each.item.set_identifier and each.key in draft.creates]
+    for type_ in () if context.is_shared else {each.item.type for each in new}:
         theirs = next((each for each in draft.of_type(type_) if each.key.set_identifier), None)
         if theirs is None or any(_is_member(each, draft) for each in states if each.item.type == type_):
             continue
-        for item in (item for item in new if item.type == type_):
+        for state in (each for each in new if each.item.type == type_):
             message = (
-                f"{context.dialect.words.subject} has {context.shown_to(item, theirs)}, which no RecordSet of this "
+                f"{context.dialect.words.subject} has {state.shown(theirs)}, which no RecordSet of this "
                 "Zone owns, and a new member would take traffic from it. Adopt a member first, or mark the zone as "
                 "shared and run `kubectl dns reconcile`."
             )
-            draft.cancel(item, Refuse(Reason.PROVIDER_CONFLICT, message))
+            draft.cancel(state.item, Refuse(Reason.PROVIDER_CONFLICT, message))
 
 
 def _is_member(state: RecordState, draft: NameDraft) -> bool:
