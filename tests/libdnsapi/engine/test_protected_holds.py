@@ -247,10 +247,13 @@ async def test_a_zone_that_is_deleted_with_its_records_waits_for_one_confirmatio
     assert world.is_released
 
 
-async def test_a_deleted_ledger_holds_records_that_core_has_not_marked() -> None:
+@pytest.mark.parametrize("mark", [{"deletionRequested": True}, {"allowed": False, "kept": True}])
+async def test_a_deleted_ledger_waits_for_core_and_then_holds_records_without_a_claim(mark: JsonObject) -> None:
     world = await deleting_class(a("www"))
     await world.delete_unit()
     await world.run()
+    assert not world.is_released
+    await play(world, a("www") | mark)
     await world.check(a("www"))
     await confirm(world)
     assert world.is_released

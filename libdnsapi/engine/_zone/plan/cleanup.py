@@ -40,9 +40,14 @@ _BY_HAND = (
 
 
 def waits_for_claims(snapshot: ZoneSnapshot) -> bool:
-    """Return True if the unit must stay for its Zone, or a record for its RecordSet. It then works as usual."""
+    """Return True if the unit must stay for its Zone, or a record for its RecordSet. It then works as usual.
+
+    In a protected Zone, RecordSets still come back, and the cache may lack them. Core marks the items that have none.
+    """
+    may_return = snapshot.unit.spec.zone.protection is not None and not snapshot.kind_removed
     return snapshot.unit_stays or any(
-        item.waiting or (key in snapshot.live_claims and not item.leaving) for key, item in snapshot.items.items()
+        item.waiting or (not item.leaving and (key in snapshot.live_claims or (may_return and item.allowed)))
+        for key, item in snapshot.items.items()
     )
 
 
