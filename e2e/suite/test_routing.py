@@ -2,14 +2,10 @@
 """examples/routing, and groups of members at Route 53."""
 
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
-from threading import Event
 
-import dns.message
-import dns.query
 import pytest
 
+from e2e.dns_client import asking
 from e2e.kube import Document
 from e2e.stack import demo
 from e2e.stack.layout import ROOT
@@ -29,33 +25,6 @@ def example(cluster: Cluster) -> Iterator[list[Document]]:
     demo.remove(cluster.kube, documents, print)
     yield documents
     demo.remove(cluster.kube, documents, print)
-
-
-@contextmanager
-def constant_queries(cluster: Cluster) -> Iterator[list[str]]:
-    """Query the example's name 100 times a second. Yield the answers, without repetitions; a gap is ""."""
-    answers: list[str] = []
-    done = Event()
-
-    def ask() -> None:
-        reply = dns.query.udp(dns.message.make_query(SHOP, "A"), "127.0.0.1", 30, cluster.emulator.dns_port)
-        answer = " ".join(str(value) for record_set in reply.answer for value in record_set)
-        if answers[-1:] != [answer]:
-            answers.append(answer)
-
-    def keep_asking() -> None:
-        while not done.wait(0.01):
-            ask()
-
-    ask()
-    with ThreadPoolExecutor(1) as pool:
-        asking = pool.submit(keep_asking)
-        try:
-            yield answers
-        finally:
-            done.set()
-        asking.result()
-    ask()
 
 
 def batches(cluster: Cluster, zone: Document, since: int) -> list[list[str]]:
@@ -81,7 +50,7 @@ def test_constant_queries_see_no_gap_from_simple_to_weighted_and_back(
     cluster.programmed(zone, simple)
     since = last_batch(cluster)
 
-    with constant_queries(cluster) as answers:
+    with asking(cluster.emulator.dns_port, SHOP) as client:
         for old, new in (([simple], [blue, green]), ([blue, green], [simple])):
             for one in cluster.apply(*new):
                 cluster.having(one, "Accepted", CONFLICT)
@@ -89,8 +58,9 @@ def test_constant_queries_see_no_gap_from_simple_to_weighted_and_back(
                 cluster.delete(one, wait=False)
             cluster.programmed(*new)
             cluster.delete(*old)
+            assert not client.missed()
 
-    assert answers == ["192.0.2.10", "192.0.2.11", "192.0.2.10"]
+        assert client.answers() == {SHOP: [("192.0.2.10",), ("192.0.2.11",), ("192.0.2.10",)]}
     assert batches(cluster, zone, since) == [
         ["CREATE blue", "CREATE green", "DELETE simple"],
         ["CREATE simple", "DELETE blue", "DELETE green"],

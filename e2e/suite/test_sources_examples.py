@@ -1,17 +1,12 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """Every example of sources applied on the local stack gives what the table beside it promises, and goes again."""
 
-import threading
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
-from dataclasses import dataclass, field
 
-import dns.message
-import dns.query
-import dns.rcode
 import pytest
 
 from e2e.claims import DNS
+from e2e.dns_client import asking
 from e2e.emulators.route53.edits import BatchDocument
 from e2e.kube import Document
 from e2e.polling import eventually
@@ -34,7 +29,6 @@ ACCOUNTS = {
     "777788889999": "staging.example.com",
 }
 TENANT_ACCOUNT = "222233334444"
-ENOUGH_ANSWERS = 50
 AT_ROUTE53 = [name for name in sources_examples.names() if name != "split-horizon"]
 """The other example also needs a DNS server: test_split_horizon.py."""
 
@@ -151,38 +145,6 @@ def test_routes_that_are_deleted_are_gone_and_nothing_else(cluster: Cluster, app
     assert len(changes) == len(wanted) - len(left)
 
 
-@dataclass
-class Asking:
-    """Somebody who asks for a name again and again."""
-
-    answers: int = 0
-    without: list[str] = field(default_factory=list)
-
-
-@contextmanager
-def asking(cluster: Cluster, name: str) -> Iterator[Asking]:
-    """Ask the emulator's name server for the A records of a name, without a pause, as resolvers do."""
-    found, ended = Asking(), threading.Event()
-    host, _, port = cluster.emulator.dns.rpartition(":")
-
-    def ask() -> None:
-        while not ended.is_set():
-            answer = dns.query.udp(dns.message.make_query(name, "A"), host, timeout=5, port=int(port))
-            if answer.rcode() == dns.rcode.NOERROR and answer.answer:
-                found.answers += 1
-            else:
-                found.without.append(dns.rcode.to_text(answer.rcode()))
-            ended.wait(0.005)
-
-    asker = threading.Thread(target=ask)
-    asker.start()
-    try:
-        yield found
-    finally:
-        ended.set()
-        asker.join()
-
-
 ADDRESSES = [("192.0.2.7",), ("192.0.2.7", "2001:db8::7"), ("lb.example.net",), ("192.0.2.1",)]
 
 
@@ -194,16 +156,15 @@ def test_a_gateways_address_changes_in_one_batch_and_never_without_an_answer(
     gateway = next(one for one in load("gateway") if one["kind"] == "Gateway")
     before = len(cluster.emulator.log())
 
-    with asking(cluster, "www.shop.example.com") as asked:
+    with asking(cluster.emulator.dns_port, "www.shop.example.com", pause=0.005) as client:
         for addresses in ADDRESSES:
             Implementer(cluster.kube, addresses).implement(gateway)
             eventually(
                 lambda wanted=set(addresses): _values(cluster, "www.shop.example.com") == wanted,  # type: ignore[misc]
                 what=f"the addresses {addresses}",
             )
-        eventually(lambda: asked.answers > ENOUGH_ANSWERS, what="enough answers")
+            assert not client.missed(), client.answers()
 
-    assert asked.without == []
     batches = [_actions(one, "www.shop.example.com.") for one in cluster.emulator.log()[before:]]
     assert [
         one
