@@ -24,6 +24,7 @@ def eventually(
     holds: Callable[[T], bool] = bool,
     *,
     within: float = WITHIN_SECONDS,
+    pause: float = POLL_SECONDS,
     what: str = "the expected state",
 ) -> T:
     """Call `observe` until `holds` is true of its result, and return that result.
@@ -42,4 +43,4 @@ def eventually(
             last = repr(seen)
         if time.monotonic() > deadline:
             raise DeadlineError(f"{what} was not reached within {within:g} s; last seen: {last[:4000]}")
-        time.sleep(POLL_SECONDS)
+        time.sleep(pause)

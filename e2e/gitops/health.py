@@ -7,6 +7,7 @@ from e2e.claims import summary
 from e2e.conditions import conditions_of
 from e2e.gitops.tool import EXAMPLES, SyncError
 from e2e.kube import Document, load_documents
+from e2e.polling import eventually
 from e2e.suite.cluster import WITHIN, Cluster
 from libdnsapi.contract.cel.engine import CelFailure, CelProblem, Environment
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
@@ -24,7 +25,10 @@ def await_healthy(cluster: Cluster, documents: list[Document], health: Callable[
             raise SyncError(summary(found))
         return state == HEALTHY
 
-    cluster.wait(documents, is_healthy, "healthy", WITHIN)
+    def unhealthy() -> list[str]:
+        return [summary(one) for one in map(cluster.get, documents) if not is_healthy(one)]
+
+    eventually(unhealthy, [].__eq__, within=WITHIN, what="healthy")
 
 
 def by_argocd(found: Document) -> str:

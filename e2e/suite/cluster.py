@@ -41,13 +41,20 @@ class Cluster:
     def wait(
         self, documents: Iterable[Document], holds: Callable[[Document], bool], what: str, within: float
     ) -> list[Document]:
-        """Wait until `holds` is true of every object."""
+        """Wait until `holds` is true of every object.
+
+        While one is not ready, only that one is read: hundreds of reads would take the CPU from the controllers.
+        """
         wanted = list(documents)
         seen: list[Document] = []
+        unready: list[Document] = []
 
         def look() -> list[str]:
+            if unready and not holds(last := self.get(unready[-1])):
+                return [summary(last)]
             seen[:] = [self.get(one) for one in wanted]
-            return [summary(one) for one in seen if not holds(one)]
+            unready[:] = [one for one in seen if not holds(one)]
+            return [summary(one) for one in unready]
 
         eventually(look, lambda open_ones: not open_ones, within=within, what=what)
         return seen

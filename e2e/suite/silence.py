@@ -13,6 +13,8 @@ _WRITES = ("POST", "PUT", "PATCH", "APPLY", "DELETE")
 _SAMPLE = re.compile(r"^apiserver_request_total\{(?P<labels>[^}]*)\} (?P<value>\S+)$", re.MULTILINE)
 _LABEL = re.compile(r'(\w+)="([^"]*)"')
 QUIET_SECONDS = 3.0
+_PAUSE_SECONDS = 1.0
+"""The API server's metrics are expensive, and counters miss nothing between two reads."""
 
 Activity = tuple[dict[str, int], dict[str, int]]
 """Counts of writes at the API server, and of calls at the emulator."""
@@ -66,7 +68,7 @@ def await_silence(cluster: Cluster, *, lasting: float = QUIET_SECONDS, within: f
         return time.monotonic() - since >= lasting
 
     try:
-        eventually(quiet, within=within, what=f"{lasting:g} s without a write or a call")
+        eventually(quiet, within=within, pause=_PAUSE_SECONDS, what=f"{lasting:g} s without a write or a call")
     except DeadlineError as error:
         raise DeadlineError(f"{error}; heard last: {', '.join(heard)}") from error
     return last
