@@ -79,6 +79,11 @@ class Cluster:
         for one in documents if wait else ():
             eventually(partial(self.is_gone, one), within=within, what=f"the end of {title(one)}")
 
+    def delete_when_unused(self, document: Document) -> None:
+        """Delete an object whose last user has just gone. The webhook refuses that until its cache has followed."""
+        eventually(partial(self.delete, document, wait=False), lambda _: True, what=f"an unused {title(document)}")
+        self.delete(document)
+
     def hosted_zone_id(self, zone: Document) -> str:
         """Return the id that a Programmed Zone publishes."""
         return str(self.get(zone)["status"]["provider"]["data"]["hostedZoneID"])

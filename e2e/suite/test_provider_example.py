@@ -32,7 +32,8 @@ def folder(cluster: Cluster, tmp_path: Path) -> Iterator[Path]:
         yield tmp_path / "zones" / "public"
     finally:
         daemons.stop_recorded("zonefiles", tmp_path)
-        cluster.delete(provider, kind)
+        cluster.delete_when_unused(provider)
+        cluster.delete(kind)
 
 
 def test_the_example_writes_a_zone_file_and_removes_it_with_its_zone(cluster: Cluster, folder: Path) -> None:

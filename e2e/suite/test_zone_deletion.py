@@ -20,6 +20,22 @@ def _published(cluster: Cluster, team: str, domain: str, **spec: Document) -> tu
     return zone, www
 
 
+def _assert_deletion_is_refused(cluster: Cluster, zone: Document, message: str) -> None:
+    """Begin with dry runs, because the webhook's cache of RecordSets can be late."""
+    path = cluster.kube.path(DNS, "Zone", zone["metadata"]["namespace"], zone["metadata"]["name"])
+
+    def refusal() -> str:
+        try:
+            cluster.kube.request("DELETE", f"{path}?dryRun=All")
+        except KubeError as error:
+            return error.message
+        return ""
+
+    eventually(refusal, lambda found: message in found, what=f"the refusal {message!r}")
+    with pytest.raises(KubeError, match=message):
+        cluster.delete(zone)
+
+
 def test_a_protected_zone_survives_its_rename_and_goes_without_protection(
     cluster: Cluster, team: str, domain: str
 ) -> None:
@@ -27,8 +43,7 @@ def test_a_protected_zone_survives_its_rename_and_goes_without_protection(
     renamed, new = zone | {"metadata": {"namespace": team, "name": "renamed"}}, manifests.a_record(team, "new", "zone")
 
     cluster.apply(renamed)
-    with pytest.raises(KubeError, match="in use by 1 RecordSet"):
-        cluster.delete(zone)
+    _assert_deletion_is_refused(cluster, zone, "in use by 1 RecordSet")
     cluster.having(renamed, "Programmed", "False/ProviderConflict")
     cluster.apply(zone, www, new)
     cluster.delete(renamed)
@@ -47,14 +62,14 @@ def test_a_rename_that_also_replaces_the_record_sets_can_be_reverted(cluster: Cl
     cluster.delete(www)
     _, moved = cluster.apply(renamed, manifests.a_record(team, "www", "renamed"))
     cluster.having(moved, "Programmed", "False/ProviderConflict")
-    with pytest.raises(KubeError, match="records still wait"):
-        cluster.delete(zone)
+    cluster.wait([zone], lambda one: "waitingDeletions" in one["status"], "a waiting record", WITHIN)
+    _assert_deletion_is_refused(cluster, zone, "records still wait")
 
     cluster.delete(moved)
     assert set(cluster.records(zone)) == {(f"www.{domain}.", "A")}
     cluster.programmed(*cluster.apply(zone, www))
     cluster.wait([zone, renamed], lambda one: "waitingDeletions" not in one["status"], "no waiting record", WITHIN)
-    cluster.delete(renamed)
+    cluster.delete_when_unused(renamed)
     assert set(cluster.records(zone)) == {(f"www.{domain}.", "A")}
     cluster.programmed(cluster.kube.merge_patch(DNS, "Zone", team, "zone", {"spec": {"protection": None}}))
 
