@@ -69,6 +69,7 @@ def test_an_account_that_is_switched_under_us_loses_nothing_and_gains_nothing(
         try:
             cluster.apply(edited, fresh)
             cluster.delete(leaving, wait=False)
+            cluster.having(switching, "Ready", "False/AccountMismatch")
             eventually(lambda: verdict(cluster.get(edited), "Programmed").startswith("False/"), what="a refused edit")
             eventually(lambda: verdict(cluster.get(fresh), "Programmed").startswith("False/"), what="a refused zone")
             assert [one["name"] for one in cluster.emulator.zones() if one["accountId"] == OTHER_ACCOUNT] == []

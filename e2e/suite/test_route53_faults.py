@@ -182,8 +182,8 @@ def lose_answers(day: Day) -> None:
 
 
 def refuse(day: Day) -> None:
-    day.arm("denied", action=CHANGE, kind="deny", forSeconds=30)
-    day.arm("skewed", action=CHANGE, kind="error", code="RequestTimeTooSkewed", status=403, forSeconds=30)
+    day.arm("denied", action=CHANGE, kind="deny")
+    day.arm("skewed", action=CHANGE, kind="error", code="RequestTimeTooSkewed", status=403)
     day.cluster.apply(*(record(name, "new") for name in ("denied", "skewed")))
 
 
@@ -308,4 +308,6 @@ def test_what_was_denied_is_tried_again_by_itself_and_not_at_once(
     assert "False/ProviderAccessDenied" in bad_day.seen.of(f"RecordSet/{claim['metadata']['name']}")
     assert advice in bad_day.seen.messages(f"RecordSet/{claim['metadata']['name']}")
     assert bad_day.sent(zone) == [code, "OK"]
+    refused, repeated = calls(bad_day.cluster, bad_day.since, CHANGE, bad_day.ids[zone])
+    assert repeated.time - refused.time > 30
     assert bad_day.stood(f"{zone}-first")

@@ -2,6 +2,7 @@
 """Faults that touch a whole account: throttling of every call, and a hosted zone that is busy with somebody else."""
 
 import threading
+import time
 from collections.abc import Iterator
 from dataclasses import dataclass
 
@@ -101,22 +102,27 @@ def test_throttling_slows_the_calls_flips_nothing_and_then_lets_user_changes_go_
     account: Account, provider: Provider
 ) -> None:
     """Shorter than a minute; the rules are the same."""
-    cluster, since = account.cluster, now(account.cluster)
-    cluster.emulator.arm(Fault(action="*", kind="throttle", for_seconds=THROTTLED_SECONDS))
+    cluster = account.cluster
+    cluster.emulator.arm(Fault(action="*", kind="throttle", for_seconds=600))
+    since = now(cluster)
     for name in DRIFTERS:
         patch = {"metadata": {"annotations": {REQUEST: "now"}}}
         cluster.kube.merge_patch(DNS, "Zone", NAMESPACE, name, patch)
     eventually(lambda: calls(cluster, since), what="the first refused call")
+    end = time.monotonic() + THROTTLED_SECONDS
     changes = [record(name, "new") for name in USERS]
     cluster.apply(*changes)
-    made = eventually(lambda: calls(cluster, since), both_sent, within=THROTTLED_SECONDS + 240, what="both batches")
+    eventually(lambda: time.monotonic() > end, what="the end of the throttling")
+    cluster.emulator.disarm()
+    made = eventually(lambda: calls(cluster, since), both_sent, within=240, what="both batches")
     begin = made[0].time
     early = [one for one in made if one.time < begin + THROTTLED_SECONDS / 2]
     late = [one for one in made if begin + THROTTLED_SECONDS / 2 <= one.time < begin + THROTTLED_SECONDS]
     assert {one.outcome for one in [*early, *late]} == {"Throttling"}
     assert len(late) <= 3 + SLOWEST * THROTTLED_SECONDS / 2
     assert len(late) < len(early)
-    through = [account.zone_of(one) for one in made if one.outcome == DONE]
+    last = max(one.sequence for one in made if one.action == CHANGE)
+    through = [account.zone_of(one) for one in made if one.outcome == DONE and one.sequence < last]
     assert not [name for name in through if name in DRIFTERS], "a drift check went before the users' changes"
     renew(provider)
     for one in cluster.programmed(*changes):
