@@ -11,6 +11,7 @@ import yaml
 
 from e2e.claims import DNS
 from e2e.kube import Document, load_documents
+from e2e.polling import eventually
 from e2e.stack import CORE, ROUTE53, Stack, await_service
 from e2e.stack.layout import ROOT
 from e2e.suite import manifests
@@ -158,7 +159,7 @@ def test_an_old_backup_changes_no_record_whichever_way_it_is_restored(
     reader.run(f"{finish} --adopt-matching")
     cluster.programmed(*today, unsent)
     cluster.wait([site.zone for site in sites], lambda one: "warnings" not in one["status"], "no warning", WITHIN)
-    assert all(map(cluster.is_gone, pruned))
+    eventually(lambda: all(map(cluster.is_gone, pruned)), what="the end of the pruned RecordSets")
     assert [answers(one) for one in outsides] == [TODAY | {"same": NEW}, TODAY, TODAY]
     assert [set(one.writes() - old) for one, old in zip(outsides, before, strict=True)] == [
         {("same", "A")},
