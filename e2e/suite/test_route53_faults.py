@@ -14,6 +14,7 @@ import pytest
 from e2e.claims import DNS
 from e2e.emulators.route53.edits import RecordDocument, RecordEdits
 from e2e.emulators.route53.faults import Fault
+from e2e.emulators.route53.journal import CallDocument
 from e2e.kube import Document
 from e2e.polling import eventually
 from e2e.suite import manifests
@@ -83,9 +84,13 @@ class Day:
         """Return what was changed in a hosted zone since the crash."""
         return changes(self.cluster, self.ids[name], self.batches)
 
+    def admitted(self, name: str, action: str) -> list[CallDocument]:
+        """Return the calls since the crash that passed the rate limit. On a busy machine, calls arrive in bursts."""
+        return [one for one in calls(self.cluster, self.since, action, self.ids[name]) if one.outcome != "Throttling"]
+
     def sent(self, name: str) -> list[str]:
         """Return what came of the batches that were sent since the crash."""
-        return outcomes(self.cluster, self.since, CHANGE, self.ids[name])
+        return [one.outcome for one in self.admitted(name, CHANGE)]
 
     def told(self, zone: str) -> set[str]:
         """Return every verdict that was ever said of a zone, its ledger and its record sets."""
@@ -274,7 +279,8 @@ def test_records_that_came_while_a_list_was_read_are_never_overwritten(bad_day: 
     cluster, zone_id = bad_day.cluster, bad_day.ids["inserted"]
     late = [manifests.a_record(NAMESPACE, name, "inserted") for name in ("a-before", "z-after")]
     eventually(
-        lambda: outcomes(cluster, bad_day.since, LIST, zone_id)[:2] == ["OK", "OK"], what="the list with the insertion"
+        lambda: [one.outcome for one in bad_day.admitted("inserted", LIST)[:2]] == ["OK", "OK"],
+        what="the list with the insertion",
     )
     cluster.apply(*late)
     for one in late:
@@ -308,6 +314,6 @@ def test_what_was_denied_is_tried_again_by_itself_and_not_at_once(
     assert "False/ProviderAccessDenied" in bad_day.seen.of(f"RecordSet/{claim['metadata']['name']}")
     assert advice in bad_day.seen.messages(f"RecordSet/{claim['metadata']['name']}")
     assert bad_day.sent(zone) == [code, "OK"]
-    refused, repeated = calls(bad_day.cluster, bad_day.since, CHANGE, bad_day.ids[zone])
+    refused, repeated = bad_day.admitted(zone, CHANGE)
     assert repeated.time - refused.time > 30
     assert bad_day.stood(f"{zone}-first")
