@@ -23,7 +23,7 @@ class RestoresAuthor(Author):
         yield from self._opening()
         yield step("time.wait", 60)
         yield from self._scenes(objects, one(0, 2, 5))
-        yield step("backups.back_up")
+        yield from self._backup(objects)
         yield from self._scenes(objects, one(3, 6, 10))
         way = one("kubectl", "kubectl", "command", "velero", "etcd")
         yield step("backups.restore", way, core_after=one(1, 1, 60), engine_after=one(1, 1, 60))
@@ -34,6 +34,9 @@ class RestoresAuthor(Author):
         yield step("time.wait", 120)
         if way in {"command", "etcd"} or one(False, True):
             yield step("backups.finish")
+
+    def _backup(self, _: Objects) -> Iterator[Step]:
+        yield step("backups.back_up")
 
     def _scenes(self, objects: Objects, count: int) -> Iterator[Step]:
         for _ in range(count):

@@ -16,9 +16,11 @@ OUTAGES = (700, 2000, 7200)
 class SharingAuthor(Author):
     """Lets another author write each scene, and gives it to one of the clusters. The subject passes between them."""
 
+    AUTHORS: tuple[type[Author], ...] = (Author, Author, EditsAuthor, GroupsAuthor, GroupsAuthor)
+
     def __init__(self, seed: int) -> None:
         super().__init__(seed)
-        self._author = self.one(Author, Author, EditsAuthor, GroupsAuthor, GroupsAuthor)(seed)
+        self._author = self.one(*self.AUTHORS)(seed)
         self._is_tagged = self.one(False, True)
         self.options |= {"clusters": 2, "tags": {SHARED_TAG: "true"} if self._is_tagged else {}}
 
