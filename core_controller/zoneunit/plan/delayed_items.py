@@ -84,7 +84,7 @@ def decide_delayed(
             is_urgent = (
                 bool(item.skips_delay) and place.cause == WaitCause.DELETION_DELAY and not is_held(name.snapshot)
             )
-            is_awaited = item.key in awaited and not is_urgent
+            is_awaited = item.key in awaited and not is_urgent and not item.is_unconfirmed
             wanted = _without_successor(name, place, item, is_awaited=is_awaited)
         if wanted != item:
             name.placement.update(place, wanted)
@@ -111,6 +111,8 @@ def _blocks(item: RecordSetItem, new: ClaimFacts, rivals: Iterable[ClaimFacts]) 
 
 def _is_given_up(name: NameState, group: NameGroup, place: PlacedItem, item: RecordSetItem) -> bool:
     """Return True if another namespace may replace the record. The guard must have judged the deletion before."""
+    if item.is_unconfirmed:
+        return False  # its claim may have come back since the backup
     if item.is_leaving:
         return not foreign_successors(name, group, item)
     is_judged = place.cause == WaitCause.DELETION_DELAY and not item.is_revoked and not is_held(name.snapshot)
