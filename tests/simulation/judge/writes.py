@@ -26,7 +26,7 @@ class KeyWrite:
         self.write, self.key, self.objects, self.ownership, self.provider = write, key, objects, ownership, provider
         before, after = set(at(write.before, key)), set(at(write.after, key))
         self.removed, self.added = sorted(before - after), sorted(after - before)
-        self.owners = sorted(ownership.owners[key], key=str)
+        self.owners = sorted(ownership.owners[key], key=lambda each: (str(each), each.deleted_at))
         self.is_replaced = any(provider.excludes(key, new) for new in write.creates) or self._yields_to_members()
         self.writers = [claim for claim in objects.at(key.name) if claim.key == key and self._may_write(claim)]
         self.deletes = key not in write.creates and not self._only_drops_values()
