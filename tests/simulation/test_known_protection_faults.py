@@ -1,0 +1,20 @@
+"""Faults of protected Zones that are not mended yet. Each has a row in docs/reference/edge-cases.md."""
+
+import pytest
+
+from tests.simulation.judge.judge import BrokenPromiseError
+from tests.simulation.simulation import Simulation
+from tests.simulation.test_stories import WWW, publish
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="reads still show the deleted record")
+def test_a_record_set_that_comes_back_after_an_unanswered_deletion_is_not_programmed_without_a_record() -> None:
+    with Simulation("cloudflare", protected=True) as s:
+        publish(s, "www")
+        s.tenants.delete(WWW)
+        s.time.wait(280)
+        s.provider.lag(200)
+        s.provider.lose_answer()
+        s.time.wait(95)
+        s.tenants.apply_again(WWW)
+        s.time.wait(5)
