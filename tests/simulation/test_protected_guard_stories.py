@@ -103,3 +103,26 @@ def test_a_mistyped_label_filter_deletes_nothing_in_a_small_zone(monkeypatch: py
         s.pipeline.apply(labelFilter=None)
         s.time.wait(OVERDUE)
         assert s.world.zone.records == records
+
+
+def test_in_an_old_zone_young_records_go_and_old_ones_are_held_even_after_a_takeover() -> None:
+    with protected("rfc2136") as s:
+        publish(s, *SIX)
+        for process in ("core", "engine"):  # a day of comparisons would take ten seconds
+            s.machine.kill(process, down_for=26 * 3600)
+        s.time.wait(26 * 3600 + 60)
+        old, young = s.claims, [f"preview{number}" for number in range(7)]
+        publish(s, *young)
+        s.tenants.delete(*(each for each in s.claims if each not in old))
+        s.time.wait(OVERDUE)
+        assert (held(s), len(s.world.zone.records)) == (0, 6)
+        s.tenants.delete(*old)
+        s.time.wait(30)
+        for name in SIX:
+            s.tenants.create("team-a", name, "A", series=2, twin="-b")
+        s.time.wait(90)
+        assert held(s) == 0
+        s.machine.kill("engine")
+        s.tenants.delete(*s.claims)
+        s.time.wait(OVERDUE)
+        assert (held(s), len(s.world.zone.records)) == (6, 6)

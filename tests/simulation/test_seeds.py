@@ -35,6 +35,9 @@ SEEDS = dict.fromkeys(KINDS, range(3)) | {
     "protected-sources-groups": [8006],
     "protected-pipelines": [9007],
     "protected-delegation": [10006],
+    "protected-restores": [200002],
+    "protected-shared": [201001],
+    "protected-old": [300002],
 }
 """Kinds with the same author tell much the same story for the same seed, so the larger ones have their own."""
 

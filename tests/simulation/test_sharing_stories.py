@@ -115,3 +115,18 @@ def test_an_unsent_edit_keeps_its_record_if_the_zone_becomes_shared_during_an_ou
         s.tenants.delete(WWW)
         s.time.wait(90)
         assert (edited, answers(s)) == (["192.0.2.1"], [])
+
+
+def test_a_waiting_record_stays_if_another_cluster_has_adopted_and_edited_it() -> None:
+    with Simulation("route53", clusters=2, protected=True) as s:
+        publish(s, "www", "api")
+        join(s)
+        s.tenants.delete(*s.claims)
+        s.green.owner.allow_adoption(allowed=True)
+        s.green.tenants.adopt("team-a", "www", "A")
+        s.green.tenants.create("team-a", "api", "A", series=2)
+        s.time.wait(90)
+        assert answers(s, "api") == ["192.0.1.1"]
+        s.green.tenants.edit(WWW, series=2)
+        s.time.wait(1000)
+        assert (s.waiting, answers(s), answers(s, "api")) == ([], ["192.0.2.1"], ["192.0.2.1"])

@@ -51,4 +51,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "protected-sources-groups": ("route53", ProtectedRoutingAuthor),
     "protected-pipelines": ("route53", ProtectedPipelinesAuthor),
     "protected-delegation": ("route53", protection.ProtectedDelegationAuthor),
+    "protected-restores": (("route53", "rfc2136", "cloudflare", "google", "azure"), protection.ProtectedRestoresAuthor),
+    "protected-shared": ("route53", protection.ProtectedSharingAuthor),
+    "protected-old": (("route53", "rfc2136", "cloudflare"), protection.OldZoneAuthor),
 }

@@ -9,6 +9,8 @@ from tests.simulation.authors.bridge import BridgeAuthor
 from tests.simulation.authors.delegation import DelegationAuthor
 from tests.simulation.authors.gitops import GitOpsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
+from tests.simulation.authors.restores import RestoresAuthor
+from tests.simulation.authors.sharing import SharingAuthor
 from tests.simulation.judge.objects import Claim, Objects
 from tests.simulation.story import Step, step
 
@@ -148,3 +150,35 @@ class SmallZoneAuthor(ProtectionAuthor):
         else:
             yield from super()._events(objects)
         yield step("time.wait", one(40, 100, 400, 700))
+
+
+class ProtectedRestoresAuthor(ProtectionAuthor, RestoresAuthor):
+    """The backup has records that wait."""
+
+    def _backup(self, objects: Objects) -> Iterator[Step]:
+        for _ in range(self.one(1, 1, 3)):
+            self._choose_subject([*objects.claims.values()])
+            yield step("tenants.delete", self._claim)
+        yield step("time.wait", self.one(*ABSENCES))
+        yield from super()._backup(objects)
+        yield self.one(self._return(), self._meanwhile())
+
+
+class ProtectedSharingAuthor(SharingAuthor):
+    """Each of two clusters protects its Zone."""
+
+    AUTHORS = (ProtectionAuthor, ProtectionAuthor, ProtectedGroupsAuthor)
+
+    def steps(self, *clusters: Objects) -> Iterator[Step]:
+        yield step("green.owner.protect", self.one(*DELAYS))
+        yield from super().steps(*clusters)
+
+
+class OldZoneAuthor(SmallZoneAuthor):
+    """Days pass, so the zone has old and young record sets. The controllers are down meanwhile, which costs no CPU."""
+
+    def _scene(self, objects: Objects) -> Iterator[Step]:
+        yield from super()._scene(objects)
+        if seconds := 3600 * self.one(0, 0, 0, 12, 26, 26):
+            yield from (step("machine.kill", each, down_for=seconds) for each in ("core", "engine"))
+            yield step("time.wait", seconds + 60)
