@@ -18,3 +18,13 @@ def test_a_record_set_that_comes_back_after_an_unanswered_deletion_is_not_progra
         s.time.wait(95)
         s.tenants.apply_again(WWW)
         s.time.wait(5)
+
+
+@pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="a record is handed over to only one namespace")
+def test_another_namespace_gets_its_address_without_a_gap_when_a_txt_replaces_a_waiting_cname() -> None:
+    with Simulation("route53", protected=True) as s:
+        s.tenants.create("team-b", "www", "CNAME")
+        s.time.wait(60)
+        publish(s, "www")
+        s.tenants.replace("team-b/www-cname", "TXT")
+        s.time.wait(5)
