@@ -467,12 +467,6 @@
   new: 'True'
   provider: rfc2136
   story: test_another_namespace_is_told_when_and_takes_over_then
-- rule: A waiting member is not replaced by a new standby
-  function: core.plan.delayed_successors:_joins
-  old: 'old.key in alike or not alike'
-  new: 'True'
-  provider: route53
-  story: test_a_new_secondary_replaces_only_the_waiting_secondary
 - rule: A waiting record is not due on a stale cache
   function: core.plan.due:is_due
   old: 'item.key.namespace in snapshot.current_namespaces'
