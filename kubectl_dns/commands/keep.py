@@ -10,7 +10,8 @@ from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, secon
 from kubectl_dns.keeping import manifests, selection, waiting
 from kubectl_dns.keeping.release import release
 from kubectl_dns.keeping.selection import Hold
-from kubectl_dns.objects import claims, rivals, sharing, zone_facts
+from kubectl_dns.objects import claims, rivals, sharing, unclaimed, zone_facts
+from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
@@ -60,6 +61,7 @@ def command(
         if not number and not hold.others:
             _say_nothing_is_held(hold)
             return ExitCode.DONE
+        _check_zone(cluster, hold)
         _check_names(cluster, hold)
         _show(hold, everything=everything)
         for remark in manifests.remarks(hold, is_shared=sharing.is_shared(cluster, hold.zone)):
@@ -73,6 +75,15 @@ def command(
             return ExitCode.DONE
         output.say("All manifests are printed. Save them: a second run prints only what is still held then.")
         return _keep(cluster, hold, patience)
+
+
+def _check_zone(cluster: Cluster, hold: Hold) -> None:
+    """Raise CommandError if the records are held because their zone is deleted at the provider."""
+    if hold.listed or "deletionTimestamp" not in hold.zone["metadata"]:
+        return
+    if going := unclaimed.going_with_zone(ledgers.readable(cluster, claims.key_of(hold.zone))):
+        message = f"the ZoneClass deletes this zone at the provider, with {output.count(len(going), 'held record set')}"
+        raise CommandError(message, f"Nothing was changed. {unclaimed.RETAIN_ZONE}", code=ExitCode.NO)
 
 
 def _check_names(cluster: Cluster, hold: Hold) -> None:

@@ -8,7 +8,7 @@ from hashlib import sha256
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.keeping import selection
-from kubectl_dns.objects import claims, waiting, zone_facts
+from kubectl_dns.objects import claims, unclaimed, waiting, zone_facts
 from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.restores import ledgers
@@ -49,6 +49,7 @@ def read(cluster: Cluster, zone: Document, name: str) -> Deletions:
     if name or not (held := status.get("heldDeletions")):
         return found
     going = [one for one in selection.listed_in(cluster, key) if one["metadata"].get("deletionTimestamp")]
+    going += unclaimed.going_with_zone(ledger)
     listed = (*(_requested(ledger) if ledger and is_restored else ()), *found.record_sets, *going)
     once = {(claims.key_of(one), *map(one["spec"].get, ("name", "type", "setIdentifier"))): one for one in listed}
     annotations = found.annotations | {CONFIRM_DELETIONS_ANNOTATION: held["token"]}

@@ -7,7 +7,7 @@ from enum import StrEnum
 from typing import Any
 
 from kubectl_dns.explain.waits import WAIT_ADVICE
-from kubectl_dns.objects import problems, zone_facts
+from kubectl_dns.objects import problems, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, ClaimedRecord
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.terminal import manual
@@ -88,6 +88,9 @@ class Explanation:
         """Who can fix the first step that failed, and how. Faults of the RecordSet itself follow: they outlast it."""
         if self.record.due_at:
             return [*self._while_it_waits()]
+        if self.record.unclaimed and self.record.deleted:
+            confirm = f"To delete them: kubectl dns confirm {'/'.join(self.record.zone)}"
+            return [Action(ZONE_OWNER, f"{unclaimed.RETAIN_ZONE} {confirm}")]
         if problems.awaits_takeover(self.record.summary):
             return [*self._before_the_takeover()]
         return [_UNCLAIMED[self.record.unclaimed][1]] if self.record.unclaimed else self._remedies()
@@ -166,7 +169,7 @@ def steps(claim: Document, record: ClaimedRecord, zone: Document | None) -> Iter
     yield _zone(record, zone)
     value = record.shown + ("" if record.ttl is None else f", TTL {record.ttl}")
     yield Step("claim", ExplanationResult.OK, f"RecordSet {'/'.join(record.owner)}: {value}")
-    if record.due_at and record.summary.waits_for:
+    if record.unclaimed and record.deleted and record.summary.waits_for:
         yield Step("deletion", ExplanationResult.WAIT, f"the RecordSet was deleted. {record.summary.message}")
         return
     if record.unclaimed in _UNCLAIMED:

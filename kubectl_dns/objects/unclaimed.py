@@ -8,9 +8,13 @@ from kubectl_dns.objects.claimed_record import DUE_AT, KEPT, ORPHANED, UNCLAIMED
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.reasons import Reason
 
 UNSEEN = "You may not read all ledgers (ZoneUnits), so records that outlived their RecordSet can be missing here."
+RETAIN_ZONE = "To keep the records, set zoneDeletionPolicy: Retain in the ZoneClass. They become unmanaged."
+_GOES = "The record goes with the deleted Zone, once its owner confirms that."
+_UNWRITTEN = "The provider may have other values, or none. Nothing is written without a RecordSet."
 
 
 def widest(cluster: Cluster, namespace: str) -> tuple[list[Document], bool]:
@@ -30,23 +34,35 @@ def read(cluster: Cluster, namespace: str) -> tuple[list[Document], bool]:
     return [one for ledger in ledgers.grouped(objects) for one in _of(ledger) if not claims.is_preview(one)], True
 
 
+def going_with_zone(ledger: ledgers.Ledger | None) -> list[Document]:
+    """Return the kept and orphaned records that a confirmation deletes, because the class deletes their zone."""
+    return [one for one in _left_over(ledger) if "deletionTimestamp" in one["metadata"]] if ledger else []
+
+
 def _of(ledger: ledgers.Ledger) -> Iterator[Document]:
     yield from waiting.of(ledger)
+    yield from _left_over(ledger)
+
+
+def _left_over(ledger: ledgers.Ledger) -> Iterator[Document]:
+    deleted_at = ledger.unit["metadata"].get("deletionTimestamp")
     for item, entry in ledger.pairs():
         if (item.get(KEPT) or item.get(ORPHANED)) and DUE_AT not in item and not entry.get("deletionCompleted"):
             claim = ledger.as_claim(item)
+            is_held = (entry.get("waitsFor") or {}).get("cause") == WaitCause.CONFIRMATION
+            if goes := deleted_at and is_held and not ledgers.is_deleted(item):
+                claim["metadata"]["deletionTimestamp"] = deleted_at
             name = claims.record(claim, ledger.domains).name
             status = {
                 "fqdn": name,
-                "conditions": [ledgers.ACCEPTED, *_programmed(entry)],
+                "conditions": [ledgers.ACCEPTED, *_programmed(entry, _GOES if goes else _UNWRITTEN)],
                 "warnings": entry.get("warnings"),
             }
             status["waitsFor"] = entry.get("waitsFor")
             yield claim | {"status": status, UNCLAIMED: KEPT if item.get(KEPT) else ORPHANED}
 
 
-def _programmed(entry: Document) -> Iterator[Document]:
-    """Yield the provider's result. Its controller does not know why it may not write, and blames a policy."""
+def _programmed(entry: Document, message: str) -> Iterator[Document]:
+    """Yield the provider's result. If it defers the change, `message` says why: it does not know the whole cause."""
     if said := ledgers.programmed(entry):
-        message = "The provider may have other values, or none. Nothing is written without a RecordSet."
         yield said | {"message": message} if said["reason"] == Reason.PROVIDER_CHANGE_DEFERRED else said

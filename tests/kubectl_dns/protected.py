@@ -11,6 +11,7 @@ PROTECTED = changed(OLD_ZONE, spec__protection={})
 DELAYING = changed(PROTECTED, status__waitingDeletions={"count": 1, "nextDueAt": DUE, "newestSince": SINCE})
 HOLDING = changed(DELAYING, status__heldDeletions=HOLD)
 MOVED = {"recordSetName": "www~0a1b2c3d", "movedFrom": "www"}
+RESERVED = changed(unit(allowed=False, kept=True, reserved=True), metadata__annotations={})
 
 
 def ledger(*changes: Document, held: bool = False) -> Document:
