@@ -1,13 +1,15 @@
 """Checks a move before anything changes. The Zone must allow both the old and the new RecordSet."""
 
+import shlex
 from collections.abc import Sequence
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.validation import new_value_problem
 from kubectl_dns.moves.selection import Move, is_made_by_source, wanted
-from kubectl_dns.objects import claims, rivals, sharing
+from kubectl_dns.objects import claims, members, rivals, sharing, unclaimed, waiting
 from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.zone_facts import allows, is_protected
+from kubectl_dns.restores import ledgers
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import ZoneSpec
@@ -19,12 +21,12 @@ from libdnsapi.dns.policy import policy_refusal
 
 def check(cluster: Cluster, moves: Sequence[Move]) -> None:
     """Raise CommandError unless all RecordSets can move. They have one Zone and name."""
-    waiting = [(one, one.before) for one in moves if one.before is not None]
-    for one, before in waiting:
+    pending = [(one, one.before) for one in moves if one.before is not None]
+    for one, before in pending:
         _check_object(one, before)
-    if not waiting:
+    if not pending:
         return
-    olds, target = [before for _, before in waiting], moves[0].new[0]
+    olds, target = [before for _, before in pending], moves[0].new[0]
     zone = cluster.get("zones", *claims.zone_of(olds[0])[::-1])
     for before in {one["spec"]["type"]: one for one in olds}.values():
         _check_zone(cluster, zone, before, target)
@@ -43,6 +45,32 @@ def _check_name(cluster: Cluster, zone: Document, olds: Sequence[Document], targ
         if key[0] not in {source, target} and {type_, olds[0]["spec"]["type"]} <= ADDRESS_TYPES:
             message = f"RecordSet {'/'.join(key)} has {type_} at this name, and {ONE_NAMESPACE}"
             raise CommandError(message, f"First delete that RecordSet, or move it to {source}.")
+    _check_ledger(cluster, olds, target)
+
+
+def _check_ledger(cluster: Cluster, olds: Sequence[Document], target: str) -> None:
+    """Raise CommandError if a record without a RecordSet would keep the name from the new namespace."""
+    if (ledger := ledgers.readable(cluster, claims.zone_of(olds[0]))) is None:
+        return
+    for one in (*waiting.of(ledger), *unclaimed.reserved(ledger)):
+        if claims.key_of(one)[0] != target and any(_belong_together(one["spec"], old["spec"]) for old in olds):
+            record = claims.record(one, ledger.domains)
+            confirm = shlex.join(["kubectl", "dns", "confirm", "/".join(ledger.key), record.name])
+            raise CommandError(
+                f"the deleted RecordSet {'/'.join(record.owner)} still has {record.title} at this name "
+                f"({record.why_unclaimed}), so {target} cannot get the name",
+                "Nothing was changed. Apply that RecordSet again, so that it moves too.",
+                *([f"Or delete its record first: {confirm}"] if record.due_at else []),
+            )
+
+
+def _belong_together(spec: Document, other: Document) -> bool:
+    """Return True for two address types of a name, and for two members of a group."""
+    if spec["name"] != other["name"]:
+        return False
+    if spec["type"] == other["type"]:
+        return members.identifier(spec) != members.identifier(other)
+    return {spec["type"], other["type"]} <= ADDRESS_TYPES
 
 
 def _check_object(move: Move, before: Document) -> None:

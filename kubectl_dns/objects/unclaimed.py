@@ -39,6 +39,11 @@ def going_with_zone(ledger: ledgers.Ledger | None) -> list[Document]:
     return [one for one in _left_over(ledger) if "deletionTimestamp" in one["metadata"]] if ledger else []
 
 
+def reserved(ledger: ledgers.Ledger | None) -> list[Document]:
+    """Return the records that `keep` has reserved for their namespace."""
+    return [one for one in _left_over(ledger) if one["spec"].get("reserved")] if ledger else []
+
+
 def _of(ledger: ledgers.Ledger) -> Iterator[Document]:
     yield from waiting.of(ledger)
     yield from _left_over(ledger)
