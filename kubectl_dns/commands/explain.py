@@ -55,6 +55,7 @@ def command(  # noqa: PLR0913 — one argument an option
     namespace = namespace_of(connection)
     with connection.open() as cluster:
         listed, whole = claims.widest(cluster, "recordsets", namespace)
+        may_list = whole or bool(listed) or _may_list(cluster, namespace)
         chosen = typed_names.find_zone(cluster, zone, namespace, listed=listed) if zone else None
         zones = _zones(cluster, namespace, chosen)
         domains = claims.domains(zones.values(), listed)
@@ -77,12 +78,25 @@ def command(  # noqa: PLR0913 — one argument an option
     if explained:
         return ExitCode.NO if any(one.stopped for one, _ in explained) else ExitCode.DONE
     where = "in all namespaces" if whole else f"in {namespace}; you may not read the others"
-    output.say(availability.nobody(wanted, [one for _, one in pairs], where, [one for one in known if one.private]))
+    nobody = availability.nobody(wanted, [one for _, one in pairs], where, [one for one in known if one.private])
+    output.say(
+        nobody if may_list else f"You may not list RecordSets in {namespace}, so the owner of {wanted} is unknown."
+    )
     for text in offers or [availability.nowhere(known)]:
         output.say(text)
     if not has_ledgers:
         output.say(unclaimed.UNSEEN)
     return ExitCode.NO if whole and offers else ExitCode.UNKNOWN
+
+
+def _may_list(cluster: Cluster, namespace: str) -> bool:
+    try:
+        cluster.list("recordsets", namespace)
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+        return False
+    return True
 
 
 def _zones(cluster: Cluster, namespace: str, chosen: ZoneKey | None) -> dict[ZoneKey, Document]:

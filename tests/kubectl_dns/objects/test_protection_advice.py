@@ -87,3 +87,14 @@ def test_undo_says_that_it_moves_no_name_back(earlier: str, monkeypatch: pytest.
 def test_zones_has_no_further_column_without_a_protected_zone(monkeypatch: pytest.MonkeyPatch) -> None:
     MemoryCluster(monkeypatch, PUBLIC)
     assert called("zones", "-A").out.splitlines()[0].split()[-2:] == ["OTHER", "NOTICE"]
+
+
+@pytest.mark.parametrize(
+    ("path", "said"), [("/recordsets", "You may not list RecordSets"), ("v1alpha1/recordsets", "No RecordSet asks")]
+)
+def test_explain_tells_a_forbidden_list_from_an_empty_one(
+    path: str, said: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    RecordedCluster(monkeypatch).forbidden = (path,)
+    ended = called(*EXPLAIN)
+    assert (ended.status, ended.err.startswith(said)) == (2, True)
