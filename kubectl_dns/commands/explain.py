@@ -19,6 +19,7 @@ from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, ExitCode, RequestError
+from libdnsapi.api.states import State
 
 if TYPE_CHECKING:
     from kubectl_dns.explain.dns_queries import DnsAnswer
@@ -75,6 +76,8 @@ def command(  # noqa: PLR0913 — one argument an option
     shown = {one.zone for _, one in found}
     for text in relations.undelegated(wanted, (one for key, one in zones.items() if key not in shown)):
         output.say(text)
+    if not has_ledgers and any(one.summary.state is State.REFUSED and not claims.has_name(c) for c, one in found):
+        output.say(f"{unclaimed.UNSEEN} In a protected Zone, a refused RecordSet does not stop their deletion.")
     if explained:
         return ExitCode.NO if any(one.stopped for one, _ in explained) else ExitCode.DONE
     where = "in all namespaces" if whole else f"in {namespace}; you may not read the others"

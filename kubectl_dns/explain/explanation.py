@@ -104,9 +104,11 @@ class Explanation:
     def _while_it_waits(self) -> Iterator[Action]:
         record = self.record
         again = f"To keep the record, apply its manifest again in namespace {record.owner[0]}."
-        yield Action(
-            AUTHOR, f"{again} If that namespace is being deleted, the Zone's owner can run `kubectl dns keep`."
-        )
+        for one in (one for one in self.others if one.owner[0] == record.owner[0]):
+            if one.summary.state is State.REFUSED:
+                refusal = one.summary.message.removesuffix(".")
+                again = f"RecordSet {'/'.join(one.owner)} is refused, so it does not stop the deletion: {refusal}."
+        yield Action(AUTHOR, f"{again} If the namespace is being deleted, the Zone's owner can run `kubectl dns keep`.")
         if record.summary.waits_for == WaitCause.DELETION_DELAY:
             command = shlex.join(["kubectl", "dns", "confirm", "/".join(record.zone), record.name])
             yield Action(ZONE_OWNER, f"To delete it now: {command}")
@@ -129,7 +131,7 @@ class Explanation:
         failed = (step.reason for step in self.steps if step.result is ExplanationResult.FAIL)
         own = (Reason(each) for each in failed if each in set(Reason) and ACTORS[Reason(each)] == AUTHOR)
         reasons = dict.fromkeys((Reason(stopped.reason), *own))
-        return [Action(ACTORS[reason], ADVICE[reason].action) for reason in reasons]
+        return [Action(ACTORS[reason], _OWN_ADVICE.get(reason, ADVICE[reason].action)) for reason in reasons]
 
     def _is_queued(self, step: Step) -> bool:
         return step.id == "provider" and problems.is_queued(self.record.summary)
@@ -148,6 +150,8 @@ class Explanation:
         )
 
 
+_OWN_ADVICE = {Reason.OWNER_STATE_NOT_RESOLVED: "Follow the message above."}
+"""This reason has several causes, and only the message has the remedy for each."""
 _UNCLAIMED = {
     KEPT: (
         Step("ledger", ExplanationResult.INFO, "the RecordSet ended with its namespace or by `keep`; the record stays"),

@@ -10,6 +10,7 @@ from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.histories import RecordedCluster, a, live, page, ref, write
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
 from tests.kubectl_dns.objects.test_problems import ACCEPTED
+from tests.kubectl_dns.objects.test_unclaimed import WithoutLedgers
 from tests.kubectl_dns.protected import DELAYING, DUE, HOLDING, PROTECTED, ledger
 
 EXPLAIN = ("explain", "www.example.com", "-n=team-a", "--no-dns")
@@ -98,3 +99,20 @@ def test_explain_tells_a_forbidden_list_from_an_empty_one(
     RecordedCluster(monkeypatch).forbidden = (path,)
     ended = called(*EXPLAIN)
     assert (ended.status, ended.err.startswith(said)) == (2, True)
+
+
+@pytest.mark.parametrize("kind", [MemoryCluster, WithoutLedgers])
+def test_explain_says_that_a_refused_record_set_saves_no_record(
+    kind: type[MemoryCluster], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    refused = claim("www", status__conditions=[condition("Accepted", "False", "NotAllowedByZone")])
+    kind(monkeypatch, DELAYING, ledger(), refused)
+    ended = called(*EXPLAIN)
+    assert ("does not stop the" in ended.out + ended.err, "manifest again" in ended.out) == (True, False)
+
+
+def test_explain_advises_no_restore_for_a_name_that_is_kept_for_others(monkeypatch: pytest.MonkeyPatch) -> None:
+    kept = condition("Accepted", "Unknown", "OwnerStateNotResolved", "It is kept for team-b.")
+    WithoutLedgers(monkeypatch, claim("www", status__conditions=[kept]))
+    said = called(*EXPLAIN).out
+    assert ("kept for team-b" in said, "restore" in said) == (True, False)
