@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from kubectl_dns.objects import claims, members, sharing
+from kubectl_dns.objects import claims, members, sharing, unclaimed
 from kubectl_dns.objects.claimed_record import DUE_AT
 from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.plans import differences, holds
@@ -12,14 +12,16 @@ from kubectl_dns.plans.changes import PlannedAction, PlannedChange, place_of
 from kubectl_dns.plans.contests import address_rival
 from kubectl_dns.plans.manifests import Key
 from kubectl_dns.plans.pairs import PairRules, RecordSet
-from kubectl_dns.plans.surroundings import Surroundings
+from kubectl_dns.plans.surroundings import Absent, Surroundings
 from kubectl_dns.undo.manifests import content_of
 from libdnsapi.api._deletion_delay import IMMEDIATE, delay_for, delay_of, is_acme_challenge
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.admission_warnings import RECORD_STAYS
+from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 
 NEEDS_PERMISSION = f"It adopts nothing until the protected Zone has the annotation {ALLOW_ADOPTION_ANNOTATION}=true."
+UNSEEN = "You may not read Zone {zone}. If it is protected, a waiting or kept record can block a new name."
 
 
 def noted(
@@ -35,7 +37,10 @@ def noted(
         if (zone := around.protected_zone(key)) and any(one.action is not PlannedAction.NONE for one in own):
             found = _ProtectedZone(zone, rules, result)
             lost = found.follow(own, around)
+            found.note_reservations(own, around)
             notes += holds.notes(zone, own, lost, around)
+        elif any(one.action is PlannedAction.CREATE for one in own) and _is_forbidden(key, around):
+            notes.append(UNSEEN.format(zone="/".join(key)))
     return list(result.values()), notes
 
 
@@ -63,6 +68,18 @@ class _ProtectedZone:
         for old in deleted:
             self._note(_pair(old)[0], "Another RecordSet takes its place." if id(old) in taken else self._delay(old))
         return [old for old in leaving if id(old) not in taken]
+
+    def note_reservations(self, own: Sequence[PlannedChange], around: Surroundings) -> None:
+        """Add a note to each new RecordSet whose name is kept for another namespace."""
+        key, by_name = claims.key_of(self.zone), defaultdict[str, list[RecordSet]](list)
+        for kept in map(_pair, unclaimed.reserved(around.ledger(key))):
+            by_name[place_of(*kept)[1]].append(kept)
+        for one in own:
+            if one.place and one.after and one.place[1] in by_name and _is_new(one, around):
+                new, olds = (one.key, one.after), by_name[one.place[1]]
+                rivals = (old for old in olds if old[0][1] != one.key[1] and self.rules.exclude(key, old, new))
+                if rival := next(rivals, None) or address_rival(new, olds):
+                    self._note(one.key, f"It is not published while the name is kept for namespace {rival[0][1]}.")
 
     def _enter(self, new: RecordSet, leaving: Sequence[Document]) -> Iterator[Document]:
         """Say what a new RecordSet finds at its name. Yield the records that it takes over at once."""
@@ -104,6 +121,10 @@ class _ProtectedZone:
 
 def _pair(claim: Document) -> RecordSet:
     return ("RecordSet", *claims.key_of(claim)), claim["spec"]
+
+
+def _is_forbidden(key: ZoneKey, around: Surroundings) -> bool:
+    return around.is_online and all(map(is_object_name, key)) and around.stored(("Zone", *key)) is Absent.UNKNOWN
 
 
 def _is_delayed(change: PlannedChange, around: Surroundings) -> bool:

@@ -5,7 +5,9 @@ from pathlib import Path
 import pytest
 import yaml
 
+from kubectl_dns.client.cluster import DNS
 from kubectl_dns.plans import dry_run
+from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.testing.items import a
 from tests.apiserver.manifests import ABSENT, Document, changed
@@ -14,7 +16,7 @@ from tests.kubectl_dns.memory_cluster import MemoryCluster, claim
 from tests.kubectl_dns.objects.test_unclaimed import WithoutLedgers
 from tests.kubectl_dns.plans.test_plan_groups import AS_CNAME
 from tests.kubectl_dns.plans.test_plan_offline import planned
-from tests.kubectl_dns.protected import DELAYING, DUE, MOVED, PROTECTED, ledger
+from tests.kubectl_dns.protected import DELAYING, DUE, MOVED, PROTECTED, RESERVED, ledger
 
 TEAMS = {"matchExpressions": [{"key": "kubernetes.io/metadata.name", "operator": "Exists"}]}
 RULES = [{"namespaces": {"selector": TEAMS}, "records": [{"name": {"pattern": ".*"}, "types": ["A", "AAAA", "CNAME"]}]}]
@@ -84,6 +86,8 @@ def published(count: int) -> Document:
         (MemoryCluster, ledger(MOVED), [THEIRS], f"waits for the A record of team-a/www. The record stays until {DUE}"),
         (MemoryCluster, ledger(), MANY[:1], f"has 1 waiting record set, due from {DUE}"),
         (WithoutLedgers, ledger(), [THEIRS], "1 waiting record set that you may not read"),
+        (MemoryCluster, RESERVED, [THEIRS], "kept for namespace team-a"),
+        (MemoryCluster, RESERVED, [IPV6], "kept for namespace team-a"),
         (MemoryCluster, published(11), [], "will hold 6 deletions"),
         (MemoryCluster, published(12), [], "stays for 5m"),
         (WithoutLedgers, published(12), [], "may hold 6 deletions"),
@@ -100,3 +104,23 @@ def test_a_plan_uses_the_ledger_if_it_may(
     done = called("plan", "-f", tmp_path / "new.yaml", "--old", tmp_path / "old.yaml", "-n=dns")
 
     assert (done.status, said in done.out, "hold" in done.out) == (0, True, "hold" in said), done.out
+
+
+class WithoutZones(WithoutLedgers):
+    def get(self, resource: str, name: str, namespace: str = "", group: str = DNS) -> Document:
+        if resource == "zones":
+            raise RequestError("forbidden", 403)
+        return super().get(resource, name, namespace, group)
+
+
+@pytest.mark.parametrize(
+    ("kind", "stored", "is_said"), [(WithoutZones, [], True), (WithoutZones, [WWW], False), (MemoryCluster, [], False)]
+)
+def test_a_plan_says_if_it_cannot_see_what_blocks_a_new_name(
+    kind: type[MemoryCluster], stored: list, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, is_said: bool
+) -> None:
+    cluster = kind(monkeypatch, ZONE, RESERVED, *stored)
+    monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
+    (tmp_path / "new.yaml").write_text(yaml.safe_dump(changed(WWW, spec__ttl=60)))
+
+    assert ("kept" in called("plan", "-f", tmp_path / "new.yaml", "-n=dns").out) is is_said
