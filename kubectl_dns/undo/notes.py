@@ -51,7 +51,6 @@ class Remark(Enum):
         "These records still wait for their deletion in a protected Zone, so their manifests take them over. Labels "
         "and annotations are not restored:"
     )
-    DELAYED = "The Zone is protected, so a record that you delete and do not replace stays for a while. To end that:"
     UNMANAGED = (
         "These have no RecordSet any more. Either they were kept, or the history does not have their deletion yet. "
         "`kubectl dns undo NAME` prints the manifest of one:"
@@ -77,6 +76,7 @@ class Step(Enum):
     SUCCESSOR = "These RecordSets want the same name. Delete them after you apply the manifests:"
     DELETE = "These records did not exist before. Apply the manifests first, then delete these, also from Git:"
     RETAINED = "Remove the annotation dns.appthrust.io/deletion-policy from these first, or their records stay:"
+    DELAYED = "The Zone is protected, so a record that you delete and do not replace stays for a while. To end that:"
     STRAY = "These records did not exist before, and have no RecordSet any more. Delete them at the provider:"
     OVERWRITE = (
         "These records stayed with other content when their RecordSets were deleted. To replace it, add "

@@ -91,7 +91,7 @@ def _delay(history: History, reversal: Reversal, results: Sequence[Note | Docume
     """Yield the command that ends the delay of a deletion that the undo asks for."""
     is_deleted = any(isinstance(one, Note) and one.kind is Step.DELETE for one in results)
     if is_deleted and history.zone and zone_facts.is_protected(history.zone):
-        yield Note(Remark.DELAYED, f"kubectl dns confirm {'/'.join(history.key)} {shlex.quote(reversal.record.key[0])}")
+        yield Note(Step.DELAYED, f"kubectl dns confirm {'/'.join(history.key)} {shlex.quote(reversal.record.key[0])}")
 
 
 def _selected(history: History, records: Sequence[Record], question: Question) -> list[Reversal]:

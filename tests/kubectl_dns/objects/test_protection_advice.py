@@ -116,3 +116,9 @@ def test_explain_advises_no_restore_for_a_name_that_is_kept_for_others(monkeypat
     WithoutLedgers(monkeypatch, claim("www", status__conditions=[kept]))
     said = called(*EXPLAIN).out
     assert ("kept for team-b" in said, "restore" in said) == (True, False)
+
+
+def test_undo_prints_the_confirmation_after_the_deletion(monkeypatch: pytest.MonkeyPatch) -> None:
+    RecordedCluster(monkeypatch, PROTECTED, live(a(1)), page(write(11, None, a(1))))
+    said = called("undo", "www.example.com", "-n=a").err
+    assert said.index("kubectl delete") < said.index("kubectl dns confirm")
