@@ -109,9 +109,9 @@ class _ProtectedZone:
         seconds = int(delay_for(whole, old["metadata"].get("annotations") or {}).total_seconds())
         parts = zip((seconds // 3600, seconds // 60 % 60, seconds % 60), "hms", strict=True)
         length = "".join(f"{number}{unit}" for number, unit in parts if number)
-        return (
-            f"The record stays for {length}, because the Zone is protected." if length else "The record has no delay."
-        )
+        if not length:
+            return "The record has no delay."
+        return f"The record stays at least {length}, because the Zone is protected."
 
     def _note(self, key: Key, note: str) -> None:
         """Replace the webhook's warning, which knows neither the other changes nor when they are applied."""

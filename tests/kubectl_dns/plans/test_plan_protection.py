@@ -33,13 +33,13 @@ def with_policy(policy: str) -> Document:
 @pytest.mark.parametrize(
     ("new", "old", "status", "said", "unsaid"),
     [
-        ([], [WWW], 0, "The record stays for 5m", "hold"),
+        ([], [WWW], 0, "The record stays at least 5m", "hold"),
         ([], [with_policy("Immediate")], 0, "no delay", "stays"),
         ([], [with_policy("Retain")], 0, "is Retain", "5m"),
         ([RENAMED], [WWW], 0, "takes over the A record of team-a/www without a write", "5m"),
         ([changed(RENAMED, spec__ttl=60)], [WWW], 0, "It replaces the A record", "without a write"),
         ([changed(RENAMED, **AS_CNAME)], [WWW], 0, "It replaces the A record", "5m"),
-        ([THEIRS], [WWW], 0, "It waits for the A record of team-a/www. The record stays for 5m", "no answer"),
+        ([THEIRS], [WWW], 0, "It waits for the A record of team-a/www. The record stays at least 5m", "no answer"),
         ([IPV6], [WWW], 0, "It waits for the A record", "!"),
         ([WWW, IPV6], [WWW], 1, "belong to one namespace", "waits"),
         ([RENAMED, IPV6], [WWW, IPV6], 0, "without a write", "!"),
@@ -89,7 +89,7 @@ def published(count: int) -> Document:
         (MemoryCluster, RESERVED, [THEIRS], "kept for namespace team-a"),
         (MemoryCluster, RESERVED, [IPV6], "kept for namespace team-a"),
         (MemoryCluster, published(11), [], "will hold 6 deletions"),
-        (MemoryCluster, published(12), [], "stays for 5m"),
+        (MemoryCluster, published(12), [], "stays at least 5m"),
         (WithoutLedgers, published(12), [], "may hold 6 deletions"),
     ],
 )
