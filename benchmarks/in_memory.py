@@ -32,6 +32,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
 from libdnsapi.engine.adapter import Priority, RecordKey, RecordSet
+from libdnsapi.runtime.launch import ease_collection
 from libdnsapi.testing.world import ACCOUNTS
 from route53_controller.aws.api import RecordPage
 from route53_controller.dialect import ROUTE53
@@ -189,7 +190,7 @@ def main(kind: type[ZoneInMemory], description: str) -> None:
     parser.add_argument("--records", type=int, nargs="+", default=[1250, 5000])
     sizes = parser.parse_args().records
     emit(facts())
-    with multiprocessing.get_context("spawn").Pool(1, maxtasksperchild=1) as pool:
+    with multiprocessing.get_context("spawn").Pool(1, initializer=ease_collection, maxtasksperchild=1) as pool:
         runs = pool.map(partial(measure, kind), sizes, chunksize=1)
     for rows in zip(*runs, strict=True):
         for row in rows:
