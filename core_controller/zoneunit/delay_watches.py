@@ -5,9 +5,10 @@ from collections.abc import Callable
 from core_controller.zoneunit.caches import BY_CLAIM, CoreCaches
 from core_controller.zoneunit.neighbours import Mark
 from core_controller.zoneunit.snapshot import full_namespaces
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.dns.zoneunit import RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import END_DELAY_ANNOTATION, PAUSED_ANNOTATION, RESTORE_ANNOTATION
@@ -55,7 +56,7 @@ class DelayWatches:
         if ledger is None:
             return
         unit = ledger.unit_key if isinstance(ledger, ZoneUnitSlice) else ledger.key
-        names = [item.name for item in ledger.spec.record_sets if item.is_waiting or item.returned]
+        names = _awaiting_answers(ledger)
         if names and (observed := _observed(ledger)) and observed != _observed(change.old):
             self._mark(unit, names)
         if unit in self._full or any(item.is_delayed for item in ledger.spec.record_sets):
@@ -75,6 +76,21 @@ def _decides_due(found: Zone | ZoneUnit | None) -> tuple[object, ...]:
     target = found.status.zone if isinstance(found, ZoneUnit) else None
     notes = map(found.metadata.annotations.get, (END_DELAY_ANNOTATION, PAUSED_ANNOTATION, RESTORE_ANNOTATION))
     return (*notes, target is not None and target.held_deletions is not None)
+
+
+def _awaiting_answers(ledger: ZoneUnit | ZoneUnitSlice) -> list[str]:
+    """Return the names of waiting and returned items, except those whose next answer changes their entry.
+
+    Otherwise each change of one item would cost a decision about all its neighbours.
+    """
+    items = [item for item in ledger.spec.record_sets if item.is_waiting or item.returned]
+    known = {entry.key for entry in ledger.status.record_sets if _has_waiting_record(entry)} if items else ()
+    return [item.name for item in items if item.key not in known or item.is_revoked or item.restored is not None]
+
+
+def _has_waiting_record(entry: RecordSetItemStatus) -> bool:
+    has_digest = entry.provider is not None and "digest" in (entry.provider.state or ())
+    return has_digest and entry.waits_for is not None and entry.waits_for.cause == WaitCause.DELETION_DELAY
 
 
 def _observed(ledger: ZoneUnit | ZoneUnitSlice | None) -> int:

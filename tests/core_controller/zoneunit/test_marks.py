@@ -3,6 +3,7 @@
 import pytest
 
 from core_controller.zoneunit.reconciler import ChangedNames
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
@@ -57,3 +58,31 @@ async def test_the_end_of_an_entry_whose_claim_cannot_be_read_hides_no_result_of
     await served.api.merge_patch(ZONE_UNITS, ZONE, told, subresource="status")
     await served.settle()
     assert words(served)["Programmed"] == ("False", "ProviderConflict")
+
+
+@pytest.mark.parametrize(
+    ("more", "state", "cause", "names"),
+    [
+        ({}, {"digest": "00"}, WaitCause.DELETION_DELAY, []),
+        ({}, {}, WaitCause.DELETION_DELAY, ["www"]),
+        ({}, {"digest": "00"}, WaitCause.EARLIER_CHANGE, ["www"]),
+        ({"deletionRevokedAt": "2020-01-01T00:00:00Z"}, {"digest": "00"}, WaitCause.DELETION_DELAY, ["www"]),
+    ],
+)
+async def test_a_new_observed_generation_marks_a_waiting_record_only_if_it_can_be_an_answer(
+    served: World, more: JsonObject, state: JsonObject, cause: WaitCause, names: list[str]
+) -> None:
+    served.put(record_set("www"))
+    await served.settle()
+    unit = served.unit(ZONE)
+    item = unit.spec.record_sets[0].to_json() | {"allowed": False, "deletionDueAt": "2100-01-01T00:00:00Z", **more}
+    waits: JsonObject = {"cause": cause.value, "needsPerson": False}
+    entry = unit.status.record_sets[0].to_json() | {"provider": {"state": state}, "waitsFor": waits}
+    await served.edit(ZONE_UNITS, ZONE, {"spec": {"recordSets": [item]}})
+    await served.api.merge_patch(ZONE_UNITS, ZONE, {"status": {"recordSets": [entry]}}, subresource="status")
+    await served.sync()
+    served.dirty.take(ZONE)
+    observed: JsonObject = {"status": {"observedGeneration": served.unit(ZONE).metadata.generation}}
+    await served.api.merge_patch(ZONE_UNITS, ZONE, observed, subresource="status")
+    await served.sync()
+    assert list(served.dirty.take(ZONE).names) == names
