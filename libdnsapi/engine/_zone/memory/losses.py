@@ -25,6 +25,8 @@ class Losses:
     def note_read(self, known: Records, found: Records) -> None:
         """Compare the names that were read with what was known of them."""
         for name, record_sets in found.items():
+            if record_sets == known.get(name):
+                continue
             old, new = ({each.key.type for each in side} for side in (known.get(name, ()), record_sets))
             if old != new:
                 self._changed.update((name,) if CUTS.isdisjoint(old ^ new) else (name, f"*.{name}"))
