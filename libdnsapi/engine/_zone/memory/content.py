@@ -33,6 +33,8 @@ class ZoneContent:
     """What has disappeared from `records`."""
     doubtful: set[str] = field(default_factory=set)
     """Names that must be read again, because their record sets may have changed."""
+    interrupted: frozenset[str] = frozenset()
+    """Names that the last read of doubtful names did not reach."""
     changed: set[str] = field(default_factory=set)
     """Names that we have changed since they were read."""
     just_read: set[str] | None = field(default_factory=set)
@@ -77,6 +79,10 @@ class ZoneContent:
         self.changed.difference_update(found)
         if self.just_read is not None:
             self.just_read.update(found)
+
+    def read_stopped(self, unread: Iterable[str]) -> None:
+        """Note the names that a read did not reach."""
+        self.interrupted = frozenset(unread)
 
     def reading_rests(self) -> None:
         """Note that no read follows at once. Any time may pass until the next plan."""

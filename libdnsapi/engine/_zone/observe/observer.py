@@ -14,12 +14,14 @@ from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.ledger import at_names, share
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.work import is_protected
 from libdnsapi.engine._zone.observe.polling import see_changes, verifying
 from libdnsapi.engine._zone.observe.zone import see_networks, see_sharing
 from libdnsapi.engine._zone.plan.evidence.markers import outdated_markers
 from libdnsapi.engine._zone.plan.zone.provider_zone import GetZone, ListZones, Managed, Refused, Step, zone_step
 from libdnsapi.engine.adapter import Priority, Service
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.records import Records
 from libdnsapi.runtime.backoff import Random
 
 
@@ -200,9 +202,9 @@ async def _check_account(snapshot: ZoneSnapshot, service: Service) -> None:
 
 
 async def _see_doubtful(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look) -> None:
-    priority, size = verifying(snapshot), len(memory.content.records or ())
+    priority = verifying(snapshot)
     if memory.content.lists is None:
-        found = dict(await service.look_up(memory.zone_id, memory.content.doubtful, size, look.goes_on, priority))
+        found = await _look_up(snapshot, memory, service, look)
     else:
         found = (
             await memory.content.lists.look_up(service, memory.zone_id, priority, memory.content.doubtful)
@@ -216,3 +218,19 @@ async def _see_doubtful(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Ser
     memory.content.names_in_doubt(markers)
     if memory.comparison.version and memory.comparison.outdated:
         memory.comparison.version_read(await service.version(memory.zone_id, priority=priority))
+
+
+async def _look_up(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look) -> Records:
+    """Read doubtful names. In a protected Zone, an interrupted read goes on before newer names get their turn.
+
+    A service may read in the order of the zone. While RecordSets keep coming back, it would never reach the last
+    names, and each of their pages would later cost a write of every slice.
+    """
+    content, priority = memory.content, verifying(snapshot)
+    size, names = len(content.records or ()), content.doubtful & content.interrupted or content.doubtful
+    found = dict(await service.look_up(memory.zone_id, names, size, look.goes_on, priority))
+    if names <= found.keys() and (names := content.doubtful.difference(found)):
+        found.update(await service.look_up(memory.zone_id, names, size, look.goes_on, priority))
+    if found:
+        content.read_stopped(names.difference(found) if is_protected(snapshot) else ())
+    return found

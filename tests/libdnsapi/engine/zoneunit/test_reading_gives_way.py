@@ -6,10 +6,11 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine.adapter import Priority, RecordKey
+from libdnsapi.engine.adapter import Priority, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
 from libdnsapi.engine.zoneunit.memory import ZoneMemory
 from route53_controller.aws.api import ChangeInfo, RecordPage, RecordSetChange
+from tests.libdnsapi.engine.test_protected_holds import protect
 from tests.libdnsapi.engine.zoneunit.world import UNIT, World, a
 
 MANY = 610
@@ -167,6 +168,29 @@ async def test_a_list_that_changes_cut_short_again_and_again_comes_to_its_end() 
     assert len(edits) == 8
     assert set(world.all_programmed().values()) == {"True Programmed"}
     assert len(world.all_programmed()) == MANY + 8
+
+
+async def test_in_a_protected_zone_new_names_on_the_first_page_do_not_keep_the_last_page_unread() -> None:
+    world = World()
+    await protect(world)
+    await world.annotate(allow_adoption="true")
+    await world.run()
+    for number in range(MANY):
+        world.route53.put(world.zone_id, RecordSet(RecordKey(f"n{number:03d}.example.com", "A"), 300, ("192.0.2.1",)))
+    await world.pass_time(world.settings.drift_interval)
+    items = [a(f"n{number:03d}", adoption={"enabled": True}) for number in (MANY - 1, *range(10))]
+    lists, starts = world.route53.list_record_sets, list[object]()
+
+    async def interrupted(zone_id: str, **options: object) -> RecordPage:
+        starts.append(options["start"])
+        await world.set_items(*items[: 2 + len(starts)])
+        return await lists(zone_id, **options)  # type: ignore[arg-type]
+
+    world.route53.list_record_sets = interrupted  # type: ignore[method-assign]
+    await world.set_items(*items[:2])
+    await world.run()
+    assert starts.index(RecordKey(f"n{MANY - 1}.example.com", "")) == 1
+    assert list(world.all_programmed().values()) == ["True Programmed"] * len(items)
 
 
 async def test_what_is_asked_while_a_change_arrives_is_hurried() -> None:
