@@ -87,3 +87,12 @@ def test_a_move_has_no_gap_although_an_older_record_set_of_a_third_namespace_is_
         s.tenants.create("team-b", "www", "A")
         s.time.wait(450)
         assert (answers(s), s.waiting, writes(s)) == (["192.0.1.1"], [], before)
+
+
+def test_a_member_of_another_namespace_replaces_a_due_record_in_one_write() -> None:
+    with Simulation("route53", protected=True) as s:
+        publish(s, "www")
+        s.tenants.join("team-b/www-a-blue", weight=1)
+        s.tenants.delete(WWW)
+        s.time.wait(400)
+        assert ([each.key.member for each in s.world.zone.records.values()], writes(s)) == (["blue"], 2)

@@ -1,6 +1,6 @@
 """The promises about routing groups."""
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from itertools import combinations
 from math import inf
 
@@ -8,7 +8,7 @@ from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import PREPARATION, Claim, Document, Objects
 from tests.simulation.judge.ownership import Ownership
 from tests.simulation.judge.writes import Finding, KeyWrite
-from tests.simulation.world.records import Record, at, beside, misfits
+from tests.simulation.world.records import Key, Record, at, beside, misfits
 
 
 def joins(part: KeyWrite) -> Iterator[Finding]:
@@ -16,7 +16,8 @@ def joins(part: KeyWrite) -> Iterator[Finding]:
     write, ownership, objects, group = part.write, part.ownership, part.objects, part.key.group
     if not part.key.member or not part.added or not part.writers:
         return
-    yield from has_one_namespace(part.writers, ownership)
+    waiting = {each.key for each in objects.at(part.key.name) if each.waits_since < inf}
+    yield from has_one_namespace(part.writers, ownership, {key for key in waiting if not at(write.after, key)})
     has_member = any(owners for key, owners in ownership.owners.items() if key.group == group and key.member)
     others = [each for each in beside(write.before, part.key) if each.id in write.after]
     if has_member or ownership.zone.may_be_shared or not others:
@@ -30,13 +31,16 @@ def joins(part: KeyWrite) -> Iterator[Finding]:
         yield "Strangers are safe", f"{part.writers[0]} joined a stranger's group: {others}"
 
 
-def has_one_namespace(new: list[Claim], ownership: Ownership) -> Iterator[Finding]:
-    """Find a member of ours in another namespace than the RecordSets that may have written or adopted a new one."""
+def has_one_namespace(new: list[Claim], ownership: Ownership, replaced: Container[Key] = ()) -> Iterator[Finding]:
+    """Find a member of ours in another namespace than the RecordSets that may have written or adopted a new one.
+
+    `replaced` are the waiting record sets that go with the same write. `teams.py` checks that they were due.
+    """
     namespaces = {each.namespace for each in new}
     for other in beside(ownership.records, new[0].key):
         owners = sorted(ownership.owners[other.key], key=str)
         is_foreign = all(each.namespace not in namespaces and not each.may_be_retained for each in owners)
-        if other.id in ownership.ours and owners and is_foreign:
+        if other.id in ownership.ours and owners and is_foreign and other.key not in replaced:
             yield "One owner", f"{new[0]} joined the group of {owners[0]}"
 
 
