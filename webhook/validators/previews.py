@@ -91,10 +91,16 @@ def _with_way_out(refusal: str, spec: RecordSetSpec, known: KnownRecordSet, zone
     return f"{told}. The owner of Zone {zone.key} can add a rule for it to spec.allowedRecordSets."
 
 
+def _awaits_record_sets(zone: Zone) -> bool:
+    """Return True if the Zone has records that may lack a RecordSet. Even a deleted Zone lets those come back."""
+    is_holding = zone.spec.protection is not None and zone.status.held_deletions is not None
+    return is_holding or zone.status.waiting_deletions is not None
+
+
 def _refusals(record_set: RecordSet, known: KnownRecordSet, zone: Zone, snapshot: Snapshot) -> list[str]:
     found: list[str] = []
     holds = any(other.held and other.key == known.key for other in snapshot.record_sets)
-    if zone.metadata.deleting and not holds and zone.status.waiting_deletions is None:  # else it may be coming back
+    if zone.metadata.deleting and not holds and not _awaits_record_sets(zone):
         found.append(f"Zone {zone.key} is being deleted.")
     accepted = find_condition(zone.status.conditions, ConditionType.ACCEPTED)
     if accepted is not None and accepted.is_false:

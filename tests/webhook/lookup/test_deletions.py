@@ -118,6 +118,8 @@ async def test_who_deletes_a_record_set_learns_how_long_it_stays(
 
 async def test_a_record_set_that_may_be_coming_back_is_not_told_that_it_is_refused() -> None:
     assert not await warnings(cluster(zones=(ENDING,)), creation(record_set()))
+    holds_kept = changed(ENDING, status={"heldDeletions": HOLDING["status"]["heldDeletions"]})
+    assert not await warnings(cluster(zones=(holds_kept,)), creation(record_set()))
     assert await warnings(cluster(zones=(changed(ENDING, status=None),)), creation(record_set()))
 
 
