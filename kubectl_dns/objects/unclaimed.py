@@ -15,6 +15,8 @@ UNSEEN = "You may not read all ledgers (ZoneUnits), so records that outlived the
 RETAIN_ZONE = "To keep the records, set zoneDeletionPolicy: Retain in the ZoneClass. They become unmanaged."
 _GOES = "The record goes with the deleted Zone, once its owner confirms that."
 _UNWRITTEN = "The provider may have other values, or none. Nothing is written without a RecordSet."
+_DEFERRED = {"type": "Programmed", "status": "False", "reason": Reason.PROVIDER_CHANGE_DEFERRED}
+_HELD = {"conditions": [_DEFERRED], "waitsFor": {"cause": WaitCause.CONFIRMATION, "needsPerson": True}}
 
 
 def widest(cluster: Cluster, namespace: str) -> tuple[list[Document], bool]:
@@ -51,7 +53,9 @@ def _of(ledger: ledgers.Ledger) -> Iterator[Document]:
 
 def _left_over(ledger: ledgers.Ledger) -> Iterator[Document]:
     deleted_at = ledger.unit["metadata"].get("deletionTimestamp")
-    for item, entry in ledger.pairs():
+    held = _held(ledger) if deleted_at else set()
+    for item, stored in ledger.pairs():
+        entry = stored | _HELD if ledgers.owner(item) in held else stored
         if (item.get(KEPT) or item.get(ORPHANED)) and DUE_AT not in item and not entry.get("deletionCompleted"):
             claim = ledger.as_claim(item)
             is_held = (entry.get("waitsFor") or {}).get("cause") == WaitCause.CONFIRMATION
@@ -65,6 +69,17 @@ def _left_over(ledger: ledgers.Ledger) -> Iterator[Document]:
             }
             status["waitsFor"] = entry.get("waitsFor")
             yield claim | {"status": status, UNCLAIMED: KEPT if item.get(KEPT) else ORPHANED}
+
+
+def _held(ledger: ledgers.Ledger) -> set[tuple[str, str]]:
+    """Return the items whose deletion is held. While the Zone has a RecordSet, entries of kept items do not say so."""
+    from libdnsapi.api.meta import ObjectKey  # noqa: PLC0415 — slow imports that only a deleted ledger needs
+    from libdnsapi.ledger._zone_size import short_hash  # noqa: PLC0415
+
+    state = ledger.unit.get("status", {}).get("provider", {}).get("state") or {}
+    hashes = set(state.get("deletionGuard", {}).get("held", ()))
+    keys = (ledgers.owner(item) for item, _ in ledger.pairs())
+    return {key for key in keys if short_hash(ObjectKey(*key)) in hashes}
 
 
 def _programmed(entry: Document, message: str) -> Iterator[Document]:

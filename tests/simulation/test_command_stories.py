@@ -86,6 +86,23 @@ def test_plan_foresees_a_hold_and_one_confirm_ends_it_with_the_delay(tmp_path: P
         assert (states(s), answers(s)) == ([], [])
 
 
+def test_confirm_lists_the_kept_record_that_has_not_come_back_to_a_deleted_zone() -> None:
+    with Simulation("route53", protected=True, most_deletions=100, deletes_zones=True) as s:
+        publish(s, *"abcde", "www")
+        s.tenants.delete(*s.claims)
+        s.time.wait(30)
+        s.owner.keep()
+        s.time.wait(30)
+        s.owner.delete_zone(with_ledger=True)
+        s.time.wait(30)
+        publish(s, *"abcde")
+
+        shown = json.loads(dns(s, f"confirm {DOMAIN} --dry-run -o=json"))
+        assert (states(s), len(shown["recordSets"])) == (["Live"] * 5 + ["Held"], 1)
+        publish(s, "www")
+        assert states(s) == ["Live"] * 6
+
+
 def test_a_restore_deletes_no_record_that_waited_in_the_backup() -> None:
     with published() as s:
         s.teams.delete(WEB)
