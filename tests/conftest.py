@@ -4,6 +4,7 @@
 """
 
 import gc
+import random
 
 from hypothesis import HealthCheck, settings
 
@@ -24,3 +25,7 @@ settings.load_profile("same")
 
 def pytest_collection_finish() -> None:
     gc.freeze()  # modules and tests live until the end
+
+
+def pytest_runtest_setup() -> None:
+    random.seed(0)  # the jitter of retries is the same in each run
