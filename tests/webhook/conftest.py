@@ -1,6 +1,7 @@
 """The running webhook over a cluster that has the test Provider."""
 
-from collections.abc import AsyncIterator
+import gc
+from collections.abc import AsyncIterator, Iterator
 from pathlib import Path
 
 import pytest
@@ -10,6 +11,15 @@ from libdnsapi.api.meta import NAMESPACES
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.webhook.objects import provider
 from tests.webhook.running import Running, running
+
+
+@pytest.fixture(autouse=True)
+def short_collections() -> Iterator[None]:
+    """Collect only young garbage. Rules have 50 ms of CPU, and collecting what other tests left takes longer."""
+    before = gc.get_threshold()
+    gc.set_threshold(2000, 2**30, 2**30)
+    yield
+    gc.set_threshold(*before)
 
 
 @pytest.fixture
