@@ -1,4 +1,5 @@
 import asyncio
+import signal
 import time
 
 import pytest
@@ -41,12 +42,13 @@ def test_a_deadline_ends_what_goes_on_and_lets_it_clean_up(capsys: pytest.Captur
     ended = []
 
     async def endless() -> None:
+        asyncio.get_running_loop().call_soon(signal.raise_signal, signal.SIGALRM)  # a timer could fire before the start
         try:
             await asyncio.sleep(60)
         finally:
             ended.append(time.monotonic())
 
-    with pytest.raises(SystemExit, match="not done within 0 s"), deadline(0.05):
+    with pytest.raises(SystemExit, match="not done within 0 s"), deadline(0):
         asyncio.run(endless())
     assert len(ended) == 1
     assert capsys.readouterr().err == ""
@@ -55,3 +57,5 @@ def test_a_deadline_ends_what_goes_on_and_lets_it_clean_up(capsys: pytest.Captur
 def test_a_deadline_does_nothing_to_what_is_done_before() -> None:
     with deadline(60):
         asyncio.run(asyncio.sleep(0))
+        assert all(0 < seconds <= 60 for seconds in signal.getitimer(signal.ITIMER_REAL))
+    assert signal.getitimer(signal.ITIMER_REAL) == (0, 0)

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from e2e.guard import sitecustomize as guard
+from e2e.toolchain.ports import free_ports
 
 ROOT = Path(__file__).parents[2]
 TRIES = """
@@ -56,9 +57,10 @@ def test_only_this_machine_without_its_resolver_is_local(
 
 
 def test_a_test_fails_before_it_connects_even_if_it_hides_the_error(tmp_path: Path) -> None:
-    with socket.create_server(("127.0.0.1", 0)) as server, socket.socket(type=socket.SOCK_DGRAM) as datagrams:
+    (port,) = free_ports(1)  # one that the system chooses may be in use for UDP
+    with socket.create_server(("127.0.0.1", port)) as server, socket.socket(type=socket.SOCK_DGRAM) as datagrams:
         datagrams.bind(server.getsockname())
-        (tmp_path / "test_tries.py").write_text(TRIES.format(port=server.getsockname()[1]))
+        (tmp_path / "test_tries.py").write_text(TRIES.format(port=port))
         environment = {
             "PYTHONPATH": str(ROOT),
             "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1",

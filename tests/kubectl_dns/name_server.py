@@ -4,6 +4,7 @@ import contextlib
 import socketserver
 import threading
 from collections.abc import Iterator, Mapping
+from unittest.mock import patch
 
 import dns.message
 import dns.rcode
@@ -38,9 +39,13 @@ def serving(answers: Mapping[tuple[str, str], list[str]], error: str = "", *, re
     """Serve answers by full name and type, or only a response code; give the address with its port.
 
     With `refers`, answers are referrals, as a parent zone gives them for a delegation.
+    Queries wait long meanwhile, because a busy machine may delay the server's thread.
     """
     handler = type("Handler", (_Handler,), {"answers": answers, "error": error, "refers": refers})
-    with socketserver.UDPServer(("127.0.0.1", 0), handler) as server:
+    with (
+        socketserver.UDPServer(("127.0.0.1", 0), handler) as server,
+        patch("kubectl_dns.explain.dns_queries.SECONDS", 60),
+    ):
         thread = threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01})
         thread.start()
         try:

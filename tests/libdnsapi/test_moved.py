@@ -83,7 +83,7 @@ def library(tmp_path: Path) -> Path:
 def test_modules_packages_and_single_names_are_one_with_the_new_ones(library: Path) -> None:
     program = PROOF.format(table=TABLE, uses=USES)
 
-    subprocess.run([sys.executable, "-c", program], cwd=library, check=True, timeout=60)  # noqa: S603 — our own program
+    subprocess.run([sys.executable, "-c", program], cwd=library, check=True, timeout=300)  # noqa: S603 — our own program
 
 
 def test_mypy_knows_what_moved(library: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -105,4 +105,4 @@ def test_without_moved_names_imports_are_left_alone() -> None:
         f"import sys; before = sys.meta_path[:]; import libdnsapi; assert {bool(MOVED)} or sys.meta_path == before"
     )
 
-    subprocess.run([sys.executable, "-c", program], check=True, timeout=60)  # noqa: S603 — our own program
+    subprocess.run([sys.executable, "-c", program], check=True, timeout=300)  # noqa: S603 — our own program

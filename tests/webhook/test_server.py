@@ -4,6 +4,7 @@ import socket
 from collections.abc import AsyncIterator
 from pathlib import Path
 from typing import TYPE_CHECKING
+from unittest.mock import patch
 
 import aiohttp
 import orjson
@@ -35,7 +36,7 @@ from tests.webhook.objects import (
 )
 from tests.webhook.running import Running, running, until
 from webhook.review import Review
-from webhook.server import LARGE_BODY, MAX_BODY, listening_socket
+from webhook.server import LARGE_BODY, MAX_BODY, HttpsServer, listening_socket
 
 if TYPE_CHECKING:
     from pydantic import JsonValue
@@ -282,14 +283,20 @@ async def test_conversion_is_served_beside_admission(webhook: Running) -> None:
 
 
 async def test_a_pod_that_goes_serves_on_until_the_service_knows(cluster: FakeKubernetes, tmp_path: Path) -> None:
-    async with running(cluster, tmp_path, drain="PT0.5S") as webhook:
+    with patch.object(HttpsServer, "run", autospec=True, side_effect=HttpsServer.run) as run:
+        async with running(cluster, tmp_path, drain="PT1M") as webhook, aiohttp.ClientSession() as session:
+            (server,), body = run.call_args.args, envelope(creation(zone()))
+            webhook.stop()
+            await until(lambda: _unready(webhook))
+            async with session.post(webhook.url(f"{VALIDATE}zone"), json=body, ssl=webhook.trust) as answer:
+                assert answer.status == 200
+            assert server.is_serving
+            server.stop()  # instead of waiting for the rest of the minute
+
+
+async def test_a_pod_that_goes_ends_after_the_drain(cluster: FakeKubernetes, tmp_path: Path) -> None:
+    async with running(cluster, tmp_path, drain="PT0.1S") as webhook:  # its end checks the exit status
         webhook.stop()
-        await until(lambda: _unready(webhook))
-        async with (
-            aiohttp.ClientSession() as session,
-            session.post(webhook.url(f"{VALIDATE}zone"), json=envelope(creation(zone())), ssl=webhook.trust) as answer,
-        ):
-            assert answer.status == 200
 
 
 async def _unready(webhook: Running) -> bool:

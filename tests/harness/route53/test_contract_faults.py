@@ -95,12 +95,13 @@ async def test_a_call_can_end_without_an_answer(
     errors: type[Exception],
     applied: bool,
 ) -> None:
-    impatient = await connect("route53", config=IMPATIENT)
+    patient = await connect("route53")
+    client = await connect("route53", config=IMPATIENT) if errors is ReadTimeoutError else patient
     remote.arm(Fault(action="ChangeResourceRecordSets", kind=kind))
     with pytest.raises(errors):
-        await impatient.change_resource_record_sets(HostedZoneId=zone, ChangeBatch=CREATE)
+        await client.change_resource_record_sets(HostedZoneId=zone, ChangeBatch=CREATE)
+    eventually(lambda: remote.journal()[-1].outcome == kind)  # the client may give up before the emulator has read
     assert (len(remote.records(zone)) == 3) is applied
-    patient = await connect("route53")
     assert await code_of(patient.get_hosted_zone(Id=zone)) == ""
 
 
@@ -117,6 +118,7 @@ async def test_the_journal_holds_every_call_in_its_order_with_what_came_of_it(
     await code_of(route53.get_hosted_zone(Id=zone))
     with pytest.raises(ReadTimeoutError):
         await impatient.change_resource_record_sets(HostedZoneId=zone, ChangeBatch=CREATE)
+    eventually(lambda: remote.journal()[-1].outcome == "timeout-after-apply")
     await code_of(route53.change_resource_record_sets(HostedZoneId=zone, ChangeBatch=CREATE))
     calls = remote.journal(before)
     assert [(call.action, call.outcome) for call in calls] == [

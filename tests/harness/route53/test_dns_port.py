@@ -50,7 +50,7 @@ def test_a_query_is_answered(
     answer: list[str],
 ) -> None:
     host, port = address
-    response = transport(dns.message.make_query(name, type_), host, port=port, timeout=5)
+    response = transport(dns.message.make_query(name, type_), host, port=port, timeout=60)
     assert dns.rcode.to_text(response.rcode()) == rcode
     assert [line for rrset in response.answer for line in str(rrset).splitlines()] == answer
     assert bool(response.authority) is (not answer and rcode != "REFUSED")
@@ -59,6 +59,6 @@ def test_a_query_is_answered(
 def test_an_answer_too_long_for_udp_is_fetched_over_tcp(address: tuple[str, int]) -> None:
     host, port = address
     query = dns.message.make_query("many.example.com", "TXT")
-    response, over_tcp = dns.query.udp_with_fallback(query, host, port=port, timeout=5)
+    response, over_tcp = dns.query.udp_with_fallback(query, host, port=port, timeout=60)
     assert over_tcp
     assert len(response.answer[0]) == 20

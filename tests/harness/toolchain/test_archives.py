@@ -26,7 +26,8 @@ class Quiet(SimpleHTTPRequestHandler):
 
 
 @pytest.fixture
-def url(tmp_path: Path) -> Iterator[str]:
+def url(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
+    monkeypatch.setattr(archives, "CONNECT_SECONDS", 60)
     (tmp_path / "files").mkdir()
     get.cache_clear()
     with ThreadingHTTPServer(("127.0.0.1", 0), partial(Quiet, directory=tmp_path / "files")) as server:

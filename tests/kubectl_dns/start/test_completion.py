@@ -58,6 +58,7 @@ def asked(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     )
     kubectl.chmod(0o755)
     monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+    monkeypatch.setattr("kubectl_dns.start.completion.SECONDS", 60)  # a busy machine starts no shell in time
     return notes
 
 
@@ -127,6 +128,7 @@ def test_completion_imports_nothing_slow(words: list[str], first: str) -> None:
 @pytest.mark.usefixtures("asked")
 def test_the_shell_completes_dnsapi_without_importing_a_command(typed: str, offered: list[str]) -> None:
     code = "import atexit, sys; atexit.register(lambda: print(*sys.modules, file=sys.stderr)); "
+    code += "from kubectl_dns.start import completion; completion.SECONDS = 60; "
     code += "from dnsapi.__main__ import run; run()"
     request = {"_DNSAPI_COMPLETE": "bash_complete", "COMP_WORDS": typed, "COMP_CWORD": str(typed.count(" "))}
     environment = {**os.environ, **request}

@@ -188,7 +188,9 @@ async def test_no_server_and_a_silent_server_are_unavailable(script: Script, met
     with pytest.raises(errors.UnavailableError) as raised:
         await client.get(WIDGETS, ONE)
     assert raised.value.reason == "Timeout"
+    await client.close()
     await script.server.close()
+    client = KubernetesClient(Token(url), field_manager="x", metrics=metrics)  # the refusal may take longer than 50 ms
     with pytest.raises(errors.UnavailableError, match="no connection to the API server \\(connection refused\\)"):
         await client.get(WIDGETS, ONE)
     failed = metrics.registry.get_sample_value("rest_client_requests_total", {"code": "<error>", "method": "GET"})

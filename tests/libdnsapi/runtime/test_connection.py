@@ -173,7 +173,7 @@ def test_the_generated_models_stay_out() -> None:
         "assert not [name for name in sys.modules if 'kubernetes_asyncio.client.models' in name];"
         "import kubernetes_asyncio; kubernetes_asyncio.client.V1Pod"
     )
-    subprocess.run([sys.executable, "-c", program], check=True, timeout=60)  # noqa: S603 — our own program
+    subprocess.run([sys.executable, "-c", program], check=True, timeout=300)  # noqa: S603 — our own program
 
 
 def test_a_process_that_cannot_start_says_why(

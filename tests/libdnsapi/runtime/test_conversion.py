@@ -36,8 +36,8 @@ class Service:
         app.router.add_post("/{path:.*}", self._handle)
         runner = web.AppRunner(app)
         await runner.setup()
-        self.port = unused_port()
-        await web.TCPSite(runner, "127.0.0.1", self.port, ssl_context=self._context).start()
+        await web.TCPSite(runner, "127.0.0.1", 0, ssl_context=self._context).start()
+        self.port = runner.addresses[0][1]
         return runner
 
     async def _handle(self, request: web.Request) -> web.StreamResponse:
@@ -47,7 +47,7 @@ class Service:
 
     def call(self, key: str = "k-1") -> ConversionCall:
         body = {"request": {"uid": key}}
-        timeout = timedelta(seconds=5)
+        timeout = timedelta(seconds=60)
         return ConversionCall(key, "dns-system", "converter", 443, "/convert", self.bundle, timeout, body)
 
     def client(self) -> HttpConversionClient:
@@ -196,7 +196,7 @@ async def test_a_refused_connection_is_a_failure_without_an_address_in_it() -> N
     bundle = base64.b64encode(trustme.CA().cert_pem.bytes()).decode()
 
     answer = await client.post(
-        ConversionCall("k", "dns-system", "converter", 443, "/convert", bundle, timedelta(seconds=5), {})
+        ConversionCall("k", "dns-system", "converter", 443, "/convert", bundle, timedelta(seconds=60), {})
     )
     await client.close()
 

@@ -159,13 +159,14 @@ async def test_a_part_that_dies_ends_the_process(server: FakeKubernetes, tmp_pat
 
 
 async def test_a_lost_lease_ends_the_process(server: FakeKubernetes, tmp_path: Path) -> None:
-    times = {"lease_duration": 0.6, "lease_renew_deadline": 0.3, "lease_retry_period": 0.05}
-    process = Process(server, tmp_path, **times)
+    clock, times = FakeClock(), {"lease_duration": 0.6, "lease_renew_deadline": 0.3, "lease_retry_period": 0.05}
+    process = Process(server, tmp_path, clock=clock, **times)
     running = process.start()
     await until(lambda: touched(server))
     server.fail(Fault(UnavailableError(503, "X", "x"), resource=LEASES, times=1000))
     with capture_logs() as logs:
-        assert await running == 1
+        await clock.advance(timedelta(seconds=1))
+        assert await asyncio.wait_for(running, 60) == 1
     (death,) = [entry for entry in logs if entry["event"] == "part died"]
     assert "could not be renewed" in death["error"]
 

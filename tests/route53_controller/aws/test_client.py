@@ -4,6 +4,7 @@ import pytest
 
 from e2e.emulators.route53.edits import RecordDocument, RecordEdits
 from e2e.emulators.route53.faults import Fault
+from e2e.polling import eventually
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
 from route53_controller.aws.api import HostedZone
@@ -61,7 +62,7 @@ async def test_a_batch_without_an_answer_has_an_unknown_outcome_and_is_not_sent_
     adapter.remote.arm(Fault.model_validate({"action": "ChangeResourceRecordSets", "kind": kind, "holdSeconds": 10}))
     error = await failure(client.change_record_sets(zone.id, create(record("a.example.com"))))
     assert error.failure is Failure.UNKNOWN_OUTCOME
-    assert adapter.remote.calls()["ChangeResourceRecordSets"] == 1
+    assert eventually(lambda: adapter.remote.calls()["ChangeResourceRecordSets"]) == 1  # the emulator may be behind
     await impatient.connections.aclose()
 
 
