@@ -89,6 +89,11 @@ class FakeKubernetes:
         found = self._objects.get(resource, {}).get(key)
         return copied(found)
 
+    def version(self, resource: ResourceType, key: ObjectKey) -> int:
+        """Return an object's resource version without a request; 0 if it does not exist."""
+        found = self._objects.get(resource, {}).get(key)
+        return 0 if found is None else int(rest.resource_version(found))
+
     def keys(self, resource: ResourceType) -> list[ObjectKey]:
         """Return the keys of all objects of a kind, sorted, without a request."""
         return sorted(self._objects.get(resource, {}))

@@ -60,7 +60,8 @@ def updated(old: JsonObject, new: JsonObject, subresource: str) -> JsonObject:
     if becomes.get("uid") not in (None, "", was["uid"]):
         raise ConflictError(409, "Conflict", "Precondition failed: UID in precondition does not match")
     if subresource:
-        return {**copied(old), subresource: new.get(subresource)} if subresource in new else less(old, subresource)
+        others = less(old, subresource)
+        return {**old, **others, subresource: new[subresource]} if subresource in new else others
     check_finalizers(was, becomes)
     for name in SERVER_OWNED:
         becomes.pop(name, None)
@@ -69,7 +70,7 @@ def updated(old: JsonObject, new: JsonObject, subresource: str) -> JsonObject:
     new.pop("status", None)
     if "status" in old:
         new["status"] = copied(old["status"])
-    if less(old, "metadata") != less(new, "metadata"):
+    if {**old, "metadata": None} != {**new, "metadata": None}:
         becomes["generation"] = number(was.get("generation")) + 1
     return new
 

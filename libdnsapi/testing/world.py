@@ -74,6 +74,10 @@ class Cache(Protocol):
         """Store an object."""
         ...
 
+    def version(self, key: ObjectKey) -> int:
+        """Return the resource version of the stored object, or 0."""
+        ...
+
     def keys(self) -> list[ObjectKey]:
         """Return the keys of the stored objects."""
         ...
@@ -220,7 +224,8 @@ class ZoneWorld(ZoneResults):
         for resource, store in self._caches():
             known = set(self.kubernetes.keys(resource))
             for key in known:
-                store.observe(orjson.dumps(self.kubernetes.read(resource, key)))
+                if self.kubernetes.version(resource, key) > store.version(key):
+                    store.observe(orjson.dumps(self.kubernetes.read(resource, key)))
             for key in set(store.keys()) - known:
                 store.forget(key)
 
