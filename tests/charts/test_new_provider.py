@@ -52,7 +52,8 @@ def run(copy: Path, *command: str | Path) -> str:
 def copy(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The repository with the dummy provider, after the generators have run."""
     folder = tmp_path_factory.mktemp("new-provider") / "repository"
-    unwanted = shutil.ignore_patterns(".git", ".venv", ".local", ".*_cache", ".hypothesis", "site", "dist", "golden")
+    changing = (".local", ".*_cache", ".hypothesis", "*.pyc.*")  # other tests write these meanwhile
+    unwanted = shutil.ignore_patterns(".git", ".venv", "site", "dist", "golden", *changing)
     shutil.copytree(ROOT, folder, ignore=unwanted)
     package = folder / "providers" / "dummy_controller"
     package.mkdir()
