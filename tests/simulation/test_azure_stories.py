@@ -1,8 +1,8 @@
 """Stories about Azure. The judge checks each; the assertions add what a user sees."""
 
+from tests.simulation.helpers import answers
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_bridge_stories import WWW, publish
-from tests.simulation.test_stories import answers
 
 
 def test_a_change_of_type_goes_on_when_azure_is_no_longer_busy() -> None:

@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.simulation.helpers import answers, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import answers, status
 
 WWW = "team-a/www-a"
 

@@ -15,10 +15,10 @@ from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import MemoryCluster
+from tests.simulation.helpers import answers, publish
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_kept_record_stories import WEB
 from tests.simulation.test_protected_source_stories import published
-from tests.simulation.test_stories import answers, publish
 from tests.simulation.world.records import DOMAIN
 
 RESOURCES = {each.plural: each for each in (ZONES, RECORD_SETS, ZONE_UNITS, ZONE_UNIT_SLICES)}

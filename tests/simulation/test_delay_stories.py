@@ -5,8 +5,8 @@ import pytest
 from core_controller.zoneunit import snapshot
 from core_controller.zoneunit.plan import delays
 from tests.simulation.actors.contents import key
+from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import WWW, answers, publish, status
 from tests.simulation.world.records import at
 
 OLD, NEW = ["192.0.1.1"], ["192.0.2.1"]

@@ -4,8 +4,8 @@ import pytest
 
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import WWW, answers, publish, status
 from tests.simulation.world.world import ZONE
 
 

@@ -4,8 +4,8 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
+from tests.simulation.helpers import WWW, answers, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import WWW, answers, status
 
 
 @pytest.mark.parametrize("lasts", [0, 0.02, 0.1])

@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import WWW, answers, publish, status
 
 
 def test_a_record_that_returns_to_its_first_content_is_programmed_only_with_the_last_change() -> None:

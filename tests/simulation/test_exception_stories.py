@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from tests.simulation.actors import contents
+from tests.simulation.helpers import answers
 from tests.simulation.judge.exceptions import USES, Excuse
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import answers
 from tests.simulation.world.network import Accident, Request, Route
 
 WWW, BLUE, GREEN = "team-a/www-a", "team-a/www-a-blue", "team-a/www-a-green"

@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.simulation.helpers import WWW, publish, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import WWW, publish, status
 from tests.simulation.world.records import MISSING_CHECK
 
 BLUE, GREEN = f"{WWW}-blue", f"{WWW}-green"

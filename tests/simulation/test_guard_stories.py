@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.simulation.helpers import publish
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import publish
 
 
 def delete_two_and_one(s: Simulation) -> None:

@@ -2,12 +2,12 @@
 
 import pytest
 
+from tests.simulation.helpers import answers, publish
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
 from tests.simulation.test_bridge_stories import WWW
 from tests.simulation.test_restore_stories import restore_a_record_set_that_core_had_not_seen
-from tests.simulation.test_stories import answers, publish
 
 
 @pytest.mark.xfail(strict=True, raises=AssertionError, reason="admission wants a check of the target's health")

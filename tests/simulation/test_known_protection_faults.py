@@ -2,9 +2,9 @@
 
 import pytest
 
+from tests.simulation.helpers import WWW, publish
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import WWW, publish
 
 
 @pytest.mark.xfail(strict=True, raises=BrokenPromiseError, reason="reads still show the deleted record")

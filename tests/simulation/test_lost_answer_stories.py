@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import WWW, answers, publish, status
 
 
 def edit_without_an_answer(provider: str) -> None:

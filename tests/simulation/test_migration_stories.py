@@ -3,9 +3,9 @@
 import pytest
 
 from tests.simulation.actors.contents import marker
+from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.judge.exceptions import USES, Excuse
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import WWW, answers, publish, status
 
 THEIRS, OURS = ["192.0.9.1"], ["192.0.1.1"]
 

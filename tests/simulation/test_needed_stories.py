@@ -5,8 +5,8 @@ import pytest
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.names import SHARED_TAG
 from tests.simulation.actors.child import CHILD
+from tests.simulation.helpers import answers
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import answers
 from tests.simulation.test_zone_stories import A, B, delegate
 from tests.simulation.world.vpcs import FOREIGN_VPC
 

@@ -7,9 +7,9 @@ import pytest
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
+from tests.simulation.helpers import publish
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources import simulation as sources
-from tests.simulation.test_stories import publish
 from tests.simulation.world.world import ZONE
 
 DEFAULT_LIMIT = 100

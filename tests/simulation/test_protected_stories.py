@@ -2,9 +2,9 @@
 
 import pytest
 
+from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
-from tests.simulation.test_stories import WWW, answers, publish, status
 
 
 def writes(s: Simulation) -> int:

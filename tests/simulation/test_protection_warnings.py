@@ -6,9 +6,9 @@ from core_controller.zoneunit.plan import protection_advice
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
+from tests.simulation.helpers import WWW, publish
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_delay_stories import delete_www, protected
-from tests.simulation.test_stories import WWW, publish
 from tests.simulation.test_team_stories import keep
 from tests.simulation.world.world import ZONE
 

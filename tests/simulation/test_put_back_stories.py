@@ -2,9 +2,9 @@
 
 import pytest
 
+from tests.simulation.helpers import answers
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_bridge_stories import WWW, publish
-from tests.simulation.test_stories import answers
 
 OLD = ["192.0.1.1"]
 

@@ -2,9 +2,9 @@
 
 import pytest
 
+from tests.simulation.helpers import WWW, answers, publish
 from tests.simulation.judge.exceptions import USES, Excuse
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import WWW, answers, publish
 
 
 def test_the_last_value_is_not_dropped_when_a_stranger_has_just_deleted_the_other() -> None:

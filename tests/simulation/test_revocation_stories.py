@@ -5,9 +5,9 @@ from unittest.mock import Mock
 import pytest
 
 from core_controller.zoneunit import reconciler
+from tests.simulation.helpers import WWW, answers, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_put_back_stories import crash_in_a_refused_change_of_type
-from tests.simulation.test_stories import WWW, answers, status
 from tests.simulation.world.process import ITEMS_PER_OBJECT, MOST_DELETIONS
 
 PUBLISHED = ["192.0.1.1"]

@@ -1,9 +1,9 @@
 """Stories about a shared hosted zone. The judge checks each; the assertions add what a user sees."""
 
 from libdnsapi.api.names import SHARED_TAG
+from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.test_group_stories import BLUE, GREEN, members
-from tests.simulation.test_stories import WWW, answers, publish, status
 
 
 def join(s: Simulation) -> None:

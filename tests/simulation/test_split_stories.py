@@ -1,8 +1,8 @@
 """Stories about a webhook provider that splits texts, because the identity wrongly says that it needs no quotes."""
 
 from tests.simulation.actors.contents import WORDS
+from tests.simulation.helpers import answers, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import answers, status
 
 SPF = "team-a/mail-txt"
 

@@ -5,8 +5,8 @@ import pytest
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
+from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import WWW, answers, publish, status
 from tests.simulation.world.world import ZONE
 
 

@@ -12,9 +12,9 @@ from libdnsapi.api._waits import WAITS
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.api.states import summarise
+from tests.simulation.helpers import WWW, answers, publish
 from tests.simulation.judge import waits
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import WWW, answers, publish
 from tests.simulation.world.cluster import ApiServer
 
 Story = Callable[[Simulation], None]

@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.simulation.helpers import answers, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.test_stories import answers, status
 from tests.simulation.world.vpcs import FOREIGN_VPC, VPCS, WRONG_VPC
 
 A, B, C = VPCS

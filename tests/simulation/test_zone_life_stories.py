@@ -1,0 +1,56 @@
+"""Stories about a zone that is being created or deleted."""
+
+import pytest
+
+from tests.simulation.helpers import WWW, answers, publish
+from tests.simulation.simulation import Simulation
+
+
+def test_a_zone_that_cannot_be_deleted_is_silent() -> None:
+    with Simulation("route53", deletes_zones=True) as s:
+        s.time.wait(5)
+        s.stranger.write("put", "api", "CNAME")
+        s.owner.delete_zone()
+        s.time.wait(60)
+        before = s.world.judge.objects.zone
+        s.time.wait(3600)
+        assert s.world.judge.objects.zone is before
+
+
+def test_a_zone_that_is_created_late_is_ours_although_the_second_try_is_refused() -> None:
+    with Simulation("cloudflare") as s:
+        s.provider.apply_late(2)
+        publish(s, "www")
+        s.time.wait(90)
+        assert answers(s) == ["192.0.1.1"]
+
+
+@pytest.mark.parametrize("provider", ["route53", "cloudflare"])
+def test_a_zone_is_not_deleted_with_a_record_that_came_after_the_last_comparison(provider: str) -> None:
+    with Simulation(provider, deletes_zones=True) as s:
+        s.time.wait(90)
+        s.stranger.write("put", "shop", "A")
+        s.owner.delete_zone(with_ledger=False)
+        s.time.wait(90)
+        assert len(answers(s, "shop")) == 1
+
+
+def test_core_keeps_a_deleted_ledger_for_a_record_set_that_the_engine_has_not_seen() -> None:
+    with Simulation("rfc2136") as s:
+        s.time.wait(30)
+        s.machine.delay_watch("engine", "RecordSet", 120)
+        publish(s, "www")
+        s.owner.delete_zone(with_ledger=True)
+        s.time.wait(120)
+        s.tenants.delete(WWW)
+        s.time.wait(120)
+        assert (s.claims, answers(s)) == ([], [])
+
+
+def test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down() -> None:
+    with Simulation("cloudflare", deletes_zones=True) as s:
+        s.time.wait(60)
+        s.machine.kill("engine", down_for=40)
+        s.owner.delete_zone(with_ledger=True)
+        s.time.wait(200)
+        assert not s.world.zone.id
