@@ -316,6 +316,10 @@ bench-pace: $(VENV) ## N record sets and single edits at the pace of a real acco
 bench-peer: $(VENV) ## the same N record sets with ExternalDNS, whose binary EXTERNAL_DNS names; JSON lines
 	@$(PY) -m benchmarks.peer --records $(N) --external-dns "$(EXTERNAL_DNS)"
 
+.PHONY: bench-failover
+bench-failover: $(VENV) ## a Gateway's new address reaches Route 53; SHAPE=ROUTES/ZONES RUNS=3, beside EXTERNAL_DNS=PATH; JSON lines
+	@$(PY) -m benchmarks.failover $(call given,SHAPE,shape) $(call given,RUNS,runs) $(call given,EXTERNAL_DNS,external-dns)
+
 SERVER ?= bind
 .PHONY: bench-servers bench-import bench-files bench-takeover
 bench-servers: $(VENV) ## bulk, single edits and rest on a DNS server: SERVER=bind, knot or powerdns; JSON lines

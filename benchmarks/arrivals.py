@@ -18,8 +18,8 @@ from libdnsapi.api.meta import JsonObject
 CREATORS = 8
 """`kubectl create` that run side by side."""
 LIMIT = 900.0
-Version = tuple[str, int]
-"""A record set's name without its final dot, and its TTL: a change gives it one that no other has."""
+Version = tuple[str, int | str]
+"""A record set's name without its final dot, and a TTL or value that only this change gives it."""
 
 
 class Arrivals:
@@ -50,7 +50,10 @@ class Arrivals:
             for change in batch.changes:
                 record = change.record_set
                 if change.action != "DELETE" and record.ttl is not None:
-                    self._at.setdefault((record.name.rstrip("."), record.ttl), batch.time)
+                    name = record.name.rstrip(".")
+                    self._at.setdefault((name, record.ttl), batch.time)
+                    for value in record.values:
+                        self._at.setdefault((name, value), batch.time)
 
 
 def await_programmed(kube: Kube, kind: str) -> float:

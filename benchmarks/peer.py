@@ -120,17 +120,21 @@ def _work(found: Stack) -> int:
     return sum(count for action, count in found.emulator.calls().items() if action != "GetChange")
 
 
+def peer_binary(name: str) -> Path:
+    """Return the path of ExternalDNS. Raises ArgumentTypeError."""
+    if binary := which(name):
+        return Path(binary).resolve()
+    raise argparse.ArgumentTypeError(f"{name} is no program: name the binary of ExternalDNS (make: EXTERNAL_DNS=PATH)")
+
+
 def start_peer(found: Stack, binary: Path, arguments: Sequence[str]) -> None:
-    """Install its kind and start ExternalDNS with the administrator's rights and the emulator as its AWS."""
-    installation.definitions(found.kube(), externaldns.definitions())
+    """Start ExternalDNS with the administrator's rights and the emulator as its AWS."""
     (port,) = free_ports(1)
     command = [
         str(binary),
-        "--source=crd",
         "--provider=aws",
         "--policy=sync",
         "--events",
-        "--domain-filter=peer.example.com",
         "--txt-owner-id=bench",
         "--kube-api-qps=1000",
         "--kube-api-burst=1000",
@@ -156,24 +160,22 @@ def run(records: int, binary: Path, arguments: Sequence[str]) -> None:
         measure(found, ours, records)
         for service in SERVICES:
             daemons.stop_recorded(service.name, found.layout.pids)
-        start_peer(found, binary, arguments)
+        installation.definitions(kube, externaldns.definitions())
+        start_peer(found, binary, ["--source=crd", f"--domain-filter={theirs.domain}", *arguments])
         measure(found, theirs, records)
 
 
 def main() -> None:
     """Read the options and run."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--external-dns", default="external-dns", help="the binary")
+    parser.add_argument("--external-dns", type=peer_binary, default="external-dns", help="the binary")
     parser.add_argument("--arguments", type=shlex.split, default=[], help="further ones of ExternalDNS, in one string")
     parser.add_argument("--records", type=int, default=1000)
     parser.add_argument("--minutes", type=float, default=20, help="after so many, all is ended")
     options = parser.parse_args()
-    binary = which(options.external_dns)
-    if binary is None:
-        parser.error(f"{options.external_dns} is no program: name the binary of ExternalDNS (make: EXTERNAL_DNS=PATH)")
     make_orderly()
     with deadline(60 * options.minutes):
-        run(options.records, Path(binary).resolve(), options.arguments)
+        run(options.records, options.external_dns, options.arguments)
 
 
 if __name__ == "__main__":

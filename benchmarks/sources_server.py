@@ -22,6 +22,7 @@ import orjson
 from benchmarks.etcd import Pair, etcd_of, key
 from benchmarks.growth import exponent
 from benchmarks.machine import facts
+from benchmarks.objects import platform
 from benchmarks.rig import (
     NAMESPACE,
     client_of,
@@ -32,13 +33,13 @@ from benchmarks.rig import (
     stack,
     usage,
 )
-from e2e.kube import Document, load_documents
-from e2e.stack import CORE, ROUTE53, Stack, StackError, installation
+from benchmarks.routes import HTTP_ROUTES, accepted_by, gateway, install_gateway_api, pipeline, route, set_address
+from e2e.kube import Document
+from e2e.stack import CORE, ROUTE53, Stack, StackError
 from e2e.stack.sources import NAME, Sources, sources
 from e2e.toolchain import daemons
-from e2e.toolchain.gateway import definition_files
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
+from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.runtime.client import KubernetesClient
 
 SIZES = (500, 1500, 5000)
@@ -48,10 +49,6 @@ DOMAIN = "bench.example.com"
 LIMIT_SECONDS = 600.0
 QUIET_SECONDS = 4.0
 WATCH = timedelta(minutes=2)
-GROUP = "gateway.networking.k8s.io"
-HTTP_ROUTES = ResourceType(GROUP, "v1", "HTTPRoute", "httproutes")
-GATEWAYS = ResourceType(GROUP, "v1", "Gateway", "gateways")
-SINCE = "2026-01-01T00:00:00Z"
 
 
 @dataclass(frozen=True)
@@ -64,22 +61,19 @@ class Bench:
     def prepare(self) -> None:
         """Install the kinds, make the Zone, the pipeline and the Gateways, and stop who would work on RecordSets."""
         kube = self.found.kube()
-        files = definition_files()
-        installation.definitions(kube, [one for file in files for one in load_documents(file.read_text())])
+        install_gateway_api(kube)
         for service in (CORE, ROUTE53):
             daemons.stop_recorded(service.name, self.found.layout.pids)
-        kube.apply_all(_platform())
+        kube.apply_all([*platform(domain=DOMAIN), pipeline()])
         for number in range(GATEWAY_COUNT):
-            made = kube.apply(_gateway(number))
-            path = kube.path(f"{GROUP}/v1", "Gateway", NAMESPACE, f"gw{number}")
-            addresses = [{"type": "IPAddress", "value": f"192.0.2.{number + 1}"}]
-            kube.request("PUT", f"{path}/status", {**made, "status": {"addresses": addresses}})
+            kube.apply(gateway(_parent(number)))
+            set_address(kube, _parent(number), f"192.0.2.{number + 1}")
         kube.close()
 
     async def add_route(self, number: int) -> None:
         """Make a route that its Gateway has accepted."""
         await self.client.create(HTTP_ROUTES, NAMESPACE, _route(number))
-        status: JsonObject = {"parents": [_accepted(number)]}
+        status = accepted_by(_parent(number))
         await self.client.merge_patch(HTTP_ROUTES, _key(number), {"status": status}, subresource="status")
 
     async def copy_routes(self, numbers: Iterable[int]) -> None:
@@ -233,55 +227,20 @@ async def run(sizes: tuple[int, ...]) -> None:
         emit({"bench": "sources", "case": "growth of one change", **growth})
 
 
-def _platform() -> list[Document]:
-    provider = {"name": "route53.dns.appthrust.io", "version": "v1alpha1"}
-    zone_spec = {"domainName": DOMAIN, "zoneClassRef": {"name": "none"}, "provider": provider}
-    pipeline = {"type": "aws", "zones": {"refs": [{"namespace": NAMESPACE, "name": "zone"}]}}
-    return [
-        {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}},
-        _document("dns.appthrust.io/v1alpha1", "Zone", "zone", zone_spec),
-        {
-            "apiVersion": "externaldns.k8s.io/v1alpha1",
-            "kind": "ClusterDNSProvider",
-            "metadata": {"name": "bench"},
-            "spec": pipeline,
-        },
-    ]
-
-
-def _gateway(number: int) -> Document:
-    listener = {"name": "http", "port": 80, "protocol": "HTTP"}
-    return _document(f"{GROUP}/v1", "Gateway", f"gw{number}", {"gatewayClassName": "x", "listeners": [listener]})
+def _parent(number: int) -> str:
+    return f"gw{number % GATEWAY_COUNT}"
 
 
 def _route(number: int) -> Document:
-    name = f"r{number}"
-    spec: Document = {"parentRefs": [{"name": f"gw{number % GATEWAY_COUNT}"}], "hostnames": [f"{name}.{DOMAIN}"]}
-    return _document(f"{GROUP}/v1", "HTTPRoute", name, spec)
+    return route(f"r{number}", _parent(number), f"r{number}.{DOMAIN}")
 
 
 def _copy(stored: bytes, number: int) -> Pair:
     document = orjson.loads(stored)
     document["metadata"] |= {"name": f"r{number}", "uid": str(uuid.uuid4())}
     document["spec"] |= _route(number)["spec"]
-    document["status"]["parents"] = [_accepted(number)]
+    document["status"] = accepted_by(_parent(number))
     return key(HTTP_ROUTES, NAMESPACE, f"r{number}"), orjson.dumps(document)
-
-
-def _accepted(number: int) -> JsonObject:
-    condition: JsonObject = {"type": "Accepted", "status": "True", "reason": "Accepted", "message": ""}
-    parent: JsonObject = {"name": f"gw{number % GATEWAY_COUNT}", "group": GROUP, "kind": "Gateway"}
-    conditions: list[JsonObject] = [condition | {"lastTransitionTime": SINCE}]
-    return {"parentRef": parent, "controllerName": "example.net/gateways", "conditions": [*conditions]}
-
-
-def _document(api_version: str, kind: str, name: str, spec: Document) -> Document:
-    return {
-        "apiVersion": api_version,
-        "kind": kind,
-        "metadata": {"namespace": NAMESPACE, "name": name},
-        "spec": spec,
-    }
 
 
 def _key(number: int) -> ObjectKey:

@@ -1,0 +1,87 @@
+"""One failover: a Gateway gets a new address, and whichever program runs brings it to Route 53."""
+
+import time
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field
+
+from benchmarks.arrivals import Arrivals
+from benchmarks.rig import Usage, counts, object_writes, usage
+from benchmarks.routes import set_address
+from e2e.emulators.route53.profiles import AWS, PROFILES
+from e2e.kube import Kube
+from e2e.stack.stack import Stack
+from libdnsapi.api.meta import JsonObject
+
+MAIN, OTHER = "main", "other"
+"""The Gateway that fails over, and one with a single route in a zone of its own."""
+OTHER_DOMAIN = "other.example.com"
+OTHER_HOST = f"www.{OTHER_DOMAIN}"
+OTHER_EDIT_SECONDS = 3.0
+"""When the other Gateway gets a new address, counted from the start of the failover."""
+CONTROL_PLANE = ("kube-apiserver", "etcd")
+
+
+@dataclass(frozen=True)
+class Program:
+    """dnsapi or ExternalDNS. `settle` returns when its statuses are final."""
+
+    name: str
+    processes: Sequence[str]
+    settle: Callable[[], object]
+
+
+@dataclass(frozen=True)
+class Failover:
+    """A stack with routes for `hosts` on the main Gateway."""
+
+    found: Stack
+    kube: Kube
+    hosts: Sequence[str]
+    _addresses: Iterator[str] = field(default_factory=lambda: (f"192.0.2.{last}" for last in range(1, 255)))
+
+    def publish(self) -> None:
+        """Give both Gateways a new address, and wait until Route 53 has it for all routes."""
+        address, arrivals = next(self._addresses), Arrivals(self.found.emulator)
+        for name in (MAIN, OTHER):
+            set_address(self.kube, name, address)
+        arrivals.of((host, address) for host in (*self.hosts, OTHER_HOST))
+
+    def measure(self, program: Program) -> JsonObject:
+        """Fail over. Calls count until Route 53 has the last change; writes and CPU until all has settled."""
+        emulator = self.found.emulator
+        address, arrivals = next(self._addresses), Arrivals(emulator)
+        writes, before = object_writes(self.kube), self._usages(program)
+        emulator.reset_counters()
+
+        started = time.time()
+        set_address(self.kube, MAIN, address)
+        time.sleep(OTHER_EDIT_SECONDS)
+        edited = time.time()
+        set_address(self.kube, OTHER, address)
+        last = max(arrivals.of((host, address) for host in self.hosts))
+        calls, throttled = emulator.calls(), emulator.throttled()
+        (other,) = arrivals.of([(OTHER_HOST, address)])
+        time.sleep(PROFILES[AWS].insync_delay_seconds)  # which also refills the budgets for the next run
+        program.settle()
+
+        after, written = self._usages(program), object_writes(self.kube) - writes
+        cpu = {name: round(after[name].cpu_seconds - before[name].cpu_seconds, 1) for name in after}
+        return {
+            "seconds": round(last - started, 1),
+            "other_zone_seconds": round(other - edited, 1),
+            "calls": sum(calls.values()),
+            "calls_by_kind": counts(calls),
+            "throttled": sum(throttled.values()),
+            "writes_a_record": round(written.total() / len(self.hosts), 2),
+            "writes_by_kind": counts(written),
+            "programs_cpu_seconds": round(sum(cpu[name] for name in program.processes), 1),
+            "control_plane_cpu_seconds": round(sum(cpu[name] for name in CONTROL_PLANE), 1),
+            "cpu_seconds_by_process": dict(cpu),
+            "rss_mib": round(sum(after[name].rss_mib for name in program.processes)),
+            "rss_mib_by_process": {name: round(after[name].rss_mib) for name in program.processes},
+        }
+
+    def _usages(self, program: Program) -> dict[str, Usage]:
+        layout = self.found.layout
+        own = {name: usage(name, layout.pids) for name in program.processes}
+        return own | {name: usage(name, layout.control_plane) for name in CONTROL_PLANE}
