@@ -347,6 +347,10 @@ bench-slices: $(VENV) ## ledger objects of several sizes on a real API server; J
 bench-cluster: $(VENV) ## a settled cluster of ZONES=200 and RECORDS=100000 when the controllers start; JSON lines
 	@$(PY) -m benchmarks.cluster --zones $(ZONES) --records $(RECORDS)
 
+.PHONY: bench-zones
+bench-zones: $(VENV) ## ZONES=2000 in one Route 53 account: a start, comparisons and single edits, in memory; JSON lines
+	@$(PY) -m benchmarks.zones $(call given,ZONES,zones)
+
 bench-webhook: $(VENV) ## reviews a second, and memory with up to 100,000 claims; JSON lines
 	@$(PY) -m benchmarks.webhook
 	@$(PY) -m benchmarks.webhook_memory

@@ -19,7 +19,7 @@ from typing import ClassVar
 from structlog.testing import capture_logs
 
 from benchmarks.machine import facts
-from benchmarks.objects import platform, record
+from benchmarks.objects import platform, record, zone_of
 from benchmarks.rig import NAMESPACE, emit
 from benchmarks.runs import growth
 from core_controller.main import add_zoneunit
@@ -109,16 +109,10 @@ class ZoneInMemory(ABC):
         return zone_id
 
     def _install(self, zone_id: str) -> None:
-        objects: list[Document] = platform()
-        namespace, identity, zone_class, zone = objects
-        ready: Document = {"status": {"conditions": [condition(one, "True", one) for one in ("Accepted", "Ready")]}}
-        zone_class["spec"]["controllerName"] = CONTROLLER_NAME
+        zone: Document = zone_of(ZONE.name, DOMAIN)
         zone["spec"]["adoption"] = {"hostedZoneId": zone_id}
         self.prepare(zone, zone_id)
-        self.api.seed(NAMESPACES, namespace)
-        self.api.seed(PROVIDERS, providers.PROVIDERS["route53"].document)
-        self.api.seed(ACCOUNTS.resource, {"metadata": identity["metadata"], "spec": {"account": ACCOUNT}, **ready})
-        self.api.seed(ZONE_CLASSES, zone_class | ready)
+        seed_platform(self.api)
         self.api.seed(ZONES, zone)
 
     def _note(self, kind: str, event: str, document: Document) -> None:
@@ -165,6 +159,18 @@ class ZoneInMemory(ABC):
         writes = self.api.writes().total()
         self.api.requests.clear()
         return writes
+
+
+def seed_platform(api: ApiServer) -> None:
+    """Store the namespace, the Provider, and an identity and a class that are ready."""
+    objects: list[Document] = platform()
+    namespace, identity, zone_class, _ = objects
+    ready: Document = {"status": {"conditions": [condition(one, "True", one) for one in ("Accepted", "Ready")]}}
+    zone_class["spec"]["controllerName"] = CONTROLLER_NAME
+    api.seed(NAMESPACES, namespace)
+    api.seed(PROVIDERS, providers.PROVIDERS["route53"].document)
+    api.seed(ACCOUNTS.resource, {"metadata": identity["metadata"], "spec": {"account": ACCOUNT}, **ready})
+    api.seed(ZONE_CLASSES, zone_class | ready)
 
 
 def peak_mib() -> int:
