@@ -44,6 +44,7 @@ SOURCES_NAME = "dnsapi-sources"
 CONTROLLER = "zoneunit"
 STATUS_CONTROLLER = "recordset-status"
 COLLECTOR = "recordset-collector"
+EDIT_COLLECTOR = "recordset-edits"
 GRANT_CONTROLLER = "zonegrant"
 LEDGERS_A_PAGE = 10
 """How many ledger objects are listed in one page. A page takes a megabyte or more, which is freed only slowly."""
@@ -83,8 +84,8 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     statuses = ClaimStatuses(
         manager.client, caches.record_sets, caches.own_statuses, status_queue, manager.recorder, manager.clock
     )
-    collector_queue = manager.queue(COLLECTOR)
-    mappers = Mappers(caches, dirty, queue.add, collector_queue.add, manager.clock)
+    collector_queue, edit_queue = manager.queue(COLLECTOR), manager.queue(EDIT_COLLECTOR)
+    mappers = Mappers(caches, dirty, queue.add, collector_queue.add, edit_queue.add, manager.clock)
     mappers.attach()
     caches.record_sets.add_listener(CoreMetrics(manager.metrics.registry).record_set)
     payloads = Payloads(InterpretingEngine(), PatientConversions(conversions, manager.clock))
@@ -94,6 +95,7 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
     manager.controller(CONTROLLER, reconciler, queue, workers=settings.workers)
     manager.controller(STATUS_CONTROLLER, statuses, status_queue, workers=settings.status_workers)
     manager.controller(COLLECTOR, mappers.collector, collector_queue)
+    manager.controller(EDIT_COLLECTOR, mappers.edits, edit_queue)
     own = settings.lease_of(manager.name)
     manager.runnable("other-cores", lambda: warn_of_other_cores(manager.client, NAME, own, manager.clock), leading=True)
     manager.runnable("renewal", Renewal(caches, gatherer, applier, manager.clock).run, leading=True)

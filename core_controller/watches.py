@@ -10,13 +10,16 @@ from core_controller.zoneunit.caches import (
     BY_CLASS,
     BY_NAMESPACE,
     BY_PROVIDER,
+    BY_ZONE_AND_NAME,
     CoreCaches,
+    unit_and_name,
 )
 from core_controller.zoneunit.delay_watches import DelayWatches
 from core_controller.zoneunit.delegations import Delegations
 from core_controller.zoneunit.entries import LedgerEntries
 from core_controller.zoneunit.neighbours import Neighbours
 from core_controller.zoneunit.pacing.collector import Collector
+from core_controller.zoneunit.pacing.edits import EditCollector
 from core_controller.zoneunit.reconciler import DirtyNames
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.annotations import ours
@@ -49,10 +52,12 @@ class Mappers:
         dirty: DirtyNames,
         enqueue: Callable[[ObjectKey], None],
         collect: Callable[[ObjectKey], None],
+        collect_edits: Callable[[ObjectKey], None],
         clock: Clock,
     ) -> None:
-        """Store the caches, the dirty names, and the functions that queue a unit or the collector."""
+        """Store the caches, the dirty names, and the functions that queue a unit or a collector."""
         self.collector = Collector(self._names, collect, clock)
+        self.edits = EditCollector(self._names, collect_edits, clock)
         self._caches = caches
         self._dirty = dirty
         self._enqueue = enqueue
@@ -80,11 +85,23 @@ class Mappers:
             return
         if old is None and new is not None and RECORDSET_FINALIZER not in new.metadata.finalizers:
             self.collector.add(new.key.namespace, new.zone_key, new.spec.name)
+        elif old is not None and new is not None and _is_edit(old, new) and not self._may_shift(new):
+            self.edits.add(new.key.namespace, new.zone_key, new.spec.name)
         else:
             for claim in filter(None, (old, new)):
+                self.edits.flush(claim.key.namespace, claim.zone_key)  # a deletion must not overtake an earlier edit
                 self._names(claim.zone_key, (claim.spec.name,))
         if new is not None and (old is None or old.metadata.uid != new.metadata.uid):
             self._replaced(new)
+
+    def _may_shift(self, claim: RecordSet) -> bool:
+        """Return whether a claim's group has other members. The provider waits only briefly for their edits."""
+        if claim.spec.set_identifier is None:
+            return False
+        claims = self._caches.record_sets
+        keys = claims.by_index(BY_ZONE_AND_NAME, unit_and_name(claim.zone_key, claim.spec.name))
+        others = (claims.fitting(key) for key in keys if key != claim.key)
+        return any(other is not None and other.spec.type == claim.spec.type for other in others)
 
     def _replaced(self, claim: RecordSet) -> None:
         """Mark items in other units that have the same key as a new claim. Their own claim must have been deleted."""
@@ -174,10 +191,18 @@ class Mappers:
         self._enqueue(unit)
 
 
+def _is_edit(old: RecordSet, new: RecordSet) -> bool:
+    stays = (old.zone_key, old.spec.name) == (new.zone_key, new.spec.name) and not new.metadata.deleting
+    return stays and old.metadata.generation != new.metadata.generation and _same_metadata(old, new)
+
+
 def _only_status_differs(old: RecordSet, new: RecordSet) -> bool:
+    return old.metadata.generation == new.metadata.generation and _same_metadata(old, new)
+
+
+def _same_metadata(old: RecordSet, new: RecordSet) -> bool:
     return (
-        old.metadata.generation == new.metadata.generation
-        and old.metadata.uid == new.metadata.uid
+        old.metadata.uid == new.metadata.uid
         and old.metadata.finalizers == new.metadata.finalizers
         and old.metadata.deletion_timestamp == new.metadata.deletion_timestamp
         and ours(old.metadata.annotations) == ours(new.metadata.annotations)

@@ -55,7 +55,7 @@ class CoreGatherer:
 
     def all_names(self, key: ObjectKey) -> tuple[str, ...]:
         """Return every owner name that a claim asks for or a ledger object has, for a full pass."""
-        claims = (self._claim(claim) for claim in self._claim_keys(key))
+        claims = map(self._caches.record_sets.fitting, self._claim_keys(key))
         asked = {claim.spec.name for claim in claims if claim is not None}
         return tuple(sorted(asked | LedgerEntries(self._caches, key).names()))
 
@@ -181,7 +181,7 @@ class CoreGatherer:
         item = placed.item
         if item is None:
             return OwnerState.MISSING
-        if (claim := self._claim(item.key)) is None:
+        if (claim := self._caches.record_sets.fitting(item.key)) is None:
             last = self._caches.late_finalizers.deleted(item.key)
             is_deleted = last is not None and last.zone_key == unit and is_item_of(item, last)
             return OwnerState.DELETED if is_deleted else OwnerState.MISSING

@@ -63,6 +63,10 @@ class PendingStatuses:
         """Start empty."""
         self._writes: dict[ObjectKey, tuple[WriteRecordSetStatus, bytes]] = {}
 
+    def __contains__(self, claim: ObjectKey) -> bool:
+        """Return whether a claim has a pending write."""
+        return claim in self._writes
+
     def get(self, claim: ObjectKey) -> WriteRecordSetStatus | None:
         """Return the pending write of a claim."""
         found = self._writes.get(claim)
@@ -77,12 +81,10 @@ class PendingStatuses:
         status = write.status.model_dump_json(by_alias=True, exclude_none=True).encode()
         self._writes[write.key] = replace(write, status=_KEPT_AS_JSON), status
 
-    def add(self, write: WriteRecordSetStatus) -> WriteRecordSetStatus:
-        """Replace the pending write of a claim, but keep its events; return the new write."""
+    def merged(self, write: WriteRecordSetStatus) -> WriteRecordSetStatus:
+        """Return a write with the events of its claim's pending write."""
         older = self._writes.get(write.key)
-        newest = write if older is None else _after(older[0], write)
-        self.put(newest)
-        return newest
+        return write if older is None else _after(older[0], write)
 
     def put_back(self, write: WriteRecordSetStatus) -> None:
         """Keep a write that failed; if there is a newer one, add the events to that."""
@@ -128,17 +130,25 @@ class ClaimStatuses:
         """By slow namespace, in their order: claims that wait for the end of another write."""
         self._pending = PendingStatuses()
         self._writing: dict[ObjectKey, WriteRecordSetStatus] = {}
+        self._due_at: dict[ObjectKey, float] = {}
+        """When "in progress" is due in a bulk. The queue may still have one earlier timer, from the last change."""
 
     def put(self, write: WriteRecordSetStatus) -> None:
         """Queue a status, replacing an older pending one. Its events are emitted after the write."""
-        newest = self._pending.add(write)
+        is_first = write.key not in self._pending
+        newest = self._pending.merged(write)
+        if not newest.under_way:
+            self._due_at.pop(write.key, None)
         if newest.zone is not None and (delay := self._bulk_delay(newest, newest.zone)) is not None:
-            self._pending.put(replace(newest, events=tuple(event for event in newest.events if event.warning)))
+            newest = replace(newest, events=tuple(event for event in newest.events if event.warning))
+            if is_first and newest.under_way:
+                self._due_at[write.key] = self._clock.monotonic() + delay.total_seconds()
             self._queue.add_after(write.key, delay)
         elif newest.passing:
             self._queue.add_after(write.key, IN_PROGRESS_DELAY)
         else:
             self._queue.add(write.key, urgent=newest.urgent)
+        self._pending.put(newest)
 
     def _bulk_delay(self, write: WriteRecordSetStatus, zone: ObjectReference) -> timedelta | None:
         """Return how long the status of a claim in a bulk waits; None for a claim that is in none."""
@@ -157,6 +167,13 @@ class ClaimStatuses:
         if progress := self._bulks.progress(zone, self._clock.monotonic()):
             self._recorder.emit(Event(write.zone, "Normal", BULK_REASON, progress, "Reconcile"))
         return True
+
+    def _further_delay(self, write: WriteRecordSetStatus) -> timedelta | None:
+        """Return how much longer a status waits for its bulk; None if it is due."""
+        now = self._clock.monotonic()
+        if (left := self._due_at.pop(write.key, now) - now) > 0:
+            return timedelta(seconds=left)
+        return BULK_END if self._is_held(write) else None
 
     def _is_held(self, write: WriteRecordSetStatus) -> bool:
         """Return whether a result waits for the end of its bulk; at the end, queue all others that waited."""
@@ -181,8 +198,9 @@ class ClaimStatuses:
             self._parked.setdefault(key.namespace, {})[key] = None
             return Result()
         write = self._pending.get(key)
-        if write is not None and self._is_held(write):
-            return Result(requeue_after=BULK_END)
+        if write is not None and (delay := self._further_delay(write)) is not None:
+            self._wake(key.namespace)
+            return Result(requeue_after=delay)
         self._pending.pop(key)
         if write is not None and write.under_way and self._is_replaced(write):
             self._leaves_bulk(write)

@@ -1,4 +1,4 @@
-"""Bulks: many record sets of one Zone that change at the same time. DNS comes first then, and statuses follow.
+"""Bulks: many record sets that change at the same time. DNS comes first then, and statuses follow.
 
 The API server needs as long for a status as for the claim itself, and the ledger waits for the same processors. So in a
 bulk
@@ -8,7 +8,7 @@ bulk
 - Events on the Zone tell the progress, not Events on each claim.
 
 A bulk begins when more than twenty record sets of a Zone change at once; every two seconds one more may change without
-being in it.
+being in it. If a namespace changes more than forty in several Zones, its further ones are in their Zones' bulks too.
 """
 
 from dataclasses import dataclass, field
@@ -16,7 +16,15 @@ from datetime import timedelta
 from itertools import islice
 from math import inf
 
-from core_controller.zoneunit.pacing.limits import A_SECOND, AT_ONCE, BULK_END, LONGEST_RESULT_DELAY, PROGRESS_INTERVAL
+from core_controller.zoneunit.pacing.limits import (
+    A_SECOND,
+    A_SECOND_IN_ALL_ZONES,
+    AT_ONCE,
+    BULK_END,
+    IN_ALL_ZONES,
+    LONGEST_RESULT_DELAY,
+    PROGRESS_INTERVAL,
+)
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.backoff import TokenBucket
 
@@ -41,9 +49,21 @@ class _Bulk:
     The first one checks for the end of the bulk.
     """
 
+    def is_report_due(self, now: float) -> bool:
+        """Return True if it is time to report progress. A small bulk reports only its end."""
+        return self.size > AT_ONCE and now - self.told_at >= PROGRESS_INTERVAL.total_seconds()
+
     def is_over(self, now: float) -> bool:
         """Return True if this state has no more effect and can be dropped."""
         return now - self.changed_at >= (ABANDONED.total_seconds() if self.open or self.held else IDLE)
+
+
+@dataclass(slots=True)
+class _Namespace:
+    bucket: TokenBucket = field(default_factory=lambda: TokenBucket(A_SECOND_IN_ALL_ZONES, IN_ALL_ZONES))
+    changed_at: float = 0.0
+    joined_at: float = -inf
+    """When one of its claims last joined a bulk."""
 
 
 class Bulks:
@@ -52,27 +72,27 @@ class Bulks:
     def __init__(self) -> None:
         """Start empty."""
         self._zones: dict[ObjectKey, _Bulk] = {}
-        self._joined_at: dict[str, float] = {}
-        """By namespace: when one of its claims last joined a bulk."""
+        self._namespaces: dict[str, _Namespace] = {}
         self._swept_at = -inf
 
     def __len__(self) -> int:
         """Return how many Zones and namespaces are remembered."""
-        return len(self._zones) + len(self._joined_at)
+        return len(self._zones) + len(self._namespaces)
 
     def joined(self, zone: ObjectKey, claim: ObjectKey, now: float) -> bool:
         """Note that a claim's record set is being published; return whether it is in a bulk."""
         self._sweep(now)
         bulk = self._zones.setdefault(zone, _Bulk())
-        bulk.changed_at = now
+        namespace = self._namespaces.setdefault(claim.namespace, _Namespace())
+        bulk.changed_at = namespace.changed_at = now
         if claim not in bulk.open:
-            if bulk.bucket.try_take(now):
+            if bulk.bucket.try_take(now) and namespace.bucket.try_take(now):
                 return False
             if not bulk.open:
                 bulk.size, bulk.told_at = 0, now
             bulk.open.add(claim)
             bulk.size += 1
-            bulk.joined_at = self._joined_at[claim.namespace] = now
+            bulk.joined_at = namespace.joined_at = now
         return True
 
     def left(self, zone: ObjectKey, claim: ObjectKey) -> bool:
@@ -86,7 +106,7 @@ class Bulks:
     def progress(self, zone: ObjectKey, now: float) -> str:
         """Return the progress of a Zone's bulk if a report is due, else ""."""
         bulk = self._zones.get(zone)
-        if bulk is None or (bulk.open and now - bulk.told_at < PROGRESS_INTERVAL.total_seconds()):
+        if bulk is None or (bulk.open and not bulk.is_report_due(now)):
             return ""
         bulk.told_at = now
         return f"{bulk.size - len(bulk.open)} of {bulk.size} record sets that changed together are done."
@@ -121,7 +141,8 @@ class Bulks:
         if now - self._swept_at >= IDLE:
             self._swept_at = now
             self._zones = {zone: bulk for zone, bulk in self._zones.items() if not bulk.is_over(now)}
-            self._joined_at = {namespace: at for namespace, at in self._joined_at.items() if now - at < IDLE}
+            self._namespaces = {name: one for name, one in self._namespaces.items() if now - one.changed_at < IDLE}
 
     def _grows(self, bulk: _Bulk, claim: ObjectKey, now: float) -> bool:
-        return now - max(bulk.joined_at, self._joined_at.get(claim.namespace, -inf)) < BULK_END.total_seconds()
+        namespace = self._namespaces.get(claim.namespace)
+        return now - max(bulk.joined_at, namespace.joined_at if namespace else -inf) < BULK_END.total_seconds()

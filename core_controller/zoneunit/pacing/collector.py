@@ -1,7 +1,7 @@
 """Collects new RecordSets while a namespace creates many, so that they enter the ledger in few writes.
 
 A write of a ledger object costs the API server as much as ten RecordSets, however little it changes. Edits, deletions
-and the RecordSets of other namespaces do not wait.
+and the RecordSets of other namespaces do not wait for them.
 """
 
 from collections import deque

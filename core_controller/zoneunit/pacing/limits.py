@@ -8,6 +8,17 @@ AT_ONCE = 20
 """Up to this many record sets that change together are neither collected nor in a bulk."""
 A_SECOND = 0.5
 """How many further record sets of a Zone may change each second without being in a bulk."""
+IN_ALL_ZONES = 2 * AT_ONCE
+"""Like `AT_ONCE`, for the bulks of a namespace in all Zones. One Zone alone cannot use it up."""
+A_SECOND_IN_ALL_ZONES = 5
+"""Like `A_SECOND`, for a namespace in all Zones."""
+
+# Edits
+
+EDITS_END = timedelta(seconds=0.15)
+"""How often collected edits are checked. Those of a unit are passed on if none was added in between."""
+LONGEST_EDIT_DELAY = timedelta(seconds=2)
+"""If a namespace edits more than `AT_ONCE` names in this time, its further edits are collected, at most this long."""
 
 # New RecordSets
 

@@ -91,6 +91,25 @@ async def test_a_bulk_costs_one_status_a_claim(office: Office) -> None:
     assert office.writes == MANY + few
 
 
+async def test_the_timers_of_an_earlier_bulk_write_no_status_of_the_next(office: Office) -> None:
+    for word, seconds in ((UNDER_WAY, 30), (DONE, 80), (UNDER_WAY, 60), (UNDER_WAY, 59)):
+        for number in range(50):
+            office.say(f"r{number}", word)
+        await office.clock.advance(timedelta(seconds=seconds))
+    assert office.written(UNDER_WAY) == 20
+    await office.clock.advance(timedelta(seconds=2))
+    assert office.written(UNDER_WAY) == 50
+
+
+async def test_a_few_changes_in_each_of_many_zones_are_a_bulk(office: Office) -> None:
+    for word in (UNDER_WAY, DONE):
+        for number in range(100):
+            office.say(f"r{number}", word, BULK.model_copy(update={"name": f"z{number // 4}"}))
+        await office.clock.advance(timedelta(seconds=30))
+    assert (office.written(DONE), office.writes) == (100, 140)
+    assert office.told(BULK_REASON) == ["4 of 4 record sets that changed together are done."] * 15
+
+
 async def test_a_bulk_that_a_busy_server_takes_slowly_is_one_too(office: Office) -> None:
     for number in range(MANY):
         office.say(f"r{number}", UNDER_WAY)
@@ -229,4 +248,4 @@ def test_a_zone_is_forgotten_when_its_bulk_is_over(has_results: bool, later: int
 
     bulks.joined(ObjectKey("dns", "other"), ObjectKey("app", "www"), later)
 
-    assert len(bulks) == remembered
+    assert len(bulks) == remembered + 1  # and the namespace of the last change

@@ -1,0 +1,79 @@
+"""Collects edits while a namespace edits many RecordSets, so that those of one Zone share their ledger writes.
+
+DNS is outdated while an edit waits. So unlike new RecordSets, edits wait only while more of their own Zone follow.
+"""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+
+from core_controller.zoneunit.neighbours import Mark
+from core_controller.zoneunit.pacing.limits import AT_ONCE, EDITS_END, LONGEST_EDIT_DELAY
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.reconciler import Result
+
+
+@dataclass(slots=True)
+class _Edits:
+    since: float
+    names: dict[str, None] = field(default_factory=dict)
+    grows: bool = True
+    """True if an edit came since the last look. A clock would mistake a busy event loop for the end of the edits."""
+
+
+@dataclass(slots=True)
+class _Series:
+    """The edits of one namespace. Times are monotonic seconds."""
+
+    latest: dict[tuple[ObjectKey, str], float] = field(default_factory=dict)
+    """When the most recent names were edited, the oldest first."""
+    waiting: dict[ObjectKey, _Edits] = field(default_factory=dict)
+
+
+class EditCollector:
+    """A reconciler, keyed by Namespace. It may lose its state at a restart: every unit starts with a full pass."""
+
+    def __init__(self, mark: Mark, look: Callable[[ObjectKey], None], clock: Clock) -> None:
+        """Start empty. `look` schedules a call of `reconcile`."""
+        self._mark = mark
+        self._look = look
+        self._clock = clock
+        self._series: dict[str, _Series] = {}
+
+    def add(self, namespace: str, unit: ObjectKey, name: str) -> None:
+        """Add the owner name of an edited RecordSet."""
+        if namespace not in self._series:
+            self._series[namespace] = _Series()
+            self._look(ObjectKey("", namespace))
+        series, now = self._series[namespace], self._clock.monotonic()
+        edits = series.waiting.setdefault(unit, _Edits(now))
+        edits.names[name], edits.grows = None, True
+        if len(series.latest) < AT_ONCE or self._is_old(min(series.latest.values())):
+            self.flush(namespace, unit)
+        series.latest.pop((unit, name), None)
+        series.latest[unit, name] = now
+        if len(series.latest) > AT_ONCE:
+            del series.latest[next(iter(series.latest))]
+
+    def flush(self, namespace: str, unit: ObjectKey) -> None:
+        """Pass on a namespace's edits of a unit now."""
+        series = self._series.get(namespace)
+        if series is not None and unit in series.waiting:
+            self._mark(unit, series.waiting.pop(unit).names)
+
+    async def reconcile(self, key: ObjectKey) -> Result:
+        """Pass on the edits of each unit that got no more of them, or has waited long enough."""
+        series = self._series.get(key.name)
+        if series is None:
+            return Result()
+        for unit, edits in list(series.waiting.items()):
+            if not edits.grows or self._is_old(edits.since):
+                self.flush(key.name, unit)
+            edits.grows = False
+        if self._is_old(max(series.latest.values())) and not series.waiting:
+            del self._series[key.name]
+            return Result()
+        return Result(requeue_after=EDITS_END)
+
+    def _is_old(self, time: float) -> bool:
+        return self._clock.monotonic() - time >= LONGEST_EDIT_DELAY.total_seconds()
