@@ -12,24 +12,27 @@ from pathlib import Path
 from typing import NamedTuple
 
 from benchmarks import routes
-from benchmarks.arrivals import await_programmed
+from benchmarks.arrivals import LIMIT, await_programmed
 from benchmarks.failover_run import MAIN, OTHER, OTHER_DOMAIN, OTHER_HOST, Failover, Program
 from benchmarks.machine import facts
 from benchmarks.objects import platform, zone_of
 from benchmarks.peer import OURS, THEIRS, peer_binary, start_peer
-from benchmarks.rig import NAMESPACE, deadline, emit, progress, stack, with_defaults
+from benchmarks.rig import NAMESPACE, deadline, emit, progress, stack, with_defaults, without_rate_limit
 from benchmarks.runs import summary
 from e2e.claims import DNS, is_true
 from e2e.emulators.route53.edits import RecordEdits, RecordKey
 from e2e.emulators.route53.profiles import AWS
 from e2e.emulators.route53.remote import Remote
 from e2e.kube import Kube
+from e2e.polling import eventually
 from e2e.stack import sources
 from e2e.stack.services import SERVICES
+from e2e.stack.stack import Stack
 from e2e.toolchain import daemons
 from e2e.toolchain.endings import make_orderly
 
 SOURCE = "--source=gateway-httproute"
+REFILL_SECONDS = 10.0
 LIST_SECONDS = 15.0
 """Between two lists of all RecordSets, which count in the control plane's CPU."""
 
@@ -58,6 +61,7 @@ def prepare(kube: Kube, shape: Shape) -> list[str]:
     for number, host in enumerate(hosts):
         routes.add_route(kube, f"r{number}", MAIN, host)
     routes.add_route(kube, OTHER, OTHER, OTHER_HOST)
+    progress("waiting for the hosted zones")
     await_programmed(kube, "Zone")
     return hosts
 
@@ -65,25 +69,41 @@ def prepare(kube: Kube, shape: Shape) -> list[str]:
 def run(shape: Shape, runs: int, binary: Path | None) -> None:
     """Measure both programs on one stack, one after the other."""
     progress(f"routes: {shape.routes:,}, zones: {shape.zones:,}")
-    with stack({}) as bare, closing(bare.kube()) as kube:
-        found = with_defaults(bare)
+    with stack({}) as found, closing(found.kube()) as kube:
+        without_rate_limit(found)
         failover = Failover(found, kube, prepare(kube, shape))
         services = [service.name for service in SERVICES]
         with sources.sources(found, found.layout.pids, SOURCE):
+            failover.publish()
+            _settle(kube)
+            _start_with_defaults(found, shape)
             _report(failover, Program(OURS, [*services, sources.NAME], lambda: _settle(kube)), shape, runs)
         if binary:
             for name in services:
                 daemons.stop_recorded(name, found.layout.pids)
             _remove_addresses(found.emulator)
             start_peer(found, binary, [SOURCE])
+            failover.publish()
             _report(failover, Program(THEIRS, [THEIRS], lambda: None), shape, runs)
 
 
+def _start_with_defaults(found: Stack, shape: Shape) -> None:
+    """Wait until the new controller has read the zones, and its budget is full again."""
+    progress("the Route 53 controller starts with its defaults")
+    found.emulator.reset_counters()
+    with_defaults(found)
+    eventually(
+        lambda: found.emulator.calls().get("ListResourceRecordSets", 0),
+        lambda reads: reads > shape.zones,
+        within=LIMIT,
+        what="a read of each zone",
+    )
+    time.sleep(REFILL_SECONDS)
+
+
 def _report(failover: Failover, program: Program, shape: Shape, runs: int) -> None:
-    """Let a program publish all routes while Route 53 has no limits, then measure it."""
+    """Measure a program that has published all routes. Route 53 has its limits only meanwhile."""
     emulator = failover.found.emulator
-    failover.publish()
-    program.settle()
     quick = emulator.settings()
     emulator.profile(AWS)
     rows = []

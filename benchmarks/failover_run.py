@@ -5,8 +5,9 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 
 from benchmarks.arrivals import Arrivals
-from benchmarks.rig import Usage, counts, object_writes, usage
+from benchmarks.rig import Usage, counts, object_writes, progress, usage
 from benchmarks.routes import set_address
+from benchmarks.traffic import FIGURES, traffic
 from e2e.emulators.route53.profiles import AWS, PROFILES
 from e2e.kube import Kube
 from e2e.stack.stack import Stack
@@ -41,6 +42,7 @@ class Failover:
 
     def publish(self) -> None:
         """Give both Gateways a new address, and wait until Route 53 has it for all routes."""
+        progress("publishing the routes")
         address, arrivals = next(self._addresses), Arrivals(self.found.emulator)
         for name in (MAIN, OTHER):
             set_address(self.kube, name, address)
@@ -50,7 +52,7 @@ class Failover:
         """Fail over. Calls count until Route 53 has the last change; writes and CPU until all has settled."""
         emulator = self.found.emulator
         address, arrivals = next(self._addresses), Arrivals(emulator)
-        writes, before = object_writes(self.kube), self._usages(program)
+        writes, earlier, before = object_writes(self.kube), traffic(self.kube), self._usages(program)
         emulator.reset_counters()
 
         started = time.time()
@@ -65,6 +67,7 @@ class Failover:
         program.settle()
 
         after, written = self._usages(program), object_writes(self.kube) - writes
+        passed = traffic(self.kube) - earlier
         cpu = {name: round(after[name].cpu_seconds - before[name].cpu_seconds, 1) for name in after}
         return {
             "seconds": round(last - started, 1),
@@ -74,6 +77,7 @@ class Failover:
             "throttled": sum(throttled.values()),
             "writes_a_record": round(written.total() / len(self.hosts), 2),
             "writes_by_kind": counts(written),
+            **{f"{name}_a_record": round(passed[name] / len(self.hosts), 1) for name in FIGURES.values()},
             "programs_cpu_seconds": round(sum(cpu[name] for name in program.processes), 1),
             "control_plane_cpu_seconds": round(sum(cpu[name] for name in CONTROL_PLANE), 1),
             "cpu_seconds_by_process": dict(cpu),

@@ -95,9 +95,17 @@ def stack(settings: JsonObject | None = None) -> Iterator[Stack]:
 def with_defaults(found: Stack) -> Stack:
     """Start the Route 53 controller again without the pace that the local stack gives it for a quick emulator."""
     quicker = "--change-poll-initial"
-    given = found.runner.chart_arguments
-    kept = [argument for argument in given[ROUTE53.name] if not argument.startswith(quicker)]
-    runner = replace(found.runner, chart_arguments={**given, ROUTE53.name: kept})
+    given = found.runner.chart_arguments[ROUTE53.name]
+    return _restarted(found, [argument for argument in given if not argument.startswith(quicker)])
+
+
+def without_rate_limit(found: Stack) -> Stack:
+    """Start the Route 53 controller again with its highest request rate, to prepare many zones quickly."""
+    return _restarted(found, [*found.runner.chart_arguments[ROUTE53.name], "--requests-per-second=1000"])
+
+
+def _restarted(found: Stack, arguments: list[str]) -> Stack:
+    runner = replace(found.runner, chart_arguments={**found.runner.chart_arguments, ROUTE53.name: arguments})
     daemons.stop_recorded(ROUTE53.name, found.layout.pids)
     runner.start(ROUTE53)
     await_service(runner, ROUTE53)

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from e2e.polling import eventually
-from e2e.stack.layout import ROOT, SYSTEM_NAMESPACE
+from e2e.stack.layout import SYSTEM_NAMESPACE
 from e2e.stack.services import http_ok
 from e2e.stack.stack import Stack, StackError
 from e2e.toolchain import daemons
@@ -43,7 +43,7 @@ def sources(stack: Stack, folder: Path, *options: str) -> Iterator[Sources]:
     command += ["--lease-namespace", SYSTEM_NAMESPACE, "--health-host", "127.0.0.1", "--health-port", str(port)]
     environment = {"PATH": "/usr/bin:/bin"}
     log = folder / "log"
-    daemon = daemons.start(NAME, [*command, *options], folder, log=log, env=environment, cwd=ROOT)
+    daemon = daemons.start(NAME, [*command, *options], folder, log=log, env=environment, cwd=stack.runner.source)
     running = Sources(daemon, f"http://127.0.0.1:{port}", log)
     try:
         eventually(lambda: not daemon.alive or http_ok(f"{running.health}/readyz"), what="sources that are ready")
