@@ -22,7 +22,7 @@ from benchmarks.machine import facts
 from benchmarks.objects import platform, record, zone_of
 from benchmarks.rig import NAMESPACE, emit
 from benchmarks.runs import growth
-from core_controller.main import add_zoneunit
+from core_controller.assembly import add_zoneunit
 from core_controller.settings import CoreSettings
 from e2e.claims import verdict
 from e2e.kube import Document

@@ -8,7 +8,7 @@ from typing import Any
 from benchmarks.in_memory import PATIENCE_SECONDS, seed_platform
 from benchmarks.objects import record, zone_of
 from benchmarks.zones_account import PROPAGATION_SECONDS, Account
-from core_controller.main import add_zoneunit
+from core_controller.assembly import add_zoneunit
 from core_controller.settings import CoreSettings
 from e2e.claims import verdict
 from e2e.kube import Document

@@ -3,10 +3,10 @@
 from pydantic import Field, field_validator
 from pydantic_settings import SettingsConfigDict
 
-from core_controller.zoneunit.snapshot import LedgerLimits
 from libdnsapi.runtime.settings import RuntimeSettings
 from sources_controller.settings import SourcesSettings
 
+NAME = "dnsapi-core"
 KNOWN_CONTROLLERS = frozenset({"zoneunit", "sources"})
 
 
@@ -34,11 +34,6 @@ class CoreSettings(RuntimeSettings, SourcesSettings):
     """Addresses of conversion Services (namespace/name: host:port), for use without cluster DNS."""
     zone_grants_owner: str = ""
     """Create ZoneGrants with this ClusterRole as their owner, so that they are deleted with it. Empty: create none."""
-
-    @property
-    def limits(self) -> LedgerLimits:
-        """How the ledger is divided."""
-        return LedgerLimits(self.inline_record_sets, self.record_sets_per_slice, self.ledger_object_bytes)
 
     @property
     def enabled(self) -> frozenset[str]:

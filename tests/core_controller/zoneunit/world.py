@@ -11,8 +11,8 @@ from typing import TypeVar
 
 import orjson
 
+from core_controller.assembly import zoneunit_caches
 from core_controller.conversions import PatientConversions
-from core_controller.main import zoneunit_caches
 from core_controller.payloads import Payloads
 from core_controller.watches import Mappers
 from core_controller.zoneunit.apply import CoreApplier

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from functools import cache
 from unittest.mock import AsyncMock
 
-from core_controller.main import add_zoneunit
+from core_controller.assembly import add_zoneunit
 from core_controller.settings import CoreSettings
 from libdnsapi.engine.adapter import Dialect, Service
 from libdnsapi.engine.assembly import add_zone_units, shared_caches

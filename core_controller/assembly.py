@@ -1,0 +1,106 @@
+"""Puts core's caches and controllers into a manager."""
+
+from core_controller.conversions import PatientConversions
+from core_controller.grants.reconciler import GrantReconciler
+from core_controller.grants.watches import WantedGrants
+from core_controller.metrics import CoreMetrics
+from core_controller.other_cores import warn_of_other_cores
+from core_controller.payloads import Payloads
+from core_controller.settings import NAME, CoreSettings
+from core_controller.watches import Mappers
+from core_controller.zoneunit.apply import CoreApplier
+from core_controller.zoneunit.caches import (
+    RECORD_SET_INDEXES,
+    SLICE_INDEXES,
+    UNIT_INDEXES,
+    ZONE_INDEXES,
+    CoreCaches,
+)
+from core_controller.zoneunit.gather import CoreGatherer
+from core_controller.zoneunit.late_finalizers import LateFinalizers
+from core_controller.zoneunit.reconciler import CoreReconciler, DirtyNames
+from core_controller.zoneunit.snapshot import LedgerLimits
+from core_controller.zoneunit.status_backfill import Renewal
+from core_controller.zoneunit.statuses import ClaimStatuses
+from core_controller.zoneunit.unwritable import UnwritableClaims
+from libdnsapi.api.dns._zonegrant import ZONE_GRANTS, ZoneGrant
+from libdnsapi.api.dns.provider import PROVIDERS, Provider
+from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
+from libdnsapi.api.dns.zone import ZONES, Zone
+from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
+from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
+from libdnsapi.api.meta import NAMESPACES, Namespace
+from libdnsapi.contract.cel.interpreter import InterpretingEngine
+from libdnsapi.runtime.conversion import HttpConversionClient
+from libdnsapi.runtime.manager import Manager
+
+CONTROLLER = "zoneunit"
+STATUS_CONTROLLER = "recordset-status"
+COLLECTOR = "recordset-collector"
+EDIT_COLLECTOR = "recordset-edits"
+GRANT_CONTROLLER = "zonegrant"
+LEDGERS_A_PAGE = 10
+"""How many ledger objects are listed in one page. A page takes a megabyte or more, which is freed only slowly."""
+PARSED_LEDGERS = 8
+"""How many parsed ledger objects are cached. Each has a hundred items, and a pass reads each once."""
+
+
+def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
+    """Add the Core ZoneUnit Controller with its caches."""
+    conversions = HttpConversionClient(settings.conversion_addresses)
+    manager.at_end(conversions.close)
+    caches = zoneunit_caches(manager)
+    queue = manager.queue(CONTROLLER)
+    dirty = DirtyNames()
+    status_queue = manager.queue(STATUS_CONTROLLER)
+    statuses = ClaimStatuses(
+        manager.client, caches.record_sets, caches.own_statuses, status_queue, manager.recorder, manager.clock
+    )
+    collector_queue, edit_queue = manager.queue(COLLECTOR), manager.queue(EDIT_COLLECTOR)
+    mappers = Mappers(caches, dirty, queue.add, collector_queue.add, edit_queue.add, manager.clock)
+    mappers.attach()
+    caches.record_sets.add_listener(CoreMetrics(manager.metrics.registry).record_set)
+    payloads = Payloads(InterpretingEngine(), PatientConversions(conversions, manager.clock))
+    limits = LedgerLimits(settings.inline_record_sets, settings.record_sets_per_slice, settings.ledger_object_bytes)
+    gatherer = CoreGatherer(caches, payloads, limits, statuses.newest)
+    applier = CoreApplier(manager.client, caches, manager.recorder, statuses, manager.confirm_leadership)
+    reconciler = CoreReconciler(gatherer, applier, dirty, queue, manager.clock, manager.client)
+    manager.controller(CONTROLLER, reconciler, queue, workers=settings.workers)
+    manager.controller(STATUS_CONTROLLER, statuses, status_queue, workers=settings.status_workers)
+    manager.controller(COLLECTOR, mappers.collector, collector_queue)
+    manager.controller(EDIT_COLLECTOR, mappers.edits, edit_queue)
+    own = settings.lease_of(manager.name)
+    manager.runnable("other-cores", lambda: warn_of_other_cores(manager.client, NAME, own, manager.clock), leading=True)
+    manager.runnable("renewal", Renewal(caches, gatherer, applier, manager.clock).run, leading=True)
+    if settings.zone_grants_owner:
+        add_grants(manager, caches, settings.zone_grants_owner)
+
+
+def add_grants(manager: Manager, caches: CoreCaches, owner: str) -> None:
+    """Add the controller of ZoneGrants. If their CRD is missing, records do not wait for it."""
+    queue = manager.queue(GRANT_CONTROLLER)
+    wanted, stored = WantedGrants(queue.add), manager.informer(ZONE_GRANTS, ZoneGrant, optional=True).store
+    caches.zones.add_listener(wanted.zone)
+    caches.namespaces.add_listener(wanted.namespace)
+    stored.add_listener(lambda change: queue.add(change.key))
+    manager.controller(GRANT_CONTROLLER, GrantReconciler(manager.client, wanted, stored, owner), queue)
+
+
+def zoneunit_caches(manager: Manager) -> CoreCaches:
+    """Add the informers that the Core ZoneUnit Controller reads."""
+    return CoreCaches(
+        providers=manager.informer(PROVIDERS, Provider).store,
+        namespaces=manager.informer(NAMESPACES, Namespace).store,
+        zone_classes=manager.informer(ZONE_CLASSES, ZoneClass).store,
+        zones=manager.informer(ZONES, Zone, indexers=ZONE_INDEXES).store,
+        record_sets=manager.informer(RECORD_SETS, RecordSet, indexers=RECORD_SET_INDEXES).store,
+        units=manager.informer(
+            ZONE_UNITS, ZoneUnit, indexers=UNIT_INDEXES, parsed=PARSED_LEDGERS, page=LEDGERS_A_PAGE
+        ).store,
+        slices=manager.informer(
+            ZONE_UNIT_SLICES, ZoneUnitSlice, indexers=SLICE_INDEXES, parsed=PARSED_LEDGERS, page=LEDGERS_A_PAGE
+        ).store,
+        unwritable=UnwritableClaims(manager.clock),
+        late_finalizers=LateFinalizers(manager.clock),
+    )
