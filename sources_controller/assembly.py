@@ -44,8 +44,9 @@ from sources_controller.pipelines.accounts.table import ACCOUNT_TYPES
 from sources_controller.pipelines.reconciler import TABLE, PipelineReconciler
 from sources_controller.pipelines.selectable import Selectable
 from sources_controller.pipelines.tables import PipelineStores, PipelineTables
+from sources_controller.records.bulks import Bulks
 from sources_controller.records.deleted_members import DeletedMembers
-from sources_controller.records.indexes import RECORD_SET_INDEXES
+from sources_controller.records.indexes import RECORD_SET_INDEXES, by_zone
 from sources_controller.records.mappers import PublicationMappers
 from sources_controller.records.publication import Publication
 from sources_controller.records.reconciler import BY_CONTRIBUTOR, HostReconciler
@@ -81,11 +82,13 @@ class Assembly:
         self._host_queue = WorkQueue[HostKey](HOSTS, manager.clock, metrics=manager.metrics)
         self._pipeline_queue = manager.queue(PIPELINES)
         self._caches()
+        self._bulks = Bulks(self._host_queue, lambda hosts: by_zone(self._record_sets, hosts), manager.clock)
         self._publications = PublicationMappers(
             evaluations=self.evaluations,
             record_sets=self._record_sets,
             tables=self._tables,
             hosts=self._host_queue,
+            bulks=self._bulks,
             pipelines=self._pipeline_queue,
             recorder=manager.recorder,
         )
@@ -144,6 +147,7 @@ class Assembly:
         self._manager.runnable("sources-tasks", self._tasks.run)
         self._manager.runnable("sources-discovery", self._discovery.run)
         self._manager.runnable("sources-waiting", self._waiting.run)
+        self._manager.runnable("sources-bulks", self._bulks.run)
         warning = FilterWarning(self.complete, self._withheld, self._manager.clock)
         self._manager.runnable("sources-filters", warning.run)
         self._manager.runnable("sources-selectable", self._selectable.run)
@@ -179,12 +183,12 @@ class Assembly:
             evaluations=self.evaluations,
             remarks=self._remarks,
             published=self._publications.published,
-            enqueue=self._publications.add_with_rivals,
+            enqueue=self._publications.source_changed,
             clock=manager.clock,
             grace=settings.gateway_address_grace,
             naming=settings.naming,
         )
-        publication = Publication(manager.client, self._record_sets, self._events, self._metrics)
+        publication = Publication(manager.client, self._record_sets, self._events, self._metrics, self._bulks)
         hosts = HostReconciler(
             adapters=self.adapters,
             evaluations=self.evaluations,

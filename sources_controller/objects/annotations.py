@@ -87,8 +87,10 @@ class Annotations:
 
     def get(self, name: str) -> str | None:
         """Return a value without surrounding white space, or None if it is missing or blank under all prefixes."""
-        found = (self._annotations.get(prefix + name, "").strip() for prefix in ANNOTATION_PREFIXES)
-        return next((text for text in found if text), None)
+        for prefix in ANNOTATION_PREFIXES:
+            if text := self._annotations.get(prefix + name, "").strip():
+                return text
+        return None
 
     def written(self, name: str) -> str | None:
         """Return a value unchanged, even a blank one. None if it is missing under all prefixes."""

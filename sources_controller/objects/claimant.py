@@ -3,6 +3,7 @@
 from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from functools import cached_property
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey
@@ -77,7 +78,7 @@ class Rules:
     traefik_disable_new: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Claimant:
     """One source object, seen at one moment.
 
@@ -117,6 +118,10 @@ class Claimant:
 
     def options(self) -> tuple[EndpointOptions, tuple[SourceFinding, ...]]:
         """Return the options that the annotations give."""
+        return self._options
+
+    @cached_property
+    def _options(self) -> tuple[EndpointOptions, tuple[SourceFinding, ...]]:
         options, findings = read_options(self.annotations)
         return replace(options, metadata=self.metadata), findings
 

@@ -309,7 +309,7 @@ class TargetNets:
         return Targets(self._kept(targets.ipv4), self._kept(targets.ipv6), targets.names)
 
     def _kept(self, addresses: tuple[str, ...]) -> tuple[str, ...]:
-        return tuple(filter(self.admits, addresses))
+        return tuple(filter(self.admits, addresses)) if self.included or self.excluded else addresses
 
     def admits(self, text: str) -> bool:
         """Whether an address may be published."""

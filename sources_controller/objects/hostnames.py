@@ -82,3 +82,9 @@ def _label_problem(label: str) -> str | None:
     if not (body.isascii() and body.replace("-", "").isalnum() and body == body.lower()):
         return f'has the illegal label "{label}"'
     return None
+
+
+def domains_around(name: str) -> list[str]:
+    """Return a name and all domains above it."""
+    labels = name.split(".")
+    return [".".join(labels[first:]) for first in range(len(labels))]

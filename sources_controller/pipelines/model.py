@@ -26,7 +26,7 @@ from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
 from libdnsapi.dns.names import is_subdomain
 from sources_controller.objects.cloudflare import NOTHING, CloudflareWish
 from sources_controller.objects.endpoints import ALIAS_TYPES, SourceEndpoint, SourceKey
-from sources_controller.objects.hostnames import WILDCARD, canonical
+from sources_controller.objects.hostnames import WILDCARD, canonical, domains_around
 from sources_controller.objects.metadata import SourceMetadata
 from sources_controller.pipelines.object_filter import RunningSources
 from sources_controller.pipelines.regex_filter import RegexFilter
@@ -111,6 +111,12 @@ class Pipeline:
     """Its Zones that can publish nothing, because another of its Zones has their zone at the provider."""
     replaced: tuple[tuple[ObjectKey, str], ...] = ()
     """Its former Zones whose zone was created anew, each with the new id."""
+    _positions: dict[str, list[int]] = field(default_factory=dict, init=False, repr=False, compare=False)
+
+    def __post_init__(self) -> None:
+        """Index the Zones by domain, so that the work for a name does not grow with their number."""
+        for position, zone in enumerate(self.zones):
+            self._positions.setdefault(zone.domain, []).append(position)
 
     @property
     def kind(self) -> str:
@@ -139,8 +145,8 @@ class Pipeline:
     def covers(self, name: str) -> bool:
         """Whether the domain filter includes a name; without `include` the domains of its Zones count."""
         bare = name.removeprefix(WILDCARD)
-        included = self.include or tuple(zone.domain for zone in self.zones)
-        is_listed = _below_any(bare, included) and not _below_any(bare, self.exclude)
+        is_included = _below_any(bare, self.include) if self.include else bool(self.zones_containing(name))
+        is_listed = is_included and not _below_any(bare, self.exclude)
         return is_listed and self.problem is None and self.regex.admits(name)
 
     def takes_type(self, endpoint: SourceEndpoint) -> bool:
@@ -174,8 +180,13 @@ class Pipeline:
 
     def zones_around(self, name: str, visibility: Visibility) -> list[TargetZone]:
         """Return the Zones that contain a name, and whose visibility is this one or still unknown."""
-        bare = name.removeprefix(WILDCARD)
-        return [one for one in self.zones if one.visibility in (visibility, None) and is_subdomain(bare, one.domain)]
+        return [one for one in self.zones_containing(name) if one.visibility in (visibility, None)]
+
+    def zones_containing(self, name: str) -> list[TargetZone]:
+        """Return the Zones that contain a name, in their order."""
+        domains = domains_around(name.removeprefix(WILDCARD))
+        positions = [position for domain in domains for position in self._positions.get(domain, ())]
+        return [self.zones[position] for position in sorted(positions)]
 
 
 @dataclass(frozen=True, slots=True)

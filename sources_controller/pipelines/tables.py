@@ -61,7 +61,7 @@ class PipelineTables:
         self._running = running
         self.refused: set[ObjectKey] = set()
         """The managed pipelines whose objects cannot be made."""
-        self.current = PipelineTable()
+        self.previous = self.current = PipelineTable()
         self.owner_conflicts: dict[ObjectKey, ObjectKey] = {}
         self._built = False
         self._users: dict[ObjectKey, tuple[ObjectKey, ...]] = {}
@@ -125,10 +125,10 @@ class PipelineTables:
         for one in objects:
             if any(_awaits_zones(one, other) for other in starting):
                 made[one.key] = replace(made[one.key], is_starting=True)
-        before, self.current = self.current, PipelineTable(made)
+        self.previous, self.current = self.current, PipelineTable(made)
         self._users = _users(self.current)
         self._built = True
-        return _changed(before, self.current)
+        return _changed(self.previous, self.current)
 
     def _made(self, source: PipelineObject, zones: list[Zone], labels: Mapping[str, Labels]) -> Pipeline:
         """Build a pipeline. A managed one loses the Zones whose zone at the provider was replaced by another."""

@@ -4,7 +4,9 @@ from collections.abc import Iterable
 
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, PIPELINE_LABEL, POLICY_ANNOTATION
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.indexer import Indexers
+from libdnsapi.runtime.store import Store
 from sources_controller.records.outcomes import is_refused
 from sources_controller.records.published import contributors_of, is_ours
 from sources_controller.records.reconciler import (
@@ -21,6 +23,17 @@ def host_of(record_set: RecordSet) -> HostKey | None:
     """Return the host name that a RecordSet of ours publishes; None for others' RecordSets."""
     hostname = record_set.metadata.annotations.get(HOSTNAME_ANNOTATION)
     return HostKey(record_set.metadata.namespace, hostname) if hostname and is_ours(record_set) else None
+
+
+def by_zone(record_sets: Store[RecordSet], hosts: Iterable[HostKey]) -> list[HostKey]:
+    """Sort published names by Zone, then by age, as core fills its ledger objects. New names follow by domain."""
+
+    def place(host: HostKey) -> tuple[bool, list[tuple[ObjectKey, str]], list[str]]:
+        published = filter(None, map(record_sets.get, record_sets.by_index(BY_HOST, str(host))))
+        places = sorted((one.zone_key, str(one.metadata.creation_timestamp)) for one in published)
+        return not places, places, host.hostname.split(".")[::-1]
+
+    return sorted(hosts, key=place)
 
 
 def _hosts(record_set: RecordSet) -> Iterable[str]:

@@ -17,12 +17,15 @@ from sources_controller.events import SourceEvents
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.objects.evaluations import Evaluations
+from sources_controller.objects.hostnames import domains_around
 from sources_controller.pipelines.deletion_notice import deletion_notice
+from sources_controller.pipelines.differences import changed_domains
 from sources_controller.pipelines.inheritance import has_conflict
 from sources_controller.pipelines.reconciler import TABLE
 from sources_controller.pipelines.tables import PipelineTables
+from sources_controller.records.bulks import Bulks
 from sources_controller.records.indexes import host_of
-from sources_controller.records.outcomes import is_refused, outcome_findings, still_stands
+from sources_controller.records.outcomes import is_progress, is_refused, outcome_findings, still_stands
 from sources_controller.records.published import (
     contributors_of,
     is_ours,
@@ -41,13 +44,14 @@ SEEN_DELAY = timedelta(seconds=1)
 class PublicationMappers:
     """The mappers to the queues of names and of pipelines."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 — the parts of the controller, each by keyword
         self,
         *,
         evaluations: Evaluations,
         record_sets: Store[RecordSet],
         tables: PipelineTables,
         hosts: WorkQueue[HostKey],
+        bulks: Bulks,
         pipelines: WorkQueue[ObjectKey],
         recorder: EventRecorder,
     ) -> None:
@@ -58,6 +62,7 @@ class PublicationMappers:
         self._hosts = hosts
         self._pipelines = pipelines
         self._recorder = recorder
+        self._bulks = bulks
 
     def published(self, source: SourceKey) -> dict[HostKey, str]:
         """Return the host names of RecordSets that come from an object, with the settings that decided about them."""
@@ -67,20 +72,30 @@ class PublicationMappers:
 
     def add_with_rivals(self, host: HostKey, delay: timedelta = timedelta()) -> None:
         """Queue a name, also in the namespaces whose RecordSets may yield it."""
-        others = (key.namespace for key in self._record_sets.by_index(KEPT_BY_HOSTNAME, host.hostname))
-        for namespace in dict.fromkeys((host.namespace, *others)):
-            self._hosts.add_after(HostKey(namespace, host.hostname), delay)
+        for one in self._with_rivals(host):
+            self._hosts.add_after(one, delay)
 
-    def all_hosts(self, delay: timedelta = timedelta()) -> None:
-        """Queue every name that is wanted or published."""
-        for host in self._evaluations.hosts():
-            self._hosts.add_after(host, delay)
-        for value in self._record_sets.index_values(BY_HOST):
-            self._hosts.add_after(HostKey.parse(value), delay)
+    def source_changed(self, host: HostKey, delay: timedelta) -> None:
+        """Queue a name of an object that has changed."""
+        if delay:
+            self.add_with_rivals(host, delay)
+            return
+        for one in self._with_rivals(host):
+            self._bulks.add(one)
+
+    def _with_rivals(self, host: HostKey) -> list[HostKey]:
+        others = (key.namespace for key in self._record_sets.by_index(KEPT_BY_HOSTNAME, host.hostname))
+        return [HostKey(namespace, host.hostname) for namespace in dict.fromkeys((host.namespace, *others))]
+
+    def _all_hosts(self) -> list[HostKey]:
+        """Return every name that is wanted or published."""
+        published = map(HostKey.parse, self._record_sets.index_values(BY_HOST))
+        return list(dict.fromkeys((*self._evaluations.hosts(), *published)))
 
     def all_hosts_soon(self) -> None:
         """Queue every name after a short delay. At startup, each kind requests this in turn."""
-        self.all_hosts(SEEN_DELAY)
+        for host in self._all_hosts():
+            self._hosts.add_after(host, SEEN_DELAY)
 
     def record_set_changed(self, change: Change[RecordSet], events: SourceEvents) -> None:
         """Queue the host name if more than the status changed. Report the record's result to its source objects."""
@@ -101,6 +116,8 @@ class PublicationMappers:
         pipeline = self._tables.current.get(key) if (key := pipeline_key(new)) is not None else None
         hands_over = pipeline is not None and pipeline.hands_over
         for finding in outcome_findings(old, new, hands_over=hands_over) if is_ours(new) else ():
+            if is_progress(finding, old) and not self._bulks.admit_event(host_of(new), finding.reason):
+                continue
             stands = partial(self._still_stands, finding, new.key)
             for contributor in contributors_of(new):
                 events.emit(SourceKey.parse(contributor), finding, "Program", stands)
@@ -139,10 +156,13 @@ class PublicationMappers:
             self._recorder.emit(deletion_notice(change.old))
 
     def pipelines_differ(self, keys: frozenset[ObjectKey]) -> None:
-        """Queue these pipelines, which changed in the new table, and all names."""
+        """Queue these pipelines, which changed in the new table, and the names that this can affect."""
         for key in keys:
             self._pipelines.add(key)
-        self.all_hosts()
+        domains = changed_domains(self._tables.previous, self._tables.current)
+        for host in self._all_hosts():
+            if domains is None or not domains.isdisjoint(domains_around(host.hostname)):
+                self._bulks.add(host)
 
     def zone_changed(self, change: Change[Zone]) -> None:
         """Rebuild the table. If only conditions changed, queue the pipelines that use the Zone."""

@@ -36,6 +36,11 @@ def outcome_findings(old: RecordSet, new: RecordSet, *, hands_over: bool = False
     return findings
 
 
+def is_progress(finding: SourceFinding, old: RecordSet) -> bool:
+    """Return True if a finding is no warning, no end of one, and no result of a preview."""
+    return not (finding.warning or finding.reason in PREVIEW_REASONS or is_refused(old))
+
+
 def is_refused(record_set: RecordSet) -> bool:
     """Return True if the Zone or the provider does not publish a RecordSet, for a cause that needs somebody's help."""
     reasons = {one.reason for one in record_set.status.conditions if not one.is_true}

@@ -78,7 +78,7 @@ def needs_delegation(child: ZonePlacement, existing: Sequence[RecordSet]) -> boo
 
 
 def _above(child: ZonePlacement) -> list[TargetZone]:
-    return [one for one in child.pipeline.zones if is_above(one, child.zone)]
+    return [one for one in child.pipeline.zones_containing(child.zone.domain) if is_above(one, child.zone)]
 
 
 def _ttl(zone: ObjectKey, seconds: int) -> Wait:

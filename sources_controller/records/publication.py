@@ -24,9 +24,10 @@ from sources_controller.metrics import SourcesMetrics
 from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.pipelines.model import Pipeline
+from sources_controller.records.bulks import Bulks
 from sources_controller.records.plan import Action, Create, Delete, HostPlan, Mark, Orphan, Update
 from sources_controller.records.published import SetKey, is_ours
-from sources_controller.records.recordsets import DesiredRecordSet
+from sources_controller.records.recordsets import DesiredRecordSet, HostKey
 
 Refusals = list[tuple[SourceKey, SourceFinding]]
 
@@ -35,13 +36,19 @@ class Publication:
     """Writes RecordSets."""
 
     def __init__(
-        self, client: Kubernetes, record_sets: Store[RecordSet], events: SourceEvents, metrics: SourcesMetrics
+        self,
+        client: Kubernetes,
+        record_sets: Store[RecordSet],
+        events: SourceEvents,
+        metrics: SourcesMetrics,
+        bulks: Bulks,
     ) -> None:
         """Store the dependencies. Each written object is also put into the store."""
         self._client = client
         self._record_sets = record_sets
         self._events = events
         self._metrics = metrics
+        self._bulks = bulks
 
     async def carry_out(self, plan: HostPlan) -> Refusals:
         """Execute the plan and return what the API server refused. Other failures are raised for a retry.
@@ -92,8 +99,11 @@ class Publication:
         shown = f"{desired.pipeline.kind} {desired.pipeline.key.name}"
         verb = "previews" if desired.pipeline.preview else "publishes"
         note = f"{shown} {verb} {desired.shown} in Zone {desired.zone}"
-        for source in desired.contributors:
-            self._events.emit(source, SourceFinding("RecordSetCreated", note, warning=False), "Publish")
+        finding = SourceFinding("RecordSetCreated", note, warning=False)
+        host = HostKey(desired.key.namespace, desired.annotations[HOSTNAME_ANNOTATION])
+        if self._bulks.admit_event(host, finding.reason):
+            for source in desired.contributors:
+                self._events.emit(source, finding, "Publish")
         return []
 
     async def _meet(self, desired: DesiredRecordSet) -> Refusals:
