@@ -1,6 +1,6 @@
 """The thresholds and times by which the engine delays or reorders work under load.
 
-`zoneunit.plan._pacing` has the decisions. A provider's rate limits, and the waits after failures, are settings.
+`_zone.plan.sending.pacing` has the decisions. A provider's rate limits, and the waits after failures, are settings.
 """
 
 from datetime import timedelta
@@ -22,6 +22,8 @@ COLLECTING_EDITS = timedelta(seconds=1.5)
 """The longest collection time if the batch has an edit. It is shorter, because DNS is outdated until then."""
 COLLECTING_END = timedelta(seconds=1)
 """Collecting ends if nothing new has come for this long."""
+COLLECTING_EDITS_END = timedelta(seconds=0.2)
+"""The same if the batch has an edit. Core has collected many edits already, and writes their slices together."""
 COLLECTING_SHIFT = timedelta(seconds=2)
 """How long a change that moves traffic waits for those of other members. One apply writes its objects one by one."""
 BETWEEN_EDITS = timedelta(seconds=2)
@@ -38,8 +40,10 @@ NEWS = timedelta(seconds=1)
 PENDING_QUIET = timedelta(seconds=3)
 """A change is reported in slices only if it has been pending for this long."""
 OVERDUE = timedelta(seconds=90)
-"""Like PENDING_QUIET, for the new record sets of a bulk. It must be shorter than core's `UNTOLD`."""
+"""Like PENDING_QUIET, for the record sets of a bulk. It must be shorter than core's `UNTOLD`."""
 CONCURRENT_WRITES = 4
 """How many slices are written at the same time. Each write takes tens of milliseconds, and many may be needed."""
+PROGRESS_WINDOW = timedelta(seconds=10)
+"""In this time, a namespace gets at most `SMALL` Events on progress with one reason, from all zones together."""
 HOLD_NOTICE_DELAY = timedelta(seconds=5)
 """How long the set of held deletions must stay the same before the owner is told how to confirm it."""

@@ -117,9 +117,11 @@ def _state(snapshot: ZoneSnapshot, plan: Plan, key: ObjectKey) -> str:
         return "leaving" if item.leaving else "waiting"
     if item.preview or not item.allowed:
         return "preview" if item.preview else "withheld"
+    if result is None and key in plan.status.in_bulk:
+        return "pending"
     fact = result.programmed if result is not None and result.programmed is not None else item.facts.programmed
     if fact is None or fact.status == ConditionStatus.UNKNOWN:
-        return "pending" if key in plan.status.in_bulk else "unknown"
+        return "unknown"
     if fact.status == ConditionStatus.TRUE:
         return "programmed"
     return _WAITING.get(fact.reason, "failed")

@@ -2,6 +2,7 @@
 
 import json
 import sys
+from functools import lru_cache
 from hashlib import sha256
 
 from pydantic import ValidationError
@@ -18,6 +19,8 @@ from route53_controller.aws.wire.sizes import size_problem
 from route53_controller.aws.wire.values import read_values, text_problem, write_values
 
 DIGEST_LENGTH = 16
+_CACHED_DIGESTS = 2048
+"""Each round asks again for the old and new content of the changing record sets. This is enough for two batches."""
 _NO_OPTIONS = RecordSetOptions()
 
 
@@ -82,6 +85,7 @@ def _alias_meaning(alias: AliasRecord) -> tuple[str, str, bool]:
     return _target(alias.dns_name), id_from_wire(alias.hosted_zone_id), alias.evaluate_target_health
 
 
+@lru_cache(maxsize=_CACHED_DIGESTS)
 def digest(record_set: RecordSet) -> str:
     """Return a short digest for the meaning of a record set. Equal meanings have equal digests.
 

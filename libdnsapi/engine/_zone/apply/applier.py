@@ -8,7 +8,7 @@ from dataclasses import replace
 from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine._zone.apply.inuse import UseKeeper
 from libdnsapi.engine._zone.apply.live_checks import LiveChecks
-from libdnsapi.engine._zone.apply.notices import ClaimEvents, outside_bulks
+from libdnsapi.engine._zone.apply.notices import ClaimEvents, ProgressLimit, outside_bulks
 from libdnsapi.engine._zone.apply.submission import Submission
 from libdnsapi.engine._zone.apply.writes import LedgerWriter
 from libdnsapi.engine._zone.apply.zone_calls import change_network, change_tags, create_zone, delete_zone
@@ -55,6 +55,7 @@ class Applier:
         self._live_checks = live_checks
         self._keeper = keeper
         self._board = board
+        self._progress = ProgressLimit()
         self._clock = clock
         self._random = random
         self._history = history
@@ -172,7 +173,7 @@ class Applier:
             raise
 
     def _post(self, snapshot: ZoneSnapshot, notices: Iterable[Notice]) -> None:
-        for notice in outside_bulks(notices):
+        for notice in self._progress.within(outside_bulks(notices), self._clock.now()):
             self._board.post(notice, snapshot.zone_key)
 
     async def _act(

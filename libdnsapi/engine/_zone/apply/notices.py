@@ -1,12 +1,13 @@
 """Emits Events about Zones and RecordSets. The ledger does not contain their uids, so a cache provides them."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from datetime import datetime
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey, ObjectReference, ResourceType
-from libdnsapi.engine._pacing_limits import SMALL
+from libdnsapi.engine._pacing_limits import PROGRESS_WINDOW, SMALL
 from libdnsapi.engine._zone.gather.stores import Claims, Stores
 from libdnsapi.engine._zone.model.actions import Notice
 from libdnsapi.engine.status import Recorder
@@ -49,6 +50,24 @@ def outside_bulks(notices: Iterable[Notice]) -> list[Notice]:
     found = list(notices)
     alike = Counter((one.key.namespace, one.reason) for one in found)
     return [one for one in found if not one.progress or alike[one.key.namespace, one.reason] <= SMALL]
+
+
+class ProgressLimit:
+    """Limits the progress notices of a bulk that is spread over many zones or batches."""
+
+    def __init__(self) -> None:
+        """Start without a window."""
+        self._since: datetime | None = None
+        self._alike = Counter[tuple[str, str]]()
+
+    def within(self, notices: Iterable[Notice], now: datetime) -> Iterator[Notice]:
+        """Count the notices, and yield those that may become Events."""
+        if self._since is None or abs(now - self._since) >= PROGRESS_WINDOW:
+            self._since, self._alike = now, Counter()
+        for one in notices:
+            self._alike[one.key.namespace, one.reason] += 1
+            if not one.progress or self._alike[one.key.namespace, one.reason] <= SMALL:
+                yield one
 
 
 def _reference(resource: ResourceType, claims: Claims, key: ObjectKey) -> ObjectReference | None:

@@ -12,6 +12,7 @@ from libdnsapi.engine._zone.model.actions import StatusPlan
 from libdnsapi.engine._zone.model.items import LedgerObject
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.render import slice_status, unit_status
+from libdnsapi.engine._zone.plan.sending.pacing import generation_can_wait
 from libdnsapi.ledger.ledgers import Ledgers
 from libdnsapi.runtime.errors import NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
@@ -28,16 +29,12 @@ class LedgerWriter:
     async def write_slices(self, snapshot: ZoneSnapshot, plan: StatusPlan) -> bool:
         """Write the changed statuses of slices, a few at a time. After all tries, raise the first error.
 
-        A slice with only minor changes is not written yet, and neither is a new slice of a bulk. A slice that is
+        A slice with only minor changes is not written yet, and neither is a slice of a bulk. A slice that is
         written gets all its changes.
         """
         touched = {place for key, news in plan.items.items() if not news.minor for place in snapshot.items[key].places}
         waits = {place for key, news in plan.items.items() if news.minor for place in snapshot.items[key].places}
-        waits.update(
-            ledger_object.key
-            for ledger_object in snapshot.objects.values()
-            if not ledger_object.observed_generation and not plan.in_bulk.isdisjoint(ledger_object.by_key)
-        )
+        waits.update(key for key, each in snapshot.objects.items() if generation_can_wait(each, plan.in_bulk))
         slots = asyncio.Semaphore(CONCURRENT_WRITES)
 
         async def write(ledger_object: LedgerObject) -> bool:

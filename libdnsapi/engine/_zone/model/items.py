@@ -215,7 +215,19 @@ class Item:
         accepted, programmed = facts.accepted, facts.programmed
         if accepted is None or programmed is None or len(self.places) != 1 or self.restored or self.returned:
             return False
-        return programmed.status == accepted.status == _TRUE
+        return programmed.status == accepted.status == _TRUE and not self.is_edited
+
+    @property
+    def is_edited(self) -> bool:
+        """True if the status says that an earlier generation is programmed."""
+        said = self.facts.programmed
+        return said is not None and said.generation < self.generation and said.status == _TRUE
+
+    @property
+    def needs_observed_generation(self) -> bool:
+        """True if core can change the item within a generation. It then waits for that of the ledger object."""
+        is_marked = self.leaving or self.revoked or self.was_unattended or self.restored is not None
+        return is_marked or not self.allowed or self.type == "NS"
 
 
 @dataclass(frozen=True)

@@ -12,7 +12,10 @@ Seen = tuple[RecordSet, ...]
 
 def same_set(item: Item, seen: Iterable[RecordSet]) -> RecordSet | None:
     """Return the record set of a name that has the item's key and can be ours."""
-    return next((each for each in seen if each.key.set_key == item.set_key and not each.foreign), None)
+    for each in seen:
+        if each.key.type == item.type and each.key.set_identifier == item.set_identifier and not each.foreign:
+            return each
+    return None
 
 
 def in_place_of(item: Item, seen: Iterable[RecordSet]) -> Seen:

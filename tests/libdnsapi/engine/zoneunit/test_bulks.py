@@ -1,4 +1,4 @@
-"""The new slices of a bulk are written once, with their results."""
+"""The slices of a bulk are written once, with their results."""
 
 from datetime import timedelta
 
@@ -6,19 +6,31 @@ import pytest
 
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine._pacing_limits import OVERDUE, SMALL
+from libdnsapi.engine._pacing_limits import COLLECTING_EDITS_END, OVERDUE, SMALL
 from libdnsapi.engine._zone.observe.polling import pause_after
 from libdnsapi.engine.errors import Failure
 from tests.libdnsapi.engine.zoneunit.test_sending import SLICE, with_slice
-from tests.libdnsapi.engine.zoneunit.world import SETTINGS, World, a, leaving
+from tests.libdnsapi.engine.zoneunit.world import SETTINGS, World, a, item, leaving
 
 ITEMS = [a(f"n{number}") for number in range(SMALL + 1)]
+EDITED = [a(f"n{number}", "192.0.2.2", generation=2) for number in range(SMALL + 1)]
 SLICE_WRITES = ("replace", "zoneunitslices/status")
 PENDING = "False ProviderChangePending"
 
 
 async def pending(*items: JsonObject) -> World:
-    world = await with_slice(*items)
+    return await while_pending(await with_slice(*items))
+
+
+async def edited(*others: JsonObject) -> World:
+    world = await with_slice(*ITEMS, *others)
+    await world.run()
+    await world.set_items(*EDITED, *others, resource=ZONE_UNIT_SLICES, key=SLICE)
+    world.quiet()
+    return await while_pending(world)
+
+
+async def while_pending(world: World) -> World:
     world.route53.auto_insync = False
     for _ in range(3):
         await world.step()
@@ -36,6 +48,46 @@ async def test_only_the_unit_says_that_a_bulk_is_pending(*, restarts: bool) -> N
     await world.run()
     assert list(world.all_programmed().values()) == ["True Programmed"] * len(ITEMS)
     assert (len(world.route53.batches), world.kubernetes.writes()[SLICE_WRITES]) == (1, 1)
+
+
+@pytest.mark.parametrize("restarts", [False, True])
+async def test_only_the_unit_says_that_many_edits_are_pending(*, restarts: bool) -> None:
+    world = await edited()
+    assert (world.aggregate(), world.kubernetes.writes()[SLICE_WRITES]) == (PENDING, 0)
+    [metric] = world.metrics.record_sets.collect()
+    assert {each.labels["state"]: each.value for each in metric.samples if each.value} == {"pending": len(ITEMS)}
+    if restarts:
+        world.start()
+    world.route53.auto_insync = True
+    await world.run()
+    assert {status.observed_generation for status in world.item_statuses()} == {2}
+    assert (world.aggregate(), world.kubernetes.writes()[SLICE_WRITES]) == ("True Programmed", 1)
+
+
+async def test_edits_that_are_overdue_get_their_statuses() -> None:
+    world = await edited()
+    world.clock.jump(OVERDUE)
+    await world.step()
+    assert list(world.all_programmed().values()) == [PENDING] * len(ITEMS)
+
+
+async def test_a_delegation_beside_a_bulk_does_not_wait_for_the_generation_of_its_slice() -> None:
+    world = await edited(item("child", "NS", ttl=300, ns={"nameServers": ["ns.example.net"]}))
+    stored = world.stores.slices.get(SLICE)
+    assert stored is not None
+    assert stored.status.observed_generation == stored.metadata.generation
+
+
+async def test_the_last_edits_of_a_bulk_are_sent_a_moment_after_they_arrive() -> None:
+    world = await with_slice(*ITEMS)
+    await world.run()
+    for items in ((EDITED[0], *ITEMS[1:]), EDITED):
+        await world.set_items(*items, resource=ZONE_UNIT_SLICES, key=SLICE)
+        await world.step()
+    assert world.values("n1.example.com") == ("192.0.2.1",)
+    world.clock.jump(COLLECTING_EDITS_END)
+    await world.step()
+    assert world.values("n1.example.com") == ("192.0.2.2",)
 
 
 async def test_fewer_record_sets_are_no_bulk() -> None:

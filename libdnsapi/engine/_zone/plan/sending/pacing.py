@@ -11,6 +11,7 @@ from libdnsapi.engine._pacing_limits import (
     A_CHANGE,
     COLLECTING,
     COLLECTING_EDITS,
+    COLLECTING_EDITS_END,
     COLLECTING_END,
     COLLECTING_SHIFT,
     IMMINENT,
@@ -21,6 +22,7 @@ from libdnsapi.engine._pacing_limits import (
 )
 from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.changes import ChangeGroup
+from libdnsapi.engine._zone.model.items import LedgerObject
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import Answer, Stage, UnitState
@@ -35,15 +37,16 @@ def collected_until(
     """Return until when the waiting changes are collected. None: send them now.
 
     If more than ten changes arrive per second, they are collected until no new one has come for a second, and for at
-    most five seconds (1.5 if one is an edit). The namespace with the fewest changes decides, so a small change does not
-    wait for a large one.
+    most five seconds. Both times are shorter if one is an edit. The namespace with the fewest changes decides, so a
+    small change does not wait for a large one.
     """
     if sent_at is None or not groups:
         return None
     waiting = Counter(affected.namespace for group in groups for affected in group.affected)
-    longest = COLLECTING_EDITS if any(group.before and not group.removal for group in groups) else COLLECTING
+    has_edit = any(group.before and not group.removal for group in groups)
+    longest, end = (COLLECTING_EDITS, COLLECTING_EDITS_END) if has_edit else (COLLECTING, COLLECTING_END)
     until = sent_at + min(min(waiting.values()) * A_CHANGE, longest)
-    return until if arrived_at is None else min(until, arrived_at + COLLECTING_END)
+    return until if arrived_at is None else min(until, arrived_at + end)
 
 
 def collected_shifts(groups: Sequence[ChangeGroup], observation: Observation, now: datetime) -> dict[str, datetime]:
@@ -97,8 +100,16 @@ def status_can_wait(snapshot: ZoneSnapshot, plan: Plan) -> bool:
     return accepted == zone.accepted and zone.programmed in (None, programmed)
 
 
+def generation_can_wait(ledger_object: LedgerObject, in_bulk: frozenset[ObjectKey]) -> bool:
+    """Return True if a slice's observed generation can be written later, with the results of its bulk."""
+    if in_bulk.isdisjoint(ledger_object.restless):
+        return False
+    is_new = not ledger_object.observed_generation
+    return is_new or not any(item.needs_observed_generation for item in ledger_object.items)
+
+
 class Unreported(NamedTuple):
-    """The items without a status."""
+    """The new and edited items without a status for their generation."""
 
     in_bulk: frozenset[ObjectKey]
     """The items that need no status yet."""
@@ -107,12 +118,12 @@ class Unreported(NamedTuple):
 
 
 def unreported(snapshot: ZoneSnapshot, observation: Observation) -> Unreported:
-    """Return the items without a status, and which of them can wait.
+    """Return the new and edited items without a status, and which of them can wait.
 
     Writing "pending" into a slice costs the API server as much as ten RecordSets, and core would not pass it on during
     a bulk. Ownership does not depend on it: the stored change is the proof until the result is written.
     """
-    new = [item for item in snapshot.restless.values() if item.facts.accepted is None]
+    new = [item for item in snapshot.restless.values() if item.facts.accepted is None or item.is_edited]
     if not new:
         return Unreported(frozenset(), frozenset())
     pending: set[bytes] = set()
@@ -122,7 +133,8 @@ def unreported(snapshot: ZoneSnapshot, observation: Observation) -> Unreported:
     sizes = Counter([key.namespace for key, item in snapshot.restless.items() if item.hash in pending])
     in_bulk, due = [], []
     for item in new:
-        if item.hash in pending and not item.leaving and sizes[item.key.namespace] > SMALL:
+        is_awaited = item.needs_observed_generation if item.is_edited else item.leaving
+        if item.hash in pending and not is_awaited and sizes[item.key.namespace] > SMALL:
             in_bulk.append(item.key)
         else:
             due.append(item.name)
