@@ -25,6 +25,7 @@ from sources_controller.objects.annotations import SourceFinding
 from sources_controller.objects.endpoints import SourceKey
 from sources_controller.pipelines.model import Pipeline
 from sources_controller.records.bulks import Bulks
+from sources_controller.records.field_owners import has_only_our_fields
 from sources_controller.records.plan import Action, Create, Delete, HostPlan, Mark, Orphan, Update
 from sources_controller.records.published import SetKey, is_ours
 from sources_controller.records.recordsets import DesiredRecordSet, HostKey
@@ -77,8 +78,7 @@ class Publication:
             case Create():
                 return await self._create(action.desired)
             case Update():
-                await self._patch(action.desired.key, action.patch, action.resource_version)
-                self._count(action.desired.pipeline, "update")
+                await self._update(action)
             case Orphan():
                 mark: JsonObject = {"metadata": {"labels": {ORPHANED_LABEL: "true"}}}
                 await self._patch(action.key, mark, action.resource_version)
@@ -106,6 +106,13 @@ class Publication:
                 self._events.emit(source, finding, "Publish")
         return []
 
+    async def _update(self, action: Update) -> None:
+        patch, found = action.patch, self._record_sets.get(action.key)
+        if found is not None and has_only_our_fields(found.metadata, action.desired):
+            patch = _with_metadata(patch, {"managedFields": [{}]})
+        await self._patch(action.desired.key, patch, action.resource_version)
+        self._count(action.desired.pipeline, "update")
+
     async def _meet(self, desired: DesiredRecordSet) -> Refusals:
         """Read the RecordSet that already has the name. It is ours and newer than the cache, or somebody else's."""
         raw = await self._client.get(RECORD_SETS, desired.key)
@@ -126,10 +133,8 @@ class Publication:
         return []
 
     async def _patch(self, key: ObjectKey, patch: JsonObject, resource_version: str) -> bytes:
-        metadata = patch.get("metadata")
-        conditional: JsonObject = {**metadata} if isinstance(metadata, dict) else {}
-        conditional["resourceVersion"] = resource_version
-        raw = await self._client.merge_patch(RECORD_SETS, key, {**patch, "metadata": conditional})
+        conditional = _with_metadata(patch, {"resourceVersion": resource_version})
+        raw = await self._client.merge_patch(RECORD_SETS, key, conditional)
         self._record_sets.observe(raw)
         return raw
 
@@ -167,6 +172,11 @@ class Publication:
 
     def _count(self, pipeline: Pipeline, action: str) -> None:
         self._metrics.writes.labels(pipeline.full_name, action).inc()
+
+
+def _with_metadata(patch: JsonObject, more: JsonObject) -> JsonObject:
+    metadata = patch.get("metadata")
+    return {**patch, "metadata": metadata | more if isinstance(metadata, dict) else more}
 
 
 def _for_core(deletion: Delete) -> JsonObject:

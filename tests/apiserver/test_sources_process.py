@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from e2e.controlplane import ControlPlane
-from e2e.kube import Kube, load_documents
+from e2e.kube import Kube, KubeError, load_documents
 from e2e.polling import eventually
 from e2e.stack import charts, installation
 from e2e.toolchain.gateway import definition_files
@@ -280,3 +280,26 @@ def test_the_pipeline_says_how_it_stands(running: Running) -> None:
         what="the record is counted",
     )
     assert found["conditions"][0]["reason"] == "ProviderInitialized"
+
+
+def test_an_edit_clears_managed_fields_unless_somebody_else_has_a_field(running: Running) -> None:
+    def move_to(address: str) -> Document:
+        running.gateway(address)
+        running.await_records({"www A": {"addresses": [address]}})
+        return running.kube.list(API, "RecordSet", running.namespace)[0]["metadata"]
+
+    running.route("web", "www")
+    name = move_to("192.0.2.1")["name"]
+    assert "managedFields" not in move_to("192.0.2.2")
+    path = running.kube.path(API, "RecordSet", running.namespace, name)
+    with pytest.raises(KubeError, match="conflict"):
+        running.kube.request(
+            "PATCH",
+            f"{path}?fieldManager=other",
+            {"apiVersion": API, "kind": "RecordSet", "spec": {"ttl": 7}},
+            content_type="application/apply-patch+yaml",
+        )
+
+    running.put(API, "RecordSet", name, annotations={"team": "a"})
+    assert "team" in move_to("192.0.2.3")["annotations"]
+    assert "team" not in running.put(API, "RecordSet", name)["metadata"]["annotations"]
