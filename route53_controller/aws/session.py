@@ -17,6 +17,7 @@ from botocore.exceptions import UnknownRegionError
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.runtime.clock import Clock
 from route53_controller.aws.credentials import CredentialSource, RoleStep, StaticKeys
+from route53_controller.aws.sdk_data import CompactFileLoader
 from route53_controller.aws.translation import translated
 
 if TYPE_CHECKING:
@@ -54,11 +55,12 @@ class _Fixed:
 
 
 class Sdk:
-    """Creates sessions that share the loaded service models. Without that, each session needs ten megabytes."""
+    """Creates sessions that share the loaded service models. Otherwise each session loads them again."""
 
     def __init__(self, timeouts: Timeouts, clock: Clock) -> None:
         """Start without loaded models."""
         self._first = AioSession()
+        self._first.get_component("data_loader").file_loader = CompactFileLoader()
         self._clock = clock
         self.timeouts = timeouts
         self.config = AioConfig(
