@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 import structlog
 
+from libdnsapi.contract.cel.engine import Environment
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.contract.versions import compile_contract
 from libdnsapi.runtime.health import write_ports
@@ -81,8 +82,15 @@ async def _serve(settings: WebhookSettings, manager: Manager, server: HttpsServe
     await server.run()
 
 
-def _lookup(settings: WebhookSettings, manager: Manager, found: Caches) -> ClusterLookup:
+def loaded_engine() -> InterpretingEngine:
+    """Return a CEL engine after loading its parser and RE2, so that no admission waits for them."""
     engine = InterpretingEngine()
+    engine.compile("'a'.matches('a')", Environment(()))
+    return engine
+
+
+def _lookup(settings: WebhookSettings, manager: Manager, found: Caches) -> ClusterLookup:
+    engine = loaded_engine()
     contracts = Contracts(manager.client, found.providers, lambda provider: compile_contract(provider, engine))
     return ClusterLookup(
         manager.client,

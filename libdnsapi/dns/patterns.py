@@ -5,8 +5,12 @@ RE2 needs linear time, while Python's `re` takes seconds for `(a+)+b`. A search 
 """
 
 from functools import lru_cache
+from typing import TYPE_CHECKING
 
-import re2
+from libdnsapi.dns._re2 import PatternError, compile_pattern
+
+if TYPE_CHECKING:
+    import re2
 
 CACHED_PATTERNS = 1024
 MAX_MEMORY = 1 << 20
@@ -23,11 +27,9 @@ def pattern_problem(pattern: str) -> str | None:
     """Return why a pattern does not compile, or None."""
     try:
         _compiled(pattern)
-    except re2.error as error:
-        text = error.args[0] if error.args else ""
-        reason = text.decode(errors="replace") if isinstance(text, bytes) else str(text)
+    except PatternError as error:
         meant = _GLOB_HINT if pattern.startswith(("*", "?")) else ""
-        return f"is not a valid RE2 expression: {reason}{meant}"
+        return f"is not a valid RE2 expression: {error}{meant}"
     return None
 
 
@@ -35,7 +37,7 @@ def matches_fully(pattern: str, text: str) -> bool:
     """Return True if the pattern matches the whole text. A pattern that does not compile matches nothing."""
     try:
         return _compiled(pattern).fullmatch(text) is not None
-    except re2.error:
+    except PatternError:
         return False
 
 
@@ -43,13 +45,10 @@ def matches_anywhere(pattern: str, text: str) -> bool:
     """Return True if the pattern matches a part of the text. A pattern that does not compile matches nothing."""
     try:
         return _compiled(pattern).search(text) is not None
-    except re2.error:
+    except PatternError:
         return False
 
 
 @lru_cache(maxsize=CACHED_PATTERNS)
 def _compiled(pattern: str) -> "re2._Regexp[str]":
-    options = re2.Options()
-    options.log_errors = False
-    options.max_mem = MAX_MEMORY
-    return re2.compile(pattern, options=options)
+    return compile_pattern(pattern, MAX_MEMORY)

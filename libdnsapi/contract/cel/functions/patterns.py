@@ -3,11 +3,11 @@
 from functools import lru_cache
 from typing import Protocol
 
-import re2
-
 from libdnsapi.contract.cel.functions.overload import Overload, function, method
 from libdnsapi.contract.cel.types import BOOL, INT, STRING, list_of
 from libdnsapi.contract.cel.values import CelError
+from libdnsapi.dns._re2 import PatternError, compile_pattern
+from libdnsapi.dns.patterns import MAX_MEMORY
 
 
 class Match(Protocol):
@@ -30,19 +30,12 @@ class Pattern(Protocol):
         ...
 
 
-def _options() -> re2.Options:
-    options = re2.Options()
-    options.log_errors = False
-    options.max_mem = 1 << 20
-    return options
-
-
 @lru_cache(maxsize=512)
 def compiled(pattern: str) -> Pattern:
     """Return the compiled pattern. Raise CelError if RE2 refuses it."""
     try:
-        found: Pattern = re2.compile(pattern, _options())
-    except (re2.error, UnicodeError) as error:
+        found: Pattern = compile_pattern(pattern, MAX_MEMORY)
+    except (PatternError, UnicodeError) as error:
         raise CelError("the regular expression is not valid RE2") from error
     return found
 

@@ -1,14 +1,14 @@
-"""Converts the tree of cel-python's parser to our own nodes.
+"""Converts the tree of cel-python's grammar to our own nodes.
 
 The parser is a singleton and stores nothing between texts. Only its tree is used, not cel-python's evaluators, one of
 which returns wrong results for map with three arguments.
 """
 
-from functools import cache, lru_cache
+from functools import lru_cache
 
-from celpy.celparser import CELParseError, CELParser
-from lark import Token, Tree
+from lark import Token, Tree, UnexpectedInput
 
+from libdnsapi.contract.cel.syntax._grammar import parser
 from libdnsapi.contract.cel.syntax.literals import literal_value
 from libdnsapi.contract.cel.syntax.nodes import (
     Binary,
@@ -53,20 +53,15 @@ def parse(text: str) -> Node:
     """Return the tree of an expression. Raise CompileError if it is not valid CEL or is nested too deeply."""
     scanned = scan(text)
     try:
-        tree = _parser().parse(scanned.text)
-    except CELParseError as error:
+        tree = parser().parse(scanned.text)
+    except UnexpectedInput as error:
         raise CompileError(_offset(text, error), "syntax error") from error
     except RecursionError as error:
         raise CompileError(0, "the expression is nested too deeply") from error
     return _Reader(scanned).node(tree, 0)
 
 
-@cache
-def _parser() -> CELParser:
-    return CELParser()
-
-
-def _offset(text: str, error: CELParseError) -> int:
+def _offset(text: str, error: UnexpectedInput) -> int:
     """Return the offset for the parser's line and column, if it reports them."""
     line, column = error.line, error.column
     if not isinstance(line, int) or not isinstance(column, int) or line < 1 or column < 1:
