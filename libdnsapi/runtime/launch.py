@@ -2,6 +2,7 @@
 
 import asyncio
 import gc
+from asyncio.sslproto import SSLProtocol
 from collections.abc import Callable
 from functools import partial
 
@@ -18,6 +19,7 @@ from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.runtime.settings import RuntimeSettings
 
 OBJECTS_BETWEEN_COLLECTIONS = 50_000
+_TLS_BUFFER_BYTES = 64 * 1024
 
 log = structlog.get_logger(__name__)
 
@@ -40,6 +42,7 @@ async def _run(
     name: str, settings: RuntimeSettings, assemble: Callable[[Manager], None], problems: RecentProblems
 ) -> int:
     ease_collection()
+    _shrink_tls_buffers()
     metrics = Metrics()
     credentials = await connect(settings.kubeconfig, settings.kube_context)
     client = KubernetesClient(credentials, field_manager=name, metrics=metrics, limit=settings.kube_request_timeout)
@@ -52,6 +55,11 @@ async def _run(
         return await manager.run()
     finally:
         await client.close()
+
+
+def _shrink_tls_buffers() -> None:
+    """Read four TLS records at a time. By default asyncio keeps 256 KiB for each connection, and each watch has one."""
+    SSLProtocol.max_size = _TLS_BUFFER_BYTES
 
 
 def ease_collection() -> None:
