@@ -9,14 +9,17 @@ from libdnsapi.api._selector_text import parse_selector
 from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.runtime.settings import Duration
-from sources_controller.kinds.table import KINDS, ON_REQUEST
 from sources_controller.objects.claimant import CLUSTER_DOMAIN, GatewayFilters, Rules
 from sources_controller.objects.endpoints import TargetNets
 from sources_controller.templates import TemplateError, TextTemplate, parse
 
-KNOWN_SOURCES = tuple(KINDS)
-ALL_SOURCES = tuple(name for name in KINDS if name not in ON_REQUEST)
+ALL_SOURCES = (
+    *("gateway-httproute", "gateway-grpcroute", "gateway-tlsroute", "gateway-tcproute", "gateway-udproute"),
+    *("service", "ingress", "crd"),
+)
 """The sources that are read by default."""
+KNOWN_SOURCES = (*ALL_SOURCES, "istio-gateway", "istio-virtualservice", "traefik-proxy", "openshift-route")
+"""The names in `kinds/table.py`. Core has these settings too, and that table would load the code of every kind."""
 
 
 class SourcesSettings(BaseModel):

@@ -6,7 +6,7 @@ This module uses only the standard library, because the imports themselves take 
 import gc
 import shlex
 import sys
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from importlib.util import find_spec
 
@@ -14,18 +14,22 @@ from libdnsapi import __version__
 
 
 @contextmanager
-def imports(extra: str) -> Iterator[None]:
+def imports(extra: str, without: Collection[str] = ()) -> Iterator[None]:
     """Use this context around a service's imports. If `extra` is missing, exit with the command that installs it.
 
     The garbage collector is off meanwhile. It would find nothing and take a tenth of the start time. `--version` is
     answered without any import.
+
+    `without` names packages that the service does not use, but that its libraries load if they are installed: structlog
+    loads rich, and aiobotocore httpx. Inside the context they count as missing.
     """
     if sys.argv[1:] == ["--version"]:
         sys.stdout.write(f"dnsapi {__version__}\n")
         sys.exit()
     gc.disable()
     try:
-        yield
+        with _hidden(without):
+            yield
     except ModuleNotFoundError as error:
         package = (error.name or "").partition(".")[0]
         if not package or find_spec(package):  # a missing module inside an installed package: an extra does not help
@@ -33,6 +37,18 @@ def imports(extra: str) -> Iterator[None]:
         sys.exit(f"error: the package {package} is missing. Install the extra {extra!r}: {_remedy(extra)}")
     gc.freeze()
     gc.enable()
+
+
+@contextmanager
+def _hidden(packages: Collection[str]) -> Iterator[None]:
+    """Make imports of these packages fail, unless they are loaded. That is what None means in `sys.modules`."""
+    hidden = set(packages) - set(sys.modules)
+    sys.modules.update(dict.fromkeys(hidden))  # type: ignore[arg-type]
+    try:
+        yield
+    finally:
+        for name in hidden:
+            del sys.modules[name]
 
 
 def _remedy(extra: str) -> str:

@@ -4,7 +4,7 @@ import sys
 
 from libdnsapi.runtime.imports import imports
 
-with imports(extra="google"):
+with imports(extra="google", without=["rich"]):
     from google_controller.main import main
 
 

@@ -4,7 +4,7 @@ import sys
 
 from libdnsapi.runtime.imports import imports
 
-with imports(extra="rfc2136"):
+with imports(extra="rfc2136", without=["rich"]):
     from rfc2136_controller.main import main
 
 

@@ -3,29 +3,70 @@
 import json
 import subprocess
 import sys
+from asyncio.sslproto import SSLProtocol
+from functools import cache
+from typing import Any
 
 import pytest
+
+from sources_controller.kinds.table import KINDS
+from sources_controller.settings import KNOWN_SOURCES
 
 _REPORT = """
 import gc, json, runpy, sys
 sys.argv = ["service", "--help"]
 try:
-    runpy.run_module({module!r}, run_name="__main__")
+    runpy.run_module({!r}, run_name="__main__")
 except SystemExit as end:
+    {}
+    report = dict(status=end.code or 0, collects=gc.isenabled(), frozen=gc.get_freeze_count(), modules=[*sys.modules])
     print()
-    has_release = "core_controller.release" in sys.modules
-    print(json.dumps([end.code or 0, gc.isenabled(), gc.get_freeze_count() > 10000, has_release]))
+    print(json.dumps(report))
 """
+STARTS = {
+    "core": ("core_controller", "import core_controller.assembly"),
+    "sources": ("core_controller", "import sources_controller.assembly"),
+    "route53": ("route53_controller", "pass"),
+    "webhook": ("webhook", "import webhook.main; webhook.main.loaded_engine()"),
+}
+"""Each program, and what it loads after it has read its options."""
+NEVER_USED = {"celpy", "core_controller.release", "httpx", "kubernetes_asyncio.client.models", "pendulum", "rich"}
+UNUSED = {
+    "core": {"cryptography", "libdnsapi.engine", "re2", "sources_controller.kinds"},
+    "sources": {"core_controller.zoneunit", "cryptography", "jsonschema_rs", "lark", "libdnsapi.engine", "re2"},
+    "route53": {"anyio", "cryptography", "re2"},
+    "webhook": {"libdnsapi.engine"},
+}
 
 
-@pytest.mark.parametrize("module", ["core_controller", "route53_controller", "webhook"])
-def test_what_is_imported_is_not_searched_for_garbage_and_all_else_is(module: str) -> None:
-    code = _REPORT.format(module=module)
+@cache
+def started(service: str) -> dict[str, Any]:
+    code = _REPORT.format(*STARTS[service])
     answer = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)  # noqa: S603 — our own
+    return json.loads(answer.stdout.splitlines()[-1])
 
-    status, collects, imports_are_left_out, commands_are_loaded = json.loads(answer.stdout.splitlines()[-1])
 
-    assert status == 0
-    assert collects
-    assert imports_are_left_out
-    assert not commands_are_loaded
+@pytest.mark.parametrize("service", STARTS)
+def test_what_is_imported_is_not_searched_for_garbage_and_all_else_is(service: str) -> None:
+    report = started(service)
+
+    assert report["status"] == 0
+    assert report["collects"]
+    assert report["frozen"] > 10000
+
+
+@pytest.mark.parametrize("service", STARTS)
+def test_large_modules_that_a_service_does_not_use_are_not_loaded(service: str) -> None:
+    assert not (NEVER_USED | UNUSED[service]).intersection(started(service)["modules"])
+
+
+def test_no_admission_waits_for_re2_to_load() -> None:
+    assert "re2" in started("webhook")["modules"]
+
+
+def test_the_settings_know_every_kind_of_source() -> None:
+    assert tuple(KINDS) == KNOWN_SOURCES
+
+
+def test_asyncio_still_has_the_buffer_size_that_the_start_lowers() -> None:
+    assert "max_size" in SSLProtocol.__init__.__code__.co_names
