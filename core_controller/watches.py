@@ -132,7 +132,7 @@ class Mappers:
         if change.before is None or change.after is None or old.zone() != new.zone():
             self._all(change.key)
         else:
-            self._ledger(change.key, old, new)
+            self._ledger(change.key, LedgerRef(change.key), old, new)
 
     def slice(self, change: Change[ZoneUnitSlice]) -> None:
         """Mark the names whose item or result changed; all names of a slice that has another owner now."""
@@ -141,7 +141,8 @@ class Mappers:
         if known is None:
             return
         moved = old is not None and new is not None and old.metadata.owner_references != new.metadata.owner_references
-        self._ledger(known.unit_key, LedgerState(None if moved else change.before), LedgerState(change.after))
+        ref = LedgerRef(change.key, is_slice=True)
+        self._ledger(known.unit_key, ref, LedgerState(None if moved else change.before), LedgerState(change.after))
 
     def zone_class(self, change: Change[ZoneClass]) -> None:
         """Mark all Zones of the class, unless only a finalizer or a label changed."""
@@ -172,9 +173,9 @@ class Mappers:
             if claim is not None and (claim.zone_key.namespace != name or claim.metadata.deleting):
                 self._names(claim.zone_key, (claim.spec.name,))
 
-    def _ledger(self, unit: ObjectKey, old: LedgerState, new: LedgerState) -> None:
+    def _ledger(self, unit: ObjectKey, ref: LedgerRef, old: LedgerState, new: LedgerState) -> None:
         """Mark the names that differ. For a status entry without an item, use the name of its claim."""
-        items, bare = changed_names(old, new)
+        items, bare = changed_names(old, new, self._caches.own_items.get(ref))
         self._names(unit, items | {name for key in bare if (name := self._asked(key)) is not None})
 
     def _asked(self, key: ObjectKey) -> str | None:

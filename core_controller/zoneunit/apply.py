@@ -5,7 +5,8 @@ one failure does not hold up the others. Finalizers are written at the same time
 """
 
 import asyncio
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from typing import assert_never
 
 import structlog
@@ -79,7 +80,8 @@ class CoreApplier:
         late: list[Failure] = [(release, _unseen(release)) for release in unsafe]
         finalizers = [a for a in plan.actions if isinstance(a, SetFinalizers) and a not in unsafe]
         # These are the finalizers of other claims than those that enter the ledger now.
-        failures, unset = await asyncio.gather(self._write_ledger(unit, plan), self._stage(unit, finalizers))
+        with self._expecting(plan):
+            failures, unset = await asyncio.gather(self._write_ledger(unit, plan), self._stage(unit, finalizers))
         late.extend(unset)
         if failures:
             raise ledger_failed(unit, [*failures, *late])
@@ -91,6 +93,22 @@ class CoreApplier:
         """Write only the statuses of a plan; raises the first error."""
         for _, error in await self._stage(unit, [action for action in plan.actions if isinstance(action, STATUSES)]):
             raise error
+
+    @contextmanager
+    def _expecting(self, plan: UnitPlan) -> Iterator[None]:
+        """Let the caches' listeners recognise the plan's final items, whether the answer or the watch shows them."""
+        edits = [action for action in plan.actions if isinstance(action, EditLedger)]
+        for edit in edits:
+            self._caches.own_items[edit.ref] = {
+                item.key: item.model_dump(mode="json", by_alias=True, exclude_none=True)
+                for item in edit.upserts
+                if item.key in plan.final
+            }
+        try:
+            yield
+        finally:
+            for edit in edits:
+                self._caches.own_items.pop(edit.ref, None)
 
     async def _unsafe_releases(self, unit: ObjectKey, plan: UnitPlan) -> tuple[SetFinalizers, ...]:
         """Return finalizer removals that are unsafe: the live ledger still has the item, or the Zone its ledger.

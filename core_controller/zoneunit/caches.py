@@ -1,7 +1,7 @@
 """Core's caches: the stores, their indexes, and small summaries that are updated with each change."""
 
 from collections import OrderedDict
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
 from core_controller.zoneunit.late_finalizers import LateFinalizers
@@ -13,9 +13,10 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
-from libdnsapi.api.meta import Namespace, ObjectKey
+from libdnsapi.api.meta import JsonObject, Namespace, ObjectKey
 from libdnsapi.dns.name_order import NameOrder
 from libdnsapi.dns.visibility import ancestors
+from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.store import Store
 
@@ -150,4 +151,6 @@ class CoreCaches:
     late_finalizers: LateFinalizers
     rooms: Rooms = field(default_factory=Rooms)
     own_statuses: OwnStatuses = field(default_factory=OwnStatuses)
+    own_items: dict[LedgerRef, Mapping[ObjectKey, JsonObject]] = field(default_factory=dict)
+    """The final items (`plan.final_items`) that core is writing right now."""
     published: PublishedNames = field(default_factory=PublishedNames)

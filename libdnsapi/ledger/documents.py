@@ -4,7 +4,7 @@ Creating the models of an object with a hundred items takes ten times as long. A
 empty.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import Literal
 
 import orjson
@@ -69,14 +69,20 @@ class LedgerState:
         return metadata.get("uid"), bool(metadata.get("deletionTimestamp")), accepted
 
 
-def changed_names(old: LedgerState, new: LedgerState) -> tuple[frozenset[str], frozenset[ObjectKey]]:
-    """Return the owner names with changed items or status entries, and the changed RecordSets without an item."""
+def changed_names(
+    old: LedgerState, new: LedgerState, expected: Mapping[ObjectKey, JsonObject] | None = None
+) -> tuple[frozenset[str], frozenset[ObjectKey]]:
+    """Return the owner names with changed items or status entries, and the changed RecordSets without an item.
+
+    An item that has become the `expected` one counts only if its status entry has changed too.
+    """
     before, after = old.pairs(), new.pairs()
     names: set[str] = set()
     bare: set[ObjectKey] = set()
     for key in before.keys() | after.keys():
         one, other = before.get(key), after.get(key)
-        if one == other:
+        is_expected = expected and key in expected and other == (expected[key], one[1] if one else None)
+        if one == other or is_expected:
             continue
         items = [pair[0] for pair in (one, other) if pair is not None and pair[0] is not None]
         names.update(str(item.get("name")) for item in items)

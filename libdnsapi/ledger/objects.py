@@ -70,7 +70,10 @@ class StoredObjects(Generic[T]):
         async def write(known: bytes) -> bool:
             found = self._parsed(key, known)
             status = render(found)
-            if status == found.to_json().get("status"):
+            stored = found.model_dump(
+                mode="json", by_alias=True, exclude_none=True, exclude_unset=True, include={"status"}
+            )
+            if status == stored.get("status"):
                 return False
             body = self._status_body(found, status)
             self.store.observe(await self._client.replace(self.resource, key, body, subresource="status"))

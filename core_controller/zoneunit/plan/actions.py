@@ -108,3 +108,5 @@ class UnitPlan:
     """Namespaces whose end would keep a record that this pass deletes. The API server is asked first."""
     left_waiting: Mapping[LedgerRef, set[ObjectKey]] = field(default_factory=dict)
     """The delayed items whose claims this pass releases. The live ledger is checked first."""
+    final: frozenset[ObjectKey] = frozenset()
+    """The claims that need no new decision when the ledger shows their item from this pass."""

@@ -12,6 +12,7 @@ from core_controller.zoneunit.plan.actions import (
 )
 from core_controller.zoneunit.plan.decisions import ClaimDecision, finalizer_refused
 from core_controller.zoneunit.plan.events import arrival_events, news, record_set_events, zone_events
+from core_controller.zoneunit.plan.final_items import final_items
 from core_controller.zoneunit.plan.kept_items import assumed_namespaces
 from core_controller.zoneunit.plan.names import decide_name
 from core_controller.zoneunit.plan.notices import warning_events, with_notices, zone_with_notices
@@ -82,6 +83,7 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
         snapshot.zone if deletes else None,
         namespaces=assumed_namespaces(snapshot.groups),
         left_waiting=_left_waiting(decided),
+        final=frozenset(final_items(decided, placement)),
     )
 
 

@@ -1,0 +1,42 @@
+"""Finds the items after whose write nothing is left to decide until the provider answers.
+
+Any other change of a ledger object causes a new decision about its names. In a bulk, that would be every third one.
+"""
+
+from collections.abc import Iterable, Iterator
+
+from core_controller.zoneunit.plan.decisions import ClaimDecision
+from core_controller.zoneunit.plan.ownership import desired_item
+from core_controller.zoneunit.plan.placement import ItemPlacement
+from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns.visibility import Visibility
+
+_NO_NEIGHBOURS = Visibility()
+
+
+def final_items(decided: Iterable[tuple[NameGroup, ClaimDecision]], placement: ItemPlacement) -> Iterator[ObjectKey]:
+    """Yield the claims that are alone at their name, and whose item this pass writes just as they ask for it."""
+    for group, decision in decided:
+        facts, place = decision.facts, decision.place
+        item = placement.planned(place.ref, facts.claim.key) if place is not None else None
+        if item is not None and _is_alone(group, facts) and _is_new_or_edited(facts) and item == desired_item(facts):
+            yield item.key
+
+
+def _is_alone(group: NameGroup, facts: ClaimFacts) -> bool:
+    has_neighbours = facts.child is not None or facts.visibility != _NO_NEIGHBOURS
+    return len(group.claims) == 1 and len(group.items) <= 1 and group.items == facts.placed and not has_neighbours
+
+
+def _is_new_or_edited(facts: ClaimFacts) -> bool:
+    """Return True if the ledger has nothing of the claim's generation, and nothing that core has set aside."""
+    generation = facts.claim.metadata.generation
+    return not facts.claim.metadata.deleting and all(
+        place.item is not None
+        and place.item.is_allowed
+        and not (place.foreign or place.item.is_leaving or place.item.returned or place.item.restored)
+        and place.generation < generation
+        and (place.status is None or (place.status.observed_generation or 0) < generation)
+        for place in facts.placed
+    )
