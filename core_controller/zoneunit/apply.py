@@ -31,7 +31,7 @@ from core_controller.zoneunit.statuses import ClaimStatuses, emit
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.ledger.edits import EditLedger
+from libdnsapi.ledger.edits import UNTRACKED, EditLedger
 from libdnsapi.ledger.ledgers import Ledgers
 from libdnsapi.runtime.errors import ConflictError, DnsapiError, InvalidError, NotFoundError
 from libdnsapi.runtime.events import EventRecorder
@@ -190,6 +190,7 @@ class CoreApplier:
                 "resourceVersion": action.resource_version,
                 "finalizers": list(action.finalizers),
                 **({"annotations": dict(action.annotations)} if action.annotations else {}),
+                **({"managedFields": list(UNTRACKED)} if action.untracked else {}),
             }
         }
         store = self._caches.zones if action.resource is ZONES else self._caches.record_sets

@@ -40,6 +40,8 @@ class SetFinalizers:
     """To be emitted once the finalizers are written."""
     annotations: tuple[tuple[str, str], ...] = ()
     """To be set in the same write."""
+    untracked: bool = False
+    """True to drop managedFields. That makes each later write cheaper, but server-side apply needs them."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,6 +10,7 @@ from core_controller.zoneunit.plan.record_acceptance import ZoneVerdicts
 from core_controller.zoneunit.snapshot import ClaimFacts, PlacedItem, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
+from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER, RELEASED_ANNOTATION
 from libdnsapi.api.reasons import Reason
@@ -66,8 +67,11 @@ class NameState:
 
 def with_finalizer(facts: ClaimFacts) -> SetFinalizers | None:
     """Return the change that adds core's finalizer to a claim, None if it is there."""
-    finalizers = facts.claim.metadata.finalizers
-    return None if RECORDSET_FINALIZER in finalizers else _set(facts, (*finalizers, RECORDSET_FINALIZER))
+    metadata = facts.claim.metadata
+    if RECORDSET_FINALIZER in metadata.finalizers:
+        return None
+    is_generated = metadata.labels.get(MANAGED_BY_LABEL) == MANAGED_BY  # the sources use no server-side apply
+    return replace(_set(facts, (*metadata.finalizers, RECORDSET_FINALIZER)), untracked=is_generated)
 
 
 def without_finalizer(

@@ -73,3 +73,15 @@ def test_record_sets_depend_on_the_acceptance_and_the_end_of_their_unit(other: o
 )
 def test_record_sets_depend_on_nothing_else_of_their_unit(other: object) -> None:
     assert standing([ACCEPTED]) == other
+
+
+@pytest.mark.parametrize(("ttl", "generation", "names"), [(61, 1, set()), (62, 1, {"www"}), (61, 2, {"www"})])
+def test_an_expected_item_hides_no_other_change(ttl: int, generation: int, names: set[str]) -> None:
+    key = {"recordSetNamespace": "team", "recordSetName": "www"}
+
+    def version(ttl: int, generation: int) -> LedgerState:
+        spec, status = key | {"name": "www", "ttl": ttl}, key | {"observedGeneration": generation}
+        return LedgerState(orjson.dumps({"spec": {"recordSets": [spec]}, "status": {"recordSets": [status]}}))
+
+    expected = {ObjectKey("team", "www"): key | {"name": "www", "ttl": 61}}
+    assert changed_names(version(60, 1), version(ttl, generation), expected) == (names, set())
