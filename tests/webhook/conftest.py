@@ -15,7 +15,7 @@ from tests.webhook.running import Running, running
 
 @pytest.fixture(autouse=True)
 def short_collections() -> Iterator[None]:
-    """Collect only young garbage. Rules have 50 ms of CPU, and collecting what other tests left takes longer."""
+    """Collect only young garbage. Some tests limit CPU time, and collecting what others left takes longer."""
     before = gc.get_threshold()
     gc.set_threshold(2000, 2**30, 2**30)
     yield

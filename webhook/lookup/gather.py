@@ -1,6 +1,5 @@
 """Collects one snapshot for each review from the caches. Where old data could do harm, the API server is asked."""
 
-import time
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 
@@ -22,6 +21,7 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 from webhook.documents import object_at, text_at
 from webhook.lookup.caches import Caches
 from webhook.lookup.contracts import Contracts
+from webhook.lookup.cpu_time import CPU_TIME
 from webhook.lookup.neighbours import CachedZone, delegations, near_zones, own_child, reviewed
 from webhook.review import Operation, Review
 from webhook.routes import AdmissionEntry
@@ -216,7 +216,7 @@ def zone_key(review: Review) -> ObjectKey:
     return ObjectKey(text_at(reference, "namespace") or review.namespace, text_at(reference, "name"))
 
 
-def cpu_deadline(cpu: Callable[[], float] = time.thread_time) -> Deadline:
+def cpu_deadline(cpu: Callable[[], float] = CPU_TIME.seconds) -> Deadline:
     """Return a function that is True after the time limit for rules. `cpu` returns the CPU seconds of this thread."""
     end = cpu() + RULES_LIMIT
     return lambda: cpu() > end
