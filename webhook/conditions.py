@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 import orjson
 
+from libdnsapi.api.externaldns.names import MANAGED_BY
 from libdnsapi.api.meta import JsonObject
 
 _ON_STATUS = "(has(request.subResource) && request.subResource == 'status')"
@@ -47,6 +48,11 @@ NOT_WITH_NAMESPACE: JsonObject = {
     "['system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager'])",
 }
 """For objects that no controller of ours deletes with their namespace, which must not wait for the webhook."""
+NOT_BY_SOURCES: JsonObject = {
+    "name": "not-by-the-sources",
+    "expression": f"!has(request.options.fieldManager) || request.options.fieldManager != '{MANAGED_BY}'",
+}
+"""The sources read no warnings. Any client can use their field manager, so this must never skip a refusal or a log."""
 
 
 def not_by_controllers(accounts: Sequence[str]) -> list[JsonObject]:

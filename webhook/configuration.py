@@ -17,6 +17,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject
 from webhook.conditions import (
     FIRST_DELETION,
+    NOT_BY_SOURCES,
     NOT_WITH_NAMESPACE,
     conditions_for_deletion,
     conditions_for_ledger,
@@ -81,6 +82,8 @@ def _hooks(entry: AdmissionEntry, accounts: Sequence[str]) -> list[JsonObject]:
 def _conditions(entry: AdmissionEntry, accounts: Sequence[str]) -> list[JsonObject]:
     if entry.ledger:
         return conditions_for_ledger(accounts)
+    if entry.warns and entry.resource == RECORD_SETS:
+        return [*conditions_for_warning(accounts), NOT_BY_SOURCES]
     return conditions_for_warning(accounts) if entry.warns else conditions_for_object(accounts)
 
 

@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 
+from core_controller.main import SOURCES_NAME
 from e2e.controlplane import ControlPlane
-from e2e.kube import Kube, KubeError
+from e2e.kube import MERGE, Kube, KubeError
 from e2e.polling import eventually
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER, ZONE_FINALIZER
 from tests.apiserver.definitions import install
@@ -174,12 +175,12 @@ def _warnings(kube: Kube, method: str, path: str, body: Document | None = None) 
     """Send a request and return its Warning headers."""
     host, _, port = kube.server.rpartition(":")
     connection = http.client.HTTPSConnection(host, int(port), context=kube._ssl, timeout=90)
-    kind = {"Content-Type": "application/merge-patch+json"}
+    kind = {"Content-Type": "application/json" if method == "POST" else MERGE}
     connection.request(method, path, body=json.dumps(body) if body else None, headers=kind)
     answer = connection.getresponse()
     answer.read()
     connection.close()
-    assert answer.status == http.HTTPStatus.OK
+    assert answer.status == (http.HTTPStatus.CREATED if method == "POST" else http.HTTPStatus.OK)
     return answer.headers.get_all("Warning") or []
 
 
@@ -259,6 +260,25 @@ def test_an_unchanged_apply_to_a_terminating_object_gets_a_warning(webhook: Webh
     [warning] = _warnings(kube, "PATCH", path, same)
     assert "is being deleted, and applying it does not stop that" in warning
     assert not _warnings(kube, "PATCH", path, {"metadata": {"finalizers": None}})
+
+
+def test_the_sources_get_no_previews_but_are_still_refused(webhook: WebhookProcess, kube: Kube) -> None:
+    kube.apply(_named(objects.record_set(), "sourced"))
+    path = kube.path(API, "RecordSet", NAMESPACE, "sourced") + "?dryRun=All"
+    by_sources = f"{path}&fieldManager={SOURCES_NAME}"
+    misspelt = {"metadata": {"annotations": {DELETION_POLICY_ANNOTATION: "Now"}}}
+    assert _warnings(kube, "PATCH", path, misspelt)
+    assert _warnings(kube, "PATCH", f"{path}&fieldManager=kubectl", misspelt)
+    assert not _warnings(kube, "PATCH", by_sources, misspelt)
+    with pytest.raises(KubeError, match="denied the request"):
+        kube.request("PATCH", by_sources, {"spec": {"ttl": None}}, content_type=MERGE)
+
+
+@pytest.mark.parametrize("query", ["", "&fieldManager=kubectl"])
+def test_a_new_record_set_of_anybody_else_gets_previews(webhook: WebhookProcess, kube: Kube, query: str) -> None:
+    document = _named(objects.record_set(spec__zoneRef__name="nowhere"), "lost")
+    [warning] = _warnings(kube, "POST", f"{kube.path(API, 'RecordSet', NAMESPACE)}?dryRun=All{query}", document)
+    assert "nowhere" in warning
 
 
 def _protected(kube: Kube, name: str) -> str:

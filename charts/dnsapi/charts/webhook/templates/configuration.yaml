@@ -769,6 +769,8 @@ webhooks:
         expression: "!(request.userInfo.username in {{ include "webhook.accountList" . }})"
       - name: "edited-or-applied-while-deleted"
         expression: "request.operation != 'UPDATE' || (has(object.metadata.deletionTimestamp) ? (has(object.metadata.finalizers) && has(oldObject.metadata.finalizers) && object.metadata.finalizers == oldObject.metadata.finalizers) : ((has(object.spec) != has(oldObject.spec) || (has(object.spec) && object.spec != oldObject.spec)) || (has(object.metadata.annotations) != has(oldObject.metadata.annotations) || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))))"
+      - name: "not-by-the-sources"
+        expression: "!has(request.options.fieldManager) || request.options.fieldManager != 'dnsapi-sources'"
     failurePolicy: "Ignore"
     sideEffects: "None"
     admissionReviewVersions:
