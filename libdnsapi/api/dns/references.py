@@ -3,7 +3,7 @@
 import re
 from typing import Annotated
 
-from pydantic import Field
+from pydantic import Field, SerializeAsAny
 
 from libdnsapi.api.meta import JsonObject, ObjectKey, WireModel
 from libdnsapi.api.schema import DOMAIN_NAME, OPEN_OBJECT
@@ -87,15 +87,19 @@ class SecretKeyRef(NameRef):
     """The key whose value is read."""
 
 
+_Payload = SerializeAsAny[JsonObject]
+"""To dump a plain JsonObject, pydantic calls Python for each nested value, which is several times slower."""
+
+
 class ProviderPublic(WireModel):
     """Data that a provider publishes for users, such as ids that they need outside of this API."""
 
-    data: JsonObject | None = Field(default=None, json_schema_extra=OPEN_OBJECT)
+    data: _Payload | None = Field(default=None, json_schema_extra=OPEN_OBJECT)
     """Provider-specific values, in the shape that the Provider version declares."""
 
 
 class ProviderOutput(ProviderPublic):
     """Public data and the provider controller's internal state."""
 
-    state: JsonObject | None = Field(default=None, json_schema_extra=OPEN_OBJECT)
+    state: _Payload | None = Field(default=None, json_schema_extra=OPEN_OBJECT)
     """The provider controller's internal state. It is never copied to a Zone or RecordSet."""
