@@ -60,6 +60,8 @@ class HistoryWriter:
         self._settings = settings
         self._exists = exists
         self._zones: dict[ObjectKey, StoredHistory] = {}
+        self._unstored: set[ObjectKey] = set()
+        """The zones whose journals may have notes. Each batch adds up their sizes, and must not visit all zones."""
         self._listing = asyncio.Lock()
         self._is_listed = False
         self._list_failures = 0
@@ -69,11 +71,14 @@ class HistoryWriter:
     @property
     def buffered(self) -> int:
         """The bytes of all journals."""
-        return sum(zone.journal.size for zone in self._zones.values())
+        return sum(self._zones[key].journal.size for key in self._unstored)
 
     def changed(self, key: ObjectKey) -> None:
         """Have a journal stored soon, unless it waits for a retry."""
-        if key in self._zones and not self._zones[key].failures:
+        if key not in self._zones:
+            return
+        self._unstored.add(key)
+        if not self._zones[key].failures:
             self._queue.add_after(key, DELAY)
 
     async def reconcile(self, key: ObjectKey) -> Result:
@@ -137,7 +142,9 @@ class HistoryWriter:
             self._has_warned &= any(each.failures for each in self._zones.values())
         if zone.journal.notes:
             self.changed(key)
-        elif not (zone.pages or self._exists(key)):
+            return
+        self._unstored.discard(key)
+        if not (zone.pages or self._exists(key)):
             self._zones.pop(key, None)
 
     def _failed(self, key: ObjectKey, error: KubernetesError) -> timedelta:
