@@ -49,7 +49,7 @@ class EngineSettings(RuntimeSettings):
     """Number of zones that are reconciled at the same time."""
 
     drift_interval: Duration = Field(timedelta(minutes=10), ge=timedelta(seconds=1))
-    """Interval at which an unchanged zone is compared with the provider."""
+    """Minimum time between two comparisons of an unchanged zone with the provider."""
     retry_initial: Duration = Field(timedelta(seconds=2), ge=timedelta(milliseconds=100))
     """First retry delay after a temporary failure of the provider."""
     retry_max: Duration = Field(timedelta(minutes=1), ge=timedelta(seconds=1))

@@ -25,7 +25,7 @@ _DESCRIPTIONS = {
     "providerName": "The controller's Provider object.",
     "providerVersion": "The Provider's storage version.",
     "workers": "Zones that are processed at the same time.",
-    "driftInterval": "Time between two comparisons of an unchanged zone with {title}, with some random variation.",
+    "driftInterval": "Minimum time between two comparisons of an unchanged zone with {title}.",
     "retryInitial": "Shortest time before a retry after a temporary failure of {title}.",
     "retryMax": "Longest time before a retry after a temporary failure of {title}.",
     "maxDeleteCount": "Deletions in ten minutes, as a number. If this and maxDeletePercent are exceeded, further "

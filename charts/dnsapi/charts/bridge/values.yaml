@@ -87,8 +87,7 @@ settings:
   providerVersion: null
   # Zones that are processed at the same time. Default: 32.
   workers: null
-  # Time between two comparisons of an unchanged zone with the webhook provider, with some random variation. Default:
-  # 10m.
+  # Minimum time between two comparisons of an unchanged zone with the webhook provider. Default: 10m.
   driftInterval: null
   # Shortest time before a retry after a temporary failure of the webhook provider. Default: 2s.
   retryInitial: null

@@ -86,7 +86,7 @@ settings:
   providerVersion: null
   # Zones that are processed at the same time. Default: 32.
   workers: null
-  # Time between two comparisons of an unchanged zone with Cloudflare, with some random variation. Default: 10m.
+  # Minimum time between two comparisons of an unchanged zone with Cloudflare. Default: 10m.
   driftInterval: null
   # Shortest time before a retry after a temporary failure of Cloudflare. Default: 2s.
   retryInitial: null

@@ -88,7 +88,7 @@ settings:
   # Zones that are processed at the same time. It also limits the connections for each server and key. A zone that waits
   # for its server does not count. Default: 32.
   workers: null
-  # Time between two comparisons of an unchanged zone with the DNS server, with some random variation. Default: 10m.
+  # Minimum time between two comparisons of an unchanged zone with the DNS server. Default: 10m.
   driftInterval: null
   # Shortest time before a retry after a temporary failure of the DNS server. Default: 2s.
   retryInitial: null

@@ -98,7 +98,7 @@ settings:
   providerVersion: null
   # Zones that are processed at the same time. Default: 32.
   workers: null
-  # Time between two comparisons of an unchanged zone with Route 53, with some random variation. Default: 10m.
+  # Minimum time between two comparisons of an unchanged zone with Route 53. Default: 10m.
   driftInterval: null
   # Shortest time before a retry after a temporary failure of Route 53. Default: 2s.
   retryInitial: null
