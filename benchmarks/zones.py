@@ -1,4 +1,4 @@
-"""Many zones in one Route 53 account: the controller's start, a settled hour, and an hour with single edits.
+"""Many zones in one Route 53 account: the controllers' start, a settled hour, and half an hour with single edits.
 
 `python -m benchmarks.zones [--zones 2000] [--rate 5]` prints JSON lines. It runs in memory and in virtual time, so
 times leave out the CPU. CPU and memory are those of core, the controller, the API server and Route 53 together.
@@ -25,8 +25,8 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.launch import ease_collection
 
 HOUR = 3600
-TICK_SECONDS = 30
-"""The time between two edits, and between two looks at the metrics."""
+TICK_SECONDS = 29.37
+"""The time between two edits, and between two looks at the metrics. It is out of step with the budget."""
 PATIENCE_SECONDS = 4 * HOUR
 WAITS = {
     "queue_wait_p95": ("workqueue_queue_duration_seconds_bucket", "controller", "zoneunit"),
@@ -45,15 +45,13 @@ class Run:
         random.Random(0).shuffle(self._unedited)  # noqa: S311 — the same order in each run
         self._buckets = {name: Counter[float]() for name in WAITS}
 
-    async def steps(self, options: Document, seconds: float) -> list[Document]:
+    async def steps(self, seconds: float) -> list[Document]:
         """Return a row for each step, and one for the times between two comparisons of a zone in all steps."""
-        await self._cluster.settle()
-        await self._cluster.restart(options)
         compared = self._account.compared
         rows = [
             await self._step("start", lambda _: len(compared) == len(self._account.domains), edits=True),
             await self._step("settled", lambda passed: passed >= seconds, edits=False),
-            await self._step("edits", lambda passed: passed >= seconds, edits=True),
+            await self._step("edits", lambda passed: passed >= seconds / 2, edits=True),
         ]
         gaps = [later - earlier for times in compared.values() for earlier, later in pairwise(times)]
         oldest = max(self._now() - times[-1] for times in compared.values())
@@ -115,11 +113,13 @@ def _spread(seconds: Sequence[float]) -> Document:
 
 
 def measure(zones: int, options: Document, seconds: float = HOUR) -> list[Document]:
-    """Return the rows of one run. `options` are the controller's settings, `seconds` the length of the later steps."""
+    """Return the rows of one run. `options` are the controller's settings, `seconds` replaces the hour."""
+    random.seed(0)  # for the jitter of the engine
     with capture_logs() as log:
-        cluster = Cluster(zones)
+        cluster = Cluster(options)
         try:
-            rows: list[Document] = cluster.clock.loop.run_until_complete(Run(cluster).steps(options, seconds))
+            cluster.clock.loop.run_until_complete(cluster.restart_with(zones))
+            rows: list[Document] = cluster.clock.loop.run_until_complete(Run(cluster).steps(seconds))
         finally:
             cluster.clock.close()
             assert [line for line in log if line.get("frames")][:1] == []

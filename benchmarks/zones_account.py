@@ -2,7 +2,7 @@
 
 import asyncio
 from collections import Counter, defaultdict
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from typing import Any, Self
 
@@ -25,11 +25,15 @@ class Account:
         """By zone: when it was listed after a read of its tags. Reading a change back needs no tags."""
         self.changed: dict[str, float] = {}
         """By zone: when its last batch arrived."""
-        self.propagation = 0
         self._records: dict[str, dict[str, Document]] = defaultdict(dict)
         self._tags: dict[str, list[Document]] = defaultdict(list)
         self._comparing: set[str] = set()
         self._in_sync_at: list[float] = []
+
+    def copy_zone(self, zone: str, renamed: Callable[[object], Any]) -> None:
+        """Add a copy of a zone with other names."""
+        for table in (self.domains, self._records, self._tags):
+            table[renamed(zone)] = renamed(table[zone])
 
     async def account(self, **_: object) -> str:
         """Return the account's id."""
@@ -75,7 +79,7 @@ class Account:
             if creates:
                 records[record["Name"]] = record
         self.changed[request["HostedZoneId"]] = now
-        self._in_sync_at.append(now + self.propagation)
+        self._in_sync_at.append(now + PROPAGATION_SECONDS)
         return await self.get_change(Id=f"C{len(self._in_sync_at) - 1}")
 
     async def get_change(self, **request: str) -> Document:
