@@ -16,6 +16,10 @@ from libdnsapi.runtime.settings import Duration
 from route53_controller.aws.session import Timeouts
 from route53_controller.identity.acceptance import IdentityPolicy
 
+_RATE = 5.0
+_SPARE = 30
+"""With the default burst, four fifths of the 50 requests in "Throttling for Amazon Route 53 API requests"."""
+
 
 def _all_if_empty(values: tuple[str, ...]) -> tuple[str, ...]:
     """Treat an empty list as `*`, which allows everything."""
@@ -40,10 +44,10 @@ class Route53Settings(EngineSettings):
     change_poll_max: Duration = Field(timedelta(seconds=15), ge=timedelta(milliseconds=100))
     """Maximum delay between two polls of a submitted change."""
 
-    requests_per_second: float = Field(5.0, gt=0, le=1000)
+    requests_per_second: float = Field(_RATE, gt=0, le=1000)
     """Route 53 requests per second for each AWS account. Lower it if several tools share the account."""
     request_burst: int = Field(10, ge=1, le=1000)
-    """Burst of Route 53 requests for each AWS account."""
+    """Burst of Route 53 requests for each AWS account. Changes may use 40, unless you set this or lower the rate."""
     changes_per_second: float = Field(90.0, gt=0, le=10000)
     """Record set changes per second for each AWS account. An edited record set counts twice."""
     change_burst: int = Field(1350, ge=100, le=100000)
@@ -63,7 +67,8 @@ class Route53Settings(EngineSettings):
     @property
     def account_limits(self) -> AccountLimits:
         """The budgets of one account."""
-        requests = Limits(self.requests_per_second, self.request_burst)
+        is_limited = "request_burst" in self.model_fields_set or self.requests_per_second < _RATE
+        requests = Limits(self.requests_per_second, self.request_burst, spare=0 if is_limited else _SPARE)
         return AccountLimits(requests, Limits(self.changes_per_second, self.change_burst))
 
     @property

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any
 
 from libdnsapi.api.dns.identity import IdentityKind
@@ -38,6 +39,7 @@ from libdnsapi.engine._zone.plan.sending.pacing import is_imminent
 from libdnsapi.engine._zone.plan.sending.zone_size import with_batch_counted
 from libdnsapi.engine._zone.plan.zone.acceptance import Extent, accept, in_scope
 from libdnsapi.engine.adapter import Dialect, Service, ServiceSource
+from libdnsapi.engine.budget._callers import Caller, DeferredError
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.names import ControllerNames
 from libdnsapi.engine.parameters import ParametersSource
@@ -52,6 +54,10 @@ from libdnsapi.runtime.reconciler import Result
 MAX_ROUNDS = 25
 SOON = timedelta(seconds=1)
 LEAST_WAIT = timedelta(milliseconds=50)
+
+
+def _no_queue(_: ObjectKey) -> None:
+    """Do nothing. Without a queue, each call waits for its budget."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,8 +77,8 @@ class Dependencies:
     metrics: ZoneMetrics = field(default_factory=ZoneMetrics)
     history: HistoryRecorder | None = field(default=None, kw_only=True)
     unserved: Unserved = field(default=serves_all, kw_only=True)
-    enqueue: Callable[[ObjectKey], None] = field(default=lambda _: None, kw_only=True)
-    """Queues another unit, when a name that its records point to has changed."""
+    enqueue: Callable[[ObjectKey], None] = field(default=_no_queue, kw_only=True)
+    """Queues a unit: when a name that its records point to has changed, or when its turn in a budget has come."""
 
 
 class ZoneUnitReconciler:
@@ -104,17 +110,22 @@ class ZoneUnitReconciler:
         self._history = means.history
         self._dangling = DanglingRecords(means.stores, means.enqueue)
         self._memories: dict[ObjectKey, ZoneMemory] = {}
+        self._enqueue = means.enqueue
+        self._callers: dict[ObjectKey, Caller] = {}
         self._asking: dict[ObjectKey, tuple[Service, str]] = {}
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Do everything that is possible now for one unit. The result says when to try again without an event."""
+        wake = None if self._enqueue is _no_queue else partial(self._enqueue, key)
+        caller = self._callers.setdefault(key, Caller(str(key), wake))
         for _ in range(MAX_ROUNDS):
             unit = self._stores.units.get(key)
             if unit is None:
                 return await self._forget(key)
             try:
-                plan, progress = await self._round(unit)
-            except NotFoundError:
+                with caller.round():
+                    plan, progress = await self._round(unit)
+            except (NotFoundError, DeferredError):
                 return Result()
             if plan is None:
                 return Result()
@@ -128,6 +139,7 @@ class ZoneUnitReconciler:
             self._memories[key].ledger_cache.change_arrived()
         if key in self._asking:
             service, zone_id = self._asking[key]
+            self._callers[key].urgent = True
             service.hurry(zone_id)
 
     async def _round(self, unit: ZoneUnit) -> tuple[Plan | None, bool]:
@@ -211,6 +223,7 @@ class ZoneUnitReconciler:
     async def _forget(self, key: ObjectKey) -> Result:
         """Forget a deleted unit, and remove our finalizer from its slices that are being deleted."""
         self._memories.pop(key, None)
+        self._callers.pop(key, None)
         self._dangling.forget(key)
         if self._history is not None:
             self._history.forget(key)

@@ -12,7 +12,6 @@ Too many changes therefore do not slow down reads, and too many reads do not slo
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
-from libdnsapi.engine._pacing_limits import FEW
 from libdnsapi.engine.adapter import Allowance, Priority
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.budget.changes import ChangeBudget
@@ -56,15 +55,20 @@ class Budgets:
         self.changes = ChangeBudget(limits.changes, clock, metrics.changes.of(name))
         self._clock = clock
         self._reserved: dict[str, _Reservation] = {}
+        self._waiting: dict[str, int] = {}
+        """The most changes that each zone had waiting since its last batch."""
         self._requests_short = float("-inf")
         self._changes_short = float("-inf")
 
     def allowance(self, zone: str, waiting: int) -> Allowance:
         """Return how many of the waiting changes a zone may send now. This uses no budget."""
+        if waiting > self._waiting.get(zone, 0):
+            self._waiting[zone] = waiting
+            self.requests.more_changes()
         allowed = self.changes.allowance(zone, waiting)
         if allowed.changes == 0:
             return allowed
-        wait = self.requests.due(zone, _line(waiting))
+        wait = self.requests.due(zone)
         return allowed if wait == 0 else replace(allowed, changes=0, wait=timedelta(seconds=wait))
 
     def reserve(self, zone: str, changes: int) -> bool:
@@ -73,10 +77,10 @@ class Budgets:
         Return False if not possible.
         """
         self.give_back(zone)
-        line = _line(changes)
-        if self.requests.due(zone, line) > 0 or not self.changes.take(zone, changes):
+        if self.requests.due(zone) > 0 or not self.changes.take(zone, changes):
             return False
-        self.requests.take(zone, line)
+        self.requests.take(zone)
+        self._waiting.pop(zone, None)
         self._reserved[zone] = _Reservation(changes, self._clock.monotonic() + UNUSED)
         return True
 
@@ -98,14 +102,14 @@ class Budgets:
         if changes:
             await self.changes.acquire(zone, changes)
         try:
-            await self.requests.acquire(priority, zone, line=max(priority, self._line_of(zone)))
+            await self.requests.acquire(priority, zone)
         except BaseException:
             self.changes.settle(-changes)
             raise
 
     def hurry(self, zone: str) -> None:
         """Give the waiting requests of a zone the same priority as changes by users."""
-        self.requests.hurry(zone, self._line_of(zone))
+        self.requests.hurry(zone)
 
     def answered(self, changes: int, outcome: str) -> None:
         """Adjust the budgets after the answer to a request with this number of changes."""
@@ -127,11 +131,3 @@ class Budgets:
     def _redeemed(self, zone: str) -> _Reservation | None:
         found = self._reserved.pop(zone, None)
         return found if found is not None and found.until >= self._clock.monotonic() else None
-
-    def _line_of(self, zone: str) -> Priority:
-        """Return a lower priority for zones with many waiting changes, so that small changes go first."""
-        return Priority.VERIFY if self.changes.has_many(zone) else Priority.USER
-
-
-def _line(changes: int) -> Priority:
-    return Priority.VERIFY if changes > FEW else Priority.USER

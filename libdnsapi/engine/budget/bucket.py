@@ -1,6 +1,6 @@
 """A token bucket whose rate follows the provider's answers."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 SLOWEST = 1 / 32
 SLOW_DOWN = 0.5
@@ -15,6 +15,8 @@ class Limits:
 
     rate: float
     burst: float
+    spare: float = field(default=0, kw_only=True)
+    """A further burst, only for changes. It refills from what the first has no room for."""
 
 
 class Bucket:
@@ -26,6 +28,9 @@ class Bucket:
         `slowest` is the smallest part of the rate. After a success, the rate is multiplied by `speed_up`.
         """
         self.tokens = limits.burst
+        self.spare = limits.spare
+        self.kept = 0
+        """Tokens that were given out and are not used yet. They count against the burst."""
         self.share = 1.0
         self._limits = limits
         self._slowest = slowest
@@ -45,7 +50,9 @@ class Bucket:
         passed = max(0.0, now - self._filled_at)
         rate, left = self._quota()
         gained = min(passed, left) * rate + max(0.0, passed - left) * self.rate
-        self.tokens = min(self._limits.burst, self.tokens + gained)
+        total = self.tokens + gained
+        self.tokens = min(self._limits.burst, max(1, self._limits.burst - self.kept), total)
+        self.spare = min(self._limits.spare, self.spare + total - self.tokens)
         self._filled_at = now
 
     def wait(self, tokens: int = 1) -> float:
@@ -59,7 +66,7 @@ class Bucket:
     def set_quota(self, tokens: float, seconds: float, now: float) -> None:
         """Give out at most this many tokens in the next seconds, evenly."""
         self.fill(now)
-        self.tokens = min(self.tokens, tokens)
+        self.tokens, self.spare = min(self.tokens, tokens), 0.0
         self._quota_rate, self._quota_until = (tokens - self.tokens) / max(1.0, seconds), now + seconds
 
     def _quota(self) -> tuple[float, float]:
@@ -76,7 +83,7 @@ class Bucket:
             return
         self._halved_at = now
         self.fill(now)
-        self.tokens = min(self.tokens, 0.0)
+        self.tokens, self.spare = min(self.tokens, 0.0), 0.0
         self.share = max(self._slowest, self.share * SLOW_DOWN)
 
     def speed_up(self, now: float) -> None:

@@ -3,25 +3,31 @@
 All zones of the account share one budget in this process. Guarantees:
 
 - At most `burst` requests at once, and `rate` per second on average. Drift checks get at most half of both.
-- Higher priorities go first, but only up to a point: one step of priority counts as much as `PATIENCE` of waiting.
-  While the provider refuses calls, waiting does not count, so users' changes go first.
+- Changes may also use the `spare` burst, once no more of them arrive. Before that it would go to incomplete batches.
+- Higher priorities go first. A lower one that has waited `PATIENCE` for each step gets every tenth request.
+  While the provider refuses calls, waiting does not count.
 - Within a priority, the zone whose last request is the longest ago goes first. A zone with few edits
   therefore does not wait for one with many.
 - `hurry` gives the waiting calls of a zone the priority of user changes, because such a change waits for them.
 - With `due` and `take`, a caller can keep its place without waiting inside a call. An unused place expires.
+  The reads of a `Caller` that can wait do the same.
 - If the provider asks for fewer requests, the rate is halved (at most once a second) and the bucket is emptied. Each
   success then increases the rate again.
 """
 
 import asyncio
-from dataclasses import dataclass
+from contextlib import nullcontext
 from datetime import timedelta
+from math import ceil
 
+from libdnsapi.engine._pacing_limits import COLLECTING_END
 from libdnsapi.engine.adapter import Priority
+from libdnsapi.engine.budget._callers import FIRST_READ, Caller, DeferredError, Place, current_caller
 from libdnsapi.engine.budget.bucket import Bucket, Limits
 from libdnsapi.engine.budget.metrics import BudgetGauges
 from libdnsapi.engine.budget.queue import FairQueue, Waiter
 from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.workers import worker_released
 
 PATIENCE = timedelta(seconds=30)
 _PATIENCE = PATIENCE.total_seconds()
@@ -29,15 +35,10 @@ DRIFT_SHARE = 0.5
 GRACE = 10.0
 """Seconds for which a request is kept for a zone that was told to take it."""
 _SHORTEST_PAUSE = 0.001
-
-
-@dataclass(slots=True)
-class _Place:
-    """The place of a zone in a queue. It expires if the zone does not return for its request."""
-
-    line: Priority
-    waiter: Waiter
-    until: float = 0.0
+_IN_A_ROW = 9
+"""How many requests go before the next one of an overdue priority."""
+_BEGUN, _IN_TURN, _RESUMED, _DEFERRED = range(-1, 3)
+"""The ranks within a priority. Work that has begun ends before other work begins."""
 
 
 class RequestBudget:
@@ -50,9 +51,15 @@ class RequestBudget:
         self._gauges = gauges
         self._all = Bucket(limits, now)
         self._drift = Bucket(Limits(limits.rate * DRIFT_SHARE, max(1.0, limits.burst * DRIFT_SHARE)), now)
-        self._lines = {priority: FairQueue() for priority in Priority}
-        self._refused_at = float("-inf")
-        self._places: dict[str, _Place] = {}
+        self._burst = limits.burst
+        self._lines: dict[float, FairQueue] = {line: FairQueue() for line in sorted((*Priority, FIRST_READ))}
+        self._overtaken = dict.fromkeys(self._lines, 0)
+        self._refused_at = self._spare_from = float("-inf")
+        self._places: dict[str, Place] = {}
+        """The places of changes, by zone."""
+        self._waiting: dict[Waiter, Place] = {}
+        self._kept: set[Place] = set()
+        """The places that have a token."""
         self._pump: asyncio.Task[None] | None = None
         self._pump_due = float("inf")
         gauges.watch(self.tokens)
@@ -72,13 +79,41 @@ class RequestBudget:
 
         `line` selects another queue than that of its priority.
         """
-        waiter = self._queue(priority if line is None else line, zone)
-        await waiter.granted
-        self._gauges.waited(priority.name.lower(), self._clock.monotonic() - waiter.since)
+        caller = current_caller()
+        queue = max(priority if line is None else line, caller.line)
+        if caller.may_defer:
+            waiter = self._take_or_defer(caller, queue)
+        else:
+            queue = Priority.USER if caller.urgent else queue
+            # The read right before a write belongs to that write's turn: its intent is stored already.
+            waiter = self._queue(queue, zone, _BEGUN if caller.served == Priority.USER else _IN_TURN).waiter
+            can_wait = queue > Priority.USER and caller.wake is not None and not waiter.granted.done()
+            async with worker_released() if can_wait else nullcontext():
+                await waiter.granted
+        group = Priority(ceil(max(priority, caller.line))).name.lower()
+        self._gauges.waited(group, self._clock.monotonic() - waiter.since)
+
+    def _take_or_defer(self, caller: Caller, line: float) -> Waiter:
+        """Take the token for a read that can wait. If it is not its turn, keep its place and raise DeferredError."""
+        place = caller.places.get((self, line))
+        if place is None or (place.waiter.granted.done() and place not in self._kept):
+            # A list has an end, so it may keep its turn. The polls of a busy zone have none.
+            resumes = place is not None or (caller.served == line and line > Priority.VERIFY)
+            place = self._queue(line, caller.name, _RESUMED if resumes else _DEFERRED, returns=True)
+            caller.places[self, line] = place
+        if place not in self._kept:
+            raise DeferredError
+        self._release(caller.places.pop((self, line)))
+        caller.may_defer, caller.served = False, line
+        return place.waiter
+
+    def more_changes(self) -> None:
+        """Note that more changes wait than before."""
+        self._spare_from = self._clock.monotonic() + COLLECTING_END.total_seconds()
 
     def hurry(self, zone: str, line: Priority = Priority.USER) -> None:
         """Move the waiting requests of this zone to the queue for user changes, or to another queue."""
-        for later in Priority:
+        for later in self._lines:
             if later > line:
                 for waiter in self._lines[later].leave(zone):
                     self._lines[line].add(waiter)
@@ -96,7 +131,8 @@ class RequestBudget:
         if place is None or (place.line > line and not place.waiter.granted.done()):
             if place is not None:
                 place.waiter.granted.cancel()
-            place = self._places[zone] = _Place(line, self._queue(line, zone))
+                del self._waiting[place.waiter]
+            place = self._places[zone] = self._queue(line, zone, _IN_TURN, returns=True)
         wait = 0.0 if place.waiter.granted.done() else self._wait_in(line, zone)
         place.until = self._clock.monotonic() + wait + GRACE
         return wait
@@ -110,6 +146,8 @@ class RequestBudget:
             self._all.tokens -= 1
         else:
             since = place.waiter.since
+            self._release(place)
+        current_caller().served = Priority.USER
         self._gauges.waited(Priority.USER.name.lower(), now - since)
         return True
 
@@ -147,21 +185,39 @@ class RequestBudget:
 
     def _wait_in(self, line: Priority, zone: str) -> float:
         """Return about how long a zone waits for its turn in a queue."""
-        earlier = sum(self._lines[other].turns() for other in Priority if other < line)
+        earlier = sum(self._lines[other].turns() for other in self._lines if other < line)
         return self._all.wait(1 + earlier + self._lines[line].turns_before(zone))
 
-    def _queue(self, line: Priority, zone: str) -> Waiter:
-        waiter = Waiter(zone, self._clock.monotonic(), asyncio.get_running_loop().create_future())
+    def _queue(self, line: float, zone: str, rank: int, *, returns: bool = False) -> Place:
+        """Add a request. `returns`: its caller does not wait, but comes back for the token."""
+        waiter = Waiter(zone, self._clock.monotonic(), asyncio.get_running_loop().create_future(), rank=rank)
+        place = Place(line, waiter, None, waiter.since + GRACE)
+        if returns:
+            self._waiting[waiter] = place
         self._lines[line].add(waiter)
         self._schedule(self._grant())
-        return waiter
+        place.wake = current_caller().wake  # only now: who is served at once needs no second reconcile
+        return place
+
+    def _keep(self, place: Place, now: float) -> None:
+        """Keep a token for a place whose turn has come."""
+        self._kept.add(place)
+        self._all.kept += place.line > Priority.USER
+        if place.wake is not None:
+            place.until = now + GRACE
+            place.wake()
+
+    def _release(self, place: Place) -> None:
+        self._fill(self._clock.monotonic())
+        self._kept.remove(place)
+        self._all.kept -= place.line > Priority.USER
 
     def _expire(self, now: float) -> None:
-        """Remove the places of zones that did not return in time."""
-        for zone in [zone for zone, place in self._places.items() if 0 < place.until < now]:
-            waiter = self._places.pop(zone).waiter
-            if not waiter.granted.cancel():
-                self._all.settle(-1)
+        """Take back the tokens of callers that did not return in time."""
+        for place in [place for place in self._kept if place.until < now]:
+            self._release(place)
+            self._places.pop(place.waiter.zone, None)
+            self._all.settle(-1)
 
     def _grant(self) -> float | None:
         """Give the available tokens to waiting requests.
@@ -170,25 +226,38 @@ class RequestBudget:
         """
         self._fill(now := self._clock.monotonic())
         self._expire(now)
-        while (priority := self._next()) is not None:
-            wait = self._wait_for(priority)
-            if wait > 0:
-                return wait
-            self._all.tokens -= 1
-            if priority is Priority.DRIFT:
-                self._drift.tokens -= 1
-            self._lines[priority].take(now).granted.set_result(None)
+        while since := {line: at for line, queue in self._lines.items() if (at := queue.oldest()) is not None}:
+            waits = {line: self._wait_for(line, now) for line in since}
+            ready = [line for line, wait in waits.items() if wait == 0]
+            if not ready:
+                return min(waits.values())
+            for line in ready[1:]:
+                self._overtaken[line] += now - max(since[line], self._refused_at) > line * _PATIENCE
+            self._serve(next((line for line in ready if self._overtaken[line] > _IN_A_ROW), ready[0]), now)
+            self._expire(now)
         return None
 
-    def _next(self) -> Priority | None:
-        """Return the queue whose turn it is. The order depends on the priority and the time waited."""
-        oldest = {priority: line.oldest() for priority, line in self._lines.items()}
-        since = {priority: max(one, self._refused_at) for priority, one in oldest.items() if one is not None}
-        return min(since, key=lambda line: (self._wait_for(line), since[line] + line * _PATIENCE, line), default=None)
+    def _serve(self, line: float, now: float) -> None:
+        if self._all.wait() > 0:
+            self._all.spare -= 1
+        else:
+            self._all.tokens -= 1
+        if line == Priority.DRIFT:
+            self._drift.tokens -= 1
+        self._overtaken[line] = 0
+        waiter = self._lines[line].take(now)
+        waiter.granted.set_result(None)
+        if (place := self._waiting.pop(waiter, None)) is not None:
+            self._keep(place, now)
 
-    def _wait_for(self, priority: Priority) -> float:
+    def _wait_for(self, line: float, now: float) -> float:
+        """Return the seconds until there is a token that this priority may use."""
         wait = self._all.wait()
-        return max(wait, self._drift.wait()) if priority is Priority.DRIFT else wait
+        if line == Priority.USER:
+            return min(wait, max(0.0, self._spare_from - now)) if self._places and self._all.spare >= 1 else wait
+        if self._all.kept >= self._burst:
+            return 1 / self._all.rate
+        return max(wait, self._drift.wait()) if line == Priority.DRIFT else wait
 
     def _schedule(self, wait: float | None) -> None:
         """Schedule a wake-up for when the next token is available. Replace an existing one if it is later."""

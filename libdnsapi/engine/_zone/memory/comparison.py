@@ -60,9 +60,13 @@ class Comparison:
 
     def batch_sent(self, names: Iterable[str]) -> None:
         """Note that our calls outdate the version, and these names in the list in progress."""
+        self.overtaken(names)
+        self.outdated = True
+
+    def overtaken(self, names: Iterable[str]) -> None:
+        """Note that the list in progress may have older data for these names than we have."""
         if self.listing is not None:
             self.listing.touched.update(names)
-        self.outdated = True
 
     def zone_created(self, snapshot: ZoneSnapshot, random: Random) -> None:
         """Schedule the first comparison of a new zone. It needs none now, even on request."""

@@ -39,6 +39,8 @@ class ZoneContent:
     """Names that we have changed since they were read."""
     just_read: set[str] | None = field(default_factory=set)
     """Names that were read since reading last came to rest. None: all."""
+    deferred: bool = False
+    """True if the reads that are due wait for the budget, which queues the unit when it is their turn."""
     rereads: Rereads = field(default_factory=Rereads)
     """Names that may have shown old or wrong data, and when to read them again."""
     attention: Attention = field(default_factory=Attention)
@@ -83,6 +85,10 @@ class ZoneContent:
     def read_stopped(self, unread: Iterable[str]) -> None:
         """Note the names that a read did not reach."""
         self.interrupted = frozenset(unread)
+
+    def note_budget(self, *, deferred: bool) -> None:
+        """Store whether the reads that are due wait for the budget."""
+        self.deferred = deferred
 
     def reading_rests(self) -> None:
         """Note that no read follows at once. Any time may pass until the next plan."""

@@ -20,6 +20,17 @@ class Polling:
     """The shortest time after which a change was found complete, since the zone last had no pending change."""
     decided_at: dict[str, datetime] = field(default_factory=dict)
     """For changes without an answer: when the provider has certainly applied or dropped them."""
+    gives_way_since: datetime | None = None
+    """Since when a poll that is due waits for edits."""
+
+    def give_way(self, now: datetime) -> datetime:
+        """Note that a poll waits for an edit, and return since when."""
+        self.gives_way_since = self.gives_way_since or now
+        return self.gives_way_since
+
+    def asked(self) -> None:
+        """Note that a poll had its turn."""
+        self.gives_way_since = None
 
     def began(self, *, pending: bool) -> None:
         """Note that the time to ask about pending changes has come, and whether there are any."""

@@ -250,7 +250,8 @@ class ZoneMemory:
             return self.backoffs.reading.hold.until
         if not self.lookup.is_managed:
             return self.lookup.look_again_at
-        if self.content.doubtful or self.comparison.listing is not None:
+        is_reading = bool(self.content.doubtful) or self.comparison.listing is not None
+        if is_reading and not self.content.deferred:
             return now
         times = [
             self.comparison.refresh_at,
@@ -258,4 +259,4 @@ class ZoneMemory:
             self.content.rereads.due_at,
             *self.polling.decided_at.values(),
         ]
-        return min((time for time in times if time is not None), default=None)
+        return min((time for time in times if time and (time > now or not self.content.deferred)), default=None)

@@ -4,10 +4,12 @@ All record sets are read at the start, at each drift check and on request. After
 After a failure, the last known data stays valid, and the observation contains the error.
 
 Reading a zone's content takes at least one call. If the ledger changes meanwhile, reading stops after the current call.
-A user's change therefore waits for one call at most.
+A user's change therefore waits for one call at most. A read that no change needs is left for a later round if the budget
+is short.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 
 from libdnsapi.engine._zone.memory.listing import RecordListing
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
@@ -15,11 +17,13 @@ from libdnsapi.engine._zone.model.ledger import at_names, share
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import is_protected
-from libdnsapi.engine._zone.observe.polling import see_changes, verifying
+from libdnsapi.engine._zone.observe.needs import change_waits, is_settled, priority_of
+from libdnsapi.engine._zone.observe.polling import see_changes
 from libdnsapi.engine._zone.observe.zone import see_networks, see_sharing
 from libdnsapi.engine._zone.plan.evidence.markers import outdated_markers
 from libdnsapi.engine._zone.plan.zone.provider_zone import GetZone, ListZones, Managed, Refused, Step, zone_step
 from libdnsapi.engine.adapter import Priority, Service
+from libdnsapi.engine.budget._callers import FIRST_READ, DeferredError, current_caller
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.records import Records
 from libdnsapi.runtime.backoff import Random
@@ -37,13 +41,22 @@ class Observer:
         self._is_outdated = is_outdated
 
     async def observe(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> Observation:
-        """Read what is due and return everything that is known. After a failure, reading pauses for a while."""
+        """Read what is due and return everything that is known. After a failure, reading pauses for a while.
+
+        Raises DeferredError if the first read of a settled zone must wait. There is nothing to plan with then.
+        """
+        caller = current_caller()
+        caller.urgent = change_waits(snapshot)
+        memory.content.note_budget(deferred=False)
         if not memory.backoffs.reading.rests(snapshot.now):
+            is_start = memory.content.records is None and not memory.content.lost and is_settled(snapshot)
             try:
-                await self._read_surely(snapshot, memory, service)
+                with caller.step(FIRST_READ if is_start else Priority.USER):
+                    await self._read_surely(snapshot, memory, service)
                 memory.backoffs.reading.clear()
             except ServiceError as error:
                 memory.backoffs.reading.note(error, snapshot.now, snapshot.settings)
+        caller.must_read = memory.backoffs.reading.hold is not None
         return memory.observation(snapshot.now)
 
     async def _read_surely(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
@@ -68,23 +81,31 @@ class Observer:
         look = Look(lambda: self._is_outdated(snapshot, memory))
         memory.content.names_in_doubt(memory.content.rereads.take_due(snapshot.now))
         needs_reading = bool(memory.content.doubtful) or memory.content.records is None
-        if not await see_changes(snapshot, memory, service, look.goes_on, self._random) and not needs_reading:
-            return
+        with _unless_deferred(memory):
+            if not await see_changes(snapshot, memory, service, look.goes_on, self._random) and not needs_reading:
+                return
         if _is_due(snapshot, memory):
-            await self._refresh(snapshot, memory, service, look)
-        elif memory.content.doubtful and memory.content.records is not None:
-            await _see_doubtful(snapshot, memory, service, look)
+            with _unless_deferred(memory):
+                await self._refresh(snapshot, memory, service, look)
+                memory.content.note_budget(deferred=False)  # the list may have left names to read at once
+                return
+        if memory.content.doubtful and memory.content.records is not None:
+            priority = priority_of(memory.content.doubtful, snapshot, memory.content.records)
+            with _unless_deferred(memory), current_caller().step(priority):
+                await _see_doubtful(snapshot, memory, service, look, priority)
+                memory.content.note_budget(deferred=memory.content.deferred and not memory.content.doubtful)
 
     async def _refresh(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: "Look") -> None:
         """Read the whole zone. The first read has the priority of users, later ones have the lowest priority."""
         first = memory.content.records is None
         priority = Priority.USER if first else Priority.DRIFT
-        if await _is_unchanged(snapshot, memory, service):
-            memory.comparison.schedule(snapshot, self._random)
-            return
         try:
             while (look.goes_on() or first) and not (memory.comparison.listing and memory.comparison.listing.complete):
-                await _read_on(snapshot, memory, service, priority)
+                with current_caller().step(priority):
+                    if await _is_unchanged(snapshot, memory, service):
+                        memory.comparison.schedule(snapshot, self._random)
+                        return
+                    await _read_on(snapshot, memory, service, priority)
         except ServiceError:
             memory.comparison.list_failed()
             raise
@@ -111,6 +132,17 @@ class Look:
             return False
         self._called = True
         return True
+
+
+@contextmanager
+def _unless_deferred(memory: ZoneMemory) -> Iterator[None]:
+    """Leave the block if its read must wait for the budget. The plan then uses what is known."""
+    try:
+        yield
+    except DeferredError:
+        if memory.content.records is None and current_caller().line == FIRST_READ:
+            raise
+        memory.content.note_budget(deferred=True)
 
 
 async def _read_on(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, priority: Priority) -> None:
@@ -201,10 +233,11 @@ async def _check_account(snapshot: ZoneSnapshot, service: Service) -> None:
         raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, message)
 
 
-async def _see_doubtful(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look) -> None:
-    priority = verifying(snapshot)
+async def _see_doubtful(
+    snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look, priority: Priority
+) -> None:
     if memory.content.lists is None:
-        found = await _look_up(snapshot, memory, service, look)
+        found = await _look_up(snapshot, memory, service, look, priority)
     else:
         found = (
             await memory.content.lists.look_up(service, memory.zone_id, priority, memory.content.doubtful)
@@ -215,18 +248,21 @@ async def _see_doubtful(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Ser
     share((item for items in there.values() for item in items), found)
     markers = outdated_markers(snapshot, memory.content.records or {}, found)
     memory.content.names_read(found)
+    memory.comparison.overtaken(found)
     memory.content.names_in_doubt(markers)
     if memory.comparison.version and memory.comparison.outdated:
         memory.comparison.version_read(await service.version(memory.zone_id, priority=priority))
 
 
-async def _look_up(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look) -> Records:
+async def _look_up(
+    snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look, priority: Priority
+) -> Records:
     """Read doubtful names. In a protected Zone, an interrupted read goes on before newer names get their turn.
 
     A service may read in the order of the zone. While RecordSets keep coming back, it would never reach the last
     names, and each of their pages would later cost a write of every slice.
     """
-    content, priority = memory.content, verifying(snapshot)
+    content = memory.content
     size, names = len(content.records or ()), content.doubtful & content.interrupted or content.doubtful
     found = dict(await service.look_up(memory.zone_id, names, size, look.goes_on, priority))
     if names <= found.keys() and (names := content.doubtful.difference(found)):

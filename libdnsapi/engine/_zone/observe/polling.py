@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from datetime import timedelta
 
+from libdnsapi.engine._pacing_limits import LONGEST_HOLD
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.marker_survey import marker_key
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
@@ -14,8 +15,9 @@ from libdnsapi.engine._zone.model.state import (
     UnitState,
     item_hash,
 )
-from libdnsapi.engine._zone.plan.sending.pacing import is_edit_new
+from libdnsapi.engine._zone.observe.needs import change_waits, priority_of
 from libdnsapi.engine.adapter import Priority, Service
+from libdnsapi.engine.budget._callers import DeferredError, current_caller
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.backoff import Random
@@ -29,7 +31,7 @@ async def see_changes(
 ) -> bool:
     """Ask about the pending changes, the oldest first, until one is not complete. They end roughly in this order.
 
-    Return False if polling stopped early because an edit waits. An edit waits for one poll at most.
+    Return False if polling stopped early because an edit waits. Raises DeferredError.
     """
     _count_lost_answers(snapshot, memory)
     if memory.polling.ask_at is not None and snapshot.now < memory.polling.ask_at:
@@ -37,13 +39,20 @@ async def see_changes(
     settings = snapshot.settings
     pending = [(ref, change) for ref, change in _in_flight(snapshot.state) if ref not in memory.polling.settled]
     memory.polling.began(pending=bool(pending))
-    for asked, (ref, change) in enumerate(pending):
-        edit_waits = memory.ledger_cache.imminent_since is not None or (memory.ledger_cache.unplanned and asked > 0)
-        if change.answer is Answer.WITH_ID and (edit_waits or not goes_on()):
+    for ref, change in pending:
+        priority = _priority(change, snapshot, memory)
+        if change.answer is Answer.WITH_ID and (_gives_way(priority, snapshot, memory) or not goes_on()):
             memory.polling.poll_again(snapshot.now)
             return False
         age = snapshot.now - change.submitted_at
-        if await _is_over(change.id, memory, service, verifying(snapshot)):
+        try:
+            with current_caller().step(priority):
+                is_over = await _is_over(change.id, memory, service, priority)
+        except DeferredError:
+            memory.polling.poll_again(snapshot.now)
+            raise
+        memory.polling.asked()
+        if is_over:
             memory.change_completed(ref, _names(change, snapshot, memory), age)
             continue
         pause = pause_after(age, snapshot.now - pending[-1][1].submitted_at, memory.polling.took, settings)
@@ -56,8 +65,23 @@ async def see_changes(
 
 
 def verifying(snapshot: ZoneSnapshot) -> Priority:
-    """Return the priority of verifying calls. After a new edit it is high, because the edit waits for them."""
-    return Priority.USER if is_edit_new(snapshot) else Priority.VERIFY
+    """Return the priority of a call that every change of the zone waits for."""
+    return Priority.USER if change_waits(snapshot) else Priority.VERIFY
+
+
+def _priority(change: PendingChange | PendingZoneChange, snapshot: ZoneSnapshot, memory: ZoneMemory) -> Priority:
+    """Return the priority of a poll. Where reads show pending changes, the next change needs none."""
+    if snapshot.dialect.traits.reads_pending or not change_waits(snapshot):
+        return Priority.VERIFY
+    return priority_of(_names(change, snapshot, memory), snapshot, {})
+
+
+def _gives_way(priority: Priority, snapshot: ZoneSnapshot, memory: ZoneMemory) -> bool:
+    """Return True if an edit of this zone goes before the poll. In a stream of edits, polls still get turns."""
+    if memory.ledger_cache.imminent_since is not None:
+        return True
+    is_new = priority is not Priority.USER and memory.ledger_cache.unplanned and change_waits(snapshot)
+    return is_new and snapshot.now - memory.polling.give_way(snapshot.now) < LONGEST_HOLD
 
 
 def pause_after(oldest: timedelta, newest: timedelta, took: timedelta | None, settings: ZoneUnitSettings) -> timedelta:

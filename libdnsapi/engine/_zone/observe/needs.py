@@ -1,0 +1,61 @@
+"""Finds the reads that a waiting change needs. They have its priority; all others can wait. Pure."""
+
+from collections.abc import Container, Iterator
+
+from libdnsapi.api._waits import WAITS, WaitCause
+from libdnsapi.api.conditions import ConditionType
+from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.outcomes import claims_programmed, may_follow_child
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.model.state import NOTHING, Answer
+from libdnsapi.engine._zone.model.work import zone_condition
+from libdnsapi.engine._zone.plan.evidence.markers import needed_markers
+from libdnsapi.engine.adapter import Priority
+from libdnsapi.engine.records import Records
+
+
+def change_waits(snapshot: ZoneSnapshot) -> bool:
+    """Return True if an item is not sent yet, and no conflict or failure is known that stops it."""
+    in_progress = WAITS[WaitCause.PROPAGATION].reason
+    return any(
+        (said := item.facts.programmed) is None
+        or said.generation != item.generation
+        or said.reason == in_progress
+        or claims_programmed(item)
+        for item in _unsent(snapshot)
+    )
+
+
+def priority_of(names: Container[str], snapshot: ZoneSnapshot, records: Records) -> Priority:
+    """Return the priority of a call without which these names get no decision."""
+    needed = (
+        name for item in _unsent(snapshot) for name in (item.name, *needed_markers(item, records, snapshot.dialect))
+    )
+    return Priority.USER if any(name in names for name in needed) else Priority.VERIFY
+
+
+def is_settled(snapshot: ZoneSnapshot) -> bool:
+    """Return True if the ledger shows no work for the zone or its records."""
+    state, said = snapshot.state, zone_condition(snapshot, ConditionType.ACCEPTED)
+    if not state.zone_id or state.pending_zone_change or state.pending_record_set_changes:
+        return False
+    is_current = said is not None and said.generation == snapshot.zone_generation
+    return is_current and not snapshot.unit.metadata.deleting and not change_waits(snapshot)
+
+
+def _unsent(snapshot: ZoneSnapshot) -> Iterator[Item]:
+    """Yield the items whose wanted state is neither reached nor accepted by the provider."""
+    sent: dict[bytes, bytes] = {}
+    for change in snapshot.state.pending_record_set_changes:
+        if change.answer in (Answer.WITH_ID, Answer.COMPLETE):
+            sent.update(change.contents)
+    for item in snapshot.restless.values():
+        if item.leaving:
+            is_done, wanted = item.facts.deletion_completed, NOTHING
+        else:
+            is_done, wanted = (
+                claims_programmed(item) and not may_follow_child(item, snapshot),
+                bytes.fromhex(item.digest),
+            )
+        if not is_done and sent.get(item.hash) != wanted:
+            yield item

@@ -1,0 +1,80 @@
+"""Lets a reconcile keep its place in a budget's queue and end, instead of waiting inside a call.
+
+A provider's code is between the engine and the budget, and need not know of this. So they meet in a context variable.
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass, field
+
+from libdnsapi.engine.adapter import Priority
+from libdnsapi.engine.budget.queue import Waiter
+
+FIRST_READ = (Priority.VERIFY + Priority.DRIFT) / 2
+"""The priority of reading a settled zone after a start. Unlike a comparison, it may use the whole rate."""
+
+
+class DeferredError(Exception):
+    """A read was not sent, because it is not its turn. The caller is woken when it is."""
+
+
+@dataclass(slots=True, eq=False)
+class Place:
+    """A place in a queue. When its turn comes, a token is kept for it until `until`."""
+
+    line: float
+    waiter: Waiter
+    wake: Callable[[], None] | None
+    until: float = 0.0
+
+
+@dataclass(slots=True)
+class Caller:
+    """One unit as the budgets see it. Without `wake`, all its calls wait."""
+
+    name: str = ""
+    wake: Callable[[], None] | None = None
+    places: dict[tuple[object, float], Place] = field(default_factory=dict)
+    """The places of its deferred reads, by budget and priority."""
+    line: float = Priority.USER
+    """The priority of the current step."""
+    may_defer: bool = False
+    """True until the step's first call. Deferring a later call would lose what was read."""
+    must_read: bool = False
+    """True after a failed read. A plan without another try would report that the failure is over."""
+    urgent: bool = False
+    """True if a change waits for the end of the step."""
+    served: float | None = None
+    """The priority of the last turn that this round had."""
+
+    @contextmanager
+    def round(self) -> Iterator[None]:
+        """Make the calls of one round. Tokens that were kept for it and are not used go to others."""
+        kept = [place for place in self.places.values() if place.waiter.granted.done()]
+        self.served, token = None, _CURRENT.set(self)
+        try:
+            yield
+        finally:
+            _CURRENT.reset(token)
+            for place in kept:
+                place.until = float("-inf")
+
+    @contextmanager
+    def step(self, line: float) -> Iterator[None]:
+        """Make calls that belong together. Unless they have the priority of users, this may raise DeferredError."""
+        outer = self.line
+        self.line = max(line, outer)
+        self.may_defer = self.line > Priority.USER and self.wake is not None and not self.must_read
+        try:
+            yield
+        finally:
+            self.line, self.may_defer = outer, False
+
+
+_CURRENT: ContextVar[Caller | None] = ContextVar("caller", default=None)
+
+
+def current_caller() -> Caller:
+    """Return the caller of the current round. Outside of one, return a caller whose calls wait."""
+    return _CURRENT.get() or Caller()
