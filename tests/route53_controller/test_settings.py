@@ -17,7 +17,7 @@ def test_the_defaults_are_the_documented_ones() -> None:
     found = settings()
     assert found.controller_name == "route53.dns.appthrust.io/controller"
     assert (found.provider_name, found.provider_version) == ("route53.dns.appthrust.io", "v1alpha1")
-    assert found.account_limits == AccountLimits(Limits(5, 10), Limits(90, 1350))
+    assert found.account_limits == AccountLimits(Limits(5, 10, spare=30), Limits(90, 1350))
     assert found.drift_interval == timedelta(minutes=10)
     assert (found.max_delete_count, found.max_delete_percent) == (100, 50)
     assert (found.check_intervals.recheck, found.check_intervals.retry) == (
@@ -62,3 +62,8 @@ def test_environment_variables_have_a_prefix(monkeypatch: pytest.MonkeyPatch) ->
 def test_impossible_values_are_refused(argument: str) -> None:
     with pytest.raises((ValidationError, SystemExit)):
         settings(argument)
+
+
+@pytest.mark.parametrize("option", ["--requests-per-second=2", "--request-burst=10"])
+def test_a_lower_rate_or_a_chosen_burst_also_limits_changes(option: str) -> None:
+    assert settings(option).account_limits.requests.spare == 0

@@ -4,8 +4,8 @@ All record sets are read at the start, at each drift check and on request. After
 After a failure, the last known data stays valid, and the observation contains the error.
 
 Reading a zone's content takes at least one call. If the ledger changes meanwhile, reading stops after the current call.
-A user's change therefore waits for one call at most. A read that no change needs is left for a later round if the budget
-is short.
+A user's change therefore waits for one call at most. A read that no change needs is left for a later round if the
+budget is short.
 """
 
 from collections.abc import Callable, Iterator

@@ -94,7 +94,7 @@ async def test_after_a_start_an_edit_goes_before_the_first_reads_of_settled_zone
         await account.after(2)
         assert not account.kubernetes.writes()
         await account.want(19, *records(1, 1))
-        await account.after(1)
+        await account.after(1.3)  # three reads and the change
         assert account.serving(NEW) == 1
         await account.after(9)
     assert len({call.zone for call in account.calls if call.action == "list_record_sets"}) == 20

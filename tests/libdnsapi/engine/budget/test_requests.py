@@ -5,6 +5,7 @@ import pytest
 from prometheus_client import CollectorRegistry
 
 from libdnsapi.engine.adapter import Priority
+from libdnsapi.engine.budget._callers import Caller, DeferredError
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.budget.metrics import BudgetMetrics
 from libdnsapi.engine.budget.requests import RequestBudget
@@ -224,3 +225,28 @@ async def test_a_small_change_goes_before_the_bulk_that_has_a_place_already() ->
     assert clients.budget.due("Z1") == 1
     await clients.after(1)
     assert clients.budget.take("Z1")
+
+
+async def test_overdue_reads_get_every_tenth_request_however_many_they_are() -> None:
+    clients = Clients(rate=1, burst=1)
+    await clients.ask("user", 100)
+    await clients.ask("poll", 100, priority=Priority.VERIFY)
+    assert "poll" not in await clients.after(30.5)
+    assert (await clients.after(40)).count("poll") == 4
+
+
+def is_served(caller: Caller, budget: RequestBudget) -> bool:
+    with caller.round(), caller.step(Priority.VERIFY), pytest.raises((StopIteration, DeferredError)) as end:
+        budget.acquire(Priority.VERIFY, caller.name).send(None)
+    return end.type is StopIteration
+
+
+async def test_deferred_reads_that_return_late_keep_to_the_burst_and_all_get_a_turn() -> None:
+    clients = Clients(rate=5, burst=2)
+    callers = [Caller(str(number), lambda: None) for number in range(20)]
+    for pause in (5, 15) * 5:
+        left = [caller for caller in callers if not is_served(caller, clients.budget)]
+        assert len(callers) - len(left) <= 2 + 1  # one token is always left for a change
+        callers = left
+        await clients.after(pause)
+    assert not callers

@@ -115,7 +115,7 @@ async def test_a_change_does_not_wait_until_all_changes_in_flight_were_asked_abo
     assert set(world.all_programmed().values()) == {"True Programmed"}
 
 
-async def test_a_question_that_an_edit_waits_for_goes_with_the_changes_of_users() -> None:
+async def test_a_poll_that_no_edit_needs_keeps_its_priority_beside_an_edit() -> None:
     world = await settled()
     world.route53.auto_insync = False
     await world.set_items(*many(), a("new"))
@@ -129,7 +129,7 @@ async def test_a_question_that_an_edit_waits_for_goes_with_the_changes_of_users(
     world.clock.jump(timedelta(minutes=1))
     await world.step()
 
-    assert journal.priorities[1] is Priority.USER
+    assert journal.priorities[1] is Priority.VERIFY
 
 
 @pytest.mark.parametrize("number", [0, MANY - 1])
@@ -226,7 +226,7 @@ def test_a_change_is_over_when_its_own_names_were_read() -> None:
     assert memory.observation(world.clock.now()).settled == {"C1"}
 
 
-async def test_a_change_that_came_before_the_first_question_waits_for_that_one_only() -> None:
+async def test_a_change_that_came_before_the_first_poll_goes_first() -> None:
     world = World()
     await world.run()
     world.route53.auto_insync = False
@@ -239,7 +239,7 @@ async def test_a_change_that_came_before_the_first_question_waits_for_that_one_o
     await world.set_items(*many()[:6])
     journal = Journal(world, "", world.set_items)
     await world.run()
-    assert journal.calls[:2] == ["state", "change"]
+    assert journal.calls[:2] == ["change", "state"]
     assert set(world.all_programmed().values()) == {"True Programmed"}
 
 
