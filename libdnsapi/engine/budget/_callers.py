@@ -25,8 +25,8 @@ class Place:
 
     line: float
     waiter: Waiter
-    wake: Callable[[], None] | None
-    until: float = 0.0
+    wake: Callable[[], None] | None = None
+    until: float = float("inf")
 
 
 @dataclass(slots=True)

@@ -191,7 +191,7 @@ class RequestBudget:
     def _queue(self, line: float, zone: str, rank: int, *, returns: bool = False) -> Place:
         """Add a request. `returns`: its caller does not wait, but comes back for the token."""
         waiter = Waiter(zone, self._clock.monotonic(), asyncio.get_running_loop().create_future(), rank=rank)
-        place = Place(line, waiter, None, waiter.since + GRACE)
+        place = Place(line, waiter)
         if returns:
             self._waiting[waiter] = place
         self._lines[line].add(waiter)

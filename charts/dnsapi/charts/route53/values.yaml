@@ -130,7 +130,8 @@ settings:
   # Route 53 requests per second for each AWS account. Lower it if several tools share the account. AWS allows 10 for
   # all tools together. Default: 5.
   requestsPerSecond: null
-  # Burst of Route 53 requests for each AWS account. AWS allows 50 for all tools together. Default: 10.
+  # Burst of Route 53 requests for each AWS account. Changes may use 40, unless you set this or lower the rate. AWS
+  # allows 50 for all tools together. Default: 10.
   requestBurst: null
   # Record set changes per second for each AWS account. An edited record set counts twice. AWS allows 100 for all tools
   # together. Default: 90.

@@ -3,12 +3,13 @@
 from collections.abc import Container, Iterator
 
 from libdnsapi.api._waits import WAITS, WaitCause
-from libdnsapi.api.conditions import ConditionType
+from libdnsapi.api.conditions import ConditionStatus, ConditionType
+from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.outcomes import claims_programmed, may_follow_child
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import NOTHING, Answer
-from libdnsapi.engine._zone.model.work import zone_condition
+from libdnsapi.engine._zone.model.work import paused, zone_condition
 from libdnsapi.engine._zone.plan.evidence.markers import needed_markers
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.records import Records
@@ -35,12 +36,18 @@ def priority_of(names: Container[str], snapshot: ZoneSnapshot, records: Records)
 
 
 def is_settled(snapshot: ZoneSnapshot) -> bool:
-    """Return True if the ledger shows no work for the zone or its records."""
-    state, said = snapshot.state, zone_condition(snapshot, ConditionType.ACCEPTED)
+    """Return True if the ledger shows no work and no problem."""
+    state, said = snapshot.state, zone_condition(snapshot, ConditionType.PROGRAMMED)
     if not state.zone_id or state.pending_zone_change or state.pending_record_set_changes:
         return False
-    is_current = said is not None and said.generation == snapshot.zone_generation
-    return is_current and not snapshot.unit.metadata.deleting and not change_waits(snapshot)
+    zone, request = snapshot.unit.status.zone, snapshot.reconcile_request[:REQUEST_MAX_LENGTH]
+    if zone is None or request not in ("", zone.handled_reconcile_request):
+        return False
+    if said is None or (said.status, said.generation) != (ConditionStatus.TRUE, snapshot.zone_generation):
+        return False
+    return not (
+        snapshot.unit.metadata.deleting or paused(snapshot) or state.deletion_guard.held or any(_unsent(snapshot))
+    )
 
 
 def _unsent(snapshot: ZoneSnapshot) -> Iterator[Item]:

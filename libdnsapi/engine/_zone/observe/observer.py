@@ -96,9 +96,10 @@ class Observer:
                 memory.content.note_budget(deferred=memory.content.deferred and not memory.content.doubtful)
 
     async def _refresh(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: "Look") -> None:
-        """Read the whole zone. The first read has the priority of users, later ones have the lowest priority."""
+        """Read the whole zone. The first read has the priority of users, regular ones have the lowest."""
         first = memory.content.records is None
-        priority = Priority.USER if first else Priority.DRIFT
+        is_requested = memory.comparison.request != snapshot.reconcile_request
+        priority = Priority.USER if first else Priority.VERIFY if is_requested else Priority.DRIFT
         try:
             while (look.goes_on() or first) and not (memory.comparison.listing and memory.comparison.listing.complete):
                 with current_caller().step(priority):

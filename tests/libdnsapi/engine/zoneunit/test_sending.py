@@ -13,6 +13,7 @@ from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.errors import KubernetesError, UnavailableError
 from libdnsapi.testing.kubernetes import Fault
 from route53_controller.aws.api import ChangeInfo, RecordSetChange
+from tests.libdnsapi.engine.zoneunit.test_reading_gives_way import Journal
 from tests.libdnsapi.engine.zoneunit.world import SETTINGS, UNIT, World, a, leaving, slice_document
 
 SLICE = ObjectKey(UNIT.namespace, "example-com-000")
@@ -79,7 +80,7 @@ async def test_what_is_over_is_written_down_by_its_items_before_the_state_forget
     world = await with_slice(a("one"))
     await world.step()
     assert world.item_status("one") is None
-    await world.set_items(a("one"), a("two"), resource=ZONE_UNIT_SLICES, key=SLICE)
+    Journal(world, "list", lambda: world.set_items(a("one"), a("two"), resource=ZONE_UNIT_SLICES, key=SLICE))
     states: list[tuple[bool, set[str]]] = []
     original = world.kubernetes.replace
 
@@ -103,7 +104,7 @@ async def test_slices_are_written_while_a_batch_is_under_way() -> None:
     """Both take their time under load, and what comes meanwhile waits for both."""
     world = await with_slice(a("one"))
     await world.step()
-    await world.set_items(a("one"), a("two"), resource=ZONE_UNIT_SLICES, key=SLICE)
+    Journal(world, "list", lambda: world.set_items(a("one"), a("two"), resource=ZONE_UNIT_SLICES, key=SLICE))
     world.clock.jump(world.settings.change_poll_first)
     world.quiet()
     original, said = world.route53.change_record_sets, []
