@@ -92,6 +92,8 @@ def text_problem(content: RecordContent) -> str | None:
         *(content.txt.values if content.txt else ()),
         *(r.value for r in (content.caa.records if content.caa else ())),
     ]
+    if not texts:
+        return None
     if any(not _PRINTABLE.issuperset(text) for text in texts):
         return "only printable ASCII characters can be written to Route 53"
     longest = max(map(len, write_values(RecordType.TXT, content)), default=0)

@@ -1,9 +1,10 @@
 """Builds the snapshot of one unit from caches and indexes only.
 
-Each version of a ledger object is parsed once. After a change of one slice, only that slice is parsed again.
+Each version of a ledger object is parsed once. After a change of one slice, only its changed items are parsed again.
 """
 
 import asyncio
+from dataclasses import replace
 from datetime import UTC, datetime
 from typing import TypeVar
 
@@ -18,6 +19,7 @@ from libdnsapi.engine._scope import Unserved, serves_all
 from libdnsapi.engine._zone.gather.domains_below import DomainsBelow
 from libdnsapi.engine._zone.gather.stores import BY_DOMAIN, BY_PROVIDER_ZONE, BY_UNIT, Stores
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
+from libdnsapi.engine._zone.model.item_versions import item_versions, unchanged_items
 from libdnsapi.engine._zone.model.items import Item, LedgerObject, Mark
 from libdnsapi.engine._zone.model.ledger import NOTHING_SEEN, LedgerReader, item_facts, merge, read_object, unit_state
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
@@ -216,10 +218,13 @@ def _facts(
     known = memory.ledger_cache.objects.get(key)
     if known is not None and known[0] == version:
         return known[1]
-    model = store.get(key)
-    if model is None:
+    model, raw = store.get(key), store.raw(key)
+    if model is None or raw is None:
         return None
-    facts = read_object(model, domain, reader, memory.content.records or NOTHING_SEEN, memory.uid)
+    versions = item_versions(model, raw, domain)
+    unchanged = unchanged_items(known[1], versions) if known is not None else {}
+    facts = read_object(model, domain, reader, memory.content.records or NOTHING_SEEN, memory.uid, unchanged=unchanged)
+    facts = replace(facts, item_versions=versions)
     memory.note_edits(facts, reader.dialect)
     memory.ledger_cache.object_read(version, facts, now)
     return facts

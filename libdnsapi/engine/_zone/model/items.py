@@ -252,6 +252,8 @@ class LedgerObject:
     """True if it was restored, and core has not marked its items yet."""
     removed: tuple[ObjectKey, ...] = field(default=(), kw_only=True)
     """The keys of the entries whose items core has removed."""
+    item_versions: bytes = field(default=b"", kw_only=True, compare=False, repr=False)
+    """Tells which items the next version of the object can reuse."""
 
     @cached_property
     def by_key(self) -> Mapping[ObjectKey, Item]:

@@ -31,6 +31,7 @@ from libdnsapi.ledger._restores import is_from_backup
 
 Seen = Mapping[str, tuple[RecordSet, ...]]
 NOTHING_SEEN: Seen = MappingProxyType({})
+_NO_ITEMS: Mapping[ObjectKey, Item] = MappingProxyType({})
 _NO_ADOPTION = CommonAdoption()
 _COMMON_KEYS = frozenset(field.alias for field in CommonAdoption.model_fields.values())
 
@@ -43,20 +44,28 @@ class LedgerReader(NamedTuple):
 
 
 def read_object(
-    model: ZoneUnit | ZoneUnitSlice, domain: str, reader: LedgerReader, seen: Seen = NOTHING_SEEN, unit_uid: str = ""
+    model: ZoneUnit | ZoneUnitSlice,
+    domain: str,
+    reader: LedgerReader,
+    seen: Seen = NOTHING_SEEN,
+    unit_uid: str = "",
+    *,
+    unchanged: Mapping[ObjectKey, Item] = _NO_ITEMS,
 ) -> LedgerObject:
     """Return one ledger object in short form. `seen` has the observed records by name; equal data is stored only once.
 
     `unit_uid` is the uid of the ZoneUnit. A slice of another ZoneUnit is `foreign`, and its items are left out.
+    The `unchanged` items are not parsed again.
     """
     has_finalizer = reader.finalizer in model.metadata.finalizers
     if _is_foreign(model, unit_uid):
         return _foreign(model, held=has_finalizer)
-    statuses = {status.key: item_facts(status) for status in model.status.record_sets}
+    statuses = {status.key: item_facts(status) for status in model.status.record_sets if status.key not in unchanged}
     key = model.metadata.key
     places = (key,)
     items = tuple(
-        _item(item, domain, reader.dialect, places, statuses.pop(item.key, ItemFacts()), seen)
+        unchanged.get(item.key)
+        or _item(item, domain, reader.dialect, places, statuses.pop(item.key, ItemFacts()), seen)
         for item in model.spec.record_sets
     )
     return LedgerObject(
