@@ -104,7 +104,7 @@ def under_way(item: Item) -> RecordOutcome:
     If the status still says that this content is programmed or refused, the result corrects it at once.
     """
     corrects = bool(item.facts.rejected) or (not item.leaving and claims_programmed(item))
-    return replace(waiting(item, progress(item)), minor=not corrects)
+    return outcome(item, wait_condition(item, progress(item)), minor=not corrects)
 
 
 def unseen(item: Item, error: ServiceError) -> ConditionValue:
@@ -125,10 +125,10 @@ def reconciling(item: Item) -> ConditionValue:
     return ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, WAITS[WaitCause.READ].message, item.generation)
 
 
-def outcome(item: Item, condition: ConditionValue | None, *, rejected: str = "") -> RecordOutcome:
+def outcome(item: Item, condition: ConditionValue | None, *, rejected: str = "", minor: bool = False) -> RecordOutcome:
     """Return the result for an accepted item with this Programmed condition. The item keeps its ownership mark."""
     accepted = ConditionValue(ConditionStatus.TRUE, Reason.ACCEPTED, ACCEPTED_MESSAGE, item.generation)
-    return RecordOutcome(accepted, condition, item.facts.mark, rejected)
+    return RecordOutcome(accepted, condition, item.facts.mark, rejected, minor=minor)
 
 
 def without_mark(result: RecordOutcome) -> RecordOutcome:

@@ -41,7 +41,8 @@ def decide_staying(state: RecordState, leaving: Sequence[RecordState], context: 
         return refusal
     decision = _if_it_stays(ownership(state, _predecessors(state.item, leaving)), state, desired, context)
     if isinstance(decision, Put) and not decision.overwrites:
-        return repeated(state, context.now) or replace(decision, again=state.was_accepted_before)
+        again = state.was_accepted_before
+        return repeated(state, context.now) or (decision if decision.again == again else replace(decision, again=again))
     return decision
 
 

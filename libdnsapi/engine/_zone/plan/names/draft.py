@@ -38,6 +38,11 @@ class NameDraft:
         """What stays of the observed record sets."""
         return (*(record_set for record_set in self.seen if record_set.key not in self.deletes), *self.kept.values())
 
+    @property
+    def record_sets(self) -> Seen:
+        """All record sets that are deleted or created."""
+        return (*self.deletes.values(), *self.kept.values(), *self.creates.values())
+
     def of_type(self, type_: str) -> Seen:
         """Return the observed record sets of a type."""
         return tuple(record_set for record_set in self.seen if record_set.key.type == type_)
@@ -55,7 +60,8 @@ class NameDraft:
             case Put(desired, overwrites, again, markers):
                 self.deletes.update({state.observed.key: state.observed} if state.observed else {})
                 self.create(item, desired, again=again, overwrites=overwrites)
-                self.affected[item.key] = replace(self.affected[item.key], markers=markers)
+                if markers:
+                    self.affected[item.key] = replace(self.affected[item.key], markers=markers)
             case Delete():
                 self._delete_ours(item, decision)
             case HandOver(observed):
@@ -117,11 +123,11 @@ class NameDraft:
 
         A record set that needs another type of the same name is deleted before it and created after it.
         """
+        if not self.record_sets:
+            return None
         before = tuple(sorted(self.deletes.values(), key=lambda record_set: not _depends(record_set, dialect)))
         coming = (*self.kept.values(), *self.creates.values())
         after = tuple(sorted(coming, key=lambda record_set: _depends(record_set, dialect)))
-        if not before and not after:
-            return None
         old = {record_set.key.type for record_set in before}
         excluded = {
             record_set.key.type for record_set in before if blocked_by(record_set, self.creates.values(), dialect)
@@ -133,6 +139,8 @@ class NameDraft:
 
     def _shifts(self, dialect: Dialect) -> frozenset[str]:
         """Return the types in which a member goes or gets other routing, or a new standby could be left alone."""
+        if not any(each.key.set_identifier for each in self.record_sets):
+            return frozenset()
         new = [each for each in self.creates.values() if each.key.set_identifier]
         routings = {(each.key, each.routing) for each in new}
         old = (each for each in self.deletes.values() if each.key.set_identifier)

@@ -21,8 +21,7 @@ def refuse_oversized(items: Sequence[Item], draft: NameDraft, dialect: Dialect) 
     If each record type fits alone, the types are sent one after the other. If types exclude each other, the deletion
     goes first. If the existing record set is too large for any batch, the change is refused.
     """
-    group = draft.group(dialect)
-    if group is None or fits(dialect.load(group.record_sets), dialect):
+    if fits(dialect.load(draft.record_sets), dialect) or (group := draft.group(dialect)) is None:
         return
     going: tuple[RecordSet, ...] = ()
     blocked, too_large = False, False

@@ -78,7 +78,7 @@ def _case(snapshot: ZoneSnapshot, work: ZoneWork, *, exempt: bool) -> deletions.
         exempt,
         frozenset(leaving),
         _doomed(snapshot, work),
-        frozenset(short_hash(key) for key, item in snapshot.restless.items() if item.is_unconfirmed),
+        frozenset(item.short_hash for item in snapshot.restless.values() if item.is_unconfirmed),
     )
 
 
@@ -110,6 +110,8 @@ def _removal(group: ChangeGroup, snapshot: ZoneSnapshot) -> ChangeGroup | None:
     keys = {record_set.key.set_key for record_set in group.gone}
     if any(item.is_unconfirmed and item.set_key not in keys for item in items_of([group], snapshot)):
         return group  # the record may have been retained since the backup, so not even a successor may replace it
+    if not keys:
+        return None
     goes = tuple(each for each in group.affected if each.set_key in keys and snapshot.items[each.key].leaving)
     gone = tuple(
         record_set for record_set in group.gone if any(each.set_key == record_set.key.set_key for each in goes)

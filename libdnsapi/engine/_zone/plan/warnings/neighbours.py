@@ -47,7 +47,12 @@ def note_neighbours(
             continue
         if rival and result.programmed is not None and result.programmed.reason == Reason.PROGRAMMED:
             result = replace(result, programmed=unprogrammed(item, Reason.PROVIDER_CONFLICT, rival))
-        results[item.key] = replace(result, warnings=warnings)
+        results[item.key] = replace(result, warnings=warnings) if _may_differ(item, warnings) else result
+
+
+def _may_differ(item: Item, warnings: tuple[StatusWarning, ...]) -> bool:
+    """Return False if the item has no warnings and gets none. A second copy of it may have some."""
+    return bool(warnings or item.facts.warnings) or len(item.places) > 1
 
 
 def _only_standbys(item: Item, snapshot: ZoneSnapshot, records: Records) -> tuple[StatusWarning, ...]:
