@@ -8,6 +8,7 @@ from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine._zone.model.decisions import Complete, Decision, Delete, HandOver, Keep, Put, Refuse, Wait
 from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.engine._zone.model.marker_survey import Marker
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome, unprogrammed, without_mark
 from libdnsapi.engine._zone.model.record_sets import Seen, blocked_by, others, same_set, standby_advice
 from libdnsapi.engine._zone.model.snapshot import earliest
@@ -60,8 +61,7 @@ class NameDraft:
             case Put(desired, overwrites, again, markers):
                 self.deletes.update({state.observed.key: state.observed} if state.observed else {})
                 self.create(item, desired, again=again, overwrites=overwrites)
-                if markers:
-                    self.affected[item.key] = replace(self.affected[item.key], markers=markers)
+                self._rely_on(item, markers)
             case Delete():
                 self._delete_ours(item, decision)
             case HandOver(observed):
@@ -98,6 +98,10 @@ class NameDraft:
         """Plan to delete an observed record set for an item."""
         self.deletes[observed.key] = observed
         self.affected.setdefault(item.key, _affected(item, "", again=again))
+
+    def _rely_on(self, item: Item, markers: tuple[Marker, ...]) -> None:
+        if markers:
+            self.affected[item.key] = replace(self.affected[item.key], markers=markers)
 
     def _delete_ours(self, item: Item, deletion: Delete) -> None:
         """Plan to delete the item's own records. Several items can have records in one record set."""
