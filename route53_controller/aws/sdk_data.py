@@ -14,7 +14,7 @@ from botocore.loaders import JSONFileLoader
 _Unparsed = dict[str, msgspec.Raw]
 
 
-class CompactFileLoader(JSONFileLoader):
+class CompactFileLoader(JSONFileLoader):  # type: ignore[misc]  # botocore has no types
     """The `file_loader` of the SDK's loader. All services stay available, because credentials may need any of them."""
 
     def load_file(self, file_path: str) -> object:

@@ -55,15 +55,14 @@ def parse(text: str) -> Node:
     try:
         tree = parser().parse(scanned.text)
     except UnexpectedInput as error:
-        raise CompileError(_offset(text, error), "syntax error") from error
+        raise CompileError(_offset(text, error.line, error.column), "syntax error") from error
     except RecursionError as error:
         raise CompileError(0, "the expression is nested too deeply") from error
     return _Reader(scanned).node(tree, 0)
 
 
-def _offset(text: str, error: UnexpectedInput) -> int:
+def _offset(text: str, line: object, column: object) -> int:
     """Return the offset for the parser's line and column, if it reports them."""
-    line, column = error.line, error.column
     if not isinstance(line, int) or not isinstance(column, int) or line < 1 or column < 1:
         return len(text)
     before = text.split("\n")[: line - 1]
