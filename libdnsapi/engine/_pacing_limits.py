@@ -33,7 +33,7 @@ IMMINENT = timedelta(seconds=0.5)
 LONGEST_HOLD = timedelta(seconds=2)
 """The longest that statuses and polling wait for a small change. Other zones may keep taking the budget."""
 NEWS = timedelta(seconds=1)
-"""How long after an edit the reads that it waits for have the highest priority."""
+"""Not used. It stays because it is a released name."""
 
 # Statuses and Events
 

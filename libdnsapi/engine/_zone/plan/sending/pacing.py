@@ -16,7 +16,6 @@ from libdnsapi.engine._pacing_limits import (
     COLLECTING_SHIFT,
     IMMINENT,
     LONGEST_HOLD,
-    NEWS,
     OVERDUE,
     SMALL,
 )
@@ -67,11 +66,6 @@ def is_imminent(plan: Plan, allowed: Allowance, waited: timedelta) -> bool:
     """Return True if a small change may be sent in a moment. A status write or a poll now would only delay it."""
     is_small = plan.waiting is not None and plan.waiting.few > 0
     return is_small and not plan.actions and not allowed.changes and allowed.wait < IMMINENT and waited < LONGEST_HOLD
-
-
-def is_edit_new(snapshot: ZoneSnapshot) -> bool:
-    """Return True if an edit came a moment ago, and probably waits for the reads that are due."""
-    return snapshot.arrived_at is not None and snapshot.now - snapshot.arrived_at < NEWS
 
 
 def answer_can_wait(stored: UnitState, after: UnitState) -> bool:
