@@ -76,11 +76,16 @@ async def test_a_slice_says_that_a_change_is_under_way_once_that_has_lasted() ->
     assert world.programmed("www") == "True Programmed"
 
 
+def add_two_while_one_is_verified(world: World) -> None:
+    """One plan then has a result and a batch. An earlier edit would go before the poll."""
+    Journal(world, "list", lambda: world.set_items(a("one"), a("two"), resource=ZONE_UNIT_SLICES, key=SLICE))
+
+
 async def test_what_is_over_is_written_down_by_its_items_before_the_state_forgets_it() -> None:
     world = await with_slice(a("one"))
     await world.step()
     assert world.item_status("one") is None
-    Journal(world, "list", lambda: world.set_items(a("one"), a("two"), resource=ZONE_UNIT_SLICES, key=SLICE))
+    add_two_while_one_is_verified(world)
     states: list[tuple[bool, set[str]]] = []
     original = world.kubernetes.replace
 
@@ -104,7 +109,7 @@ async def test_slices_are_written_while_a_batch_is_under_way() -> None:
     """Both take their time under load, and what comes meanwhile waits for both."""
     world = await with_slice(a("one"))
     await world.step()
-    Journal(world, "list", lambda: world.set_items(a("one"), a("two"), resource=ZONE_UNIT_SLICES, key=SLICE))
+    add_two_while_one_is_verified(world)
     world.clock.jump(world.settings.change_poll_first)
     world.quiet()
     original, said = world.route53.change_record_sets, []
@@ -126,7 +131,7 @@ async def test_slices_are_written_while_a_batch_is_under_way() -> None:
 async def test_a_crash_between_the_call_and_the_slices_orphans_nothing() -> None:
     world = await with_slice(a("one"))
     await world.step()
-    await world.set_items(a("one"), a("two"), resource=ZONE_UNIT_SLICES, key=SLICE)
+    add_two_while_one_is_verified(world)
     world.clock.jump(world.settings.change_poll_first)
     world.kubernetes.fail(Fault(UnavailableError(0, "Timeout", "x"), "replace", ZONE_UNIT_SLICES))
     with pytest.raises(KubernetesError):
@@ -160,7 +165,7 @@ async def test_what_is_over_is_not_asked_about_again_while_a_slice_cannot_be_wri
     """Else each try would cost the account's budget a GetChange and a list for each change that is over."""
     world = await with_slice(a("one"))
     await world.step()
-    await world.set_items(a("one"), a("two"), resource=ZONE_UNIT_SLICES, key=SLICE)
+    add_two_while_one_is_verified(world)
     world.clock.jump(world.settings.change_poll_first)
     world.kubernetes.fail(Fault(UnavailableError(0, "Timeout", "x"), "replace", ZONE_UNIT_SLICES, times=4))
     for tries in range(4):
@@ -233,7 +238,7 @@ async def test_what_was_sent_is_told_though_a_slice_could_not_be_written() -> No
     for name in ("one", "two"):
         world.claim(name)
     await world.step()
-    await world.set_items(a("one"), a("two"), resource=ZONE_UNIT_SLICES, key=SLICE)
+    add_two_while_one_is_verified(world)
     world.clock.jump(world.settings.change_poll_first)
     world.quiet()
     world.kubernetes.fail(Fault(UnavailableError(0, "Timeout", "x"), "replace", ZONE_UNIT_SLICES))
