@@ -1,4 +1,4 @@
-"""Many zones in one Route 53 account: the controllers' start, a settled hour, and half an hour with single edits.
+"""Many zones in one Route 53 account: the controllers' start, a settled hour, and ten minutes with single edits.
 
 `python -m benchmarks.zones [--zones 2000] [--rate 5]` prints JSON lines. It runs in memory and in virtual time, so
 times leave out the CPU. CPU and memory are those of core, the controller, the API server and Route 53 together.
@@ -9,7 +9,7 @@ import asyncio
 import random
 import time
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise
 from statistics import median
 
@@ -45,17 +45,15 @@ class Run:
         random.Random(0).shuffle(self._unedited)  # noqa: S311 — the same order in each run
         self._buckets = {name: Counter[float]() for name in WAITS}
 
-    async def steps(self, seconds: float) -> list[Document]:
-        """Return a row for each step, and one for the times between two comparisons of a zone in all steps."""
-        compared = self._account.compared
-        rows = [
-            await self._step("start", lambda _: len(compared) == len(self._account.domains), edits=True),
-            await self._step("settled", lambda passed: passed >= seconds, edits=False),
-            await self._step("edits", lambda passed: passed >= seconds / 2, edits=True),
-        ]
+    def steps(self, seconds: float) -> Iterator[Document]:
+        """Yield a row for each step, and one for the times between two comparisons of a zone in all steps."""
+        compared, run = self._account.compared, self._cluster.clock.loop.run_until_complete
+        yield run(self._step("start", lambda _: len(compared) == len(self._account.domains), edits=True))
+        yield run(self._step("settled", lambda passed: passed >= seconds, edits=False))
+        yield run(self._step("edits", lambda passed: passed >= seconds / 6, edits=True))
         gaps = [later - earlier for times in compared.values() for earlier, later in pairwise(times)]
         oldest = max(self._now() - times[-1] for times in compared.values())
-        return [*rows, {"step": "comparisons", "seconds_between": _spread([*gaps, oldest])}]
+        yield {"step": "comparisons", "seconds_between": _spread([*gaps, oldest])}
 
     async def _step(self, name: str, is_over: Callable[[float], bool], *, edits: bool) -> Document:
         self._account.calls.clear()
@@ -112,18 +110,17 @@ def _spread(seconds: Sequence[float]) -> Document:
     return {"median": round(median(seconds), 2), "longest": round(max(seconds), 2)} if seconds else {}
 
 
-def measure(zones: int, options: Document, seconds: float = HOUR) -> list[Document]:
-    """Return the rows of one run. `options` are the controller's settings, `seconds` replaces the hour."""
+def measure(zones: int, options: Document, seconds: float = HOUR) -> Iterator[Document]:
+    """Yield the rows of one run. `options` are the controller's settings, `seconds` replaces the hour."""
     random.seed(0)  # for the jitter of the engine
     with capture_logs() as log:
         cluster = Cluster(options)
         try:
             cluster.clock.loop.run_until_complete(cluster.restart_with(zones))
-            rows: list[Document] = cluster.clock.loop.run_until_complete(Run(cluster).steps(seconds))
+            yield from ({"bench": "zones", "n": zones} | row for row in Run(cluster).steps(seconds))
         finally:
             cluster.clock.close()
             assert [line for line in log if line.get("frames")][:1] == []
-    return [{"bench": "zones", "n": zones} | row for row in rows]
 
 
 def main() -> None:
