@@ -366,8 +366,8 @@
 # Finalizers
 - rule: A RecordSet gets a finalizer
   function: core.plan.decisions:with_finalizer
-  old: None if RECORDSET_FINALIZER in finalizers
-  new: None if True
+  old: if RECORDSET_FINALIZER in metadata.finalizers
+  new: if True
   provider: route53
 - rule: A RecordSet keeps its finalizer until its record is gone
   function: core.plan.existing_claims:_decide_deleted

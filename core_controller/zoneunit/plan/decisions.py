@@ -71,7 +71,8 @@ def with_finalizer(facts: ClaimFacts) -> SetFinalizers | None:
     if RECORDSET_FINALIZER in metadata.finalizers:
         return None
     is_generated = metadata.labels.get(MANAGED_BY_LABEL) == MANAGED_BY  # the sources use no server-side apply
-    return replace(_set(facts, (*metadata.finalizers, RECORDSET_FINALIZER)), untracked=is_generated)
+    is_new = not facts.claim.status.conditions  # others may have applied fields to one that waited
+    return replace(_set(facts, (*metadata.finalizers, RECORDSET_FINALIZER)), untracked=is_generated and is_new)
 
 
 def without_finalizer(
