@@ -92,3 +92,12 @@ async def test_a_change_of_one_zone_plans_only_its_names(world: World) -> None:
     await world.settle()
 
     assert passes(world, "sources-hosts") - before == ROUTES // ZONES
+
+
+async def test_a_new_count_of_attached_routes_evaluates_no_route(world: World) -> None:
+    before, counted = passes(world, "sources-objects"), gateway()
+    counted["status"]["listeners"] = [{"name": "http", "attachedRoutes": ROUTES}]
+    world.put(GATEWAYS, counted)
+    await world.settle()
+
+    assert passes(world, "sources-objects") == before

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Mapping
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
+from libdnsapi.runtime.store import Change
 from sources_controller.kinds.gateway.evaluation import evaluate_route
 from sources_controller.kinds.gateway.model import (
     GATEWAY,
@@ -68,12 +69,18 @@ class _Routes:
         self._sources = sources
         self._routes = sources.watch_sources(kind)
         self._gateways, self._listener_sets = sources.watch(GATEWAYS), sources.watch(LISTENER_SETS)
-        self._gateways.add_listener(lambda change: self._look_behind(BY_GATEWAY, str(change.key)))
+        self._gateways.add_listener(self._gateway_changed)
         self._listener_sets.add_listener(lambda change: self._look(BY_LISTENER_SET, str(change.key)))
         for watch in (self._gateways, self._listener_sets):
             watch.on_seen(lambda: sources.evaluate_all(self._routes))
         sources.on_relabelled(lambda namespace: self._look_behind(BY_NAMESPACE, namespace))
         self.adapter = Adapter(self._routes, sources.claimants, self._evaluate, needs=(self._gateways,))
+
+    def _gateway_changed(self, change: Change[Gateway]) -> None:
+        """Ignore the fields that we do not read. The status counts the routes, so it changes with each new one."""
+        old, new, unread = change.old, change.new, {"metadata": {"resource_version"}}
+        if old is None or new is None or old.model_dump(exclude=unread) != new.model_dump(exclude=unread):
+            self._look_behind(BY_GATEWAY, str(change.key))
 
     def _look(self, index: str, value: str) -> None:
         self._sources.evaluate(self._routes, self._routes.by_index(index, value))
