@@ -1,4 +1,4 @@
-"""The kinds of sources, by their names for `--source`. To add one, write a folder beside this file and a line here."""
+"""The kinds of sources, by their names for `--source`. A new one needs a folder, a line here and in `settings.py`."""
 
 from collections.abc import Callable, Mapping
 from typing import Any
@@ -28,8 +28,6 @@ KINDS: Mapping[str, Callable[[SourceWatches], Adapter[Any] | tuple[Adapter[Any],
     "traefik-proxy": ingress_routes,
     "openshift-route": openshift_routes,
 }
-ON_REQUEST = frozenset({"istio-gateway", "istio-virtualservice", "traefik-proxy", "openshift-route"})
-"""Sources that are read only if `--source` names them."""
 
 
 def adapters_of(name: str, sources: SourceWatches) -> tuple[Adapter[Any], ...]:
