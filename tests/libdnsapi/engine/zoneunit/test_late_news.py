@@ -138,6 +138,7 @@ async def test_a_claim_that_comes_while_route_53_does_not_answer_is_judged_by_wh
     world.clock.jump(world.settings.change_poll_first)
     world.route53.put(world.zone_id, FIRST)
     world.route53.fail("GetChange", Failure.UNAVAILABLE, "no answer")
+    await world.step()
     await world.set_items(a("www", claim="other"), a("aaa", adoption=ADOPTION))
     await world.step()
     assert world.message("aaa") == outcomes.UNREAD_MESSAGE
