@@ -32,6 +32,10 @@ IMMINENT = timedelta(seconds=0.5)
 """If a small change gets the budget within this time, no other work is done before it."""
 LONGEST_HOLD = timedelta(seconds=2)
 """The longest that statuses and polling wait for a small change. Other zones may keep taking the budget."""
+BACKLOG = 2
+"""A zone whose polls are late makes this many before its next batch; before an edit, only with as many pending."""
+CHANGES_PER_READ = 4
+"""It also makes one read, and one more for each such number of complete changes that are not verified."""
 NEWS = timedelta(seconds=1)
 """Not used. It stays because it is a released name."""
 

@@ -41,8 +41,10 @@ class Caller:
     """The priority of the current step."""
     may_defer: bool = False
     """True until the step's first call. Deferring a later call would lose what was read."""
-    must_read: bool = False
+    has_failed: bool = False
     """True after a failed read. A plan without another try would report that the failure is over."""
+    must_read: bool = False
+    """True if reads wait inside their calls, because the next plan needs them."""
     urgent: bool = False
     """True if a change waits for the end of the step."""
     served: float | None = None
@@ -59,6 +61,15 @@ class Caller:
             _CURRENT.reset(token)
             for place in kept:
                 place.until = float("-inf")
+
+    @contextmanager
+    def insisting(self) -> Iterator[None]:
+        """Make reads that are not deferred."""
+        outer, self.must_read = self.must_read, True
+        try:
+            yield
+        finally:
+            self.must_read = outer
 
     @contextmanager
     def step(self, line: float) -> Iterator[None]:

@@ -84,11 +84,11 @@ class RequestBudget:
         if caller.may_defer:
             waiter = self._take_or_defer(caller, queue)
         else:
+            frees_worker = queue > Priority.USER and caller.wake is not None
             queue = Priority.USER if caller.urgent else queue
             # The read right before a write belongs to that write's turn: its intent is stored already.
             waiter = self._queue(queue, zone, _BEGUN if caller.served == Priority.USER else _IN_TURN).waiter
-            can_wait = queue > Priority.USER and caller.wake is not None and not waiter.granted.done()
-            async with worker_released() if can_wait else nullcontext():
+            async with worker_released() if frees_worker and not waiter.granted.done() else nullcontext():
                 await waiter.granted
         group = Priority(ceil(max(priority, caller.line))).name.lower()
         self._gauges.waited(group, self._clock.monotonic() - waiter.since)

@@ -22,6 +22,20 @@ class Polling:
     """For changes without an answer: when the provider has certainly applied or dropped them."""
     gives_way_since: datetime | None = None
     """Since when a poll that is due waits for edits."""
+    late_since: datetime | None = None
+    """Since when each round has left a poll that is due, or the read after it, for later."""
+    had_turn: bool = False
+    """True if late polls have gone before the next batch already."""
+
+    def went_first(self) -> None:
+        """Note that late polls have had their turn."""
+        self.had_turn = True
+
+    def round_ended(self, now: datetime, unread: set[str]) -> None:
+        """Note whether polls and reads have caught up with the changes."""
+        is_due = self.ask_at is not None and self.ask_at <= now
+        is_late = is_due or not all(map(unread.isdisjoint, self.settled.values()))
+        self.late_since = (self.late_since or now) if is_late else None
 
     def give_way(self, now: datetime) -> datetime:
         """Note that a poll waits for an edit, and return since when."""
@@ -65,6 +79,7 @@ class Polling:
     def batch_accepted(self, change_id: str, now: datetime, settings: ZoneUnitSettings) -> None:
         """Schedule the first poll for a batch. Without a change id, it is complete."""
         self.ask_at = (self.ask_at or now + settings.change_poll_first) if change_id else now
+        self.had_turn = False
 
     def settle(self, ref: str, names: frozenset[str]) -> None:
         """Note that a change of these names is complete."""

@@ -27,6 +27,11 @@ def change_waits(snapshot: ZoneSnapshot) -> bool:
     )
 
 
+def touches_records(snapshot: ZoneSnapshot, records: Records) -> bool:
+    """Return True if an item that is not sent yet has a name with records."""
+    return any(records.get(item.name) for item in _unsent(snapshot))
+
+
 def priority_of(names: Container[str], snapshot: ZoneSnapshot, records: Records) -> Priority:
     """Return the priority of a call without which these names get no decision."""
     needed = (
@@ -35,15 +40,17 @@ def priority_of(names: Container[str], snapshot: ZoneSnapshot, records: Records)
     return Priority.USER if any(name in names for name in needed) else Priority.VERIFY
 
 
-def is_settled(snapshot: ZoneSnapshot) -> bool:
-    """Return True if the ledger shows no work and no problem."""
+def is_settled(snapshot: ZoneSnapshot, *, read_failed: bool) -> bool:
+    """Return True if the ledger shows no work, and no problem other than a failed read."""
     state, said = snapshot.state, zone_condition(snapshot, ConditionType.PROGRAMMED)
     if not state.zone_id or state.pending_zone_change or state.pending_record_set_changes:
         return False
     zone, request = snapshot.unit.status.zone, snapshot.reconcile_request[:REQUEST_MAX_LENGTH]
     if zone is None or request not in ("", zone.handled_reconcile_request):
         return False
-    if said is None or (said.status, said.generation) != (ConditionStatus.TRUE, snapshot.zone_generation):
+    if said is None or said.generation != snapshot.zone_generation:
+        return False
+    if said.status != ConditionStatus.TRUE and not read_failed:
         return False
     return not (
         snapshot.unit.metadata.deleting or paused(snapshot) or state.deletion_guard.held or any(_unsent(snapshot))

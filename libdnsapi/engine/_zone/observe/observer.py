@@ -5,12 +5,13 @@ After a failure, the last known data stays valid, and the observation contains t
 
 Reading a zone's content takes at least one call. If the ledger changes meanwhile, reading stops after the current call.
 A user's change therefore waits for one call at most. A read that no change needs is left for a later round if the
-budget is short.
+budget is short. Only a zone that is behind with verifying makes a few calls first, so that its batches grow.
 """
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
+from libdnsapi.engine._pacing_limits import BACKLOG, CHANGES_PER_READ
 from libdnsapi.engine._zone.memory.listing import RecordListing
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.ledger import at_names, share
@@ -18,7 +19,7 @@ from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import is_protected
 from libdnsapi.engine._zone.observe.needs import change_waits, is_settled, priority_of
-from libdnsapi.engine._zone.observe.polling import see_changes
+from libdnsapi.engine._zone.observe.polling import is_behind, see_changes
 from libdnsapi.engine._zone.observe.zone import see_networks, see_sharing
 from libdnsapi.engine._zone.plan.evidence.markers import outdated_markers
 from libdnsapi.engine._zone.plan.zone.provider_zone import GetZone, ListZones, Managed, Refused, Step, zone_step
@@ -43,20 +44,22 @@ class Observer:
     async def observe(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> Observation:
         """Read what is due and return everything that is known. After a failure, reading pauses for a while.
 
-        Raises DeferredError if the first read of a settled zone must wait. There is nothing to plan with then.
+        Raises DeferredError if a settled zone must wait for its first read, or for a retry. Its status stays then.
         """
         caller = current_caller()
         caller.urgent = change_waits(snapshot)
         memory.content.note_budget(deferred=False)
         if not memory.backoffs.reading.rests(snapshot.now):
-            is_start = memory.content.records is None and not memory.content.lost and is_settled(snapshot)
+            is_first = memory.content.records is None and not memory.content.lost
+            can_wait = (is_first or caller.has_failed) and is_settled(snapshot, read_failed=caller.has_failed)
+            caller.must_read = caller.has_failed and not can_wait
             try:
-                with caller.step(FIRST_READ if is_start else Priority.USER):
+                with caller.step(FIRST_READ if is_first and can_wait else Priority.USER):
                     await self._read_surely(snapshot, memory, service)
                 memory.backoffs.reading.clear()
             except ServiceError as error:
                 memory.backoffs.reading.note(error, snapshot.now, snapshot.settings)
-        caller.must_read = memory.backoffs.reading.hold is not None
+        caller.has_failed = memory.backoffs.reading.hold is not None
         return memory.observation(snapshot.now)
 
     async def _read_surely(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
@@ -75,6 +78,7 @@ class Observer:
         if memory.lookup.is_managed:
             await see_sharing(snapshot, memory, service)
             await self._read_content(snapshot, memory, service)
+            memory.polling.round_ended(snapshot.now, memory.content.doubtful)
             await see_networks(snapshot, memory, service)
 
     async def _read_content(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
@@ -82,7 +86,9 @@ class Observer:
         memory.content.names_in_doubt(memory.content.rereads.take_due(snapshot.now))
         needs_reading = bool(memory.content.doubtful) or memory.content.records is None
         with _unless_deferred(memory):
-            if not await see_changes(snapshot, memory, service, look.goes_on, self._random) and not needs_reading:
+            if is_behind(snapshot, memory):
+                await self._catch_up(snapshot, memory, service)
+            elif not await see_changes(snapshot, memory, service, look.goes_on, self._random) and not needs_reading:
                 return
         if _is_due(snapshot, memory):
             with _unless_deferred(memory):
@@ -94,6 +100,15 @@ class Observer:
             with _unless_deferred(memory), current_caller().step(priority):
                 await _see_doubtful(snapshot, memory, service, look, priority)
                 memory.content.note_budget(deferred=memory.content.deferred and not memory.content.doubtful)
+
+    async def _catch_up(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
+        """Verify more changes than the round will add. Otherwise a stream of changes would take the whole budget."""
+        with current_caller().insisting():
+            await see_changes(snapshot, memory, service, Look(lambda: True, calls=BACKLOG).goes_on, self._random)
+            if memory.content.doubtful and memory.content.records is not None:
+                look = Look(lambda: True, calls=1 + len(memory.polling.settled) // CHANGES_PER_READ)
+                await _see_doubtful(snapshot, memory, service, look, Priority.VERIFY)
+        memory.polling.went_first()
 
     async def _refresh(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: "Look") -> None:
         """Read the whole zone. The first read has the priority of users, regular ones have the lowest."""
@@ -119,19 +134,19 @@ class Observer:
 class Look:
     """One observation of a zone's content, which may take several calls."""
 
-    def __init__(self, is_outdated: Callable[[], bool]) -> None:
+    def __init__(self, is_outdated: Callable[[], bool], *, calls: int = 1) -> None:
         """Start without a call."""
         self._is_outdated = is_outdated
-        self._called = False
+        self._calls_left = calls
 
     def goes_on(self) -> bool:
         """Return True if another call is allowed.
 
-        The first call is always allowed. Later ones are allowed only while no change of the ledger waits.
+        The first `calls` are always allowed. Later ones are allowed only while no change of the ledger waits.
         """
-        if self._called and self._is_outdated():
+        if self._calls_left <= 0 and self._is_outdated():
             return False
-        self._called = True
+        self._calls_left -= 1
         return True
 
 
@@ -141,7 +156,8 @@ def _unless_deferred(memory: ZoneMemory) -> Iterator[None]:
     try:
         yield
     except DeferredError:
-        if memory.content.records is None and current_caller().line == FIRST_READ:
+        caller = current_caller()
+        if caller.has_failed or (memory.content.records is None and caller.line == FIRST_READ):
             raise
         memory.content.note_budget(deferred=True)
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator
 from datetime import timedelta
 
-from libdnsapi.engine._pacing_limits import LONGEST_HOLD
+from libdnsapi.engine._pacing_limits import BACKLOG, LONGEST_HOLD
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.marker_survey import marker_key
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
@@ -15,7 +15,7 @@ from libdnsapi.engine._zone.model.state import (
     UnitState,
     item_hash,
 )
-from libdnsapi.engine._zone.observe.needs import change_waits, priority_of
+from libdnsapi.engine._zone.observe.needs import change_waits, priority_of, touches_records
 from libdnsapi.engine.adapter import Priority, Service
 from libdnsapi.engine.budget._callers import DeferredError, current_caller
 from libdnsapi.engine.errors import Failure, ServiceError
@@ -64,6 +64,16 @@ async def see_changes(
     return True
 
 
+def is_behind(snapshot: ZoneSnapshot, memory: ZoneMemory) -> bool:
+    """Return True if the zone is about to add a change, although it sends them faster than it verifies them."""
+    since = memory.polling.late_since
+    if since is None or memory.polling.had_turn or snapshot.now - since < LONGEST_HOLD or not change_waits(snapshot):
+        return False
+    # A failover may need a second batch, or be taken back. DNS is outdated until then.
+    least = BACKLOG if touches_records(snapshot, memory.content.records or {}) else 1
+    return len(snapshot.state.pending_record_set_changes) >= least
+
+
 def verifying(snapshot: ZoneSnapshot) -> Priority:
     """Return the priority of a call that every change of the zone waits for."""
     return Priority.USER if change_waits(snapshot) else Priority.VERIFY
@@ -78,6 +88,8 @@ def _priority(change: PendingChange | PendingZoneChange, snapshot: ZoneSnapshot,
 
 def _gives_way(priority: Priority, snapshot: ZoneSnapshot, memory: ZoneMemory) -> bool:
     """Return True if an edit of this zone goes before the poll. In a stream of edits, polls still get turns."""
+    if is_behind(snapshot, memory):
+        return False
     if memory.ledger_cache.imminent_since is not None:
         return True
     is_new = priority is not Priority.USER and memory.ledger_cache.unplanned and change_waits(snapshot)
