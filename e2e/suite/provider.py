@@ -19,7 +19,7 @@ from e2e.toolchain import daemons
 CHANGE = "ChangeResourceRecordSets"
 LIST = "ListResourceRecordSets"
 LIMITS: Mapping[str, JsonValue] = {
-    "rateLimit": {"perSecond": 5, "burst": 10},
+    "rateLimit": {"perSecond": 5, "burst": 40},
     "latencySeconds": 0.06,
     "insyncDelaySeconds": 1.0,
 }
