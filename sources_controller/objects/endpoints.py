@@ -332,12 +332,16 @@ def _address(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
 
 def _is_host_name(text: str) -> bool:
     wrong = target_name_problem(text, underscores=True) or narrow_problem(text, underscores=True)
-    return wrong is None and not _ends_in_number(text)
+    return wrong is None and not _is_mistyped_address(text)
 
 
-def _ends_in_number(text: str) -> bool:
-    """Whether a name is a mistyped address: no top-level domain is all digits (RFC 3696, section 2)."""
-    return text.rpartition(".")[2].isdigit()
+def _is_mistyped_address(text: str) -> bool:
+    """Whether a name is like 192.0.2.300 or 192.0.2.1o.
+
+    No top-level domain is all digits (RFC 3696, section 2). Only a private one can begin with a digit, as in db.3rd.
+    """
+    labels = text.split(".")
+    return labels[-1].isdigit() or (labels[0].isdigit() and labels[-1][:1].isdigit())
 
 
 def _united(one: tuple[str, ...], other: tuple[str, ...]) -> tuple[str, ...]:

@@ -34,6 +34,7 @@ MISTAKES: list[tuple[ResourceType, Document, Document, str]] = [
     ),
     (SERVICES, service(named()), service(named(set_identifier="one")), "RoutingPolicyNotSupported"),
     (SERVICES, service(named()), service(named(target="https://x.example.net/")), "InvalidTarget"),
+    (SERVICES, service(named()), service(named(target="192.0.2.1O")), "InvalidTarget"),
     (SERVICES, service(named()), service(named(cluster_provider="mian")), "PipelineNotFound"),
     (SERVICES, service(named()), service(named(cluster_provider="elsewhere")), "OutsideDomainFilter"),
     (SERVICES, service(named()), service(named(cluster_provider="empty")), "ZoneNotFound"),
