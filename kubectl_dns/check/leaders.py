@@ -1,4 +1,4 @@
-"""Whether core and the controller of each provider run. Their Leases show it."""
+"""Whether core, the sources and the controller of each provider run. Their Leases show it."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
@@ -9,14 +9,16 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.explain.explanation import ExplanationResult
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claims import Document
-from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+from kubectl_dns.takeover.pipelines import GROUP
+from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from libdnsapi.api._providers import BUILT_IN
 
 CORE = "dnsapi-core"
+SOURCES = "dnsapi-sources"
 
 
 def findings(cluster: Cluster, namespace: str, providers: Sequence[InstalledProvider]) -> Iterator[Finding]:
-    """Yield one finding for core and one for each provider or instance."""
+    """Yield one finding for core, one for the sources if there are pipelines, and one for each provider or instance."""
     try:
         listed = cluster.list("leases", group="coordination.k8s.io/v1")
     except RequestError as error:
@@ -32,6 +34,28 @@ def findings(cluster: Cluster, namespace: str, providers: Sequence[InstalledProv
     if not providers:
         yield Finding("providers", ExplanationResult.FAIL, "no Provider is installed", "how-to/install.md")
     yield from _controllers(providers, leases, now, claims.widest(cluster, "zoneclasses", namespace))
+    if pipelines := [*_pipelines(cluster)]:
+        yield _sources(leases.get(SOURCES, ()), now, pipelines)
+
+
+def _pipelines(cluster: Cluster) -> Iterator[Document]:
+    for resource in ("clusterdnsproviders", "dnsproviders"):
+        try:
+            yield from cluster.list(resource, group=GROUP)
+        except RequestError as error:
+            if error.status not in {FORBIDDEN, NOT_FOUND}:
+                raise
+
+
+def _sources(leases: Sequence[Document], now: datetime, pipelines: Sequence[Document]) -> Finding:
+    """Warn if the sources have no leader. That is no failure, because they can also run under core's Lease."""
+    found = leader(SOURCES, leases, now, "runbooks/DnsapiSourcesAbsent.md")
+    if found.result is ExplanationResult.OK:
+        return found
+    if not leases and any(one.get("status") for one in pipelines):
+        return Finding(SOURCES, ExplanationResult.UNKNOWN, "no Lease has this name; the sources may run inside core")
+    message = f"{found.message}, so records do not follow routes, Services and Ingresses"
+    return Finding(SOURCES, ExplanationResult.WAIT, message, found.page)
 
 
 def _controllers(

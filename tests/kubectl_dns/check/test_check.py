@@ -157,3 +157,23 @@ def test_an_identity_that_no_instance_has_checked_names_its_instance(monkeypatch
     found = providers.accounts(cast("Cluster", Listed({})), [bridge])
 
     assert (found.page, "no instance hoem has checked it" in found.message) == ("troubleshooting.md", True)
+
+
+@pytest.mark.parametrize(
+    ("holders", "pipelines", "results"),
+    [
+        (["pod"], [{"status": {"records": 1}}], ["ok"]),
+        ([""], [{"status": {"records": 1}}], ["wait"]),
+        ([""], [], []),
+        ([], [{}], ["wait"]),
+        ([], [{"status": {"records": 1}}], ["unknown"]),
+    ],
+)
+@pytest.mark.parametrize("kind", ["dnsproviders", "clusterdnsproviders"])
+def test_pipelines_need_a_leader_of_the_sources(
+    kind: str, holders: list[str], pipelines: list[Document], results: list[str]
+) -> None:
+    leases = [lease("any", holder) | {"metadata": {"name": "dnsapi-sources"}} for holder in holders]
+    found = leaders.findings(cast("Cluster", Listed({"leases": leases, kind: pipelines})), "apps", [])
+
+    assert [one.result for one in found if one.id == "dnsapi-sources"] == results
